@@ -43,7 +43,7 @@ $(INSTALLED): pyproject.toml constraints.txt
 check: $(INSTALLED) ## the main job, tidegauge compare (every truncation rule against every promise)
 	$(BIN)/tidegauge compare
 
-test: layout ## lint, types (tests/test_architecture.py asks mypy) and every test but the slow ones
+test: layout ## lint, types (tests/project/test_architecture.py asks mypy) and every test but the slow ones
 	$(PYTEST) -n $(WORKERS) -m "not slow" $(ARGS)
 	@echo "The tests marked slow were left out: make test-slow runs them."
 

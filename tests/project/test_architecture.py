@@ -1,0 +1,225 @@
+"""The arrows of ARCHITECTURE.md, held by walking the imports: layers, doors, import budgets; and sizes and paths.
+
+A new module fails here until it has a layer, a new library until it has a door.
+"""
+
+from __future__ import annotations
+
+import graphlib
+import re
+import subprocess
+import sys
+from fnmatch import fnmatchcase
+from pathlib import Path
+
+import pytest
+from loaded_modules import HEAVY, newly_loaded
+from source_tree import ROOT, functions, imports, module_imports, modules, python_files
+
+# The picture in ARCHITECTURE.md is the list: lowest first, a line a layer. A room is a folder of `model` or `checker`,
+# or a module that stands beside them. A module may import from its own room and from layers below its own.
+PICTURE = (ROOT / "ARCHITECTURE.md").read_text(encoding="utf-8").partition("```text\n")[2].partition("```")[0]
+LAYERS = [line.split() for line in PICTURE.splitlines() if not line.startswith("-")]
+LAYER_OF = {room: number for number, layer in enumerate(LAYERS) for room in layer}
+
+# One door a foreign library, so that replacing one means rewriting one place.
+DOORS: dict[str, tuple[str, ...]] = {
+    "click": ("checker.cli.*",),
+    "jinja2": ("checker.export.template",),
+    "crc32c": ("checker.brokers.disk.checksums",),
+    "llvmlite": ("checker.compile.*", "checker.explore.numba_frontend", "checker.explore.intrinsics"),
+    "networkx": ("checker.export.graph",),
+    "numba": ("checker.explore.numba_frontend", "checker.explore.intrinsics"),
+    "numpy": ("checker.compile.*", "checker.explore.*", "checker.progress.*"),
+    "pydot": ("checker.export.graph",),
+    "pytest": ("checker.pytest_plugin",),
+    "ray": ("checker.explore.ray_cluster",),
+    "rich": ("checker.report.console",),
+    "scipy": ("checker.progress.components",),
+    "z3": ("checker.prove.smt",),
+}
+
+# What `import tidegauge` gives, once it is asked for.
+FACE = "tidegauge.checker.library"
+
+
+LONGEST_FILE = 500
+LONGEST_FUNCTION = 60
+# "path" or "path:function", with the reason why splitting it would make it worse.
+LONG_FOR_A_REASON: dict[str, str] = {}
+
+# Homes and workplaces as they are usually called; the test adds those of the machine it runs on.
+SOMEBODYS_FOLDER = r"(?<![\w.~-])/(?:home|root|Users|work|workspace)/[\w.]"
+
+
+def fits(entry: str, module: str) -> bool:
+    return fnmatchcase(module.removeprefix("tidegauge."), entry)
+
+
+def room(module: str) -> str:
+    """`tidegauge.checker.explore.store` is in `checker/explore`, `tidegauge.model.errors` is a room of its own."""
+    return "/".join(module.split(".")[1:3])
+
+
+def has_layer(module: str) -> bool:
+    return len(module.split(".")) > 2  # the two packages themselves are docstrings
+
+
+def may_import(importer: str, target: str) -> bool:
+    if not has_layer(importer):
+        return (importer, target) == ("tidegauge", FACE)
+    above, below = room(importer), room(target)
+    return above == below or LAYER_OF[below] < LAYER_OF[above]
+
+
+def tracked_files() -> list[Path]:
+    """The files git knows or would add; skips outside a checkout, as in an unpacked source archive."""
+    command = ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"]
+    try:
+        listed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    except (FileNotFoundError, subprocess.CalledProcessError):
+        pytest.skip("not a git checkout: there is no list of tracked files")
+    paths = (ROOT / name for name in listed.split("\0") if name)
+    return [path for path in paths if path.is_file()]
+
+
+def here() -> list[str]:
+    """The folders that only this machine has: the project's, its parent's and the home of whoever runs this."""
+    folders = (ROOT, ROOT.parent, Path.home())
+    return [f"{folder}/" for folder in folders if len(folder.parts) > 2 or folder == Path.home() != Path("/")]
+
+
+@pytest.mark.parametrize(
+    ("importer", "target", "allowed"),
+    [
+        ("tidegauge.checker.run", "tidegauge.model.kafka.protocol", True),
+        ("tidegauge.model.kafka.protocol", "tidegauge.checker.run", False),
+        ("tidegauge.model.kafka.leader", "tidegauge.model.kafka.state", True),
+        ("tidegauge.checker.report.check", "tidegauge.checker.trace.story", True),
+        ("tidegauge.checker.trace.story", "tidegauge.checker.report.console", False),
+        ("tidegauge.checker.trace.story", "tidegauge.checker.compile.packing", False),
+        ("tidegauge", "tidegauge.checker.library", True),
+        ("tidegauge", "tidegauge.checker.run", False),
+    ],
+)
+def test_the_layers_say_what_they_should(importer: str, target: str, allowed: bool) -> None:
+    assert may_import(importer, target) is allowed
+
+
+def test_lazy_relative_and_type_only_imports_are_seen(tmp_path: Path) -> None:
+    source = """
+from typing import TYPE_CHECKING
+if TYPE_CHECKING:
+    import z3.z3util
+def late():
+    from . import packing
+    from ..explore.store import Store
+    from tidegauge.model import errors
+"""
+    path = tmp_path / "smt.py"
+    path.write_text(source, encoding="utf-8")
+    ours = ("tidegauge.checker.compile.packing", "tidegauge.checker.explore.store", "tidegauge.model.errors")
+    known = dict.fromkeys(ours, path)
+    targets = {found.target for found in module_imports("tidegauge.checker.compile.smt", path, known)}
+    assert targets == {"typing", "z3", *known}
+
+
+def test_the_picture_has_every_room_once_and_no_other() -> None:
+    drawn = [each for layer in LAYERS for each in layer]
+    assert sorted(drawn) == sorted({room(module) for module in modules() if has_layer(module)})
+
+
+def test_arrows_go_down_so_that_rooms_have_no_circle() -> None:
+    ours = [found for found in imports() if found.target in modules() and has_layer(found.target)]
+    upward = [str(found) for found in ours if not may_import(found.importer, found.target)]
+    assert not upward, "an import must point to a lower layer (the picture in ARCHITECTURE.md):\n" + "\n".join(upward)
+
+
+def test_model_knows_the_standard_library_and_itself_only() -> None:
+    foreign = [
+        str(found)
+        for found in imports()
+        if found.importer.startswith("tidegauge.model")
+        and not found.target.startswith("tidegauge.model")
+        and found.target not in sys.stdlib_module_names
+    ]
+    assert not foreign, "\n".join(foreign)
+
+
+def test_each_foreign_library_has_one_door() -> None:
+    known = {*sys.stdlib_module_names, "tidegauge"}
+    foreign = [found for found in imports() if found.target.partition(".")[0] not in known]
+    wrong = [
+        f"{found}; its door: {', '.join(DOORS.get(found.target, ('none yet, add one to DOORS',)))}"
+        for found in foreign
+        if not any(fits(door, found.importer) for door in DOORS.get(found.target, ()))
+    ]
+    assert not wrong, "\n".join(wrong)
+
+
+def test_imports_have_no_cycle() -> None:
+    graph: dict[str, set[str]] = {module: set() for module in modules()}
+    for found in imports():
+        if found.target in graph and found.target != found.importer:
+            graph[found.importer].add(found.target)
+    try:
+        graphlib.TopologicalSorter(graph).prepare()
+    except graphlib.CycleError as error:
+        pytest.fail("a cycle of imports: " + " <- ".join(error.args[1]))
+
+
+def test_importing_model_loads_no_third_party_package() -> None:
+    every_module = "\n".join(f"import {module}" for module in modules() if module.startswith("tidegauge.model"))
+    loaded = {name.partition(".")[0] for name in newly_loaded(every_module)}
+    assert loaded - sys.stdlib_module_names == {"tidegauge"}
+
+
+def test_importing_the_command_line_loads_no_engine() -> None:
+    assert not newly_loaded("import tidegauge.checker.cli").intersection(HEAVY)
+
+
+@pytest.mark.parametrize("command", ["check", "compare", "gate"])
+def test_a_command_loads_an_engine_only_when_it_runs(command: str) -> None:
+    assert not newly_loaded(f"import tidegauge.checker.cli.{command}").intersection(HEAVY)
+
+
+def test_help_loads_no_engine() -> None:
+    ask = "from tidegauge.checker.cli.application import run\nassert run(['--help']) == 0"
+    loaded = newly_loaded(ask)
+    assert "click" in loaded, "the help was not shown by click: what was measured?"
+    assert not loaded.intersection(HEAVY)
+
+
+def test_files_and_functions_are_short() -> None:
+    long = set(too_long())
+    grown = sorted(long - LONG_FOR_A_REASON.keys())
+    assert not grown, f"over {LONGEST_FILE} lines a file or {LONGEST_FUNCTION} a function: {', '.join(grown)}"
+    stale = sorted(LONG_FOR_A_REASON.keys() - long)
+    assert not stale, f"no longer too long, take it from LONG_FOR_A_REASON: {', '.join(stale)}"
+
+
+def too_long() -> list[str]:
+    found = []
+    for path in python_files():
+        name = path.relative_to(ROOT).as_posix()
+        if len(path.read_text(encoding="utf-8").splitlines()) > LONGEST_FILE:
+            found.append(name)
+        found += [f"{name}:{function}" for function, lines in functions(path) if lines > LONGEST_FUNCTION]
+    return found
+
+
+def test_no_file_names_a_folder_of_somebodys_machine() -> None:
+    pattern = re.compile("|".join([SOMEBODYS_FOLDER, *map(re.escape, here())]))
+    found = [
+        f"{path.relative_to(ROOT)}:{number}: {line.strip()[:100]}"
+        for path in tracked_files()
+        for number, line in enumerate(path.read_text(encoding="utf-8", errors="replace").splitlines(), start=1)
+        if pattern.search(line)
+    ]
+    assert not found, "\n".join(found)
+
+
+def test_types_are_right() -> None:
+    """Here, and not before the tests, because one processor can do it while others test."""
+    done = subprocess.run([sys.executable, "-m", "mypy"], cwd=ROOT, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
