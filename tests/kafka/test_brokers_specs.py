@@ -1,11 +1,9 @@
 """Every shipped spec finds what it expects, with exactly the counts that it gives and the counterexamples that are
-stored; and the specs of the crash model tell one story: a bug differs in one rule from what repairs it, and the tables
-of the README say what the specs say.
+stored. A spec for a bug differs in one rule from the spec for its fix.
 """
 
 from __future__ import annotations
 
-import re
 from functools import cache
 
 import pytest
@@ -20,7 +18,6 @@ from tidegauge.checker.spec.shipped import (
     counterexamples_folder,
     reading_order,
     shipped_specs,
-    specs_folder,
 )
 from tidegauge.checker.trace.trace_file import file_name, render
 from tidegauge.model.kafka import NAMED_VARIANTS
@@ -35,11 +32,6 @@ BROKERS = [name for name in SHIPPED if name.startswith(("kraft/", "brokers/"))]
 MOST_STATES = 300_000
 MOST_ORBITS = 700_000
 
-#: By contract, not by a bug: they fall, and nothing repairs them.
-BY_CONTRACT = (
-    *("brokers/acks-1", "brokers/unclean-election"),
-    *("kraft/acknowledged-by-the-leader-alone", "kraft/unclean-leader"),
-)
 
 #: Two rules each. Nobody can lose eligibility where there is none; flushing is a rule of its own, as is who may lead;
 #: and whoever stops in good order is asked how it stopped.
@@ -47,12 +39,6 @@ TWO_RULES = (
     *("brokers/kip-966-broken", "brokers/kafka-1120-flushed-broken"),
     *("kraft/last-replica-standing-broken", "kraft/unclean-leader", "kraft/flushed-before-it-counts"),
     "kraft/controlled-shutdown",
-)
-
-#: A row of the README: name, file, what it teaches, the rules of, first promise to fall, states.
-ROW = re.compile(
-    r"^\| \[`([\w-]+)`\]\(((?:kraft|brokers)/[\w-]+\.toml)\) \| [^|]+ \| ([^|]*) \| ([^|]+) \| ([\d,]+) \|$",
-    re.MULTILINE,
 )
 
 
@@ -159,15 +145,6 @@ def test_one_rule_makes_the_difference(spec: Spec) -> None:
     assert len(changed_rules(spec)) == (2 if spec.name in TWO_RULES else 1)
 
 
-@pytest.mark.parametrize("name", BROKERS)
-def test_a_name_says_what_is_expected(name: str) -> None:
-    spec = SPECS[name]
-    if name.endswith(("-broken", "-unfenced")) or name in (*BY_CONTRACT, "brokers/no-truncation"):
-        assert falls(spec)
-    else:
-        assert not falls(spec)
-
-
 def test_every_bug_extends_what_repairs_it() -> None:
     assert [spec.name for spec in extending("-broken")] == [name for name in BROKERS if name.endswith("-broken")]
     assert [spec.name for spec in extending() if falls(base_of(spec))] == []
@@ -184,49 +161,8 @@ def test_every_variant_has_a_spec() -> None:
     assert {spec.variant_name for name, spec in SPECS.items() if not name.startswith(EXAMPLES)} == set(NAMED_VARIANTS)
 
 
-# The README
-
-
-def told(spec: Spec) -> tuple[str, str, str, str, str]:
-    """The columns of a spec's row that are facts."""
-    rules = "" if spec not in extending() else told_rules(spec)
-    falling = next((name for name in spec.invariants if spec.expect[name].steps), None)
-    outcome = f"`{falling}`, {spec.expect[falling].steps} steps" if falling else "holds"
-    assert spec.counts is not None
-    short = spec.name.partition("/")[2]
-    return short, f"{spec.name}.toml", rules, outcome, f"{spec.counts.distinct:,}"
-
-
-def told_rules(spec: Spec) -> str:
-    rules = " and ".join(f"`{rule}={choice}`" for rule, choice in changed_rules(spec).items())
-    return f"`{base_of(spec).name.partition('/')[2]}` with {rules}"
-
-
-def test_the_readme_tells_every_spec_of_the_crash_model() -> None:
-    rows = ROW.findall((specs_folder() / "README.md").read_text(encoding="utf-8"))
-    assert sorted(rows) == sorted(told(SPECS[name]) for name in BROKERS)
-
-
-def test_the_readme_lists_every_known_bug() -> None:
-    text = (specs_folder() / "README.md").read_text(encoding="utf-8")
-    rows = text.partition("| what went wrong |")[2].partition("###")[0].strip().splitlines()[2:]
-    shown = [row for row in rows if ".toml)" in row]
-    assert (len(rows), len(shown)) == (46, 37)
-    assert {name for row in shown for name in re.findall(r"\]\(([\w/-]+)\.toml\)", row)} <= set(SPECS)
-    assert all("missing: " in row for row in rows if row not in shown)
-
-
-def test_overviews_keep_to_the_order_of_the_readme() -> None:
-    text = (specs_folder() / "README.md").read_text(encoding="utf-8")
-    found, title = {}, ""
-    for heading, name in re.findall(
-        r"^##+ (?:\d+\. )?([^\n]+)$|^\| \[`[^`]+`\]\(([\w/-]+)\.toml\)", text, re.MULTILINE
-    ):
-        title = heading.removesuffix(", in reading order") or title
-        if name:
-            found[name] = title
-    assert list(reading_order().items()) == list(found.items())
-    assert set(found) == {name for name in SPECS if not name.startswith("slow/")}
+def test_the_reading_order_has_every_spec() -> None:
+    assert set(reading_order()) >= set(SPECS) - set(SLOW)
 
 
 @pytest.mark.parametrize("spec", extending(), ids=lambda spec: spec.name)

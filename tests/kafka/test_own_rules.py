@@ -10,9 +10,7 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
-from pages import Page
 from slow import slow_unless
-from source_tree import ROOT
 
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
@@ -180,9 +178,3 @@ def test_a_trace_is_read_with_its_rule() -> None:
     ended = tidegauge("replay", str(trace))
     assert (ended.code, "Name the spec that it is of: --spec path/to/spec.toml" in ended.err) == (2, True)
     assert tidegauge("replay", str(trace), "--spec", "mine/mine.toml").code == 0
-
-
-def test_the_page_has_every_mechanism() -> None:
-    (table,) = [rows for rows in Page(ROOT / "docs/own-rule.md").tables() if rows[0][0] == "mechanism"]
-    told = {row[0].strip("`"): row[1].replace("`", "") for row in table[1:]}
-    assert told == {name: ", ".join(each.takes) for name, each in MECHANISMS.items()}

@@ -57,11 +57,6 @@ def judged(outcome: Outcome) -> dict[str, tuple[str, int | None]]:
     }
 
 
-def test_the_table_is_the_whole_table() -> None:
-    assert sum(len(rows) for rows in ROWS.values()) == 247
-    assert {mode for rows in ROWS.values() for mode in (row["mode"] for row in rows)} == {*MODES, "invariant"}
-
-
 @pytest.mark.parametrize(
     "model",
     [

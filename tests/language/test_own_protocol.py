@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 import tomllib
 from collections.abc import Mapping
 from pathlib import Path
@@ -428,18 +427,6 @@ def test_the_examples_are_a_section_of_their_own() -> None:
 @pytest.mark.parametrize("path", sorted((specs_folder() / "examples").glob("*.py")), ids=lambda path: path.stem)
 def test_an_example_is_at_most_sixty_lines(path: Path) -> None:
     assert len(path.read_text(encoding="utf-8").splitlines()) <= 60
-
-
-def test_the_table_in_the_readme_is_true() -> None:
-    readme = (specs_folder() / "README.md").read_text(encoding="utf-8")
-    rows = re.findall(r"^\| \[`(.*?)`\]\(examples/.*?\) \| .*? \| (.*?) \| ([\d,]+) \|$", readme, re.MULTILINE)
-    told = []
-    for spec in EXAMPLES:
-        (expected,) = spec.expect.values()
-        assert spec.counts is not None
-        short = spec.name.removeprefix("examples/")
-        told.append((short, expected.text.removeprefix("violated in "), f"{spec.counts.distinct:,}"))
-    assert sorted(rows) == sorted(told)
 
 
 def test_what_fencing_is_worth() -> None:

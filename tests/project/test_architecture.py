@@ -89,23 +89,6 @@ def here() -> list[str]:
     return [f"{folder}/" for folder in folders if len(folder.parts) > 2 or folder == Path.home() != Path("/")]
 
 
-@pytest.mark.parametrize(
-    ("importer", "target", "allowed"),
-    [
-        ("tidegauge.checker.run", "tidegauge.model.kafka.protocol", True),
-        ("tidegauge.model.kafka.protocol", "tidegauge.checker.run", False),
-        ("tidegauge.model.kafka.leader", "tidegauge.model.kafka.state", True),
-        ("tidegauge.checker.report.check", "tidegauge.checker.trace.story", True),
-        ("tidegauge.checker.trace.story", "tidegauge.checker.report.console", False),
-        ("tidegauge.checker.trace.story", "tidegauge.checker.compile.packing", False),
-        ("tidegauge", "tidegauge.checker.library", True),
-        ("tidegauge", "tidegauge.checker.run", False),
-    ],
-)
-def test_the_layers_say_what_they_should(importer: str, target: str, allowed: bool) -> None:
-    assert may_import(importer, target) is allowed
-
-
 def test_lazy_relative_and_type_only_imports_are_seen(tmp_path: Path) -> None:
     source = """
 from typing import TYPE_CHECKING

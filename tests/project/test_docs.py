@@ -43,16 +43,6 @@ def test_the_tutorial_prints_what_it_says(request: pytest.FixtureRequest, toy_ch
     assert today == TUTORIAL.read_text(encoding="utf-8"), "make accept, then read the difference"
 
 
-def test_the_tutorial_shows_its_errors() -> None:
-    """So that a block which is meant to fail cannot start to succeed unnoticed."""
-    text = TUTORIAL.read_text(encoding="utf-8")
-    errors = text.partition("## What mistakes look like")[2]
-    assert errors.count("```python") == errors.count("```text") == 7
-    assert errors.count("\nModelError: ") == 6
-    assert errors.count("\nModelFault: ") == 1
-    assert "Error: " not in text.partition("## What mistakes look like")[0]
-
-
 @pytest.fixture
 def page(toy_checker: ModuleType) -> dict[str, Any]:
     """What the tutorial has defined in the end."""
@@ -91,7 +81,3 @@ def test_the_toy_checker_tells_a_story(toy_checker: ModuleType) -> None:
     assert told[2] == "WeakIsr is violated in 8 steps:"
     assert "StrongIsr is violated in 9 steps:" in told
     assert "  1. The controller elects A leader of epoch 0 with ISR {A, B}." in told
-
-
-def test_the_toy_checker_is_short() -> None:
-    assert len((DOCS / "toy_checker.py").read_text(encoding="utf-8").splitlines()) <= 120

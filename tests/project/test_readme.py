@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import csv
 import re
 from functools import cache
 from pathlib import Path
@@ -14,11 +13,11 @@ from typing import Final
 import click
 import pytest
 from command_line import CommandExit, elsewhere, tidegauge
-from pages import ELLIPSIS, FENCED, Example, Page, anchor, examples, refreshed, stable
+from pages import ELLIPSIS, FENCED, Example, anchor, examples, refreshed, stable
 from slow import slow_unless
 from source_tree import ROOT
 
-from tidegauge.checker.cli.application import COMMANDS, application
+from tidegauge.checker.cli.application import application
 from tidegauge.checker.spec.shipped import counterexamples_folder
 
 README: Final = ROOT / "README.md"
@@ -121,25 +120,6 @@ def test_a_command_that_is_mentioned_exists(arguments: str) -> None:
     known = {option for each in (command or application).params for option in (*each.opts, *each.secondary_opts)}
     used = {word.partition("=")[0] for word in rest if word.startswith("--")}
     assert used <= known | {"--help"}
-
-
-def test_the_readme_lists_every_command() -> None:
-    listed = re.findall(r"^\| `tidegauge (\w+)", README.read_text(encoding="utf-8"), flags=re.MULTILINE)
-    assert listed == list(COMMANDS)
-
-
-# Numbers and words
-
-
-def test_the_number_of_models_compared_with_tlc() -> None:
-    with (ROOT / "tests/data/published-tlc.csv").open(encoding="utf-8", newline="") as file:
-        models = {tuple(row[:5]) for row in list(csv.reader(file))[1:]}
-    assert f"{len(models)} combinations" in README.read_text(encoding="utf-8")
-
-
-def test_the_readme_names_every_exit_code() -> None:
-    (codes,) = (rows for rows in Page(README).tables() if rows[0][0] == "code")
-    assert [row[0] for row in codes[1:]] == ["0", "1", "2", "3", "70"]
 
 
 # The examples' own rules

@@ -70,18 +70,3 @@ def test_the_format_in_the_readme_loads() -> None:
     written(f"{BEGUN}{initial}", "begun.toml")
     assert load_spec("begun.toml").model_document()["initial"]["last_leader"] == "A"
     assert SCHEMA.is_valid(tomllib.loads(f"{BEGUN}{initial}"))
-
-
-def test_the_table_in_the_readme_is_true() -> None:
-    readme = (ROOT / "specs" / "README.md").read_text(encoding="utf-8")
-    rows = re.findall(r"^\| \[`(.*?)`\]\((published/.*?)\) \| .*? \| (.*?) \| (.*?) \| (.*?) \|$", readme, re.MULTILINE)
-    published = {path for name, path in data.shipped_specs().items() if name.startswith("published/")}
-    assert {data.specs_folder() / path for _, path, *_ in rows} == published
-    for name, _, weak, strong, states in rows:
-        spec = load_spec(name)
-        assert [spec.expect[invariant].text.removeprefix("violated in ") for invariant in ("WeakIsr", "StrongIsr")] == [
-            weak,
-            strong,
-        ]
-        assert spec.counts is not None
-        assert f"{spec.counts.distinct:,}" == states

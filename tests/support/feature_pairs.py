@@ -1,5 +1,5 @@
 """Every pair of changes to a model with all mechanisms switched on, with ZooKeeper's controller and with KRaft's:
-refused in words, or explored, and what falls then.
+the verdict of each accepted pair. Rejected pairs have no row.
 
 `python tests/support/feature_pairs.py` fills in what `data/feature-pairs.csv` lacks; `--anew` computes every row again.
 A row
@@ -26,7 +26,6 @@ Change: TypeAlias = tuple[str, str]
 Names: TypeAlias = tuple[str, str, str]
 
 TABLE: Final = Path(__file__).parents[1] / "data" / "feature-pairs.csv"
-REFUSED: Final = "refused"
 HOLDS: Final = "holds"
 #: By controller: all that brokers can do, and every rule that repairs what can go wrong then.
 EVERYTHING: Final = {
@@ -54,9 +53,8 @@ NOT_PROMISED: Final = ("WeakIsr", "OnlyCommittedIsRead", "LatestOffsetNeverBack"
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """`base` is a key of `EVERYTHING`; `second` is empty for a change made alone. `verdict` is `refused`, `holds`, or
-    the promises that fall, with the steps of the shortest violation; `why` the reason of the refusal, or where the fall
-    comes from."""
+    """`base` is a key of `EVERYTHING`; `second` is empty for a change made alone. `verdict` is `holds`, or the
+    violated invariants with their counterexample lengths; `why` is the cause of the violation."""
 
     base: str
     first: str
@@ -66,7 +64,7 @@ class Row:
 
     @property
     def fallen(self) -> set[str]:
-        return set() if self.verdict in (REFUSED, HOLDS) else {each.split()[0] for each in self.verdict.split(", ")}
+        return set() if self.verdict == HOLDS else {each.split()[0] for each in self.verdict.split(", ")}
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,13 +80,12 @@ class Pair:
         return self.base, first, "".join(others)
 
     @property
-    def refusal(self) -> str:
-        """The reason in the user's words; empty if the combination is accepted."""
+    def is_accepted(self) -> bool:
         try:
             self.variant()
-        except UsageError as error:
-            return str(error)
-        return ""
+        except UsageError:
+            return False
+        return True
 
     def variant(self) -> Variant:
         return EVERYTHING[self.base].changed(dict(self.changes))
@@ -120,20 +117,25 @@ def read() -> dict[Names, Row]:
 
 def explanation(row: Row, known: dict[Names, Row]) -> str:
     """Of a pair: which of the two makes each promise fall by itself; nothing if one falls that neither does."""
-    causes = [alone for each in (row.first, row.second) if (alone := known[row.base, each, ""]).fallen & row.fallen]
+    causes = [
+        alone
+        for each in (row.first, row.second)
+        if (alone := known.get((row.base, each, ""))) and alone.fallen & row.fallen
+    ]
     explained = {name for alone in causes for name in alone.fallen}
     return " and ".join(f"{alone.first} alone" for alone in causes) if row.fallen <= explained else ""
 
 
 def fill(anew: bool) -> None:
-    """What was written by hand stays, as long as the verdict does."""
+    """Keep each explanation for as long as its verdict is unchanged."""
     known = read()
     for pair in pairs():
-        names, reason = pair.names, pair.refusal
+        names = pair.names
         before = known.get(names, Row(*names, "", ""))
-        if reason:
-            known[names] = Row(*names, REFUSED, reason)
-        elif anew or before.verdict in ("", REFUSED):
+        if not pair.is_accepted:
+            known.pop(names, None)
+            continue
+        if anew or not before.verdict:
             verdict = pair.explored()
             known[names] = Row(*names, verdict, before.why if verdict == before.verdict else "")
             write(known)
