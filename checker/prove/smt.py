@@ -10,45 +10,39 @@ proved holds for those too; a refuting state, on the other hand, need not be rea
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import Any, TypeAlias, assert_never
 
 import z3
 
 from tidegauge.checker.limits import seconds_left, want_time
+from tidegauge.checker.prove.answers import BUDGET_SPENT, Answer, Proved, Refuted, Unknown
+from tidegauge.checker.prove.normal_form import SequencePlace, sequence_places
 from tidegauge.model.errors import InternalError
-from tidegauge.model.language.domains import BOOL, INT, Length, Path, Scalar, Slot
+from tidegauge.model.language.domains import BOOL, INT, Scalar
 from tidegauge.model.language.expr import Expr, Op, walk
 from tidegauge.model.language.protocol import Permutation, Protocol, State, Step
+
+__all__ = [
+    "BUDGET_SPENT",
+    "Answer",
+    "Proved",
+    "Refuted",
+    "SequencePlace",
+    "Solver",
+    "SymbolicState",
+    "Term",
+    "Terms",
+    "Unknown",
+    "bit_width",
+    "sequence_places",
+]
 
 #: A z3 term. z3 ships no types; terms are made and combined in this file only, and passed around by others.
 Term: TypeAlias = Any
 
 
-@dataclass(frozen=True, slots=True)
-class Proved:
-    """The claim holds in every state asked about."""
-
-
-@dataclass(frozen=True, slots=True)
-class Refuted:
-    """The claim is false in `state`, says z3; believe it when the evaluator says so too."""
-
-    state: State
-
-
-@dataclass(frozen=True, slots=True)
-class Unknown:
-    """Neither, for example because the budget ran out."""
-
-    reason: str
-
-
-BUDGET_SPENT = "the budget is spent"
 _NO_TIMEOUT = 2**32 - 1  # milliseconds
-
-Answer: TypeAlias = Proved | Refuted | Unknown
 
 
 class Terms:
@@ -272,25 +266,6 @@ class Solver:
         # z3 counts for the whole context; the figure is missing until something has been counted.
         statistics = self._solver.statistics()
         return next((int(value) for name, value in statistics if name == "rlimit count"), 0)
-
-
-@dataclass(frozen=True, slots=True)
-class SequencePlace:
-    """A cell that belongs to place `index` of a sequence: in use if index < the value of the cell `length`."""
-
-    cell: int
-    length: int
-    index: int
-
-
-def sequence_places(protocol: Protocol) -> Iterator[SequencePlace]:
-    """Each cell of each place of each sequence; a sequence within a sequence gives its cells twice."""
-    numbers = {cell.path: cell.number for cell in protocol.cells}
-    for cell in protocol.cells:
-        parts = cell.path.parts
-        for depth, part in enumerate(parts):
-            if isinstance(part, Slot):
-                yield SequencePlace(cell.number, numbers[Path((*parts[:depth], Length()))], part.index)
 
 
 def bit_width(protocol: Protocol, further: Iterable[Expr] = ()) -> int:

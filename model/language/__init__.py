@@ -41,7 +41,7 @@ from tidegauge.model.language.containers import MapValue, RecordValue, SequenceV
 from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Record, Scalarset, Sequence, Set
 from tidegauge.model.language.draft import require
 from tidegauge.model.language.evaluate import apply, evaluate, step_text, successors
-from tidegauge.model.language.marks import action, always_reachable, invariant, progress, reachable, terminal
+from tidegauge.model.language.marks import action, always_reachable, invariant, lemma, progress, reachable, terminal
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.quantifiers import all_of, any_of, count, first, implies, maximum, minimum, where
 from tidegauge.model.language.runs import always_eventually, eventually_always, leads_to
@@ -84,6 +84,7 @@ __all__ = [
     "implies",
     "invariant",
     "leads_to",
+    "lemma",
     "maximum",
     "minimum",
     "none",

@@ -45,6 +45,7 @@ class Role(enum.Enum):
     TERMINAL = "@terminal"
     ALWAYS_REACHABLE = "@always_reachable"
     PROGRESS = "@progress"
+    LEMMA = "@lemma"
 
     @property
     def is_about_runs(self) -> bool:
@@ -143,6 +144,12 @@ def _fairness(fair: object, **further: object) -> Fairness | None:
 def invariant(function: Function) -> PredicateFunction:
     """Mark a function of the state as a promise: true in every reachable state."""
     return PredicateFunction(function)
+
+
+def lemma(function: Function) -> PredicateFunction:
+    """Mark a function of the state as a helper invariant for proofs. It is used only where it is proved inductive, so a
+    wrong lemma can cost a proof but never change a verdict."""
+    return PredicateFunction(function, Role.LEMMA)
 
 
 def reachable(function: Function) -> PredicateFunction:

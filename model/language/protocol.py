@@ -7,12 +7,10 @@ parameters fixed is a *step*: a guard and updates, all over the cells of the sta
 
 from __future__ import annotations
 
-import enum
 import hashlib
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import TypeAlias
 
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language.domains import (
@@ -20,8 +18,6 @@ from tidegauge.model.language.domains import (
     Key,
     Map,
     Option,
-    Part,
-    Path,
     Record,
     Scalar,
     Scalarset,
@@ -30,186 +26,53 @@ from tidegauge.model.language.domains import (
 )
 from tidegauge.model.language.domains import Sequence as SequenceDomain
 from tidegauge.model.language.drawing import Drawer
-from tidegauge.model.language.expr import TRUE, Expr, Op, conjunction, disjunction, read, walk
+from tidegauge.model.language.expr import Expr, Op, disjunction, walk
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.sequence_diagram import StepDrawer
+from tidegauge.model.language.parts import (
+    Action,
+    Cell,
+    Choice,
+    Condition,
+    Course,
+    Fairness,
+    Parameter,
+    Permutation,
+    Predicate,
+    ProgressPromise,
+    State,
+    Step,
+    Teller,
+    Update,
+)
 
-State: TypeAlias = tuple[int, ...]
-
-#: Told of a step: the state before, the state after, and the parameters by name, all as readers see them.
-Teller: TypeAlias = "Callable[..., str]"
+__all__ = [
+    "NO_DEADLOCK",
+    "PREDICATE_LIMIT",
+    "STEP_LIMIT",
+    "Action",
+    "Cell",
+    "Choice",
+    "Condition",
+    "Course",
+    "Fairness",
+    "Parameter",
+    "Permutation",
+    "Predicate",
+    "ProgressPromise",
+    "Protocol",
+    "State",
+    "Step",
+    "Teller",
+    "Update",
+    "cells_of",
+    "scalars_of",
+]
 
 STEP_LIMIT = 65_535  # a step's number is stored in 16 bits
 PREDICATE_LIMIT = 64  # one bit of a machine word for each
 
 #: The invariant that every protocol has, and that is checked if somebody asks for it.
 NO_DEADLOCK = "NoDeadlock"
-
-
-@dataclass(frozen=True, slots=True)
-class Cell:
-    """One scalar of the state; its number is its place in the tuple."""
-
-    number: int
-    path: Path
-    domain: Scalar
-
-    def read(self) -> Expr:
-        return read(self.number, self.domain.sort, self.domain.low, self.domain.high)
-
-
-@dataclass(frozen=True, slots=True)
-class Condition:
-    """One conjunct of a guard, and the line that requires it. `formula` keeps what it was made of, if that is known."""
-
-    expr: Expr
-    place: SourceLocation | None
-    formula: Formula | None = field(default=None, compare=False, repr=False)
-
-
-@dataclass(frozen=True, slots=True)
-class Choice:
-    """The condition of a `where` that an action has gone through, the line of the call, and what tells it from others
-    on that line: where its code stands, and which case it is of several."""
-
-    expr: Expr
-    place: SourceLocation | None
-    site: tuple[int, int]
-
-
-@dataclass(frozen=True, slots=True)
-class Update:
-    """The new value of one cell. `proved` says that ranges show it inside the cell's domain; otherwise every lowering
-    checks it whenever the step is taken."""
-
-    cell: int
-    value: Expr
-    place: SourceLocation | None
-    proved: bool
-
-
-@dataclass(frozen=True, slots=True)
-class Step:
-    """An action with its parameters fixed (`arguments` are codes, in the order of the action's parameters). Where its
-    action is fair only under a condition, `fair_where` is that condition. `choices` are what its values hang on, for
-    those who want to know which of them are ever made."""
-
-    number: int
-    action: str
-    arguments: tuple[int, ...]
-    guard: tuple[Condition, ...]
-    updates: tuple[Update, ...]
-    fair_where: Expr = TRUE
-    choices: tuple[Choice, ...] = field(default=(), compare=False, repr=False)
-
-    @property
-    def enabled(self) -> Expr:
-        """The whole guard."""
-        return conjunction(condition.expr for condition in self.guard)
-
-    def expressions(self) -> Iterator[Expr]:
-        """What its guard and its updates consist of."""
-        yield from (condition.expr for condition in self.guard)
-        yield from (update.value for update in self.updates)
-
-
-@dataclass(frozen=True, slots=True)
-class Parameter:
-    """One parameter of an action, and what it ranges over."""
-
-    name: str
-    domain: Scalar
-
-
-class Fairness(enum.Enum):
-    """What is expected of an action that the system takes by itself: that it is taken sooner or later if it can be
-    taken from some moment on (weak), or if it can be taken again and again (strong)."""
-
-    WEAK = "weak"
-    STRONG = "strong"
-
-
-@dataclass(frozen=True, slots=True)
-class Action:
-    """`possible` is false when no choice of the parameters makes sense at these bounds (one replica has no peer);
-    such an action has no steps, and nobody is warned that it is never enabled. `fairness` is none for what nobody can
-    expect to happen; else that is expected for each choice of the parameters in `fair_each`, none for all of them."""
-
-    name: str
-    parameters: tuple[Parameter, ...]
-    possible: bool
-    place: SourceLocation | None
-    summary: str
-    tells: Teller | None = field(default=None, compare=False)
-    draws: StepDrawer | None = field(default=None, compare=False)
-    fairness: Fairness | None = None
-    fair_each: tuple[str, ...] | None = None
-
-    def waited_for(self, step: Step) -> tuple[int, ...]:
-        """What tells a step of this action from those that would do as well."""
-        pairs = zip(self.parameters, step.arguments, strict=True)
-        return tuple(code for each, code in pairs if self.fair_each is None or each.name in self.fair_each)
-
-
-@dataclass(frozen=True, slots=True)
-class Predicate:
-    """An invariant (must be true in every reachable state) or a witness (must be true in some)."""
-
-    name: str
-    formula: Formula
-    place: SourceLocation | None
-    summary: str
-
-    @property
-    def expr(self) -> Expr:
-        return self.formula.expr
-
-
-class Course(enum.Enum):
-    """How a goal is to be met by runs."""
-
-    ALWAYS_REACHABLE = "always reachable"  # from every state some way leads to it, whether or not anybody goes it
-    LEADS_TO = "leads to"  # after the premise, sooner or later
-    ALWAYS_EVENTUALLY = "always eventually"  # again and again
-    EVENTUALLY_ALWAYS = "eventually always"  # from some moment on for ever
-
-
-@dataclass(frozen=True, slots=True)
-class ProgressPromise(Predicate):
-    """A promise about what comes: `formula` is the goal. A counterexample ends in a state without it: one from which
-    it cannot be reached, or one to which a fair run comes back for ever.
-
-    `undisturbed`: of runs that from some moment on consist of what the system does by itself."""
-
-    course: Course
-    premise: Formula | None = None
-    undisturbed: bool = False
-
-    @property
-    def wants_fairness(self) -> bool:
-        """Whether it speaks of runs, and not only of ways."""
-        return self.course is not Course.ALWAYS_REACHABLE
-
-
-@dataclass(frozen=True, slots=True)
-class Permutation:
-    """Members of one scalarset change names: member `i` becomes `image[i]`."""
-
-    scalarset: str
-    image: tuple[int, ...]
-
-    def code(self, domain: Scalar, code: int) -> int:
-        """What a value of `domain` becomes."""
-        named = domain.without_none
-        touched = isinstance(named, Scalarset) and named.name == self.scalarset and code >= 0
-        return self.image[code] if touched else code
-
-    def path(self, path: Path) -> Path:
-        """Where the cell at `path` goes."""
-        return Path(tuple(self._part(part) for part in path.parts))
-
-    def _part(self, part: Part) -> Part:
-        return Key(part.domain, self.code(part.domain, part.code)) if isinstance(part, Key) else part
 
 
 @dataclass(frozen=True)
@@ -230,6 +93,21 @@ class Protocol:
     terminal: tuple[Predicate, ...] = ()
     progress: tuple[ProgressPromise, ...] = ()
     goes_on: bool = False
+    lemma_sources: tuple[Callable[[], Predicate], ...] = field(default=(), compare=False, repr=False)
+
+    @cached_property
+    def lemmas(self) -> tuple[Predicate, ...]:
+        """Untrusted helper invariants for proofs. They are staged on first use, so a plain search does not pay for
+        them, and they are no part of the content hash. Raises `ModelError` if one is not well formed."""
+        lemmas = tuple(stage() for stage in self.lemma_sources)
+        taken = {NO_DEADLOCK, *(each.name for each in (*self.invariants, *self.witnesses, *self.progress))}
+        for each in lemmas:
+            if each.name in taken:
+                what = f"{self.name} already has a lemma, invariant or witness named {each.name!r}"
+                raise ModelError(what, where=each.place, instead="Rename one of them")
+            taken.add(each.name)
+        self._check_reads(each.expr for each in lemmas)
+        return lemmas
 
     @cached_property
     def cells(self) -> tuple[Cell, ...]:
@@ -345,7 +223,7 @@ class Protocol:
             self._check_step(step)
         for predicate in (*self.invariants, *self.witnesses, *self.progress):
             _check_expression(predicate.expr, "bool", predicate.name, predicate.place)
-        self._check_reads()
+        self._check_reads(self.expressions())
         self._check_initial()
 
     def _check_names(self) -> None:
@@ -385,9 +263,9 @@ class Protocol:
         for update in step.updates:
             _check_expression(update.value, self.cells[update.cell].domain.sort, step.action, update.place)
 
-    def _check_reads(self) -> None:
+    def _check_reads(self, roots: Iterator[Expr]) -> None:
         known = {cell.read() for cell in self.cells}
-        for node in walk(self.expressions()):
+        for node in walk(roots):
             if node.op is Op.READ and node not in known:
                 raise ModelError(
                     f"{self.name} reads cell {node.value}, of type {node.sort}, which it does not have",

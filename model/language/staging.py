@@ -10,10 +10,10 @@ from __future__ import annotations
 
 import inspect
 import math
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cache, cached_property, partial
 from typing import Any, TypeVar
 
 from tidegauge.model.errors import ModelError, reason_of
@@ -94,6 +94,7 @@ def protocol(
     mechanisms: Mapping[str, object] | None = None,
     draws_state: Drawer | None = None,
     goes_on: bool = False,
+    lemmas: Iterable[PredicateFunction] = (),
 ) -> Protocol:
     """Stage a protocol.
 
@@ -103,6 +104,7 @@ def protocol(
     `domains` are the names that annotations of parameters may use beside those their module defines.
     `draws_state(snapshot)` gives the lanes that pictures of a state consist of (`tidegauge.model.language.drawing`).
     One that `goes_on` never stops while some step changes anything, fair or not.
+    `lemmas` are helper invariants for proofs; they are staged when `Protocol.lemmas` is first read.
     Raises `ModelError`, with the line, for whatever is not well formed.
     """
     _want_listable(variables)
@@ -123,6 +125,7 @@ def protocol(
         terminal=_stage_predicates(stage, terminal, "@terminal"),
         progress=_stage_progress(stage, progress, goes_on),
         goes_on=goes_on,
+        lemma_sources=_deferred(stage, lemmas),
     )
     result.check()
     want_tellable(result)
@@ -137,21 +140,24 @@ def _want_listable(variables: Mapping[str, Domain]) -> None:
             raise ModelError(what, where=here(), instead="Use smaller domains for its keys, members or places")
 
 
-def adding(to: Protocol, marked: Sequence[PredicateFunction]) -> Protocol:
-    """A staged protocol with more promises, witnesses and terminal states, all of which look at its state and ask for
-    no mechanism."""
+def adding(
+    to: Protocol, marked: Sequence[PredicateFunction], mechanisms: Mapping[str, object] | None = None
+) -> Protocol:
+    """A staged protocol with more properties, lemmas, witnesses and terminal states, which may ask for the given
+    `mechanisms`."""
 
     def of(*roles: Role) -> Iterator[PredicateFunction]:
         return (function for function in marked if function.role in roles)
 
     staged = Staged(to.cells, list(to.actions), list(to.steps), complete=True)
-    stage = _Stage(Record(**to.variables), {}, {}, staged)
+    stage = _Stage(Record(**to.variables), {}, mechanisms or {}, staged)
     result = replace(
         to,
         invariants=(*to.invariants, *_stage_predicates(stage, of(Role.INVARIANT), "@invariant")),
         witnesses=(*to.witnesses, *_stage_predicates(stage, of(Role.WITNESS), "@reachable")),
         terminal=(*to.terminal, *_stage_predicates(stage, of(Role.TERMINAL), "@terminal")),
         progress=(*to.progress, *_stage_progress(stage, of(Role.ALWAYS_REACHABLE, Role.PROGRESS), to.goes_on)),
+        lemma_sources=(*to.lemma_sources, *_deferred(stage, of(Role.LEMMA))),
     )
     result.check()
     return result
@@ -315,6 +321,11 @@ def _located(function: Function) -> Iterator[None]:
 
 def _stage_predicates(stage: _Stage, functions: Iterable[PredicateFunction], mark: str) -> tuple[Predicate, ...]:
     return tuple(_stage_predicate(stage, _marked(function, PredicateFunction, mark)) for function in functions)
+
+
+def _deferred(stage: _Stage, lemmas: Iterable[PredicateFunction]) -> tuple[Callable[[], Predicate], ...]:
+    """Each lemma is staged once, however many copies of the protocol ask for it."""
+    return tuple(cache(partial(_stage_predicate, stage, _marked(each, PredicateFunction, "@lemma"))) for each in lemmas)
 
 
 def _stage_predicate(stage: _Stage, marked: PredicateFunction) -> Predicate:

@@ -1,0 +1,32 @@
+"""What a solver says about a claim."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TypeAlias
+
+from tidegauge.model.language.protocol import State
+
+
+@dataclass(frozen=True, slots=True)
+class Proved:
+    """The claim holds in every state asked about."""
+
+
+@dataclass(frozen=True, slots=True)
+class Refuted:
+    """The claim is false in `state`, says the solver; believe it when the evaluator says so too."""
+
+    state: State
+
+
+@dataclass(frozen=True, slots=True)
+class Unknown:
+    """Neither, for example because the budget ran out."""
+
+    reason: str
+
+
+BUDGET_SPENT = "the budget is spent"
+
+Answer: TypeAlias = Proved | Refuted | Unknown

@@ -1,0 +1,215 @@
+"""Boolean circuits with structural hashing, and bounded integers over them in the order encoding.
+
+A literal is a signed gate number, as in DIMACS: `-x` is the negation of `x`. Equal gates get the same number, so many
+claims are `TRUE` before any solver sees them.
+
+    >>> circuit = Circuit()
+    >>> x = circuit.integer(0, 3)
+    >>> circuit.equal(circuit.add(x, constant(0)), x) == TRUE
+    True
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterable, Iterator
+from typing import Final, NamedTuple, TypeAlias
+
+from tidegauge.model.errors import ModelError
+
+Literal: TypeAlias = int
+TRUE: Final = 1
+FALSE: Final = -1
+
+#: A gate is its kind followed by its arguments. An `INPUT` is free, except that it implies its one argument.
+Gate: TypeAlias = tuple[int, ...]
+INPUT: Final = 0
+AND: Final = 1
+IF: Final = 2
+
+#: The encoding takes a literal for each value of a number, and a gate for each pair of values in a sum or product.
+MOST_VALUES: Final = 4_096
+MOST_PAIRS: Final = 250_000
+
+
+class TooWide(ModelError):
+    """A number has too many values for the order encoding."""
+
+
+class Integer(NamedTuple):
+    """A number: its possible `values`, ascending, and for each the literal that says it is at least that value."""
+
+    values: tuple[int, ...]
+    thresholds: tuple[Literal, ...]
+
+    def at_least(self, value: int) -> Literal:
+        index = bisect_left(self.values, value)
+        return self.thresholds[index] if index < len(self.values) else FALSE
+
+    def rungs(self) -> Iterator[tuple[int, Literal]]:
+        """Each value with its threshold."""
+        return zip(self.values, self.thresholds, strict=True)
+
+    def negated(self) -> Integer:
+        return Integer(tuple(-v for v in reversed(self.values)), (TRUE, *(-t for t in self.thresholds[:0:-1])))
+
+
+def constant(value: int) -> Integer:
+    return Integer((value,), (TRUE,))
+
+
+def zero_or_one(literal: Literal) -> Integer:
+    return _integer([0, 1], [TRUE, literal])
+
+
+def _integer(values: list[int], thresholds: list[Literal]) -> Integer:
+    """Leaves out a value whose threshold is also that of the next: the number cannot have it."""
+    thresholds.append(FALSE)
+    kept = [i for i in range(len(values)) if thresholds[i] != thresholds[i + 1]]
+    return Integer(tuple([values[i] for i in kept]), tuple([thresholds[i] for i in kept]))
+
+
+class Circuit:
+    """Makes literals and integers. `gates[n]` defines the literal `n`."""
+
+    def __init__(self) -> None:
+        self.gates: list[Gate] = [(), (AND,)]
+        self._numbers: dict[Gate, Literal] = {}
+        self._comparisons: dict[tuple[Integer, Integer], Literal] = {}
+
+    def variable(self, implying: Literal = TRUE) -> Literal:
+        """A new free literal, which can be true only where `implying` is."""
+        self.gates.append((INPUT, implying))
+        return len(self.gates) - 1
+
+    def _gate(self, gate: Gate) -> Literal:
+        number = self._numbers.get(gate)
+        if number is None:
+            number = self._numbers[gate] = len(self.gates)
+            self.gates.append(gate)
+        return number
+
+    def both(self, left: Literal, right: Literal) -> Literal:
+        if left in (TRUE, right):
+            return right
+        if right == TRUE:
+            return left
+        if left in (FALSE, -right) or right == FALSE:
+            return FALSE
+        return self._gate((AND, left, right) if left < right else (AND, right, left))
+
+    def all_of(self, literals: Iterable[Literal]) -> Literal:
+        parts = {TRUE, *literals}
+        for part in parts:
+            if -part in parts:
+                return FALSE
+        parts.remove(TRUE)
+        if len(parts) < 2:
+            return parts.pop() if parts else TRUE
+        return self._gate((AND, *sorted(parts)))
+
+    def any_of(self, literals: Iterable[Literal]) -> Literal:
+        return -self.all_of([-literal for literal in literals])
+
+    def implies(self, premise: Literal, conclusion: Literal) -> Literal:
+        return -self.both(premise, -conclusion)
+
+    def iff(self, left: Literal, right: Literal) -> Literal:
+        return self.both(self.implies(left, right), self.implies(right, left))
+
+    def where(self, condition: Literal, then: Literal, otherwise: Literal) -> Literal:
+        if condition < 0:
+            condition, then, otherwise = -condition, otherwise, then
+        if condition == TRUE or then == otherwise:
+            return then
+        if then in (TRUE, condition):
+            return -self.both(-condition, -otherwise)
+        if then in (FALSE, -condition):
+            return self.both(-condition, otherwise)
+        if otherwise in (TRUE, -condition):
+            return -self.both(condition, -then)
+        if otherwise in (FALSE, condition):
+            return self.both(condition, then)
+        if then < 0:
+            return -self._gate((IF, condition, -then, -otherwise))
+        return self._gate((IF, condition, then, otherwise))
+
+    def conjuncts(self, literal: Literal) -> list[Literal]:
+        """Literals whose conjunction is `literal`, none of them a conjunction itself."""
+        found, seen, stack = [], set(), [literal]
+        while stack:
+            part = stack.pop()
+            if part not in seen:
+                seen.add(part)
+                if part > 0 and self.gates[part][0] == AND:
+                    stack.extend(self.gates[part][1:])
+                else:
+                    found.append(part)
+        return sorted(found, key=abs)
+
+    # Integers
+
+    def integer(self, low: int, high: int, name: str = "a number") -> Integer:
+        """A new free number in `low..high`. Raises `TooWide`."""
+        if high - low >= MOST_VALUES:
+            what = f"{name} has {high - low + 1:,} values, and a proof can encode at most {MOST_VALUES:,}"
+            raise TooWide(what, instead="Use a smaller range")
+        thresholds = [TRUE]
+        for _ in range(low, high):
+            thresholds.append(self.variable(thresholds[-1]))
+        return Integer(tuple(range(low, high + 1)), tuple(thresholds))
+
+    def at_most(self, left: Integer, right: Integer) -> Literal:
+        if len(left.values) == 1:
+            return right.at_least(left.values[0])
+        if len(right.values) == 1:
+            return -left.at_least(right.values[0] + 1)
+        known = self._comparisons.get((left, right))
+        if known is None:
+            known = self.all_of([-self.both(reached, -right.at_least(value)) for value, reached in left.rungs()])
+            self._comparisons[left, right] = known
+        return known
+
+    def equal(self, left: Integer, right: Integer) -> Literal:
+        return self.both(self.at_most(left, right), self.at_most(right, left))
+
+    def within(self, number: Integer, low: int, high: int) -> Literal:
+        return self.both(number.at_least(low), -number.at_least(high + 1))
+
+    def choose(self, condition: Literal, then: Integer, otherwise: Integer) -> Integer:
+        if condition == TRUE or then == otherwise:
+            return then
+        if condition == FALSE:
+            return otherwise
+        values = sorted({*then.values, *otherwise.values})
+        return _integer(values, [self.where(condition, then.at_least(v), otherwise.at_least(v)) for v in values])
+
+    def add(self, left: Integer, right: Integer) -> Integer:
+        """Raises `TooWide`."""
+        if len(left.values) > len(right.values):
+            left, right = right, left
+        if len(left.values) == 1:
+            return Integer(tuple(value + left.values[0] for value in right.values), right.thresholds)
+        _want_few(len(left.values) * len(right.values))
+        sums = sorted({a + b for a in left.values for b in right.values})
+        _want_few(len(left.values) * len(sums))
+        ways = ([self.both(reached, right.at_least(total - a)) for a, reached in left.rungs()] for total in sums)
+        return _integer(sums, [self.any_of(each) for each in ways])
+
+    def multiply(self, left: Integer, right: Integer) -> Integer:
+        """Raises `TooWide`."""
+        _want_few(len(left.values) * len(right.values))
+        ways: dict[int, list[Literal]] = {}
+        for a in left.values:
+            for b in right.values:
+                ways.setdefault(a * b, []).append(self.both(self.within(left, a, a), self.within(right, b, b)))
+        products, falling = sorted(ways), [FALSE]
+        for product in products[:0:-1]:
+            falling.append(self.any_of((falling[-1], *ways[product])))
+        return _integer(products, [TRUE, *falling[:0:-1]])
+
+
+def _want_few(pairs: int) -> None:
+    if pairs > MOST_PAIRS:
+        what = f"a sum or product has {pairs:,} cases, and a proof can encode at most {MOST_PAIRS:,}"
+        raise TooWide(what, instead="Use smaller ranges")

@@ -1,0 +1,44 @@
+"""The normal form of sequences: every place beyond the length holds the lowest value."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.domains import Length, Path, Slot
+from tidegauge.model.language.protocol import Cell, Protocol
+
+
+@dataclass(frozen=True, slots=True)
+class SequencePlace:
+    """A cell that belongs to place `index` of a sequence: in use if index < the value of the cell `length`."""
+
+    cell: int
+    length: int
+    index: int
+
+
+def sequence_places(protocol: Protocol) -> Iterator[SequencePlace]:
+    """Each cell of each place of each sequence; a sequence within a sequence gives its cells twice."""
+    return _places(protocol.cells)
+
+
+def _places(cells: Sequence[Cell]) -> Iterator[SequencePlace]:
+    numbers = {cell.path: cell.number for cell in cells}
+    for cell in cells:
+        parts = cell.path.parts
+        for depth, part in enumerate(parts):
+            if isinstance(part, Slot):
+                yield SequencePlace(cell.number, numbers[Path((*parts[:depth], Length()))], part.index)
+
+
+def normal_form(cells: Sequence[Cell]) -> ex.Expr:
+    """The condition that every sequence among these cells is in normal form."""
+
+    def used_or_lowest(place: SequencePlace) -> ex.Expr:
+        cell = cells[place.cell]
+        used = ex.less(ex.constant(place.index), cells[place.length].read())
+        return ex.disjunction((used, ex.equal(cell.read(), ex.constant(cell.domain.low, cell.domain.sort))))
+
+    return ex.conjunction(map(used_or_lowest, _places(cells)))

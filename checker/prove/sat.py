@@ -1,0 +1,117 @@
+"""An incremental SAT solver over a circuit. The only importer of python-sat, which provides CaDiCaL."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Final, Self
+
+import pysolvers
+from pysat.solvers import Cadical195
+
+from tidegauge.checker.limits import want_time
+from tidegauge.checker.prove.answers import BUDGET_SPENT, Answer, Proved, Refuted, Unknown
+from tidegauge.checker.prove.circuit import AND, IF, TRUE, Literal
+from tidegauge.checker.prove.symbolic import Symbolic
+from tidegauge.model.language.protocol import State
+
+#: Conflicts for one question. Unlike seconds, they are the same on every machine.
+BUDGET: Final = 1_000_000
+
+#: Conflicts between two chances for Python to notice Ctrl-C or the time limit.
+_SLICE: Final = 4_000
+
+
+class SatSolver:
+    """Proves literals for every value of `state`, which `symbolic.arbitrary` has made. Only the gates below what is
+    assumed or asked become clauses. Use it in a `with` block, which frees the solver's memory."""
+
+    def __init__(self, state: Symbolic, budget: int = BUDGET) -> None:
+        self._state = state
+        self._circuit = state.circuit
+        self._budget = budget
+        self._solver = Cadical195()
+        self._names: dict[Literal, int] = {}  # the solver's literals, numbered without gaps
+        self._known = {TRUE}
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._solver.delete()
+
+    def assume(self, *literals: Literal) -> None:
+        """Take these for granted from now on. This is faster than `assuming` them in each question."""
+        for literal in literals:
+            for part in self._circuit.conjuncts(literal):
+                if part not in self._known:
+                    self._known.add(part)
+                    self._solver.add_clause([self._loaded(part)])
+
+    def prove(self, claim: Literal, assuming: Iterable[Literal] = ()) -> Answer:
+        """Whether the claim holds wherever the assumptions do. A proved claim is remembered for later questions."""
+        premises = [each for each in assuming if each not in self._known]
+        if claim in self._known or claim in premises:
+            return Proved()
+        question = [self._loaded(each) for each in (*premises, -claim)]
+        is_refuted = self._satisfiable(question)
+        if is_refuted is None:
+            return Unknown(BUDGET_SPENT)
+        if is_refuted:
+            return Refuted(self._model())
+        self._solver.add_clause([-each for each in question])
+        if not premises:
+            self._known.add(claim)
+        return Proved()
+
+    def prove_each(self, claim: Literal, assuming: Iterable[Literal] = ()) -> Answer:
+        """`prove`, one conjunct at a time, each with the whole budget: much faster for a large conjunction."""
+        premises = tuple(assuming)
+        for part in self._circuit.conjuncts(claim):
+            if not isinstance(answer := self.prove(part, premises), Proved):
+                return answer
+        return Proved()
+
+    def _satisfiable(self, question: list[int]) -> bool | None:
+        for spent in range(0, self._budget, _SLICE):
+            want_time()
+            self._solver.conf_budget(min(_SLICE, self._budget - spent))
+            # Not solve_limited: that takes over SIGINT, and jumps out of the solver's C++ code on Ctrl-C.
+            if status := pysolvers.cadical195_solve_lim(self._solver.cadical, question, 0):
+                return bool(status > 0)
+        return None
+
+    def _model(self) -> State:
+        """Inputs that the solver has never seen are false, which breaks none of their implications."""
+        true = set(pysolvers.cadical195_model(self._solver.cadical) or ())
+        return tuple(
+            number.values[sum(self._names.get(each) in true for each in number.thresholds[1:])]
+            for number in self._state.values
+        )
+
+    def _loaded(self, root: Literal) -> int:
+        """The solver's name for a literal, once it has the clauses of all gates below."""
+        names, gates = self._names, self._circuit.gates
+        new, stack = set(), [abs(root)]
+        while stack:
+            number = stack.pop()
+            if number not in names and number not in new:
+                new.add(number)
+                stack.extend(map(abs, gates[number][1:]))
+        add, solver = pysolvers.cadical195_add_cl, self._solver.cadical
+        for number in sorted(new):
+            out = len(names) // 2 + 1
+            names[number], names[-number] = out, -out
+            gate = gates[number]
+            args = [names[arg] for arg in gate[1:]]
+            if gate[0] == IF:
+                condition, then, otherwise = args
+                for sign in (1, -1):
+                    add(solver, (-condition, -sign * then, sign * out))
+                    add(solver, (condition, -sign * otherwise, sign * out))
+                    add(solver, (-sign * then, -sign * otherwise, sign * out))  # redundant, but it propagates
+                continue
+            for arg in args:
+                add(solver, (-out, arg))
+            if gate[0] == AND:
+                add(solver, [out, *[-arg for arg in args]])
+        return names[root]

@@ -1,0 +1,135 @@
+"""The SAT lowering: states whose cells are integers of a circuit, and expressions evaluated in them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Any, assert_never
+
+from tidegauge.checker.prove.circuit import FALSE, TRUE, Circuit, Integer, Literal, constant, zero_or_one
+from tidegauge.checker.prove.normal_form import normal_form
+from tidegauge.model.language.domains import BOOL
+from tidegauge.model.language.expr import Expr, Op
+from tidegauge.model.language.protocol import Cell, Update
+
+
+def arbitrary(cells: Sequence[Cell], circuit: Circuit | None = None) -> Symbolic:
+    """Any state in which each cell is within its domain. Raises `TooWide`."""
+    circuit = circuit or Circuit()
+    values = tuple(circuit.integer(cell.domain.low, cell.domain.high, str(cell.path)) for cell in cells)
+    return Symbolic(circuit, cells, values)
+
+
+class Symbolic:
+    """A state with one integer of the `circuit` for each cell. An expression that reads no cell in which the state
+    differs from its `parent` is lowered there, once for all the states derived from it."""
+
+    def __init__(
+        self, circuit: Circuit, cells: Sequence[Cell], values: tuple[Integer, ...], parent: Symbolic | None = None
+    ) -> None:
+        self.circuit = circuit
+        self.cells = cells
+        self.values = values
+        self._parent = parent
+        self._changed = sum(1 << number for number in self.differing(parent)) if parent else 0
+        self._reads: dict[Expr, int] = parent._reads if parent else {}
+        self._memo: dict[Expr, Any] = {}  # a literal for a condition, an integer for anything else
+
+    def holds(self, condition: Expr) -> Literal:
+        """The literal of a condition. Raises `TooWide`."""
+        literal: Literal = self._lowered(condition)
+        return literal
+
+    def value(self, expr: Expr) -> Integer:
+        """The value of any expression; a condition is 0 or 1. Raises `TooWide`."""
+        lowered = self._lowered(expr)
+        return zero_or_one(lowered) if expr.sort == BOOL else lowered
+
+    def after(self, updates: Iterable[Update] | Mapping[int, Expr]) -> Symbolic:
+        """The state after simultaneous updates. Its values may be outside their domains: see `in_domains`."""
+        pairs = updates.items() if isinstance(updates, Mapping) else ((each.cell, each.value) for each in updates)
+        return self.with_values({cell: self.value(expr) for cell, expr in pairs})
+
+    def with_values(self, changed: Mapping[int, Integer]) -> Symbolic:
+        values = tuple(changed.get(number, old) for number, old in enumerate(self.values))
+        return self if values == self.values else Symbolic(self.circuit, self.cells, values, self)
+
+    def differing(self, other: Symbolic) -> list[int]:
+        """The cells that are not equal by construction."""
+        return [number for number, value in enumerate(self.values) if value != other.values[number]]
+
+    def same_cell(self, other: Symbolic, cell: int) -> Literal:
+        return self.circuit.equal(self.values[cell], other.values[cell])
+
+    def same_state(self, other: Symbolic) -> Literal:
+        return self.circuit.all_of(self.same_cell(other, cell) for cell in self.differing(other))
+
+    def in_domains(self) -> Literal:
+        pairs = zip(self.cells, self.values, strict=True)
+        return self.circuit.all_of(self.circuit.within(value, c.domain.low, c.domain.high) for c, value in pairs)
+
+    def in_normal_form(self) -> Literal:
+        """Unused places of sequences hold the lowest value. Assume it only if an induction certificate says so."""
+        return self.holds(normal_form(self.cells))
+
+    def _lowered(self, root: Expr) -> Any:
+        """A loop, because reading from a long sequence nests deeper than Python's stack."""
+        memo, parent, stack = self._memo, self._parent, [root]
+        if root in memo:
+            return memo[root]
+        if parent:
+            self._note_reads(root)
+        while stack:
+            node = stack.pop()
+            if node in memo:
+                continue
+            if parent and not self._reads[node] & self._changed:
+                memo[node] = parent._lowered(node)
+            elif missing := [arg for arg in node.args if arg not in memo]:
+                stack.append(node)
+                stack.extend(reversed(missing))
+            else:
+                memo[node] = self._operation(node, [memo[arg] for arg in node.args])
+        return memo[root]
+
+    def _note_reads(self, root: Expr) -> None:
+        """Record for each node below `root` the cells that it reads, one bit a cell."""
+        reads, stack = self._reads, [root]
+        while stack:
+            node = stack.pop()
+            if node in reads:
+                continue
+            if missing := [arg for arg in node.args if arg not in reads]:
+                stack += (node, *missing)
+                continue
+            bits = 1 << node.value if node.op is Op.READ else 0
+            for arg in node.args:
+                bits |= reads[arg]
+            reads[node] = bits
+
+    def _operation(self, expr: Expr, args: list[Any]) -> Literal | Integer:
+        circuit = self.circuit
+        match expr.op:
+            case Op.NOT:
+                return -int(args[0])
+            case Op.AND:
+                return circuit.all_of(args)
+            case Op.OR:
+                return circuit.any_of(args)
+            case Op.EQUAL:
+                return circuit.iff(*args) if expr.args[0].sort == BOOL else circuit.equal(*args)
+            case Op.LESS:
+                return -circuit.at_most(args[1], args[0])
+            case Op.IF:
+                return circuit.where(*args) if expr.sort == BOOL else circuit.choose(*args)
+            case Op.CONSTANT:
+                return (TRUE if expr.value else FALSE) if expr.sort == BOOL else constant(expr.value)
+            case Op.READ:
+                return self.values[expr.value].at_least(1) if expr.sort == BOOL else self.values[expr.value]
+            case Op.ADD:
+                return circuit.add(*args)
+            case Op.SUBTRACT:
+                return circuit.add(args[0], args[1].negated())
+            case Op.MULTIPLY:
+                return circuit.multiply(*args)
+            case _:
+                assert_never(expr.op)
