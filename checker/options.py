@@ -20,7 +20,7 @@ class Options:
     worth it, and find what one would. With a folder `scratch` a search keeps its states there, and goes on where the
     memory limit would end it; so it does with `checkpoint`, and can be gone on with by `resume`.
     `cluster` is the address of a Ray cluster that searches instead, `auto` for the one that runs here, or how many
-    members one has that is started for it.
+    members one has that is started for it. Without `reductions`, symmetry is the only reduction.
 
     The time runs from when the options are made, and is one for all that is done with them. `deadline` is when it is
     up, on the monotonic clock, which the processes of a machine share."""
@@ -39,6 +39,7 @@ class Options:
     resume: Path | None = None
     cluster: str | None = None
     deadline: float | None = None
+    reductions: bool = True
 
     def __post_init__(self) -> None:
         if self.time_limit is not None and self.deadline is None:

@@ -10,14 +10,17 @@ from __future__ import annotations
 import ast
 import importlib
 import inspect
+import warnings
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from types import TracebackType
 from typing import Any, Final, NoReturn
 
+from tidegauge import compat
 from tidegauge.model.errors import ModelError, SourceLocation, nearest, reason_of
 from tidegauge.model.lint import want_no_slip
+from tidegauge.model.text_files import decode_text, encoding_of
 
 #: How the name of such a file ends.
 SUFFIX: Final = ".py"
@@ -78,6 +81,7 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
     """The file as Python, with nothing in it run. Raises `ModelError`, with the line, for what it may not import or
     call, and for what would do nothing."""
     tree = _tree(path, kind, content(path, kind) if text is None else text)
+    tree = ast.fix_missing_locations(_CurrentImports(path).visit(tree))
     own_names = _defined_names(tree)
     for node in ast.walk(tree):
         _want_harmless(path, kind, node)
@@ -138,13 +142,41 @@ def line_in(file: str, traceback: TracebackType | None) -> SourceLocation | None
 
 def _tree(path: Path, kind: Kind, text: bytes) -> ast.Module:
     where = SourceLocation(str(path), 0)
+    # Python honours a coding comment by itself, but cannot read UTF-16.
+    source = decode_text(text, str(path), error=ModelError) if encoding_of(text)[0] else text
     try:
-        return ast.parse(text, filename=str(path))
+        return ast.parse(source, filename=str(path))
     except SyntaxError as error:
         what = f"the {kind.name} is not Python: {error.msg}"
         raise ModelError(what, where=SourceLocation(str(path), error.lineno or 0)) from error
     except (ValueError, RecursionError, MemoryError) as error:  # NUL bytes, or nested far too deep
         raise ModelError(f"the {kind.name} cannot be parsed as Python", where=where) from error
+
+
+@dataclass
+class _CurrentImports(ast.NodeTransformer):
+    """Rewrites imports of earlier releases, so that the rules on imports need to know today's names only."""
+
+    path: Path
+
+    def visit_ImportFrom(self, node: ast.ImportFrom) -> ast.AST | list[ast.ImportFrom]:
+        module = node.module or ""
+        in_model = not node.level and module.removeprefix("tidegauge.").startswith("model.")
+        modules = compat.current_modules(module) if in_model else []
+        if not modules:
+            return node
+        aliases = node.names
+        if aliases[0].name == "*" and modules != [module]:
+            aliases = [ast.alias(name) for name in compat.exported_names(module)]
+        imports = []
+        for alias in aliases:
+            home, name = compat.current_name(module, alias.name) or (modules[0], alias.name)
+            if (home, name) != (module, alias.name):
+                message = f"{module}.{alias.name} is deprecated; use {home}.{name}"
+                warnings.warn_explicit(message, DeprecationWarning, str(self.path), node.lineno)
+                alias = ast.alias(name, alias.asname or alias.name)
+            imports.append(ast.copy_location(ast.ImportFrom(home, [alias], 0), node))
+        return imports
 
 
 def _defined_names(tree: ast.Module) -> set[str]:

@@ -16,6 +16,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from tidegauge import compat
+
+compat.install()
+
 if TYPE_CHECKING:
     from tidegauge.checker.library import Outcome, Step, TidegaugeError, Trace, Verdict, check, load_trace
 else:

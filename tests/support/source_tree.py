@@ -35,7 +35,8 @@ def modules() -> dict[str, Path]:
     """Every module of `model` and `checker`, by its dotted name."""
     paths = (path for package in PACKAGES for path in sorted((ROOT / package).rglob("*.py")))
     return {f"tidegauge.{module_name(path.relative_to(ROOT))}": path for path in paths} | {
-        "tidegauge": ROOT / "tidegauge" / "__init__.py"
+        "tidegauge": ROOT / "tidegauge" / "__init__.py",
+        "tidegauge.compat": ROOT / "tidegauge" / "compat.py",
     }
 
 
