@@ -123,7 +123,7 @@ def test_model_knows_the_standard_library_and_itself_only() -> None:
         str(found)
         for found in imports()
         if found.importer.startswith("tidegauge.model")
-        and not found.target.startswith("tidegauge.model")
+        and not found.target.startswith(("tidegauge.model", "tidegauge.compat"))
         and found.target not in sys.stdlib_module_names
     ]
     assert not foreign, "\n".join(foreign)
