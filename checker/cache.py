@@ -11,6 +11,7 @@ from __future__ import annotations
 import contextlib
 import hashlib
 import os
+import re
 import sys
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -25,6 +26,8 @@ DIRECTORY_VARIABLE = "TIDEGAUGE_CACHE_DIR"
 _PACKAGES = ("site-packages", "dist-packages")
 _RECORD = ".dist-info"
 _DIGEST_BYTES = hashlib.sha256().digest_size
+_ROOT = Path(__file__).resolve().parent.parent
+_IMPORT = re.compile(r"^ *from (tidegauge[\w.]*) import (\([^)]*\)|.*)", re.MULTILINE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,6 +113,35 @@ def engine_hash() -> str:
     return _key_of_files({name: digest for name, digest in _sources().items() if not name.startswith("model/kafka/")})
 
 
+@cache
+def code_hash(module: str) -> str:
+    """A digest of one of tidegauge's modules and of all those it imports, directly or not: for entries that this
+    module makes, which edits elsewhere cannot change."""
+    return _key_of_files(imported_sources(module))
+
+
+def imported_sources(module: str) -> dict[str, str]:
+    """The text of a module and of its imports within tidegauge. They are scanned, since parsing would slow every
+    start; a test compares the result with the syntax trees."""
+    found: dict[str, str] = {}
+    waiting = [module]
+    while waiting:
+        name = waiting.pop()
+        if name not in found:
+            found[name] = _file_of(name).read_text(encoding="utf-8")
+            for origin, names in _IMPORT.findall(found[name]):
+                parts = [f"{origin}.{each.split()[0]}" for each in names.strip("()").split(",") if each.strip()]
+                is_package = _file_of(origin).name == "__init__.py"
+                waiting += [part if is_package and _file_of(part).is_file() else origin for part in parts]
+    return found
+
+
+@cache
+def _file_of(module: str) -> Path:
+    path = _ROOT.joinpath(*module.split(".")[1:])
+    return path / "__init__.py" if (path / "__init__.py").is_file() else path.with_suffix(".py")
+
+
 def _key_of_files(digests: Mapping[str, str]) -> str:
     return key_of(*(part for name in sorted(digests) for part in (name, digests[name])))
 
@@ -117,7 +149,7 @@ def _key_of_files(digests: Mapping[str, str]) -> str:
 @cache
 def _sources() -> Mapping[str, str]:
     """Every module, with a digest of its text."""
-    root, found = Path(__file__).resolve().parent.parent, {}
+    root, found = _ROOT, {}
     for folder, _, names in chain(os.walk(root / "model"), os.walk(root / "checker")):
         place = Path(folder).relative_to(root).as_posix()
         for name in names:

@@ -14,6 +14,7 @@ import command_line
 import pytest
 from browser import Browser, running_browser
 from hypothesis import HealthCheck, settings
+from source_tree import ROOT
 
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.model.kafka import protocol as staging
@@ -28,6 +29,15 @@ for profile, examples in (("ordinary", 25), ("thorough", 100)):
         profile, deadline=None, max_examples=examples, suppress_health_check=[HealthCheck.too_slow]
     )
 settings.load_profile("ordinary")
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _shared_search_loops(tmp_path_factory: pytest.TempPathFactory) -> None:
+    """The cache of the command tests starts empty but for the search loops, which take seconds to compile."""
+    loops, cache = ROOT / ".pytest_cache" / "loop", tmp_path_factory.getbasetemp() / "cache"
+    loops.mkdir(parents=True, exist_ok=True)
+    cache.mkdir(exist_ok=True)
+    (cache / "loop").symlink_to(loops)
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ from typing import Final
 
 from llvmlite import ir
 
-from tidegauge.checker.cache import Cache, source_hash
+from tidegauge.checker.cache import Cache, code_hash
 from tidegauge.checker.compile.expressions import WORD, Emitter, number_type, word
 from tidegauge.checker.compile.loops import loop, state_at
 from tidegauge.checker.compile.packing import Packing
@@ -43,7 +43,7 @@ def compile_truths(packing: Packing, conditions: Sequence[Expr], cache: Cache) -
     module = ir.Module(NAME)
     _emit(module, packing, conditions)
     text = str(module)
-    content, _ = kept_object(cache, CACHE_KIND, (text, source_hash()), lambda: text)
+    content, _ = kept_object(cache, CACHE_KIND, (text, code_hash(__name__)), lambda: text)
     loaded = load_object(content, [NAME])
     return NativeTruths(packing.words, len(conditions), loaded.addresses[NAME], loaded)
 

@@ -23,7 +23,7 @@ from dataclasses import dataclass, field
 from itertools import combinations
 from typing import TypeAlias
 
-from tidegauge.checker.cache import NO_CACHE, Cache, key_of, source_hash, version_of
+from tidegauge.checker.cache import NO_CACHE, Cache, code_hash, key_of, version_of
 from tidegauge.checker.prove.certificate import (
     _SEAL,
     Attempt,
@@ -146,7 +146,12 @@ def _key(protocol: Protocol, budget: int) -> str:
     """Depends on the protocol, on what its actions' parameters range over, on this tool's sources and on z3."""
     domains = [str((action.name, action.parameters)) for action in protocol.actions]
     return key_of(
-        protocol.content_hash, str(protocol.scalarsets), *domains, source_hash(), version_of("z3-solver"), str(budget)
+        protocol.content_hash,
+        str(protocol.scalarsets),
+        *domains,
+        code_hash(__name__),
+        version_of("z3-solver"),
+        str(budget),
     )
 
 

@@ -12,20 +12,19 @@ import pytest
 from small_systems import counters
 from source_tree import ROOT
 
-from tidegauge.checker.cache import NO_CACHE, Cache, version_of
+from tidegauge.checker.cache import NO_CACHE, Cache
 from tidegauge.checker.explore import search_loop as module
 from tidegauge.checker.explore.breadth_first import explore
 from tidegauge.checker.explore.search_loop import CACHE_KIND, compiled, search_loop
-from tidegauge.checker.explore.written_loops import MODULES, WIDTHS, text_to_write, written_loop
 
 
 def loaded_anew(cache: Cache, monkeypatch: pytest.MonkeyPatch) -> int:
     """Load the loop for one word as a new process would; how often it was compiled for that."""
     compilations: list[int] = []
 
-    def counted(words: int, module: str, written: str | None) -> bytes:
+    def counted(words: int, module: str) -> bytes:
         compilations.append(words)
-        return compiled(words, module, written)
+        return compiled(words, module)
 
     monkeypatch.setattr(module, "compiled", counted)
     search_loop.cache_clear()
@@ -60,31 +59,21 @@ def test_a_damaged_one_is_compiled_again(tmp_path: Path, monkeypatch: pytest.Mon
     assert [loaded_anew(cache, monkeypatch) for _ in range(2)] == [1, 0]
 
 
-@pytest.mark.parametrize("part", ["source_hash", "machine"])
+@pytest.mark.parametrize("part", ["code_hash", "machine"])
 def test_one_made_elsewhere_is_not_used(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, part: str) -> None:
     cache = Cache(tmp_path)
-    monkeypatch.setattr(module, "written_loop", lambda *_: None)
     assert loaded_anew(cache, monkeypatch) == 1
-    monkeypatch.setattr(module, part, lambda: "another")
+    monkeypatch.setattr(module, part, lambda *_: "another")
     assert loaded_anew(cache, monkeypatch) == 1
 
 
-@pytest.mark.parametrize(("words", "needed"), [(2, False), (WIDTHS.stop, True)])
-def test_numba_is_needed_once_at_most(tmp_path: Path, words: int, needed: bool) -> None:
+def test_numba_is_needed_once_at_most(tmp_path: Path) -> None:
     program = (
         "import sys; from tidegauge.checker.explore.search_loop import search_loop\n"
         "from tidegauge.checker.cache import user_cache\n"
-        f"search_loop({words}, user_cache()); print('numba' in sys.modules)"
+        "search_loop(2, user_cache()); print('numba' in sys.modules)"
     )
-    assert [told_by_a_new_process(program, tmp_path) for _ in range(2)] == [[str(needed)], ["False"]]
-
-
-def test_what_is_written_down_is_what_the_kernels_say() -> None:
-    """After a change of theirs: make loops. (Other releases of numba and LLVM word it otherwise.)"""
-    assert all(written_loop(each, words) for each in MODULES for words in WIDTHS)
-    tested = (ROOT / "constraints.txt").read_text(encoding="utf-8").splitlines()
-    if {f"{name}=={version_of(name)}" for name in ("llvmlite", "numba")} <= set(tested):
-        assert all(written_loop(each, 3) == text_to_write(each, 3) for each in MODULES)
+    assert [told_by_a_new_process(program, tmp_path) for _ in range(2)] == [["True"], ["False"]]
 
 
 def test_every_process_makes_the_same(tmp_path: Path) -> None:

@@ -6,8 +6,9 @@ import os
 from pathlib import Path
 
 import pytest
+from source_tree import imports, modules
 
-from tidegauge.checker.cache import NO_CACHE, Cache, key_of, source_hash, user_cache
+from tidegauge.checker.cache import NO_CACHE, Cache, imported_sources, key_of, source_hash, user_cache
 
 
 def test_what_was_stored_is_found(tmp_path: Path) -> None:
@@ -118,3 +119,12 @@ def test_keys_depend_on_each_part() -> None:
 def test_the_source_hash_is_a_key() -> None:
     assert source_hash() == source_hash()
     assert len(source_hash()) == len(key_of())
+
+
+def test_a_code_hash_covers_every_import_and_not_the_reports() -> None:
+    makers = [name for name, path in modules().items() if "code_hash(__name__)" in path.read_text(encoding="utf-8")]
+    assert makers
+    for maker in (*makers, *(name for name in modules() if name.endswith("kernels"))):
+        covered = imported_sources(maker).keys()
+        assert {each.target for each in imports() if each.importer in covered and each.target in modules()} <= covered
+        assert not [name for name in covered if ".report." in name]
