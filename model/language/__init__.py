@@ -44,6 +44,8 @@ from tidegauge.model.language.evaluate import apply, evaluate, step_text, succes
 from tidegauge.model.language.marks import action, always_reachable, invariant, lemma, progress, reachable, terminal
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.quantifiers import all_of, any_of, count, first, implies, maximum, minimum, where
+from tidegauge.model.language.reductions import late, normaliser, renaming
+from tidegauge.model.language.rewriting import reset
 from tidegauge.model.language.runs import always_eventually, eventually_always, leads_to
 from tidegauge.model.language.scalars import Member, Number, Truth, none
 from tidegauge.model.language.sets import SetValue, empty_set, full_set
@@ -83,17 +85,21 @@ __all__ = [
     "full_set",
     "implies",
     "invariant",
+    "late",
     "leads_to",
     "lemma",
     "maximum",
     "minimum",
     "none",
+    "normaliser",
     "progress",
     "protocol",
     "quiet",
     "reachable",
     "record",
+    "renaming",
     "require",
+    "reset",
     "step_text",
     "successors",
     "terminal",

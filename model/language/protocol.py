@@ -44,6 +44,7 @@ from tidegauge.model.language.parts import (
     Teller,
     Update,
 )
+from tidegauge.model.language.reductions import Declared
 
 __all__ = [
     "NO_DEADLOCK",
@@ -94,6 +95,10 @@ class Protocol:
     progress: tuple[ProgressPromise, ...] = ()
     goes_on: bool = False
     lemma_sources: tuple[Callable[[], Predicate], ...] = field(default=(), compare=False, repr=False)
+    #: Stages the declared reductions on first use. Like lemmas, they are no part of the content hash.
+    reductions: Callable[[], Declared] | None = field(default=None, compare=False, repr=False)
+    #: Only of a reduced protocol: guarded updates that are applied to every state, in order, before it is stored.
+    rewrites: tuple[Step, ...] = ()
 
     @cached_property
     def lemmas(self) -> tuple[Predicate, ...]:
@@ -150,7 +155,7 @@ class Protocol:
 
     def expressions(self) -> Iterator[Expr]:
         """What guards, updates and promises consist of."""
-        for step in self.steps:
+        for step in (*self.steps, *self.rewrites):
             yield from step.expressions()
         yield from (predicate.expr for predicate in (*self.invariants, *self.witnesses, *self.progress))
         yield from (promise.premise.expr for promise in self.progress if promise.premise)
@@ -302,7 +307,8 @@ class Protocol:
             yield f"action {action.name} {[(p.name, str(p.domain)) for p in action.parameters]}"
         yield from names.values()
         index = {node: position for position, node in enumerate(names)}
-        for step in self.steps:
+        yield from [f"rewrites {len(self.rewrites)}"] * bool(self.rewrites)
+        for step in (*self.steps, *self.rewrites):
             guard = [index[condition.expr] for condition in step.guard]
             updates = [(update.cell, index[update.value]) for update in step.updates]
             yield f"step {step.action}{step.arguments} {guard} {updates}"

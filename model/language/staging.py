@@ -41,6 +41,7 @@ from tidegauge.model.language.protocol import (
     cells_of,
 )
 from tidegauge.model.language.ranges import Known, facts, span
+from tidegauge.model.language.reductions import Declared, Reduction, Stager
 from tidegauge.model.language.runs import Claim
 from tidegauge.model.language.scalars import Truth, as_truth
 from tidegauge.model.language.shapes import leaves_of
@@ -95,6 +96,7 @@ def protocol(
     draws_state: Drawer | None = None,
     goes_on: bool = False,
     lemmas: Iterable[PredicateFunction] = (),
+    reductions: Iterable[Reduction | PredicateFunction] = (),
 ) -> Protocol:
     """Stage a protocol.
 
@@ -105,6 +107,7 @@ def protocol(
     `draws_state(snapshot)` gives the lanes that pictures of a state consist of (`tidegauge.model.language.drawing`).
     One that `goes_on` never stops while some step changes anything, fair or not.
     `lemmas` are helper invariants for proofs; they are staged when `Protocol.lemmas` is first read.
+    `reductions` shrink large searches once they are proved: with the lemmas listed among them, else with `lemmas`.
     Raises `ModelError`, with the line, for whatever is not well formed.
     """
     _want_listable(variables)
@@ -126,6 +129,7 @@ def protocol(
         progress=_stage_progress(stage, progress, goes_on),
         goes_on=goes_on,
         lemma_sources=_deferred(stage, lemmas),
+        reductions=_reductions(stage, list(reductions)),
     )
     result.check()
     want_tellable(result)
@@ -326,6 +330,20 @@ def _stage_predicates(stage: _Stage, functions: Iterable[PredicateFunction], mar
 def _deferred(stage: _Stage, lemmas: Iterable[PredicateFunction]) -> tuple[Callable[[], Predicate], ...]:
     """Each lemma is staged once, however many copies of the protocol ask for it."""
     return tuple(cache(partial(_stage_predicate, stage, _marked(each, PredicateFunction, "@lemma"))) for each in lemmas)
+
+
+def _reductions(stage: _Stage, declared: Sequence[Reduction | PredicateFunction]) -> Callable[[], Declared] | None:
+    marked = [each for each in declared if isinstance(each, Reduction)]
+    marks = "@normaliser, @late, @renaming or @lemma"
+    lemmas = [_marked(each, PredicateFunction, marks) for each in declared if not isinstance(each, Reduction)]
+    stager = Stager(
+        stage.staged.cells,
+        {action.name: action for action in stage.staged.actions},
+        stage.staged.steps,
+        passes=lambda function: tuple(_stage_action(stage, ActionFunction(function))[1]),
+        condition=lambda function, chosen: _condition(stage, function, chosen).expr,
+    )
+    return cache(partial(stager.staged, marked, _deferred(stage, lemmas))) if marked else None
 
 
 def _stage_predicate(stage: _Stage, marked: PredicateFunction) -> Predicate:
