@@ -7,6 +7,7 @@ from itertools import combinations, pairwise
 from typing import Any, Final
 
 from tidegauge.model.kafka.mechanisms import Brokers, always
+from tidegauge.model.kafka.situations import DIVERGENCE, FAILOVER, LOSS
 from tidegauge.model.kafka.state import (
     LogRecord,
     Replica,
@@ -22,7 +23,7 @@ from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, im
 from tidegauge.model.language import SequenceValue as Log
 
 
-@invariant
+@invariant(exercised_by=FAILOVER)
 def weak_isr(state: State, *, brokers: Brokers) -> Truth:
     """Whoever presumes leadership agrees, below its high watermark, with every member of the ISR it knows."""
     return all_of(
@@ -31,7 +32,7 @@ def weak_isr(state: State, *, brokers: Brokers) -> Truth:
     )
 
 
-@invariant
+@invariant(exercised_by=FAILOVER)
 def strong_isr(state: State, *, brokers: Brokers) -> Truth:
     """Whoever presumes leadership agrees, below its high watermark, with every member of the controller's ISR."""
     return all_of(
@@ -81,7 +82,7 @@ def second_election(state: State) -> Truth:
 # With epoch caches, crashes and a ledger
 
 
-@invariant
+@invariant(exercised_by=LOSS)
 def no_acknowledged_loss(state: State) -> Truth:
     """What was acknowledged is in the log of every later true leader, at its offset."""
     return all_of(
@@ -94,7 +95,7 @@ def no_acknowledged_loss(state: State) -> Truth:
     )
 
 
-@invariant
+@invariant(exercised_by=DIVERGENCE)
 def no_divergence_below_high_watermark(state: State) -> Truth:
     """Two replicas that follow the same leader epoch, and have truncated for it, agree below both high watermarks."""
     return all_of(
@@ -110,7 +111,7 @@ def no_divergence_below_high_watermark(state: State) -> Truth:
     )
 
 
-@invariant
+@invariant(exercised_by=FAILOVER)
 def no_visible_rollback(state: State) -> Truth:
     """What a consumer could read stays there: in the log of every later true leader, and below the high watermark of
     every replica that has truncated for its epoch."""
@@ -124,7 +125,7 @@ def no_visible_rollback(state: State) -> Truth:
     )
 
 
-@invariant
+@invariant(exercised_by=DIVERGENCE)
 def offset_epoch_identifies_record(state: State) -> Truth:
     """The same offset and epoch never hold two different records."""
     return all_of(
@@ -187,7 +188,7 @@ def only_committed_is_read(state: State, *, readable: Callable[[ReplicaState], N
     )
 
 
-@invariant
+@invariant(exercised_by=FAILOVER)
 def latest_offset_never_back(state: State, *, lists_offsets: Callable[[ReplicaState], Truth | bool]) -> Truth:
     """KIP-207: no leader answers a latest offset below what consumers could read before."""
     return all_of(

@@ -41,7 +41,16 @@ from tidegauge.model.language.containers import MapValue, RecordValue, SequenceV
 from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Record, Scalarset, Sequence, Set
 from tidegauge.model.language.draft import require
 from tidegauge.model.language.evaluate import apply, evaluate, step_text, successors
-from tidegauge.model.language.marks import action, always_reachable, invariant, lemma, progress, reachable, terminal
+from tidegauge.model.language.marks import (
+    action,
+    always_reachable,
+    invariant,
+    lemma,
+    progress,
+    reachable,
+    situation,
+    terminal,
+)
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.quantifiers import all_of, any_of, count, first, implies, maximum, minimum, where
 from tidegauge.model.language.reductions import late, normaliser, renaming
@@ -100,6 +109,7 @@ __all__ = [
     "renaming",
     "require",
     "reset",
+    "situation",
     "step_text",
     "successors",
     "terminal",

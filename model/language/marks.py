@@ -54,11 +54,23 @@ class Role(enum.Enum):
 
 
 @dataclass(frozen=True, slots=True)
+class SituationFunction:
+    """A function marked with `@situation`."""
+
+    function: Function
+    bound: str = ""
+
+    def __call__(self, *arguments: Any, **keywords: Any) -> Any:
+        return self.function(*arguments, **keywords)
+
+
+@dataclass(frozen=True, slots=True)
 class PredicateFunction:
     """A function marked with `@invariant` or one of its siblings. Its name in reports is CamelCase: `WeakIsr`."""
 
     function: Function
     role: Role = Role.INVARIANT
+    situations: tuple[SituationFunction, ...] = ()
 
     @property
     def name(self) -> str:
@@ -141,9 +153,44 @@ def _fairness(fair: object, **further: object) -> Fairness | None:
     return Fairness(fair)
 
 
-def invariant(function: Function) -> PredicateFunction:
-    """Mark a function of the state as a promise: true in every reachable state."""
-    return PredicateFunction(function)
+@overload
+def invariant(function: Function) -> PredicateFunction: ...
+
+
+@overload
+def invariant(*, exercised_by: Function | Sequence[Function]) -> Callable[[Function], PredicateFunction]: ...
+
+
+def invariant(
+    function: Function | None = None, *, exercised_by: Function | Sequence[Function] = ()
+) -> PredicateFunction | Callable[[Function], PredicateFunction]:
+    """Mark a function of the state as an invariant: true in every reachable state.
+
+    `exercised_by` gives the conditions that put it to the test, the most basic first. If one of them is never reached,
+    the result is "holds, not exercised at these bounds"."""
+    situations = tuple(map(_situation, exercised_by if isinstance(exercised_by, list | tuple) else [exercised_by]))
+
+    def mark(marked: Function) -> PredicateFunction:
+        return PredicateFunction(marked, situations=situations)
+
+    return mark if function is None else mark(function)
+
+
+def _situation(given: object) -> SituationFunction:
+    if isinstance(given, SituationFunction):
+        return given
+    function = given.function if isinstance(given, PredicateFunction) else given
+    if not inspect.isfunction(function):
+        what = f"exercised_by is given {given!r}"
+        raise ModelError(what, where=here(), instead="Give a function of the state, or a list of them")
+    return SituationFunction(function)
+
+
+def situation(bound: str) -> Callable[[Function], SituationFunction]:
+    """Mark a condition for `exercised_by` with the bound to raise when it is never reached."""
+    if not isinstance(bound, str):
+        raise ModelError("@situation names no bound", where=here(), instead='Write @situation(bound="clients")')
+    return lambda function: SituationFunction(function, bound)
 
 
 def lemma(function: Function) -> PredicateFunction:

@@ -131,6 +131,20 @@ class Action:
 
 
 @dataclass(frozen=True, slots=True)
+class Situation:
+    """A condition that must be reached for an invariant to be put to the test, and the bound to raise if it is not."""
+
+    formula: Formula
+    place: SourceLocation | None
+    summary: str
+    bound: str
+
+    @property
+    def expr(self) -> Expr:
+        return self.formula.expr
+
+
+@dataclass(frozen=True, slots=True)
 class Predicate:
     """An invariant (must be true in every reachable state) or a witness (must be true in some)."""
 
@@ -138,6 +152,7 @@ class Predicate:
     formula: Formula
     place: SourceLocation | None
     summary: str
+    situations: tuple[Situation, ...] = field(default=(), kw_only=True, compare=False, repr=False)
 
     @property
     def expr(self) -> Expr:

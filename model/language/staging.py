@@ -26,7 +26,8 @@ from tidegauge.model.language.drawing import Drawer
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula
 from tidegauge.model.language.gaps import gap_below, lowest
-from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
+from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role, SituationFunction
+from tidegauge.model.language.parts import Situation
 from tidegauge.model.language.protocol import (
     STEP_LIMIT,
     Action,
@@ -352,7 +353,13 @@ def _stage_predicate(stage: _Stage, marked: PredicateFunction) -> Predicate:
         raise ModelError(what, where=definition(marked.function), instead="Give it to protocol(progress=[…])")
     formula = _condition(stage, marked.function)
     summary = inspect.getdoc(marked.function) or ""
-    return Predicate(marked.name, formula, definition(marked.function), summary)
+    situations = tuple(_stage_situation(stage, each) for each in marked.situations)
+    return Predicate(marked.name, formula, definition(marked.function), summary, situations=situations)
+
+
+def _stage_situation(stage: _Stage, marked: SituationFunction) -> Situation:
+    summary = inspect.getdoc(marked.function) or marked.function.__name__
+    return Situation(_condition(stage, marked.function), definition(marked.function), summary, marked.bound)
 
 
 def _stage_progress(
