@@ -87,14 +87,8 @@ bench-larger: $(INSTALLED) ## one worker, two, and a disk, at 64.7 million state
 mutants: $(INSTALLED) ## weaken each rule of the model alone, and say which spec notices
 	$(BIN)/tidegauge mutate $(ARGS)
 
-# Specs in slow/ repeat others at larger bounds, and traces of examples need their code. An invariant that falls is what the rest are for: exit code 1 is as wished here, anything above is not.
-counterexamples: $(INSTALLED) ## write counterexamples/ anew from the shipped specs
-	@find counterexamples -name '*.json' -delete
-	@find specs/*/ -name '*.toml' -not -path 'specs/slow/*' -not -path 'specs/examples/*' | LC_ALL=C sort | sed 's|^specs/||; s|\.toml$$||' | while read -r spec; do \
-	    echo "$$spec"; \
-	    $(BIN)/tidegauge check "$$spec" --quiet --output counterexamples </dev/null || [ $$? -eq 1 ] || exit 1; \
-	done
-	@grep -l '^ "witness":' counterexamples/*.json | xargs rm -f
+counterexamples: $(INSTALLED) ## write the files of counterexamples/ that are missing or no longer replay
+	$(BIN)/python -m tidegauge.checker.suite.counterexamples
 
 clean: ## remove what was made, .venv included
 	rm -rf $(VENV) build dist tidegauge-out .mypy_cache .pytest_cache .ruff_cache .hypothesis

@@ -1,5 +1,5 @@
-"""Every shipped spec finds what it expects, with exactly the counts that it gives and the counterexamples that are
-stored. A spec for a bug differs in one rule from the spec for its fix.
+"""Every shipped spec finds what it expects, with exactly the counts that it gives.
+A spec for a bug differs in one rule from the spec for its fix.
 """
 
 from __future__ import annotations
@@ -15,11 +15,9 @@ from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec, load_spec
 from tidegauge.checker.spec.shipped import (
     EXAMPLES,
-    counterexamples_folder,
     reading_order,
     shipped_specs,
 )
-from tidegauge.checker.trace.trace_file import file_name, render
 from tidegauge.model.kafka import NAMED_VARIANTS
 from tidegauge.model.language import expr as ex
 
@@ -111,10 +109,6 @@ def test_a_spec_finds_what_it_expects(name: str) -> None:
         assert (outcome.symmetry.group, outcome.symmetry.proved) == (f"Sym({individuals(spec)})", True)
     stored = spec.counts.orbits or spec.counts.distinct
     assert (outcome.explored.distinct, outcome.explored.depth) == (stored, spec.counts.depth)
-    for found in outcome.invariants:
-        if found.trace is not None and not name.startswith(EXAMPLES):  # whose traces need their code
-            file = counterexamples_folder() / file_name(spec, found.name)
-            assert render(found.trace, spec) == file.read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("name", every(8, [name for name in SHIPPED if small(name)]))

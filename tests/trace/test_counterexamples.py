@@ -1,29 +1,44 @@
-"""The stored counterexamples: complete, and replayed. That checking writes the very same files today is asserted with
-what each spec finds (test_brokers_specs.py)."""
+"""The shipped counterexamples: complete, compact, and confirmed by replay."""
 
-from __future__ import annotations
-
-from pathlib import Path
+import json
 
 import pytest
 
-from tidegauge.checker.spec import load_shipped
+from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.shipped import counterexamples_folder
-from tidegauge.checker.trace.trace_file import file_name, load
+from tidegauge.checker.suite.counterexamples import expected_files, is_current, stored_specs, update
+from tidegauge.checker.trace import compact
+from tidegauge.checker.trace.trace_file import load
+from tidegauge.model.errors import TraceError
 
-SPECS = [spec for spec in load_shipped() if not spec.name.startswith("slow/")]
-BROKEN = [spec for spec in SPECS if any(expected.steps is not None for expected in spec.expect.values())]
-
-
-def test_there_is_one_for_every_promise_that_a_spec_expects_to_be_broken() -> None:
-    expected = {
-        file_name(spec, name) for spec in BROKEN for name, wanted in spec.expect.items() if wanted.steps is not None
-    }
-    assert {path.name for path in counterexamples_folder().glob("*.json")} == expected
+FOLDER = counterexamples_folder()
+FILES = {path: (spec, name) for spec in stored_specs() for name, path in expected_files(spec, FOLDER).items()}
 
 
-@pytest.mark.parametrize("path", sorted(counterexamples_folder().glob("*.json")), ids=lambda path: path.stem)
-def test_each_is_confirmed_by_the_model_of_today(path: Path) -> None:
-    found = load(path)
-    assert found.warning == ""
-    assert found.trace.is_counterexample
+def test_there_is_one_for_every_expected_violation():
+    assert set(FOLDER.glob("*.json")) == set(FILES), "run make counterexamples"
+
+
+@pytest.mark.parametrize("path", sorted(FILES), ids=lambda path: path.stem)
+def test_each_replays_in_the_expected_number_of_steps(path):
+    assert json.loads(path.read_bytes())["schema"] == compact.SCHEMA
+    assert is_current(path, *FILES[path]), "run make counterexamples"
+
+
+def test_only_outdated_files_are_written(tmp_path):
+    specs = [load_spec("published/kip-279")]
+    first, _second = update(specs, tmp_path)
+    whole = first.read_text()
+    document = json.loads(whole)
+    first.write_text(json.dumps(document | {"steps": document["steps"][:-1]}))
+    (tmp_path / "stray.json").touch()
+    assert list(update(specs, tmp_path)) == [first, tmp_path / "stray.json"]
+    assert first.read_text() == whole
+
+
+@pytest.mark.parametrize("change", [{"steps": 3}, {"steps": [[]]}, {"steps": ["x()"]}, {"start": 1}, {"loop": 99}])
+def test_a_damaged_file_is_refused(tmp_path, change):
+    document = json.loads((FOLDER / "published-kip-279-WeakIsr.json").read_bytes())
+    (tmp_path / "t.json").write_text(json.dumps(document | change))
+    with pytest.raises(TraceError):
+        load(tmp_path / "t.json")

@@ -246,7 +246,7 @@ def test_a_script_walks_and_its_walk_is_a_trace(monkeypatch: pytest.MonkeyPatch)
 def test_a_walk_to_a_violation_is_a_counterexample(monkeypatch: pytest.MonkeyPatch) -> None:
     assert scripted(monkeypatch, "kip-279-WeakIsr", "save mine.json").code == 0
     shipped = counterexamples_folder() / "published-kip-279-WeakIsr.json"
-    assert Path("mine.json").read_bytes() == shipped.read_bytes()
+    assert Path("mine.json").read_text("utf-8") == tidegauge("export", str(shipped), "--format", "json", "-o", "-").out
 
 
 @pytest.mark.usefixtures("_elsewhere")
