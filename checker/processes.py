@@ -54,7 +54,7 @@ def side_by_side(
     came of it. Pieces are taken in their order, each when there is a process for it. Once `stopped` says so, none is
     begun any more, and whoever is at one is asked to end it, then killed. Nor is any after the deadline, a time of the
     monotonic clock: the work knows of it, and is killed if it is late. `work` must return plain data."""
-    team, waiting = _Team(work, deadline + SECONDS_TO_TELL), enumerate(pieces)
+    team, waiting = Team(work, deadline + SECONDS_TO_TELL), enumerate(pieces)
     try:
         while True:
             is_stopped = stopped()
@@ -99,7 +99,7 @@ class _Worker:
         return WorkResult(exit=self.process.exitcode)
 
 
-class _Team:
+class Team:
     """The processes: those that are `busy`, and those that wait for a piece of work."""
 
     def __init__(self, work: Callable[..., Any], deadline: float) -> None:

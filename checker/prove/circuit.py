@@ -12,7 +12,8 @@ claims are `TRUE` before any solver sees them.
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from typing import Final, NamedTuple, TypeAlias
 
 from tidegauge.model.errors import ModelError
@@ -76,6 +77,17 @@ class Circuit:
         self.gates: list[Gate] = [(), (AND,)]
         self._numbers: dict[Gate, Literal] = {}
         self._comparisons: dict[tuple[Integer, Integer], Literal] = {}
+        self._equalities: dict[tuple[Integer, Integer], Literal] = {}
+
+    @contextmanager
+    def scratch(self) -> Iterator[None]:
+        """Forget afterwards every gate that is made inside."""
+        count, tables = len(self.gates), (dict(self._numbers), dict(self._comparisons), dict(self._equalities))
+        try:
+            yield
+        finally:
+            del self.gates[count:]
+            self._numbers, self._comparisons, self._equalities = tables
 
     def variable(self, implying: Literal = TRUE) -> Literal:
         """A new free literal, which can be true only where `implying` is."""
@@ -171,7 +183,7 @@ class Circuit:
         return known
 
     def equal(self, left: Integer, right: Integer) -> Literal:
-        return self.both(self.at_most(left, right), self.at_most(right, left))
+        return self._equalities.get((left, right)) or self.both(self.at_most(left, right), self.at_most(right, left))
 
     def within(self, number: Integer, low: int, high: int) -> Literal:
         return self.both(number.at_least(low), -number.at_least(high + 1))
@@ -203,10 +215,22 @@ class Circuit:
         for a in left.values:
             for b in right.values:
                 ways.setdefault(a * b, []).append(self.both(self.within(left, a, a), self.within(right, b, b)))
-        products, falling = sorted(ways), [FALSE]
-        for product in products[:0:-1]:
-            falling.append(self.any_of((falling[-1], *ways[product])))
-        return _integer(products, [TRUE, *falling[:0:-1]])
+        return self._by_cases({product: self.any_of(each) for product, each in ways.items()})
+
+    def renamed(self, number: Integer, image: Mapping[int, int]) -> Integer:
+        """The number after a one-to-one change of its values."""
+        cases = {image[value]: self.equal(number, constant(value)) for value in number.values}
+        result = self._by_cases(cases)
+        for value, case in cases.items():  # so that symmetric conditions become the same gates
+            self._equalities.setdefault((result, constant(value)), case)
+        return result
+
+    def _by_cases(self, cases: Mapping[int, Literal]) -> Integer:
+        """The number that has each value where its case holds; exactly one must."""
+        values, falling = sorted(cases), [FALSE]
+        for value in values[:0:-1]:
+            falling.append(self.any_of((falling[-1], cases[value])))
+        return _integer(values, [TRUE, *falling[:0:-1]])
 
 
 def _want_few(pairs: int) -> None:

@@ -8,21 +8,27 @@ a value outside its domain is a model error and has no successor; whether that c
 from __future__ import annotations
 
 import enum
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import InitVar, dataclass
+from collections.abc import Iterable, Sequence
+from dataclasses import InitVar, dataclass, field, replace
+from itertools import zip_longest
 from typing import Final
 
-from tidegauge.checker.prove.answers import Proved, Refuted, Unknown
+from tidegauge.checker.observer import SILENT, Observer
+from tidegauge.checker.prove.answers import Proved
+from tidegauge.checker.prove.group import Group
+from tidegauge.checker.prove.inductive_step import DOMAINS, Problem, StepPool
 from tidegauge.checker.prove.normal_form import normal_form
+from tidegauge.checker.prove.prover import symmetry_by_sat
 from tidegauge.checker.prove.sat import BUDGET, SatSolver
-from tidegauge.checker.prove.symbolic import Symbolic, arbitrary
-from tidegauge.model.errors import InternalError
+from tidegauge.checker.prove.symbolic import arbitrary
+from tidegauge.model.errors import InternalError, ModelFault
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
-from tidegauge.model.language.expr import Expr, conjunction
+from tidegauge.model.language.expr import TRUE, Expr, conjunction
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 NORMAL_FORM: Final = "normal form of sequences"
+IN_DOMAINS: Final = "every value is in its domain"
 _ISSUER: Final = object()
 
 
@@ -36,30 +42,39 @@ class Reason(enum.Enum):
 
 @dataclass(frozen=True, slots=True)
 class Dropped:
-    """A candidate that is false in the initial `state`, or after the `step` from `state`, which may be unreachable."""
+    """A candidate that is false in the initial `state`, or after the `step` from `state`, which may be unreachable.
+    `assumed` is the induction hypothesis at that moment, which `state` satisfies."""
 
     name: str
     reason: Reason
     state: State | None = None
     step: int | None = None
+    assumed: tuple[Expr, ...] = field(default=(), repr=False)
 
 
 @dataclass(frozen=True)
 class InductionCertificate:
     """The candidates that hold in every reachable state of the protocol with this content hash. `invariant` is their
-    conjunction, with the normal form of sequences if that is proved too. Only `prove_inductive` makes one."""
+    conjunction, with the normal form of sequences if that is proved too. `dropped` is in the order of dropping.
+    `out_of_domain` is a step that is not proved to stay within the domains. Only this module makes certificates."""
 
     model_hash: str
     proved: tuple[Predicate, ...]
     dropped: tuple[Dropped, ...]
     invariant: Expr
     normal_form: bool
-    in_domains: bool
+    out_of_domain: Dropped | None
+    group: Group
+    steps_checked: int
     issuer: InitVar[object]
 
     def __post_init__(self, issuer: object) -> None:
         if issuer is not _ISSUER:
             raise InternalError("an induction certificate was made by something other than the induction checker")
+
+    @property
+    def in_domains(self) -> bool:
+        return self.out_of_domain is None
 
     @property
     def names(self) -> tuple[str, ...]:
@@ -71,45 +86,136 @@ class InductionCertificate:
             raise InternalError(f"the induction certificate was made for another protocol than {protocol.name}")
 
 
-def prove_inductive(protocol: Protocol, candidates: Iterable[Predicate], budget: int = BUDGET) -> InductionCertificate:
-    """The largest inductive subset. `budget` is in conflicts for each question. Raises `TooWide`."""
-    normal = Predicate(NORMAL_FORM, Formula(Shape.ATOM, normal_form(protocol.cells)), None, "")
-    kept, dropped = [], []
-    for each in (normal, *candidates):
-        start = next((state for state in protocol.initial if not evaluate(each.expr, state)), None)
-        if start is None:
-            kept.append(each)
+def prove_inductive(
+    protocol: Protocol,
+    candidates: Iterable[Predicate],
+    budget: int = BUDGET,
+    *,
+    given: InductionCertificate | None = None,
+    symmetry: bool = False,
+    workers: int = 1,
+    observer: Observer = SILENT,
+) -> InductionCertificate:
+    """The largest inductive subset, together with what is `given`. `budget` is in conflicts for each question. With
+    `symmetry`, one step stands for all that are proved to differ from it in names only. The result does not depend on
+    the number of `workers`. Raises `TooWide`."""
+    if given is not None:
+        given.require_for(protocol)
+    known = _claim("what is already proved", given.invariant if given else TRUE)
+    normal = _claim(NORMAL_FORM, normal_form(protocol.cells))
+    claims, dropped = _true_initially(protocol, (normal, *candidates))
+    steps, group = protocol.steps, Group()
+    if symmetry:
+        everything = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
+        group = symmetry_by_sat(everything, budget).group
+        steps = _one_of_each_orbit(protocol, group)
+    with StepPool(Problem.of(protocol.cells, steps, known.expr, claims, budget), workers) as pool:
+        kept, broken, escape = _fixed_point(protocol, steps, known.expr, claims, pool, observer)
+    return InductionCertificate(
+        protocol.content_hash,
+        proved=(*(given.proved if given else ()), *(each for each in kept if each is not normal)),
+        dropped=tuple(each for each in (*dropped, *broken) if each.name != NORMAL_FORM),
+        invariant=conjunction(each.expr for each in (known, *kept)),
+        normal_form=normal in kept,
+        out_of_domain=escape,
+        group=group,
+        steps_checked=len(steps),
+        issuer=_ISSUER,
+    )
+
+
+def with_consequences(
+    protocol: Protocol, given: InductionCertificate, candidates: Iterable[Predicate], budget: int = BUDGET
+) -> InductionCertificate:
+    """The certificate with those candidates that its invariant implies: one question instead of one for each step."""
+    given.require_for(protocol)
+    now = arbitrary(protocol.cells)
+    with SatSolver(now, budget) as solver:
+        solver.assume(now.holds(given.invariant))
+        implied = [each for each in candidates if solver.prove_each(now.holds(each.expr)) == Proved()]
+    return replace(given, proved=(*given.proved, *implied), issuer=_ISSUER)
+
+
+def _claim(name: str, expr: Expr) -> Predicate:
+    return Predicate(name, Formula(Shape.ATOM, expr), None, "")
+
+
+def _true_initially(protocol: Protocol, claims: Sequence[Predicate]) -> tuple[list[Predicate], list[Dropped]]:
+    kept, dropped = list(claims), []
+    for state in protocol.initial:
+        memo: Memo = {}
+        dropped += [Dropped(each.name, Reason.INITIAL, state) for each in kept if not evaluate(each.expr, state, memo)]
+        kept = [each for each in kept if evaluate(each.expr, state, memo)]
+    return kept, dropped
+
+
+def _one_of_each_orbit(protocol: Protocol, group: Group) -> tuple[Step, ...]:
+    """Leaves out each step that a swap of the group turns into an earlier one."""
+    swaps = group.transpositions()
+
+    def is_first(step: Step) -> bool:
+        twins = (protocol.permuted_step(step, swap) for swap in swaps)
+        return all(twin is None or twin.number >= step.number for twin in twins)
+
+    return tuple(filter(is_first, protocol.steps))
+
+
+def _fixed_point(
+    protocol: Protocol,
+    steps: Sequence[Step],
+    known: Expr,
+    claims: Sequence[Predicate],
+    pool: StepPool,
+    observer: Observer,
+) -> tuple[list[Predicate], list[Dropped], Dropped | None]:
+    """The claims that every step preserves, those dropped on the way, and a step that may leave a domain."""
+    order, kept = _spread(steps), tuple(range(len(claims)))
+    dropped: list[Dropped] = []
+    escape, done = None, 0
+    while done < len(order):
+        observer.done(done, len(order), "steps")
+        if observer.interrupted():
+            raise KeyboardInterrupt
+        failures = pool.check(order[done:], kept)
+        step, assumed = protocol.steps[order[done]], [known, *(claims[index].expr for index in kept)]
+        if DOMAINS in failures:
+            escape = escape or _confirmed(protocol, step, assumed, None, failures[DOMAINS])
+        if broken := [index for index in kept if index in failures]:
+            dropped += [_confirmed(protocol, step, assumed, claims[index], failures[index]) for index in broken]
+            kept = tuple(index for index in kept if index not in failures)
+            # Every step must be checked again. This one is likely to break more, and those just checked are not.
+            order, done = [*order[done:], *order[:done]], 0
         else:
-            dropped.append(Dropped(each.name, Reason.INITIAL, start))
-    now, steps = arbitrary(protocol.cells), protocol.steps
-    at, clean, in_domains = 0, 0, True
-    while clean < len(steps):
-        step = steps[at % len(steps)]
-        with SatSolver(now, budget) as solver:
-            after = now.after(step.updates)
-            solver.assume(now.holds(step.enabled), *(now.holds(each.expr) for each in kept))
-            in_domains = in_domains and isinstance(solver.prove_each(after.in_domains()), Proved)
-            solver.assume(after.in_domains())
-            broken = list(_broken(protocol, step, kept, solver, after))
-        dropped += broken
-        kept = [each for each in kept if all(each.name != other.name for other in broken)]
-        at, clean = at + 1, 0 if broken else clean + 1
-    proved = tuple(each for each in kept if each is not normal)
-    failed = tuple(each for each in dropped if each.name != NORMAL_FORM)
-    whole = conjunction(each.expr for each in kept)
-    return InductionCertificate(protocol.content_hash, proved, failed, whole, normal in kept, in_domains, _ISSUER)
+            done += 1
+    return [claims[index] for index in kept], dropped, escape
 
 
-def _broken(
-    protocol: Protocol, step: Step, kept: Sequence[Predicate], solver: SatSolver, after: Symbolic
-) -> Iterator[Dropped]:
-    for each in kept:
-        match solver.prove_each(after.holds(each.expr)):
-            case Unknown():
-                yield Dropped(each.name, Reason.UNKNOWN, None, step.number)
-            case Refuted(state):
-                memo: Memo = {}
-                admitted = enabled(step, state, memo) and all(evaluate(other.expr, state, memo) for other in kept)
-                if not admitted or evaluate(each.expr, apply(protocol, step, state, memo)):
-                    raise InternalError(f"the SAT solver refutes {each.name} in {state}, and the evaluator disagrees")
-                yield Dropped(each.name, Reason.NOT_INDUCTIVE, state, step.number)
+def _spread(steps: Sequence[Step]) -> list[int]:
+    """The steps' numbers with the actions interleaved, so that an action that breaks something comes up soon."""
+    by_action: dict[str, list[int]] = {}
+    for step in steps:
+        by_action.setdefault(step.action, []).append(step.number)
+    return [number for row in zip_longest(*by_action.values()) for number in row if number is not None]
+
+
+def _confirmed(
+    protocol: Protocol, step: Step, assumed: Sequence[Expr], claim: Predicate | None, state: State | None
+) -> Dropped:
+    name = claim.name if claim else IN_DOMAINS
+    if state is None:
+        return Dropped(name, Reason.UNKNOWN, None, step.number)
+    memo: Memo = {}
+    if not (breaks(protocol, step, claim, state) and all(evaluate(each, state, memo) for each in assumed)):
+        raise InternalError(f"the SAT solver refutes {name} with the state {state}, and the evaluator disagrees")
+    return Dropped(name, Reason.NOT_INDUCTIVE, state, step.number, tuple(assumed))
+
+
+def breaks(protocol: Protocol, step: Step, claim: Predicate | None, state: State) -> bool:
+    """Whether the evaluator finds that the step makes the claim false or, without a claim, leaves a domain."""
+    if not enabled(step, state):
+        return False
+    try:
+        after = apply(protocol, step, state)
+    except ModelFault:
+        return claim is None
+    return claim is not None and not evaluate(claim.expr, after)

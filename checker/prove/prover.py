@@ -73,6 +73,16 @@ def prove_symmetry(
     return _report(protocol, certificate, from_cache=stored is not None)
 
 
+def symmetry_by_sat(protocol: Protocol, budget: int) -> SymmetryCertificate:
+    """The same obligations in the SAT lowering, which stays fast at the bounds of inductive proofs. `budget` is in
+    conflicts for each question. Raises `TooWide`."""
+    from tidegauge.checker.prove.sat_equivariance import SatEquivariance
+
+    attempt = SatEquivariance(protocol, budget).attempt
+    attempts = tuple(made for scalarset in protocol.scalarsets for made in _attempts(scalarset, attempt))
+    return _issued(protocol, normal_form=False, attempts=attempts)
+
+
 def unproved(protocol: Protocol, why: str) -> SymmetryReport:
     """What can be said when there was no time: nothing may be permuted."""
     return SymmetryReport(_issued(protocol, normal_form=False, attempts=()), (), (why,))

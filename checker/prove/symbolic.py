@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from typing import Any, assert_never
 
 from tidegauge.checker.prove.circuit import FALSE, TRUE, Circuit, Integer, Literal, constant, zero_or_one
@@ -33,6 +34,17 @@ class Symbolic:
         self._changed = sum(1 << number for number in self.differing(parent)) if parent else 0
         self._reads: dict[Expr, int] = parent._reads if parent else {}
         self._memo: dict[Expr, Any] = {}  # a literal for a condition, an integer for anything else
+
+    @contextmanager
+    def scratch(self) -> Iterator[None]:
+        """Of an `arbitrary` state: forget afterwards what is lowered inside, which frees its memory. No other state,
+        and no literal or solver, that is made or used inside may be used later."""
+        memo = dict(self._memo)
+        try:
+            with self.circuit.scratch():
+                yield
+        finally:
+            self._memo = memo
 
     def holds(self, condition: Expr) -> Literal:
         """The literal of a condition. Raises `TooWide`."""

@@ -1,0 +1,135 @@
+"""Which claims one step can break: asked in this process, or ahead of time in several others.
+
+Each question starts from the same circuit and a new solver, so its answer is the same wherever it is asked.
+"""
+
+from __future__ import annotations
+
+import pickle
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property, lru_cache
+from typing import Final, Self, TypeAlias
+
+from tidegauge.checker.limits import Lookout, limited, resident_memory
+from tidegauge.checker.processes import Team
+from tidegauge.checker.prove.answers import Proved, Refuted
+from tidegauge.checker.prove.circuit import TooWide
+from tidegauge.checker.prove.sat import SatSolver
+from tidegauge.checker.prove.symbolic import arbitrary
+from tidegauge.checker.stopping import Stopping
+from tidegauge.model.language.expr import Expr, walk
+from tidegauge.model.language.protocol import Cell, Predicate, State, Step
+
+#: By the index of a claim, a state from which the step breaks it; none if the solver gave up.
+Failures: TypeAlias = dict[int, State | None]
+#: The index of the claim that the step assigns nothing outside a domain.
+DOMAINS: Final = -1
+
+#: Gates times steps below which starting processes costs more than it saves.
+WORTH_SHARING = 500_000
+
+_Question: TypeAlias = tuple[int, tuple[int, ...]]  # a step's number, and the claims that are assumed and asked
+
+
+@dataclass(frozen=True)
+class Problem:
+    """The part of a protocol that the questions need. Unlike a protocol, it can be sent to another process."""
+
+    cells: tuple[Cell, ...]
+    steps: Mapping[int, tuple[Expr, Mapping[int, Expr]]]
+    known: Expr
+    claims: tuple[Expr, ...]
+    budget: int
+
+    @classmethod
+    def of(
+        cls, cells: tuple[Cell, ...], steps: Sequence[Step], known: Expr, claims: Sequence[Predicate], budget: int
+    ) -> Problem:
+        plain = {step.number: (step.enabled, {each.cell: each.value for each in step.updates}) for step in steps}
+        return cls(cells, plain, known, tuple(each.expr for each in claims), budget)
+
+    @cached_property
+    def pickled(self) -> bytes:
+        """Every node comes after its arguments, so that pickling does not recurse through deep expressions."""
+        roots = [expr for guard, updates in self.steps.values() for expr in (guard, *updates.values())]
+        return pickle.dumps((list(walk([self.known, *self.claims, *roots])), self))
+
+
+class _Checker:
+    def __init__(self, problem: Problem) -> None:
+        self.problem = problem
+        self.now = arbitrary(problem.cells)
+        self._known = self.now.holds(problem.known)
+        self._claims = [self.now.holds(claim) for claim in problem.claims]
+
+    def check(self, step: int, kept: tuple[int, ...]) -> Failures:
+        now, (guard, updates) = self.now, self.problem.steps[step]
+        with now.scratch(), SatSolver(now, self.problem.budget) as solver:
+            solver.assume(now.holds(guard), self._known, *(self._claims[index] for index in kept))
+            after = now.after(updates)
+            answers = {DOMAINS: solver.prove_each(after.in_domains())}
+            solver.assume(after.in_domains())
+            for index in kept:
+                answers[index] = solver.prove_each(after.holds(self.problem.claims[index]))
+        failed = ((index, answer) for index, answer in answers.items() if answer != Proved())
+        return {index: answer.state if isinstance(answer, Refuted) else None for index, answer in failed}
+
+
+class StepPool:
+    """Answers questions about one problem with up to `workers` processes, which end with the `with` block."""
+
+    def __init__(self, problem: Problem, workers: int) -> None:
+        self._local = _Checker(problem)
+        is_large = len(self._local.now.circuit.gates) * len(problem.steps) >= WORTH_SHARING
+        self._workers = min(workers, len(problem.steps)) if is_large else 1
+        self._team = Team(_check_in_worker, float("inf"))
+        self._asked: dict[_Question, int] = {}
+        self._answers: dict[int, Failures] = {}
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._team.kill()
+
+    def check(self, steps: Sequence[int], kept: tuple[int, ...]) -> Failures:
+        """What the first of the steps breaks. Idle workers start on the others, in case it breaks nothing."""
+        while self._workers > 1:
+            if (number := self._asked.get((steps[0], kept), -1)) in self._answers:
+                return self._answers[number]
+            self._hand_out(steps, kept)
+            self._collect()
+        return self._local.check(steps[0], kept)
+
+    def _hand_out(self, steps: Sequence[int], kept: tuple[int, ...]) -> None:
+        limit = Lookout.current.most_memory if Lookout.current else None
+        share = None if limit is None else (limit - resident_memory()) // self._workers
+        for step in steps:
+            if len(self._team.busy) >= self._workers:
+                return
+            if (step, kept) not in self._asked:
+                number = self._asked[step, kept] = len(self._asked)
+                self._team.begin(number, (self._local.problem.pickled, step, kept, share))
+
+    def _collect(self) -> None:
+        """If a worker dies, fails or exceeds its share of memory, this process carries on alone."""
+        for number, result in list(self._team.finished()):
+            if result.value is None:
+                self._workers = 1
+                self._team.kill()
+            else:
+                self._answers[number] = result.value
+
+
+@lru_cache(maxsize=1)
+def _checker_for(pickled: bytes) -> _Checker:
+    return _Checker(pickle.loads(pickled)[1])
+
+
+def _check_in_worker(pickled: bytes, step: int, kept: tuple[int, ...], most_memory: int | None) -> Failures | None:
+    try:
+        with limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
+            return _checker_for(pickled).check(step, kept)
+    except TooWide:
+        return None
