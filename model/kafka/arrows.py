@@ -56,7 +56,7 @@ def assign_replica(before: Snapshot, after: Snapshot, replica: str) -> tuple[Dra
 
 
 def delete_log(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
-    return Message(CONTROLLER, replica, "StopReplica: delete"), Note((replica,), "deletes its log")
+    return Message(CONTROLLER, replica, "metadata log: replica removed"), Note((replica,), "deletes its log")
 
 
 def _decides(after: Snapshot, what: str) -> tuple[Drawn, ...]:
@@ -88,6 +88,9 @@ def follow(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch:
 
 def _request(after: Snapshot, replica: str, epoch: int) -> Message:
     request = after.requests[str(epoch)]
+    if hasattr(after.quorum, "fenced"):  # KRaft, where the model keeps the ISR for the leader only
+        isr = f", ISR {_set(after.replicas[replica].isr)}" if request.leader == replica else ""
+        return Message(CONTROLLER, replica, f"metadata log: epoch {epoch}, leader {request.leader}{isr}")
     return Message(CONTROLLER, replica, f"LeaderAndIsr: {_terms(epoch, request.leader, request.isr)}")
 
 

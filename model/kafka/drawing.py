@@ -123,7 +123,8 @@ def _requests(state: Snapshot, replica: Snapshot) -> str:
         for epoch, request in state.requests.items()
         if request.leader is not None and int(epoch) > known and int(epoch) >= since
     ]
-    return f"LeaderAndIsr of {', '.join(sent)}" if sent else ""
+    kind = "metadata" if hasattr(state.quorum, "fenced") else "LeaderAndIsr"
+    return f"{kind} of {', '.join(sent)}" if sent else ""
 
 
 def _starts(cache: dict[str, int | None]) -> str:

@@ -82,6 +82,16 @@ def second_election(state: State) -> Truth:
 # With epoch caches, crashes and a ledger
 
 
+def serves_reads(own: ReplicaState) -> Truth:
+    """KIP-392: a replica serves consumers once it knows the partition, whether or not it has truncated yet."""
+    return own.leader_epoch.is_some
+
+
+def has_truncated(own: ReplicaState) -> Truth:
+    """Stands in for `serves_reads` where a truncating follower exposes only records that were checked before."""
+    return serves_reads(own) & ~own.truncating
+
+
 @invariant(exercised_by=LOSS)
 def no_acknowledged_loss(state: State) -> Truth:
     """What was acknowledged is in the log of every later true leader, at its offset."""
@@ -112,12 +122,12 @@ def no_divergence_below_high_watermark(state: State) -> Truth:
 
 
 @invariant(exercised_by=FAILOVER)
-def no_visible_rollback(state: State) -> Truth:
+def no_visible_rollback(state: State, *, serves: Callable[[ReplicaState], Truth] = serves_reads) -> Truth:
     """What a consumer could read stays there: in the log of every later true leader, and below the high watermark of
-    every replica that has truncated for its epoch."""
+    every replica that serves reads."""
     return all_of(
         implies(
-            state.visible[offset].is_some & _must_show(state, replica, offset),
+            state.visible[offset].is_some & _must_show(state, replica, offset, serves),
             _holds(state.replicas[replica], offset, state.visible[offset]),
         )
         for replica in state.replicas
@@ -174,13 +184,13 @@ def isr_is_running(state: State) -> Truth:
 
 
 @invariant
-def only_committed_is_read(state: State, *, readable: Callable[[ReplicaState], Number]) -> Truth:
+def only_committed_is_read(
+    state: State, *, readable: Callable[[ReplicaState], Number], serves: Callable[[ReplicaState], Truth] = serves_reads
+) -> Truth:
     """KIP-392: what a consumer may read, at the leader or at a follower, is committed, and the same everywhere."""
     return all_of(
         implies(
-            state.replicas[replica].leader_epoch.is_some
-            & ~state.replicas[replica].truncating
-            & (offset < readable(state.replicas[replica])),
+            serves(state.replicas[replica]) & (offset < readable(state.replicas[replica])),
             state.replicas[replica].log[offset].id == state.visible[offset],
         )
         for replica in state.replicas
@@ -229,9 +239,9 @@ def _in_same_epoch(state: State, one: Replica, other: Replica) -> Truth:
     return same & ~left.truncating & ~right.truncating
 
 
-def _must_show(state: State, replica: Replica, offset: Number | int) -> Truth:
+def _must_show(state: State, replica: Replica, offset: Number | int, serves: Callable[[ReplicaState], Truth]) -> Truth:
     own = state.replicas[replica]
-    readable = own.leader_epoch.is_some & ~own.truncating & (offset < own.high_watermark)
+    readable = serves(own) & (offset < own.high_watermark)
     return is_true_leader(state, replica) | readable
 
 

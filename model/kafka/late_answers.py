@@ -48,6 +48,7 @@ def send_fetch(
     answer.high_watermark = source.high_watermark
     answer.record = where(has_record, source.log[offset].id, none)
     answer.epoch = where(has_record, source.log[offset].epoch, none)
+    answer.diverges_at = none
 
 
 @action(tells=stories.send_fetch, draws=arrows.send_fetch, fair="weak")
@@ -66,6 +67,8 @@ def send_diverging_fetch(
     end = truncation_policy.answered_by(state.replicas[leader], truncation_policy.epoch_asked_by(own))
     answer = own.answers[leader]
     answer.fetched_from = own.log.length
+    answer.high_watermark = 0
+    answer.record = none
     answer.epoch = where(end.epoch == UNDEFINED, none, end.epoch)
     answer.diverges_at = where(end.end_offset == UNDEFINED, none, end.end_offset)
 

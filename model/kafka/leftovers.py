@@ -13,11 +13,12 @@ from dataclasses import replace
 from typing import Any, Final
 
 from tidegauge.model.kafka.follower import FOLLOWING, ask_and_truncate, fetch_diverging, follow
+from tidegauge.model.kafka.late_answers import receive_divergence
 from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import where
 from tidegauge.model.language.marks import ActionFunction
 
-TRUNCATING: Final = (follow, ask_and_truncate, fetch_diverging)
+TRUNCATING: Final = (follow, ask_and_truncate, fetch_diverging, receive_divergence)
 
 
 def leaving_entries(action: ActionFunction) -> ActionFunction:
@@ -36,7 +37,11 @@ def leaving_entries(action: ActionFunction) -> ActionFunction:
 
 def following(truncates: str, cleans_up: str) -> tuple[ActionFunction, ...]:
     """What followers do."""
-    actions = FOLLOWING[truncates]
+    return cleaning(FOLLOWING[truncates], cleans_up)
+
+
+def cleaning(actions: tuple[ActionFunction, ...], cleans_up: str) -> tuple[ActionFunction, ...]:
+    """The actions, with the given choice of `cache_cleaning`."""
     if cleans_up == "always":
         return actions
     return tuple(leaving_entries(action) if action in TRUNCATING else action for action in actions)

@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import lru_cache
 from typing import Any, Final
 
+from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import (
     broker,
     controller,
@@ -21,8 +22,8 @@ from tidegauge.model.kafka.beliefs import beliefs, sightings
 from tidegauge.model.kafka.drawing import lanes
 from tidegauge.model.kafka.epoch_cache import EPOCH_CACHES
 from tidegauge.model.kafka.initial import Initial, starting_from, want_possible
-from tidegauge.model.kafka.invariants import LATEST_OFFSET, READS, invariants, witnesses
-from tidegauge.model.kafka.leftovers import following
+from tidegauge.model.kafka.invariants import LATEST_OFFSET, READS, has_truncated, invariants, serves_reads, witnesses
+from tidegauge.model.kafka.leftovers import cleaning, following
 from tidegauge.model.kafka.mechanisms import (
     Brokers,
     CaughtUp,
@@ -37,7 +38,7 @@ from tidegauge.model.kafka.mechanisms import (
 )
 from tidegauge.model.kafka.quiet import no_epoch_left, quiet_invariants, quiet_with_a_record
 from tidegauge.model.kafka.registration import registration_invariants
-from tidegauge.model.kafka.rules import rule_of
+from tidegauge.model.kafka.rules import CONDITION, MECHANISMS, MEMBERS, rule_of
 from tidegauge.model.kafka.runs import run_promises
 from tidegauge.model.kafka.state import domains, variables
 from tidegauge.model.kafka.succession import first_assigned
@@ -74,12 +75,23 @@ def _staged(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protoc
         witnesses=(*witnesses(variant), quiet_with_a_record, *sightings(variant)),
         progress=run_promises(variant),
         terminal=(no_epoch_left,),
-        mechanisms=_mechanisms(variant, bounds),
+        mechanisms={**_mechanisms(variant, bounds), "serves": _serves(variant, initial)},
         draws_state=lanes,
     )
 
 
 _staged_once = lru_cache(maxsize=MOST_KEPT)(_staged)
+
+
+def _serves(variant: Variant, initial: Initial | None) -> Any:
+    """Which replicas the invariants about reads look at. Where the high watermark cannot rise during truncation, both
+    choices give the same verdicts and lengths, and `has_truncated` keeps stored checkpoints valid."""
+    may_assign = any(
+        is_user_rule(getattr(variant, feature)) and (kind.bundle or kind.gives not in (CONDITION, MEMBERS))
+        for feature, kind in MECHANISMS.items()
+    )
+    is_plain = not may_assign and variant.answer_fencing != "none" and variant.reads == "high-watermark"
+    return has_truncated if is_plain and initial is None else serves_reads
 
 
 def _actions(variant: Variant) -> tuple[Any, ...]:
@@ -100,7 +112,7 @@ def _actions(variant: Variant) -> tuple[Any, ...]:
 
 def _following(variant: Variant) -> tuple[Any, ...]:
     if variant.fetch_answers == "may-be-late":
-        return late_answers.ACTIONS
+        return cleaning(late_answers.ACTIONS, variant.cache_cleaning)
     lost = (follower.fetch_unanswered,) if variant.fetch_answers == "may-be-lost" else ()
     return (*following(variant.truncates, variant.cache_cleaning), *lost)
 
@@ -207,7 +219,15 @@ def _fetch_fencing(variant: Variant) -> FetchFencing:
 
 def _producer(variant: Variant) -> Producer:
     rule: Producer = rule_of(variant, "acks")
-    return rule if variant.acknowledges == "with-commit" else replace(rule, committed=ledger.see)
+    if variant.acknowledges == "with-commit":
+        return rule
+    if rule.committed not in (ledger.see, ledger.see_and_acknowledge):
+        raise UsageError(
+            f"acknowledges={variant.acknowledges} would replace the `committed` function of the custom acks rule",
+            key="acknowledges",
+            instead="Set acknowledges=with-commit, or write committed=see in the rule",
+        )
+    return replace(rule, committed=ledger.see)
 
 
 def _succession(variant: Variant) -> Succession:

@@ -399,7 +399,9 @@ class Variant:
         """Bounds that mean nothing in this variant."""
         unused = {
             "crashes": self.crash == "none",
-            "min_insync": self.acks == "unobserved",
+            "min_insync": self.acks == "unobserved"
+            and self.commit_allowed == "always"
+            and not self.has_eligible_replicas,
             "losses": not self.counts_losses,
         }
         return tuple(name for name, is_unused in unused.items() if is_unused)

@@ -70,8 +70,9 @@ def _named(name: str, function: Function, domains: Mapping[str, Scalar]) -> obje
 
 
 def mechanisms_for(function: Function, mechanisms: Mapping[str, object]) -> dict[str, object]:
-    """Those that its keyword-only parameters ask for. Raises `ModelError` if there is none of that name."""
-    wanted = _asked_by_name(function)
+    """Those that its keyword-only parameters ask for. Raises `ModelError` if one without a default is missing."""
+    defaults = getattr(function, "__kwdefaults__", None) or {}
+    wanted = [name for name in _asked_by_name(function) if name in mechanisms or name not in defaults]
     for name in wanted:
         if name not in mechanisms:
             raise ModelError(

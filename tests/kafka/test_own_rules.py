@@ -50,7 +50,7 @@ def test_the_shipped_rule_under_another_name_is_the_same_model(feature: str) -> 
     if MECHANISMS[feature].gives is ACTION:  # it has another name, so only what it does can be compared
         assert found(own.changed(bounds={"epochs": 2}))[:2] == found(shipped.changed(bounds={"epochs": 2}))[:2]
     else:
-        assert own.protocol().content_hash == shipped.protocol().content_hash
+        assert own.protocol().selecting([]).content_hash == shipped.protocol().selecting([]).content_hash
 
 
 _BUNDLES = "from tidegauge.model.kafka.mechanisms import "
