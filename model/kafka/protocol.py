@@ -37,6 +37,7 @@ from tidegauge.model.kafka.mechanisms import (
     nothing,
 )
 from tidegauge.model.kafka.quiet import no_epoch_left, quiet_invariants, quiet_with_a_record
+from tidegauge.model.kafka.reductions import reductions
 from tidegauge.model.kafka.registration import registration_invariants
 from tidegauge.model.kafka.rules import CONDITION, MECHANISMS, MEMBERS, rule_of
 from tidegauge.model.kafka.runs import run_promises
@@ -45,7 +46,7 @@ from tidegauge.model.kafka.succession import first_assigned
 from tidegauge.model.kafka.truncation import policy
 from tidegauge.model.kafka.truncation.whole_logs import TRUNCATION
 from tidegauge.model.kafka.variant import Bounds, Variant, is_user_rule
-from tidegauge.model.language import Protocol, protocol
+from tidegauge.model.language import Protocol, Range, protocol
 
 #: By what they are about: each gives those that can be stated of a variant.
 PROMISES: Final = (invariants, quiet_invariants, registration_invariants, beliefs)
@@ -68,7 +69,7 @@ def _staged(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protoc
     return protocol(
         "kafka",
         variables=variables(variant, bounds),
-        domains=domains(bounds),
+        domains={**domains(bounds), "RecordId": Range(0, bounds.records - 1)},
         initial=leader.STARTS[variant.start] if initial is None else starting_from(initial),
         actions=_actions(variant),
         invariants=tuple(promise for promises in PROMISES for promise in promises(variant)),
@@ -77,6 +78,7 @@ def _staged(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protoc
         terminal=(no_epoch_left,),
         mechanisms={**_mechanisms(variant, bounds), "serves": _serves(variant, initial)},
         draws_state=lanes,
+        reductions=reductions(variant, _actions(variant)),
     )
 
 
