@@ -20,9 +20,12 @@ from itertools import pairwise
 from llvmlite import ir
 
 from tidegauge.checker.compile.arrangements import Arrangements
-from tidegauge.checker.compile.expressions import load_words, move, word
+from tidegauge.checker.compile.expressions import load_words, move, store_words, word
 from tidegauge.checker.compile.orbits import Counted, KeyWord, Naming, Orbits, Source
+from tidegauge.checker.compile.packing import Packing
+from tidegauge.checker.compile.rewrites import emit_rewrites
 from tidegauge.checker.compile.swaps import SwapWriter, differing
+from tidegauge.model.language.protocol import Step
 
 NAME = "canonical"
 
@@ -33,12 +36,21 @@ _MIX = (0x6A09E667F3BCC909, 0xBB67AE8584CAA73B, 0x3C6EF372FE94F82B, 0xA54FF53A5F
 
 def emit_canonical(module: ir.Module, orbits: Orbits) -> None:
     """Add the function to the module."""
+    emit_representative(module, orbits.packing, orbits, ())
+
+
+def emit_representative(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrites: Sequence[Step]) -> None:
+    """The same function for a reduced protocol, which applies its `rewrites` first, and may have no symmetry."""
     pointer = ir.PointerType()
     function = ir.Function(module, ir.FunctionType(ir.VoidType(), [pointer, pointer]), NAME)
     state, out = function.args
     state.name, out.name = "state", "out"
     builder = ir.IRBuilder(function.append_basic_block("entry"))
-    words = load_words(builder, state, orbits.packing.words)
+    words = emit_rewrites(builder, packing, load_words(builder, state, packing.words), rewrites)
+    if orbits is None:
+        store_words(builder, out, words)
+        builder.ret_void()
+        return
     writer = SwapWriter(builder)
     ties: list[ir.Value] = []
     # All keys first: they are keys of the state as it is given.

@@ -1,0 +1,1 @@
+"""Proofs that the reductions which a model declares change no verdict and no counterexample length."""

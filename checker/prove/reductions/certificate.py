@@ -1,0 +1,62 @@
+"""What was proved of a protocol's reductions, and the reduced protocol that follows from it."""
+
+from __future__ import annotations
+
+from dataclasses import InitVar, dataclass, replace
+from typing import Final, Literal, TypeAlias
+
+from tidegauge.checker.prove.certificate import Finding
+from tidegauge.checker.prove.group import Group
+from tidegauge.model.errors import InternalError
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.protocol import Condition, Protocol, Step
+from tidegauge.model.language.reductions import Declared
+
+Kind: TypeAlias = Literal["lemma", "late steps", "renaming", "normaliser", "refund"]
+
+LATE_STEPS: Final = "late_steps"
+
+#: Only `reductions.stage` passes this on.
+_ISSUER: Final = object()
+
+
+@dataclass(frozen=True, slots=True)
+class ReductionResult:
+    """One declaration and what came of its proof. `about` names the action or property whose obligation failed."""
+
+    name: str
+    kind: Kind
+    finding: Finding = Finding.PROVED
+    about: str = ""
+
+    @property
+    def is_used(self) -> bool:
+        """Whether it shrinks the search. Lemmas and renamings only serve other proofs."""
+        return self.finding is Finding.PROVED and self.kind not in ("lemma", "renaming")
+
+
+@dataclass(frozen=True)
+class ReductionCertificate:
+    """Permission to search the protocol with this content hash in place of the original, up to `group`."""
+
+    model_hash: str
+    group: Group
+    results: tuple[ReductionResult, ...]
+    issuer: InitVar[object]
+
+    def __post_init__(self, issuer: object) -> None:
+        if issuer is not _ISSUER:
+            raise InternalError("a reduction certificate was made by something other than the prover")
+
+    def require_for(self, protocol: Protocol) -> None:
+        """Raise `InternalError` if this certificate speaks of another protocol."""
+        if self.model_hash != protocol.content_hash:
+            raise InternalError(f"the reduction certificate was made for another protocol than {protocol.name}")
+
+
+def timely_steps(protocol: Protocol, declared: Declared) -> tuple[Step, ...]:
+    """The steps, each disabled where it is late."""
+    return tuple(
+        step if late is ex.FALSE else replace(step, guard=(*step.guard, Condition(ex.negate(late), None)))
+        for step, late in ((step, declared.is_late(step)) for step in protocol.steps)
+    )
