@@ -1,0 +1,128 @@
+"""Kafka's configuration: properties files, synonyms and precedence. The only importer of javaproperties.
+
+These files hold passwords, so only the settings that the caller names are kept. Errors never quote the file: after a
+stray backslash, even the value of a harmless setting contains the next line.
+
+Source: KafkaConfigSchema.resolveEffectiveTopicConfig, ServerTopicConfigSynonyms, ConfigDef.parseType (3.9, read).
+"""
+
+from __future__ import annotations
+
+import enum
+import re
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Final
+
+import javaproperties
+
+from tidegauge.model.errors import SourceLocation, UsageError
+from tidegauge.model.text_files import read_text
+
+MIN_ISR: Final = "min.insync.replicas"
+UNCLEAN_ELECTION: Final = "unclean.leader.election.enable"
+CLEANUP_POLICY: Final = "cleanup.policy"
+REMOTE_STORAGE: Final = "remote.storage.enable"
+
+#: Topic settings and their names in a node's configuration, by priority. Others have the same name in both.
+SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = {
+    CLEANUP_POLICY: ("log.cleanup.policy",),
+    REMOTE_STORAGE: (),
+    "flush.messages": ("log.flush.interval.messages",),
+    "flush.ms": ("log.flush.interval.ms", "log.flush.scheduler.interval.ms"),
+}
+SIZE_LIMIT: Final = 2**20
+
+
+class Level(enum.Enum):
+    """Where a setting is made, by precedence."""
+
+    TOPIC = "topic"
+    NODE = "node"
+    CLUSTER = "cluster default"
+    STATIC = "static"
+
+
+@dataclass(frozen=True, slots=True)
+class Setting:
+    """An unparsed value. The methods parse it as Kafka does, or raise `UsageError`. Print only what they return."""
+
+    name: str
+    text: str = field(repr=False)
+    where: SourceLocation | None = None
+    level: Level = Level.STATIC
+
+    def boolean(self) -> bool:
+        return self.choice(("true", "false")) == "true"
+
+    def integer(self, minimum: int = 1) -> int:
+        if not re.fullmatch(r"[+-]?[0-9]{1,19}", self.text.strip()) or int(self.text) < minimum:
+            raise self._invalid(f"a whole number of at least {minimum}")
+        return int(self.text)
+
+    def choice(self, allowed: Collection[str]) -> str:
+        """One of the lower-case words `allowed`, written in any case."""
+        word = self.text.strip().lower()
+        if word not in allowed:
+            raise self._invalid(" or ".join(allowed))
+        return word
+
+    def choices(self, allowed: Collection[str]) -> frozenset[str]:
+        """A comma-separated list of such words."""
+        return frozenset(replace(self, text=word).choice(allowed) for word in self.text.split(",") if word.strip())
+
+    def _invalid(self, expected: str) -> UsageError:
+        advice = f"Write {expected}, without quotes or a trailing comment"
+        return UsageError(f"{self.name} has an invalid value", where=self.where, instead=advice)
+
+
+Settings = Mapping[str, Setting]
+
+
+def node_names(*names: str) -> tuple[str, ...]:
+    """The names that these topic settings have in a node's configuration."""
+    return tuple(synonym for name in names for synonym in SYNONYMS.get(name, (name,)))
+
+
+def read_properties(file: Path, wanted: Collection[str]) -> dict[str, Setting]:
+    """The `wanted` settings of a Java properties file. As in Kafka, the last duplicate wins. Raises `UsageError`."""
+    return parse_properties(read_text(file, limit=SIZE_LIMIT, fallback="latin-1"), str(file), wanted)
+
+
+def parse_properties(text: str, file: str, wanted: Collection[str]) -> dict[str, Setting]:
+    """As `read_properties`, for text that is already read."""
+    settings, line = {}, 1
+    try:
+        for element in javaproperties.parse(text):
+            if isinstance(element, javaproperties.KeyValue) and element.key in wanted:
+                settings[element.key] = Setting(element.key, element.value, SourceLocation(file, line))
+            line += element.source.count("\n")
+    except javaproperties.InvalidUEscapeError:
+        raise UsageError(
+            "\\u is not followed by four hexadecimal digits",
+            where=SourceLocation(file, line),
+            instead="Double each backslash that is part of a value",
+        ) from None
+    return settings
+
+
+def resolve(
+    name: str,
+    *,
+    topic: Settings | None = None,
+    node: Settings | None = None,
+    cluster: Settings | None = None,
+    static: Settings | None = None,
+) -> Setting | None:
+    """The effective value of the topic setting `name`, with its level; none if Kafka's default applies."""
+    for level, settings in zip(Level, (topic, node, cluster, static), strict=True):
+        for key in (name,) if level is Level.TOPIC else node_names(name):
+            if settings and key in settings:
+                return replace(settings[key], level=level)
+    return None
+
+
+def effective_min_isr(configured: int, replication_factor: int) -> int:
+    """ReplicationControlManager.getTopicEffectiveMinIsr (3.9 and 4.3.1, read)."""
+    return min(configured, replication_factor)
