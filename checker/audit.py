@@ -23,7 +23,7 @@ def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str 
     """Search again without symmetry, and compare: what was found in a sentence, or why it is not known. Raises
     `InternalError` if anything differs."""
     if not reduced.exploration.complete:
-        return Doubt(DoubtKind.REQUEST, "The search was not audited, as it is not complete.")
+        return Doubt(DoubtKind.REQUEST, "The audit was skipped because the search is not complete.")
     try:
         full = searched(reduced.protocol, None, replace(options, checkpoint=None, resume=None), clock)
         stopped = full.exploration.stopped
@@ -34,7 +34,7 @@ def audit(reduced: Search, group: Group, options: Options, clock: Clock) -> str 
         stopped = reason_of(interruption)
     if stopped is not None:
         return Doubt(DoubtKind.REQUEST, f"The audit is not complete: {stopped.text}.", stopped)
-    counts = f"{reduced.exploration.distinct:,} orbits are all of the {full.exploration.distinct:,} states"
+    counts = f"{reduced.exploration.distinct:,} states up to symmetry cover all {full.exploration.distinct:,} states"
     return f"Audited: {counts}; same depths."
 
 

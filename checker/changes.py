@@ -15,12 +15,12 @@ def changed_since(revision: str) -> frozenset[str]:
     `UsageError` outside a git work tree and for a revision that git does not know."""
     top = _git("rev-parse", "--show-toplevel")
     if top is None:
-        raise UsageError("--changed-since needs a git work tree, and this is none", instead="Leave the option out")
+        raise UsageError("--changed-since must be run inside a git work tree", instead="Leave the option out")
     root = Path(top.rstrip("\n"))
     name = None if revision.startswith("-") else _git("rev-parse", "--verify", "--quiet", f"{revision}^{{commit}}")
     if name is None:
         raise UsageError(
-            f"git knows no revision {revision!r}",
+            f"unknown git revision {revision!r}",
             instead="Name a commit, branch or tag; a shallow clone has only the newest (fetch-depth: 0 in GitHub)",
         )
     differing = _listed(root, "diff", "--name-only", "--no-renames", "-z", name.strip(), "--")

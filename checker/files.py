@@ -136,7 +136,7 @@ def require_replaceable(path: Path, sign: str | None) -> None:
         raise OutputError(f"{path} cannot be read: {error.strerror or error}") from error
     if not is_ours:
         raise OutputError(
-            f"{path} is there already, and is no report of tidegauge",
+            f"{path} already exists and is not a tidegauge report",
             instead="Name a folder that is new, empty or an older report",
         )
 
@@ -147,7 +147,7 @@ def require_folder(folder: Path) -> None:
     if not there.is_dir():
         raise OutputError(f"{there} is not a directory, so nothing can be written into it")
     if not os.access(there, os.W_OK | os.X_OK):
-        raise OutputError(f"nothing may be written into {there}")
+        raise OutputError(f"{there} is not writable")
 
 
 def _umask() -> int:

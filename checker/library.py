@@ -82,9 +82,7 @@ class Trace:
         """Write it in the format that the file's name ends with."""
         form = format_for(str(path))
         if form is None:
-            raise UsageError(
-                f"the name {path} does not say which format is wanted", instead="End it with .svg or .html"
-            )
+            raise UsageError(f"cannot infer a format from {path}", instead="End it with .svg or .html")
         write_text(Path(path), self.to(form))
 
     def _repr_html_(self) -> str:

@@ -114,7 +114,7 @@ def fault_after(trace: Trace) -> ModelFault:
             steps = [step_text(protocol, taken) for taken in (*trace.steps, step)]
             fault.why = f"It happens after {steps_text(len(steps))}: {', '.join(steps)}"
             return fault
-    raise InternalError("the search met a fault of the model that the evaluator does not know")
+    raise InternalError("the search reported a model error that the evaluator cannot reproduce")
 
 
 @dataclass(frozen=True, slots=True)
@@ -286,7 +286,7 @@ def _folder(options: Options) -> Path | None:
     places = {"--scratch": options.scratch, "--checkpoint": options.checkpoint, "--resume": options.resume}
     given = [option for option, folder in places.items() if folder is not None]
     if len(given) > 1:
-        raise UsageError(f"{' and '.join(given)} each say where states are kept", instead=f"Give {given[-1]} alone")
+        raise UsageError(f"{' and '.join(given)} cannot be combined", instead=f"Give {given[-1]} alone")
     return next((folder for folder in places.values() if folder is not None), None)
 
 

@@ -23,27 +23,35 @@ NAME = "tidegauge"
 DEBUG_VARIABLE = "TIDEGAUGE_DEBUG"
 COMPLETION_VARIABLE = "_TIDEGAUGE_COMPLETE"  # the name that click's scripts for shells give it
 
-#: In the order of use: each command's line in the help. `cli/` has a module for it, where it is called `command`;
-#: it is loaded when the command is called.
-COMMANDS = {
-    "list": "Name the shipped specs.",
-    "check": "Explore one spec to the end.",
-    "simulate": "Go random walks through a spec too large to explore.",
-    "compare": "Check several specs; rules down, promises across.",
-    "explain": "Tell a stored counterexample as a story.",
-    "export": "Write a stored counterexample for other tools, or as a picture.",
-    "graph": "Write every reachable state of a small instance as a graph.",
-    "replay": "Run a stored trace against today's model.",
-    "explore": "Walk through a model by hand, step by step.",
-    "prove": "Say what z3 proved of a spec, and what it refuted.",
-    "gate": "Compare specs with what they expect, for CI.",
-    "mutate": "Weaken each rule alone, and say which spec notices.",
-    "diff": "Say in what two specs differ, and what only one allows.",
-    "shrink": "Find the smallest bounds and fewest rules that still violate.",
-    "disk": "Say what stopped Kafka brokers left behind, and what will be lost.",
-    "conform": "Run Kafka's own classes beside the model, and tell every difference.",
-    "new": "Start a folder of your own: spec, policy, invariant, test, CI.",
+#: The commands by job, each with its line in the help. Each is `command` in a module of `cli/`, loaded on first use.
+GROUPS = {
+    "Check a model": {
+        "list": "List the shipped specs.",
+        "check": "Check every reachable state of a spec.",
+        "compare": "Check several specs and print a table of results.",
+        "simulate": "Run random walks through a spec too large to check.",
+        "prove": "Prove or refute replica symmetry.",
+    },
+    "Study a counterexample": {
+        "explain": "Print a trace step by step.",
+        "explore": "Step through a model or a trace interactively.",
+        "export": "Convert a trace to HTML, SVG, a graph or ITF.",
+        "replay": "Replay a trace on the current model.",
+        "shrink": "Minimise the bounds and rules of a violated spec.",
+        "graph": "Write the state graph of a small model.",
+    },
+    "Develop your own rules": {
+        "new": "Create a project with a spec, a policy and a CI job.",
+        "gate": "Check specs against their expectations, for CI.",
+        "diff": "Find a trace that only one of two specs allows.",
+        "mutate": "Mutate the model and report which specs catch it.",
+    },
+    "Work with real Kafka": {
+        "disk": "Inspect stopped brokers' logs for divergence and data loss.",
+        "conform": "Compare Kafka's own classes with the model.",
+    },
 }
+COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
 
 #: What decides results, beside tidegauge itself; named without being loaded.
 ENGINE = ("llvmlite", "numba", "numpy", "z3-solver")
@@ -71,8 +79,10 @@ class _Commands(click.Group):
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002
         """As click does it, but without loading the commands."""
-        with formatter.section("Commands"):
-            formatter.write_dl(list(COMMANDS.items()))
+        width = max(map(len, COMMANDS))
+        for title, group in GROUPS.items():
+            with formatter.section(title):
+                formatter.write_dl([(name.ljust(width), summary) for name, summary in group.items()])
 
     def resolve_command(
         self, ctx: click.Context, args: list[str]
@@ -106,16 +116,19 @@ def _version(package: str) -> str:
 
 @click.group(cls=_Commands, context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100})
 @click.option(
-    "--version", is_flag=True, is_eager=True, expose_value=False, callback=_versions, help="Name all versions and exit."
+    "--version",
+    is_flag=True,
+    is_eager=True,
+    expose_value=False,
+    callback=_versions,
+    help="Print the versions of tidegauge and its engines.",
 )
 def application() -> None:
-    """Check Kafka-style log replication exhaustively: every interleaving within bounds, and the shortest story of
-    every promise that breaks.
+    """An exhaustive model checker for Kafka-style log replication.
 
     Start with `tidegauge list` and `tidegauge check published/kip-279`.
 
-    Exit codes: 0 as wished, 1 violated or not as expected, 2 a mistake in what was given, 3 inconclusive, 70 a fault
-    of tidegauge itself.
+    Exit codes: 0 passed, 1 violated or unexpected, 2 usage or model error, 3 inconclusive, 70 internal error.
     """
 
 
@@ -138,14 +151,15 @@ def run(arguments: Sequence[str]) -> int:
         return _told("interrupted before there was a result", ExitCode.INCONCLUSIVE)
     except MemoryError:
         return _told(
-            "inconclusive: there is not enough memory; --memory-limit ends a search before that", ExitCode.INCONCLUSIVE
+            "inconclusive: out of memory; use --memory-limit to stop earlier with partial results",
+            ExitCode.INCONCLUSIVE,
         )
     except BrokenPipeError:
         _write_no_more()
         return ExitCode.AS_WISHED
     except OSError as error:
         what = "" if error.filename is None else f" {os.fsdecode(error.filename)}"
-        return _told(f"error: the system refuses{what}: {error.strerror or error}.", OutputError.exit_code)
+        return _told(f"error: operating system error{what}: {error.strerror or error}.", OutputError.exit_code)
     except BaseException as error:  # noqa: BLE001  # the last line of defence: a sentence, and never an exit code of 0
         return _internal(f"{type(error).__name__}: {error}")
 
@@ -196,7 +210,7 @@ def _internal(message: str) -> int:
     else:
         advice = f"Please report it, with the command line and the traceback that {DEBUG_VARIABLE}=1 shows."
     what = " ".join(message.split())
-    return _told(f"internal error: {what}\nThis is a fault of tidegauge. {advice}", ExitCode.INTERNAL_ERROR)
+    return _told(f"internal error: {what}\nThis is a bug in tidegauge. {advice}", ExitCode.INTERNAL_ERROR)
 
 
 def _told(message: str, code: int) -> int:

@@ -25,7 +25,7 @@ _PATCH = click.option(
     "patch",
     type=PATH,
     metavar="DIR",
-    help="A folder of compiled classes that take the place of Kafka's: a patch to be tried.",
+    help="A directory of compiled classes that override Kafka's, to test a patch.",
 )
 
 
@@ -39,7 +39,7 @@ _PATCH = click.option(
     default=QUICK.epochs,
     show_default=True,
     metavar="N",
-    help="How many leader epochs brokers go through. 3 take minutes.",
+    help="Leader epochs in the broker comparison; 3 takes minutes.",
 )
 @_PATCH
 @output_options
@@ -53,12 +53,12 @@ def command(
     json_file: str | None,
     quiet: bool,
 ) -> ExitCode:
-    """Run Kafka's own classes beside the model, on everything within bounds: its epoch caches, its controller's
-    elections, and brokers that replicate a partition. Every difference is stored, to be asked again.
+    """Compare Kafka's epoch cache, controller and broker classes with the model, exhaustively within small bounds.
+    Differences are saved for `conform replay`.
 
-    It needs a JDK (17 or later), and Maven, which fetches Kafka once.
+    Needs JDK 17 or later, and Maven to download Kafka once.
 
-    Exit codes: 0 no difference, 1 there is one, 3 Java, Maven or Kafka is missing.
+    Exit codes: 0 no differences, 1 differences found, 3 Java, Maven or Kafka is missing.
     """
     if context.invoked_subcommand:
         _refuse_options(context)
@@ -86,17 +86,17 @@ def _refuse_options(context: click.Context) -> None:
     for parameter in context.command.params:
         if context.get_parameter_source(str(parameter.name)) is ParameterSource.COMMANDLINE:
             option, name = parameter.opts[-1], context.invoked_subcommand
-            raise click.UsageError(f"{name} does not look at {option} before its name; give it options of its own")
+            raise click.UsageError(f"{option} has no effect before {name}; put options after the subcommand")
 
 
 @command.command("replay")
 @click.argument("file", type=PATH)
-@click.option("--kafka", "version", metavar="VERSION", help="Another release than the one that the file is about.")
+@click.option("--kafka", "version", metavar="VERSION", help="Use this release instead of the one recorded in FILE.")
 @_PATCH
 def replay(file: Path, version: str | None, patch: Path | None) -> ExitCode:
-    """Ask Kafka and the model again what FILE says they differ on.
+    """Run the differences saved in FILE again.
 
-    Exit codes: 0 they agree now, 1 they still differ, 2 the file has no differences, 3 something is missing.
+    Exit codes: 0 all resolved, 1 some remain, 2 invalid file, 3 Java, Maven or Kafka is missing.
     """
     stored, differences = load_differences(file)
     left = ask_again(version or stored, differences, patch)

@@ -24,23 +24,25 @@ from tidegauge.model.errors import ExitCode
 
 @click.command()
 @click.argument("subject", metavar="SPEC|TRACE", shell_complete=completion.specs_and_traces)
-@click.option("--terminal", is_flag=True, help="Walk here, line by line, and not in a browser; a script can, too.")
-@click.option("--port", type=click.IntRange(1, 65_535), metavar="N", help="Serve the page there.  [default: any]")
-@click.option("--no-browser", is_flag=True, help="Only say where the page is.")
+@click.option("--terminal", is_flag=True, help="Read commands from standard input instead of opening a browser.")
+@click.option(
+    "--port", type=click.IntRange(1, 65_535), metavar="N", help="Port to listen on.  [default: any free port]"
+)
+@click.option("--no-browser", is_flag=True, help="Print the URL without opening it.")
 @model_options
 @beside_trace
 def command(
     subject: str, terminal: bool, port: int | None, no_browser: bool, model: ModelChoice, known: Known
 ) -> ExitCode:
-    """Walk through a model: pick the next step among those that are possible, see what it changes, which promises
-    hold, and why other steps are not possible; go back, and try another way.
+    """Step through a model interactively: choose an enabled step, inspect the state and the invariants, see why other
+    steps are disabled, and backtrack.
 
-    SPEC is as for check, TRACE as for explain: then the walk begins at its end.
+    Given a SPEC, the explorer starts in its initial state; given a TRACE, in its last state.
 
-    The page is for you alone: it is served to this machine, at an address with a secret in it, until Ctrl-C.
+    The page is served on localhost, at a URL with a secret token, until Ctrl-C.
     """
     if terminal and (port or no_browser):
-        raise click.UsageError(f"{'--port' if port else '--no-browser'} is about the page, and --terminal has none")
+        raise click.UsageError(f"{'--port' if port else '--no-browser'} cannot be combined with --terminal")
     explorer, walk = _begin(subject, model, known)
     with contextlib.suppress(KeyboardInterrupt):  # as wished: there is no other end
         if terminal:
@@ -53,11 +55,11 @@ def command(
 def _begin(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Walk]:
     if not is_trace_name(subject):
         if known != NOTHING_KNOWN:
-            raise click.UsageError("--spec and --policy stand beside a TRACE")
+            raise click.UsageError("--spec and --policy apply only to a TRACE")
         spec = chosen_spec(subject, model)
         return Explorer(spec, spec.protocol(), (Path(DEFAULT_FOLDER), counterexamples_folder())), Walk()
     if model != ModelChoice({}, {}, ()):
-        raise click.UsageError("a TRACE says itself which bounds and rules it is of")
+        raise click.UsageError("the bounds and rules of a TRACE cannot be changed")
     path = trace_path(subject)
     stored = load(path, known)
     if stored.warning:
@@ -89,13 +91,13 @@ def _serve(explorer: Explorer, walk: Walk, port: int, is_shown: bool) -> None:
     with Site(explorer, walk, port) as site:
         Console().show(_where(explorer, site.address))
         if is_shown and not site.open_browser():
-            warn("there is no browser to show it; open the address yourself, or walk here with --terminal")
+            warn("no browser found; open the URL yourself, or use --terminal")
         site.serve()
 
 
 def _where(explorer: Explorer, address: str) -> list[Line]:
     return [
-        line(f"{explorer.spec.name} is at"),
+        line(f"Exploring {explorer.spec.name} at"),
         line(f"  {address}"),
-        line("until Ctrl-C. Who has the address can walk."),
+        line("Anyone on this machine with the URL can open it. Press Ctrl-C to stop."),
     ]

@@ -15,7 +15,7 @@ from tidegauge.model.errors import ExitCode
 @click.command()
 @document_options
 def command(json_file: str | None, quiet: bool) -> ExitCode:
-    """Name the shipped specs, each with its rules, its bounds and what is expected of it."""
+    """List the shipped specs with their expected verdicts."""
     specs, examples = load_shipped(is_trusted=True), load_examples(is_trusted=True)
     document = list_document((*specs, *examples))
     emit(lambda width: list_report(specs, width, examples), document, json_file, quiet)

@@ -24,11 +24,9 @@ from tidegauge.model.errors import ExitCode
 @model_options
 @query_options
 @click.option(
-    "--walks", type=click.IntRange(min=1), default=WALKS, metavar="N", help=f"So many walks.  [default: {WALKS:,}]"
+    "--walks", type=click.IntRange(min=1), default=WALKS, metavar="N", help=f"Number of walks.  [default: {WALKS:,}]"
 )
-@click.option(
-    "--seed", type=click.IntRange(0, 2**63 - 1), default=SEED, metavar="S", help="Other walks, the same for the same S."
-)
+@click.option("--seed", type=click.IntRange(0, 2**63 - 1), default=SEED, metavar="S", help="Random seed.")
 @search_options("depth", "fail_fast", "time_limit", "cache", "workers")
 @output_options
 def command(
@@ -42,13 +40,12 @@ def command(
     json_file: str | None,
     quiet: bool,
 ) -> ExitCode:
-    """Go random walks through SPEC, where it is too large for anybody to see everything.
+    """Run random walks through SPEC. This can find violations in a model too large to check, but proves nothing.
 
-    This finds violations and proves nothing. Each step of a walk is drawn from those that are enabled: an action first,
-    then its parameters. A walk ends at --depth, by default 100, or where nothing is enabled. What falls is replayed,
-    shortened, and told like a counterexample of check; there may be shorter ones.
+    Each step picks an enabled action, then its parameters. A walk ends at --depth (default 100) or in a deadlock.
+    Counterexamples are replayed and shortened, but may not be the shortest.
 
-    Exit codes: 1 an invariant is violated, 3 none was, which means little. With --reach: 0 there is a way.
+    Exit codes: 1 violated, 3 no violation found. With --reach: 0 reached.
     """
     subject = spec_of_one_size(spec, model, options, queries)
     require_writable(output, json_file)

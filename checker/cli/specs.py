@@ -47,7 +47,7 @@ def chosen_specs(names: tuple[str, ...], model: ModelChoice, options: Options = 
         specs = [changed(spec, model) for spec in [load_spec(name) for name in dict.fromkeys(names)] or load_shipped()]
     twice = [spec.name for spec in specs if [each.name for each in specs].count(spec.name) > 1]
     if twice:
-        raise UsageError(f"two of the specs are called {twice[0]!r}", why="Their results could not be told apart")
+        raise UsageError(f"two of the specs are called {twice[0]!r}", why="Results are identified by spec name")
     return specs
 
 

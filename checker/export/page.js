@@ -60,7 +60,7 @@
     byId("last").disabled = current === last;
     byId("play").disabled = last === 0;
     if (byId("reason")) byId("reason").hidden = current !== last;
-    if (byId("turning")) byId("turning").hidden = current !== film.turning;
+    if (byId("turning")) byId("turning").hidden = current < film.turning;
     if (byId("ending")) byId("ending").hidden = current !== last;
     markTimeline();
     if (location.hash !== `#${current}`) history.replaceState(null, "", `#${current}`);

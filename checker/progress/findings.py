@@ -37,7 +37,7 @@ def progress_outcomes(search: Search, options: Options, clock: Clock) -> tuple[l
                 found.extend(map(findings.outcome, promises))
         except KeyboardInterrupt as interruption:
             stopped = reason_of(interruption)
-            doubt = Doubt(DoubtKind.REQUEST, f"Progress was not looked for to the end: {stopped.text}.", stopped)
+            doubt = Doubt(DoubtKind.REQUEST, f"The liveness check is not complete: {stopped.text}.", stopped)
     left = promises[len(found) :]
     found.extend(InvariantOutcome(promise.name, Verdict.INCONCLUSIVE, is_about_runs=True) for promise in left)
     return found, doubt
@@ -55,7 +55,7 @@ class Findings:
         try:
             return self._of_runs(promise) if promise.wants_fairness else self._of_ways(promise)
         except StaleTraceError as error:
-            what = f"the search says that {promise.name} is broken, and the evaluator does not agree: {error}"
+            what = f"the search says that {promise.name} is violated, and the evaluator does not agree: {error}"
             raise InternalError(what) from error
 
     @cached_property
@@ -91,9 +91,9 @@ class Findings:
         if promise.premise is not None and not region.premised.any():
             (premised,) = self._graph.marks([promise.premise.expr])
             if not premised.any():
-                return "nothing was asked of it, as its premise is true in no reachable state"
+                return "vacuous: its premise is true in no reachable state"
         is_too_strong = self._fair.is_strong.any() and find_lasso(self._graph, region.with_weak_fairness) is None
-        return "strong fairness is not needed, weak would do" if is_too_strong else ""
+        return "weak fairness is sufficient" if is_too_strong else ""
 
 
 def _holds(promise: ProgressPromise, remark: str = "") -> InvariantOutcome:

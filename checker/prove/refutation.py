@@ -201,7 +201,7 @@ def told(protocol: Protocol, permutation: Permutation, obligation: Obligation) -
         case _:
             assert_never(obligation.kind)
     cells, hidden = _shown(renaming, state, finding.cells)
-    sentence = f"{renaming.doing} is not harmless: {finding.text}."
+    sentence = f"{renaming.doing} is not a symmetry: {finding.text}."
     return Refutation(permutation, obligation, sentence, renaming.text, cells, hidden, finding.place)
 
 

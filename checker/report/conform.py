@@ -52,10 +52,10 @@ def conform_lines(
     if count:
         yield line(f"Kafka {version} and the model differ: {count_text(count, 'differences')}.", Style.BAD)
     else:
-        yield line(f"Kafka {version} does what the model does.", Style.GOOD)
+        yield line(f"Kafka {version} conforms to the model.", Style.GOOD)
     for each in comparisons:
         asked = (
-            f"{count_text(each.states, each.states_name)}, {count_text(each.questions, 'questions')} ({each.bounds})"
+            f"{count_text(each.states, each.states_name)}, {count_text(each.questions, 'comparisons')} ({each.bounds})"
         )
         yield from labelled(each.name, f"{asked}: {_counted(each)}", width)
         yield from labelled("", _beyond_text(each), width)
@@ -63,7 +63,7 @@ def conform_lines(
     for each in comparisons:
         yield from difference_lines(version, each.differences, width)
     if stored:
-        yield from (BLANK, line(f"All of them: {stored}"))
+        yield from (BLANK, line(f"Saved in {stored}"))
 
 
 def _counted(comparison: Comparison) -> str:
@@ -74,9 +74,9 @@ def _beyond_text(comparison: Comparison) -> str:
     """What the model allows and Kafka never does."""
     if not comparison.beyond:
         return ""
-    due = listed([f"{step} is still to come in {count:,}" for step, count in comparison.beyond if step])
+    due = listed([f"{step} is pending in {count:,}" for step, count in comparison.beyond if step])
     more = count_text(sum(count for _, count in comparison.beyond), "states")
-    return f"The model allows {more} that Kafka is never in: {due}."
+    return f"The model allows {more} that Kafka never reaches: {due}."
 
 
 def replay_lines(version: str, asked: int, differences: Sequence[Difference], width: int) -> Iterator[Line]:
@@ -113,8 +113,8 @@ def _story(difference: Difference) -> Iterator[str]:
         return
     first = difference.before[0][0] if difference.before else question
     yield (
-        f"Rule of election: {question['rule']}; min.insync.replicas={question['min_insync']}. "
-        f"At first {_answer(first)}; fenced: {_named(first['fenced']) or 'nobody'}."
+        f"Election rule: {question['rule']}; min.insync.replicas={question['min_insync']}. Initially "
+        f"{_answer(first)}; fenced: {_named(first['fenced']) or 'none'}."
     )
     for number, (event, answer) in enumerate(difference.before, start=1):
         yield f"{number}. {_event(event)}: {_answer(answer)}."
@@ -123,20 +123,20 @@ def _story(difference: Difference) -> Iterator[str]:
 
 _CACHE_EVENTS: Final = {
     "assign": "Epoch {epoch} begins at offset {offset}:",
-    "truncate": "The log is cut to end at offset {offset}:",
+    "truncate": "The log is truncated to offset {offset}:",
     "end_offset_for": "Where does epoch {epoch} end, if the log ends at offset {offset}?",
 }
 _EVENTS: Final = {
     "fence": "{brokers} is fenced",
     "unfence": "{brokers} is unfenced",
-    "register": "{brokers} registers after an unclean stop",
-    "register-cleanly": "{brokers} registers after a clean stop",
-    "alter": "The leader asks for the ISR {isr}",
-    "alter-outdated": "The leader asks for the ISR {isr}, not knowing of the last change",
-    "alter-with-earlier-life": "The leader asks for the ISR {isr}, whose members have registered anew since",
-    "alter-without-lives": "The leader asks for the ISR {isr}, and does not say in which lives it has seen them",
-    "prefer": "Somebody asks for the preferred leader",
-    "elect-by-hand": "Somebody asks for an unclean election",
+    "register": "{brokers} registers after an unclean shutdown",
+    "register-cleanly": "{brokers} registers after a clean shutdown",
+    "alter": "The leader proposes ISR {isr}",
+    "alter-outdated": "The leader proposes ISR {isr} with a stale partition epoch",
+    "alter-with-earlier-life": "The leader proposes ISR {isr} with stale broker epochs",
+    "alter-without-lives": "The leader proposes ISR {isr} without broker epochs",
+    "prefer": "An operator requests a preferred leader election",
+    "elect-by-hand": "An operator requests an unclean election",
 }
 
 
@@ -152,10 +152,10 @@ def _answer(answer: Any) -> str:
         return f"epoch {answer[0]}, end offset {answer[1]}" if pairs is None else f"[{' '.join(pairs)}]"
     if "error" in answer:
         return f"throws {answer['error']}"
-    leader = "nobody leads" if answer["leader"] == NOBODY else f"{NAMES[answer['leader']]} leads"
+    leader = "no leader" if answer["leader"] == NOBODY else f"{NAMES[answer['leader']]} leads"
     epoch = " a new epoch" if answer.get("new_epoch") and answer["leader"] != NOBODY else ""
     eligible = f", ELR {{{_set(answer['elr'])}}}" if answer["elr"] else ""
-    last = f", {NAMES[answer['last_leader']]} led last" if answer["last_leader"] != NOBODY else ""
+    last = f", last known leader {NAMES[answer['last_leader']]}" if answer["last_leader"] != NOBODY else ""
     return f"{leader}{epoch}, ISR {{{_set(answer['isr'])}}}{eligible}{last}"
 
 

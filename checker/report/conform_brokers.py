@@ -52,7 +52,7 @@ def _epochs(broker: Mapping[str, Any]) -> str:
 
 def _role(broker: Mapping[str, Any]) -> str:
     if broker["leader"] == NOBODY:
-        return f"nobody leads e{broker['leader_epoch']}"
+        return f"no leader in e{broker['leader_epoch']}"
     verb = "leads" if "isr" in broker else f"follows {NAMES[broker['leader']]} in"
     return f"{verb} e{broker['leader_epoch']}"
 
@@ -76,10 +76,10 @@ _FIELDS: Final[dict[str, tuple[tuple[str, ...], Callable[[Mapping[str, Any]], st
     "epoch cache": (("epoch_cache",), _epochs),
     "high watermark": (("high_watermark",), lambda broker: str(broker["high_watermark"])),
     "role": (("leader", "leader_epoch"), _role),
-    "epoch began at": (("epoch_start",), lambda broker: str(broker.get("epoch_start", "–"))),
+    "epoch start offset": (("epoch_start",), lambda broker: str(broker.get("epoch_start", "–"))),
     "its ISR": (("isr",), lambda broker: _set(broker["isr"]) if "isr" in broker else "–"),
-    "asks for the ISR": (("proposal",), _asked),
-    "has seen fetch": (("positions",), _positions),
+    "proposed ISR": (("proposal",), _asked),
+    "follower offsets": (("positions",), _positions),
 }
 
 
@@ -97,12 +97,12 @@ def _sentence(command: Question) -> str:
         case "write":
             return f"{name} is sent m{command['record']}"
         case "fetch":
-            return f"{name} fetches" if command["answered"] else f"{name} fetches, and the answer is lost"
+            return f"{name} fetches" if command["answered"] else f"{name} fetches, and the response is lost"
         case "shrink":
-            return f"{name} looks for members of the ISR that have fallen behind"
+            return f"{name} checks the ISR for lagging followers"
         case "answer":
-            return f"{name} is told that the ISR is as it has asked for"
+            return f"{name} receives the AlterPartition response"
         case _:
-            leader = "nobody" if command["leader"] == NOBODY else NAMES[command["leader"]]
+            leader = "no replica" if command["leader"] == NOBODY else NAMES[command["leader"]]
             isr = f" with ISR {_set(command['isr'])}" if leader == name else ""
-            return f"{name} hears that {'it' if leader == name else leader} leads epoch {command['epoch']}{isr}"
+            return f"{name} learns that {'it' if leader == name else leader} leads epoch {command['epoch']}{isr}"

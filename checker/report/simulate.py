@@ -50,17 +50,17 @@ def _headline(spec: Spec, found: Simulation) -> str:
     outcome, walks = found.outcome, count_text(found.walks, "random walks")
     fallen = [each for each in outcome.invariants if each.verdict is Verdict.VIOLATED]
     if fallen:
-        return f"{spec.name}: VIOLATED. {falls(fallen)}. Found on {walks}: there may be shorter ways."
+        return f"{spec.name}: VIOLATED. {falls(fallen)}. Found on {walks}; shorter traces may exist."
     if outcome.verdict is Verdict.HOLDS:
-        return f"{spec.name}: REACHED, on {walks}. There may be shorter ways."
-    what = "Nothing fell" if outcome.invariants else "It was not reached"
-    return f"{spec.name}: INCONCLUSIVE. {what} on {walks}, which is no proof."
+        return f"{spec.name}: REACHED, on {walks}. Shorter traces may exist."
+    what = "No violation was found" if outcome.invariants else "The target was not reached"
+    return f"{spec.name}: INCONCLUSIVE. {what} on {walks}, which is not a proof."
 
 
 def _walks(found: Simulation, width: int) -> Iterator[Line]:
     explored = found.outcome.explored
     how_many = "all" if found.ended == found.walks else f"{found.ended:,}"
-    ended = f"; {how_many} ended earlier, as nothing was enabled" if found.ended else ""
+    ended = f"; {how_many} ended early with no step enabled" if found.ended else ""
     yield from labelled("walks", f"{found.walks:,} to depth {found.depth}, seed {found.seed}{ended}", width)
     early = found.stopped if found.stopped is not Stopped.FAULT else None
     yield from labelled("ended early", f"{early.text}" if early else "", width, Style.DOUBT)

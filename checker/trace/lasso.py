@@ -90,13 +90,13 @@ def left_undone(
         elif not promise.undisturbed and all(changes(protocol, step, state) for state in states):
             idle.append(step)
     if idle:
-        yield f"Possible all the time, but not marked as fair: {_named(protocol, idle)}."
+        yield f"Continuously enabled, but not fair: {_named(protocol, idle)}."
     if passed_over:
         what = _named(protocol, passed_over)
-        yield f"Possible, but others of the same action are taken, of which any will do: {what}."
+        yield f"Enabled, but fairness is satisfied by other steps of the same action: {what}."
     if interrupted:
         what = _named(protocol, interrupted)
-        yield f"Possible again and again, but never for good, so that only strong fairness would help: {what}."
+        yield f"Enabled infinitely often but not continuously, so only strong fairness would force it: {what}."
 
 
 def _named(protocol: Protocol, steps: Sequence[Step]) -> str:

@@ -95,15 +95,15 @@ def _missing(protocol: Protocol, state: State) -> Iterator[str]:
         condition = _unmet(step, state)
         required = _condition(condition.place) if condition.place else "a condition that has no line"
         comparison = _comparison(protocol, condition.expr, state)
-        yield f"{step_text(protocol, step)}: {required}{f', namely {comparison}' if comparison else ''}"
+        yield f"{step_text(protocol, step)}: {required}{f'; false condition: {comparison}' if comparison else ''}"
 
 
 def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
     """What a step requires in vain of a state: the first condition that is false, its line, and what in it is false."""
     unmet = _unmet(step, state)
     comparison = _comparison(protocol, unmet.expr, state)
-    required = f"What fails is {_condition(unmet.place)} in {unmet.place.portable}" if unmet.place else ""
-    return ", ".join(filter(None, (required, f"namely {comparison}" if comparison else "")))
+    required = f"The failing guard is {_condition(unmet.place)} in {unmet.place.portable}" if unmet.place else ""
+    return ", ".join(filter(None, (required, f"false condition: {comparison}" if comparison else "")))
 
 
 def _unmet(step: Step, state: State) -> Condition:

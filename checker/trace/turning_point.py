@@ -47,13 +47,8 @@ def turning_text(turning: TurningPoint, trace: Trace) -> str:
     """Where the trace turns, and how that is known."""
     name = trace.predicate.name
     if not turning.is_computed:
-        how = "the last that changed a value in the failing part"
-        doubt = "Whether there was still a way out after it was not computed: there are too many continuations."
-        return f"Turning point: step {turning.step}, {how}. {doubt}"
-    if turning.step == len(trace.steps):
-        return f"Turning point: step {turning.step}, the last: until then {name} could still be kept."
-    after = f"after it, every continuation within the bounds violates {name}"
-    return f"Turning point: step {turning.step}. Before it there was still a way out; {after}."
+        return f"Step {turning.step} is the last to change a value in the failing condition."
+    return f"Turning point: after step {turning.step}, every continuation within the bounds violates {name}."
 
 
 class _TooMany(Exception):

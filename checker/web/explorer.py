@@ -47,7 +47,7 @@ class Explorer:
         step that is not enabled, `ModelFault` for one that cannot be taken."""
         initial, steps = self.protocol.initial, self.protocol.steps
         if not 0 <= walk.start < len(initial) or not all(0 <= step < len(steps) for step in walk.steps):
-            raise UsageError("the walk has a step that this model lacks", instead="It may be of another spec")
+            raise UsageError("the trace has a step that this model lacks", instead="It may belong to another spec")
         return replay(self.protocol, WALK, initial[walk.start], [steps[number] for number in walk.steps])
 
     def walk_of(self, trace: Trace) -> Walk:

@@ -56,7 +56,7 @@ class Site(ThreadingHTTPServer):
             super().__init__((HERE, port), _Request)
         except (OSError, OverflowError) as error:
             what = f"the page cannot be served at port {port}: {getattr(error, 'strerror', None) or error}"
-            raise UsageError(what, instead="Leave out --port, and a free one is found") from error
+            raise UsageError(what, instead="Omit --port to use any free port") from error
 
     @property
     def address(self) -> str:
@@ -135,7 +135,7 @@ class _Request(BaseHTTPRequestHandler):
         except TidegaugeError as error:
             status, text = HTTPStatus.UNPROCESSABLE_ENTITY, json.dumps({"error": error.message})
         except Exception as error:  # noqa: BLE001  # whatever it is: the page should tell, and the server go on
-            what = f"This is a fault of tidegauge, please report it: {type(error).__name__}: {error}"
+            what = f"This is a bug in tidegauge, please report it: {type(error).__name__}: {error}"
             status, text = HTTPStatus.INTERNAL_SERVER_ERROR, json.dumps({"error": what})
         self._answer(status, {"Content-Type": kind}, text)
 
@@ -168,7 +168,7 @@ def walk_of(text: bytes) -> Walk:
     except (ValueError, TypeError, RecursionError):
         start, steps = None, []
     if not all(type(number) is int for number in (start, *steps)):
-        raise UsageError("this is no walk")
+        raise UsageError("invalid trace")
     return Walk(start, tuple(steps))
 
 
@@ -179,7 +179,7 @@ def _page(explorer: Explorer, begin: Walk) -> str:
 
 def _trace_file(explorer: Explorer, walk: Walk) -> dict[str, str]:
     spec, name = explorer.spec, file_name(explorer.spec, "walk")
-    then = f"Saved. {explaining(spec, Path(name))} tells it."
+    then = f"Saved. Print it with {explaining(spec, Path(name))}"
     return {"name": name, "text": render(explorer.told(walk), spec), "then": then}
 
 

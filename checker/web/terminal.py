@@ -57,7 +57,7 @@ class Terminal:
         yield line(spec.name, Style.HEADING)
         yield from wrapped(spec.title, self.width)
         yield from wrapped(within_and_source(spec), self.width, Style.FAINT)
-        yield from wrapped("A number takes that step, help tells the rest.", self.width, Style.FAINT)
+        yield from wrapped("Type a step number, or help.", self.width, Style.FAINT)
         yield BLANK
         yield from Lanes(self._film, self.width).legend()
         yield from self._here()
@@ -72,10 +72,10 @@ class Terminal:
             return self._take(_number(typed.strip(), len(self._view.choices), "step"))
         meant = [word] if word in COMMANDS else [name for name in COMMANDS if name.startswith(word)]
         if len(meant) != 1:
-            raise UsageError(f"{word!r} is no command", instead="Type the number of a step, or help")
+            raise UsageError(f"unknown command {word!r}", instead="Type the number of a step, or help")
         command = COMMANDS[meant[0]]
         if argument and not command.argument:
-            raise UsageError(f"{meant[0]} stands alone")
+            raise UsageError(f"{meant[0]} takes no argument")
         return command.answer(self, argument)
 
     # Going somewhere
@@ -91,14 +91,14 @@ class Terminal:
         return self._go(replace(self.walk, steps=self.walk.steps[:kept]), undone)
 
     def _redo(self, argument: str) -> Iterable[Line]:
-        count = _number(argument or "1", len(self.undone), "step to take again")
+        count = _number(argument or "1", len(self.undone), "step to redo")
         return self._go(replace(self.walk, steps=(*self.walk.steps, *self.undone[:count])), self.undone[count:])
 
     def _jump(self, argument: str) -> Iterable[Line]:
         ways = self.explorer.ways()
         if argument not in ways:
             check = f"`{checking(self.explorer.spec)}` stores what it finds"
-            what = f"no walk to {argument or 'that'} is stored"
+            what = f"no trace to {argument or 'that'} is stored"
             raise UsageError(what, instead=nearest(argument, ways) if ways else check)
         return self._go(ways[argument])
 
@@ -149,9 +149,9 @@ class Terminal:
         for number, choice in enumerate(self._view.choices, start=1):
             yield from _numbered(number, _choice(choice), self.width, Style.GOOD)
         if not self._view.choices:
-            yield line("Nothing can happen here.", Style.DOUBT)
+            yield line("No step is enabled.", Style.DOUBT)
         for choice in self._view.faults:
-            yield from wrapped(f"A fault of the model: {choice.fault}", self.width, Style.BAD)
+            yield from wrapped(f"Model error: {choice.fault}", self.width, Style.BAD)
         initial = len(self.explorer.protocol.initial)
         if initial > 1 and not self.walk.steps:
             text = f"This is initial state {self.walk.start + 1} of {initial:,}; begin N takes another."
@@ -193,7 +193,7 @@ class Terminal:
             text = f"{steps_text(len(walk.steps))}; the last: {self.explorer.trace_of(walk).sentences()[-1]}"
             yield from _numbered(number, text, self.width, Style.GOOD)
         if not self.left:
-            yield line("There is no other walk yet: undo, and take another step.")
+            yield line("There are no other branches yet: undo, then take a different step.")
 
     def _variables(self, _argument: str) -> Iterable[Line]:
         return grid([[faint(path), plain(value)] for path, value in self._film.frames[-1].values], "")
@@ -203,7 +203,7 @@ class Terminal:
             raise UsageError("save needs a name", instead="save walk.json")
         path, spec = Path(argument), self.explorer.spec
         write_text(path, render(self.explorer.told(self.walk), spec))
-        return wrapped(f"Saved. `{explaining(spec, path)}` tells it.", self.width, Style.GOOD)
+        return wrapped(f"Saved. Print it with `{explaining(spec, path)}`.", self.width, Style.GOOD)
 
     def _help(self, _argument: str) -> Iterator[Line]:
         rows = [("NUMBER", "take the step of that number")]
@@ -228,18 +228,18 @@ class Command:
 
 #: The beginning of a name is enough.
 COMMANDS: Final = {
-    "undo": Command("[N]", "go back by a step, or by so many", Terminal._undo),
-    "redo": Command("[N]", "take again what was undone", Terminal._redo),
-    "why": Command("[ACTION]", "what cannot happen now, and which condition is in the way", Terminal._obstacles),
-    "promises": Command("", "which hold here, what was reached, and where jump can go", Terminal._promises),
-    "jump": Command("NAME", "take the stored walk to a broken promise", Terminal._jump),
-    "steps": Command("", "the walk so far", Terminal._steps),
-    "walks": Command("[N]", "the walks that were left for another; take one up again", Terminal._walks),
+    "undo": Command("[N]", "go back one step, or N steps", Terminal._undo),
+    "redo": Command("[N]", "repeat steps that were undone", Terminal._redo),
+    "why": Command("[ACTION]", "list disabled steps and their failing guards", Terminal._obstacles),
+    "promises": Command("", "show properties, witnesses and jump targets", Terminal._promises),
+    "jump": Command("NAME", "load a stored counterexample", Terminal._jump),
+    "steps": Command("", "print the trace so far", Terminal._steps),
+    "walks": Command("[N]", "list abandoned branches, or return to one", Terminal._walks),
     "begin": Command("N", "start again, in another initial state", Terminal._begin),
     "state": Command("", "every variable with its value", Terminal._variables),
-    "save": Command("FILE", "store the walk as a trace, for explain, replay and explore", Terminal._save),
+    "save": Command("FILE", "save the trace for explain, replay and explore", Terminal._save),
     "help": Command("", "this", Terminal._help),
-    "quit": Command("", "end; so does Ctrl-D", Terminal._quit),
+    "quit": Command("", "exit (or Ctrl-D)", Terminal._quit),
 }
 
 
@@ -267,7 +267,7 @@ def _number(text: str, most: int, what: str) -> int:
     """A number from 1 to `most`. Raises `UsageError` for anything else."""
     if text.isdecimal() and 1 <= int(text) <= most:
         return int(text)
-    raise UsageError(f"{text!r} is the number of no {what}", instead=f"Choose from 1 to {most}" if most else "")
+    raise UsageError(f"{text!r} is not a valid {what}", instead=f"Choose from 1 to {most}" if most else "")
 
 
 def _numbered(number: int, text: str, width: int, style: Style) -> Iterator[Line]:
@@ -302,7 +302,7 @@ def _invariant(standing: Standing) -> Piece:
 
 
 def _progress(standing: Standing) -> Piece:
-    return ("nothing awaited", Style.GOOD) if standing.is_true else ("awaited", Style.DOUBT)
+    return ("not pending", Style.GOOD) if standing.is_true else ("awaited", Style.DOUBT)
 
 
 def _witness(standing: Standing) -> Piece:
@@ -315,7 +315,7 @@ def _values(reason: Reason) -> str:
 
 
 def _why(reason: Reason, width: int) -> Iterator[Line]:
-    bindings = f"not for {reason.bindings_text}" if reason.bindings else ""
+    bindings = f"fails for {reason.bindings_text}" if reason.bindings else ""
     condition = f"{reason.condition} in {reason.where}" if reason.where else ""
     for text in (bindings, condition, _values(reason)):
         yield from wrapped(text, width, Style.FAINT, DEEPER)

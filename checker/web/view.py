@@ -103,12 +103,12 @@ class View:
 
 def broken_here(invariants: Sequence[Predicate]) -> str:
     """`WeakIsr and StrongIsr are broken here`."""
-    return f"{listed([each.name for each in invariants])} {agreeing(len(invariants), 'are')} broken here"
+    return f"{listed([each.name for each in invariants])} {agreeing(len(invariants), 'are')} violated here"
 
 
 def as_before(number: int) -> str:
     """What to say in a state that is the same as an earlier one."""
-    return f"Everything is as it was {f'after step {number}' if number else 'at the start'}."
+    return f"The state is the same as {f'after step {number}' if number else 'at the start'}."
 
 
 def view_of(trace: Trace) -> View:

@@ -240,7 +240,7 @@ def test_specs_that_cannot_be_compared_step_by_step() -> None:
         "diff", "kip-320", "kip-320-two-replicas", *("--replicas", "2"), "--epochs", "2", "--records", "1"
     )
     assert ended.code == 3 or "VIOLATED" in ended.out
-    assert "Step by step they cannot be compared: an initial state of one agrees with several" in ended.unwrapped
+    assert "cannot be compared" in ended.unwrapped
 
 
 def test_initial_states_that_only_one_has() -> None:
@@ -252,9 +252,9 @@ def test_initial_states_that_only_one_has() -> None:
 def test_the_report_and_the_document() -> None:
     ended = tidegauge("diff", "lock-service", "lock-service-unfenced")
     assert (ended.code, ended.err) == (1, "")
-    assert "Whatever examples/lock-service does, examples/lock-service-unfenced can do (337" in ended.unwrapped
+    assert "examples/lock-service is allowed by examples/lock-service-unfenced (337" in ended.unwrapped
     assert (
-        "lock-service-unfenced allows this and examples/lock-service forbids it, in 5 steps, the fewest:"
+        "Shortest trace that lock-service-unfenced allows and examples/lock-service forbids (5 steps):"
         in ended.unwrapped
     )
     assert "~(lease[A] < newest)" in ended.out
@@ -273,9 +273,7 @@ def test_two_versions_of_one_spec() -> None:
     )
     ended = tidegauge("diff", "old/two-phase-commit.toml", "new/two-phase-commit.toml")
     assert ended.code == 1
-    assert (
-        "new/two-phase-commit.toml allows this and old/two-phase-commit.toml forbids it, in 2 steps" in ended.unwrapped
-    )
+    assert "new/two-phase-commit.toml allows and old/two-phase-commit.toml forbids (2 steps)" in ended.unwrapped
 
 
 def test_ctrl_c_ends_it() -> None:

@@ -120,7 +120,7 @@ def test_a_model_that_does_not_stand_catches_nothing() -> None:
     found = run_mutants([spec_of(made, {"NobodyInside": Expectation(1)})], options=Options(cache=False))
     assert found.broken == {"lock": ("NobodyInside",)}
     told = " ".join(text_of(mutate_report(found, 80)).split())
-    assert "NobodyInside falls in lock as it is, so it cannot judge mutants there." in told
+    assert "NobodyInside is already violated" in told
     same = {how for how in FATES.values() if how and "is not reached" not in how}
     assert {result.how for result in found.killed} == {*same, "release is never enabled"}
 
@@ -134,7 +134,7 @@ def test_a_limit_decides_nothing() -> None:
         Change.FORGOTTEN: "",
     }
     assert [result.status for result in found.undecided] == [MutantStatus.UNDECIDED]
-    with pytest.raises(UsageError, match="cannot be explored to its end"):
+    with pytest.raises(UsageError, match="not complete"):
         run_mutants([spec_of(made)], options=Options(cache=False, max_states=2))
 
 
@@ -182,7 +182,7 @@ def test_an_entry_may_name_several_lines() -> None:
 def test_explained_survivors_are_no_failure() -> None:
     (entry,) = explanations()
     survivor = next(mutant for mutant in mutants_of(lock()) if entry.matches(mutant))
-    caught = MutantResult(survivor, MutantStatus.KILLED, "lock", "OneInside falls in 2 steps", entry)
+    caught = MutantResult(survivor, MutantStatus.KILLED, "lock", "OneInside is violated in 2 steps", entry)
     assert MutationReport(("lock",), (MutantResult(survivor, equivalent=entry),)).exit_code == 0
     assert MutationReport(("lock",), (MutantResult(survivor),)).exit_code == 1
     assert MutationReport(("lock",), (caught,)).exit_code == 1  # the explanation is wrong

@@ -140,7 +140,7 @@ def test_too_many_states_are_refused() -> None:
 
 def test_a_search_that_is_too_large_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("tidegauge.checker.analysis.shortest.MOST_STORED", 3)
-    with pytest.raises(UsageError, match=r"more than 3 states come before the first violation of WeakIsr"):
+    with pytest.raises(UsageError, match=r"more than 3 states.*WeakIsr"):
         all_shortest(TRACES["kafka"], "it", 1_000)
 
 

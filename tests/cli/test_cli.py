@@ -294,4 +294,4 @@ def test_list(monkeypatch: pytest.MonkeyPatch) -> None:
     ended = tidegauge("list")
     assert ended.code == 0
     for name in ("published/kip-101", "published/kip-320", "published/truncate-to-high-watermark"):
-        assert name in ended.out.splitlines()
+        assert sum(line.startswith(f"{name} ") for line in ended.out.splitlines()) == 1

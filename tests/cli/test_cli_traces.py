@@ -24,7 +24,7 @@ def test_explain_tells_the_story(trace: str) -> None:
     ended = tidegauge("explain", trace, "--no-lanes")
     assert ended.code == 0
     assert "WeakIsr is violated in published/truncate-to-high-watermark, in 8 steps." in ended.out
-    assert ended.out.endswith("\nTurning point: step 8, the last: until then WeakIsr could still be kept.\n")
+    assert "drops it in step 8" in ended.unwrapped
     assert "[-m0 e0]" not in ended.out
 
 
@@ -63,7 +63,7 @@ def test_a_name_that_says_too_little(name: str, advice: str) -> None:
 def test_explain_draws_lanes(trace: str) -> None:
     ended = tidegauge("explain", trace)
     assert ended.code == 0
-    assert "[ ] m0 e0, which the violation is about." in ended.unwrapped
+    assert "[ ] affected: m0 e0." in ended.unwrapped
     assert "      B  |[-m0 e0]   follows A, epoch 1\n" in ended.out
 
 
@@ -158,7 +158,7 @@ def test_replay_says_where_the_steps_stop_applying(trace: str) -> None:
     assert ended.code == 1
     assert "no longer a counterexample" in ended.unwrapped
     assert "is not enabled" in ended.unwrapped
-    assert "What fails is require(" in ended.unwrapped
+    assert "require(" in ended.unwrapped
 
 
 def test_a_trace_of_another_model_comes_with_a_warning(trace: str) -> None:

@@ -41,7 +41,7 @@ def test_what_it_says_and_writes(tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 def test_the_gate_passes_at_once(project: Path) -> None:
     ended = tidegauge("gate", ".")
     assert ended.code == 0, ended.out
-    assert ended.out.splitlines()[-1].startswith("2 specs: 2 as wished.")
+    assert ended.out.splitlines()[-1].startswith("2 specs: 2 passed.")
     assert sorted(path.name for path in project.glob("*.toml")) == sorted(SPECS)
 
 

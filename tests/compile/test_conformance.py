@@ -85,7 +85,7 @@ def agree_on_a_walk(protocol: Protocol, seed: str, length: int) -> None:
     for state in states:
         expected = Counter((step.number, after) for step, after in successors(protocol, state))
         found = calls.expand(state)
-        assert not isinstance(found, int), "machine code sees a fault of the model where there is none"
+        assert not isinstance(found, int), "machine code sees a model error where there is none"
         assert Counter(found) == expected
         assert calls.violated(state) == mask(protocol, state)
         check_canonical(calls, state, orbit(state))

@@ -298,9 +298,7 @@ def _at_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 def test_the_command_says_how_to_go_on_and_then_says_the_same() -> None:
     whole = tidegauge(*FALLS, "--json", "-")
     ended = tidegauge(*FALLS, "--checkpoint", "kept", "--max-states", "300")
-    assert ended.unwrapped.endswith(
-        "give the same command with --resume kept in place of --checkpoint and a larger --max-states."
-    )
+    assert ended.unwrapped.endswith("--resume kept in place of --checkpoint and a larger --max-states.")
     fewer = tidegauge(*FALLS, "--resume", "kept", "--max-states", "10")
     assert (fewer.code, "the limit on stored states was reached" in fewer.unwrapped) == (3, True), fewer.err
     found = tidegauge(*FALLS, "--resume", "kept", "--json", "-")
@@ -310,7 +308,7 @@ def test_the_command_says_how_to_go_on_and_then_says_the_same() -> None:
 @pytest.mark.usefixtures("at_home")
 def test_what_would_end_it_again_is_named() -> None:
     """And a folder's name can be copied into a shell."""
-    begins = "give the same command with --resume 'my search'"
+    begins = "--resume 'my search'"
     for options, change in (
         (("--checkpoint", "my search", "--depth", "3"), " in place of --checkpoint and a larger --depth."),
         (("--resume", "my search", "--fail-fast"), " and without --fail-fast."),
@@ -323,7 +321,7 @@ def test_what_would_end_it_again_is_named() -> None:
 @pytest.mark.usefixtures("at_home")
 def test_without_a_disk_the_end_of_memory_names_one(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(breadth_first, "MEMORY_OF_A_SLICE", 2**50)
-    advice = "With --scratch DIR a search goes on when memory is full."
+    advice = "Use --scratch DIR to continue on disk when memory is full."
     assert tidegauge(*FALLS, "--memory-limit", "1000GiB").unwrapped.endswith(advice)
     assert advice not in tidegauge("check", "kafka-10706-broken", "--memory-limit", "1000GiB").unwrapped
 
@@ -343,7 +341,7 @@ def test_what_ends_before_the_search_leaves_nothing_to_go_on_with(monkeypatch: p
     ("options", "sentence"),
     [
         (("--resume", "kept"), "kept has no search to go on with. Begin one with --checkpoint"),
-        (("--checkpoint", "a", "--scratch", "b"), "--scratch and --checkpoint each say where states are kept"),
+        (("--checkpoint", "a", "--scratch", "b"), "--scratch and --checkpoint cannot be combined"),
         (("--scratch", "file"), "states cannot be kept in file: Not a directory"),
         (("--checkpoint", "file/kept"), "a search cannot be kept in file/kept: Not a directory"),
     ],
@@ -368,6 +366,6 @@ def test_a_full_disk_is_inconclusive_and_the_last_mark_is_good(monkeypatch: pyte
 
     monkeypatch.setattr(os, "posix_fallocate", limited)
     ended = tidegauge(*FALLS, "--checkpoint", "kept")
-    assert (ended.code, "the disk for its states is full" in ended.unwrapped) == (3, True)
+    assert (ended.code, "the disk is full" in ended.unwrapped) == (3, True)
     left = 10**6
     assert tidegauge(*FALLS, "--resume", "kept").code == 1

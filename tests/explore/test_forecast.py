@@ -117,16 +117,15 @@ def test_the_progress_line_says_what_to_do() -> None:
     shown.progress(far)
     assert shown.parts[3:] == (
         "expected: 60 to 120 million in all, 30.0 s to 3 min 20 s more, 2.0 to 5.0 GiB",
-        "this will not fit into memory: choose smaller bounds, or let it use a disk with --scratch DIR",
+        "this will not fit into memory: choose smaller bounds, or use --scratch DIR",
     )
     shown.progress(replace(far, forecast=replace(expected, on_disk=True)))
     assert shown.parts[3:] == (
         "expected: 60 to 120 million in all, 30.0 s to 3 min 20 s more, 2.0 to 5.0 GiB of disk",
-        "the disk has no room for that: choose smaller bounds, or a directory on another one",
+        "this will not fit on the disk: choose smaller bounds or another disk",
     )
     shown.progress(far)
     assert shown.lines(80)[3:] == [
         "  expected: 60 to 120 million in all, 30.0 s to 3 min 20 s more, 2.0 to 5.0 GiB",
-        "  this will not fit into memory: choose smaller bounds, or let it use a disk",
-        "  with --scratch DIR",
+        "  this will not fit into memory: choose smaller bounds, or use --scratch DIR",
     ]

@@ -19,7 +19,7 @@ from tidegauge.checker.explore import breadth_first, checkpoint, columns, sharde
 breadth_first.WORTH_SHARING, sharded_store.ROUND, sharded_store.SHARDS_IN_FILES = 0, 500, 2
 checkpoint.MARK_SECONDS, checkpoint.MARK_SHARE, columns.STEP = 0, float("inf"), 4096
 """
-FULL = "The search is not complete: the disk for its states is full."
+FULL = "The search is not complete: the disk is full."
 
 #: Root gives up what it may do beyond others: to write where the folder's mode says no.
 AS_ANYBODY = """

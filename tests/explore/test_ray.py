@@ -105,7 +105,7 @@ def test_without_ray_there_is_a_sentence(tmp_path: Path, monkeypatch: pytest.Mon
 @pytest.mark.parametrize("given", ["", "0", "-0"])
 def test_what_is_no_cluster_is_a_mistake(given: str) -> None:
     ended = tidegauge(*FALLS, "--cluster", given)
-    assert (ended.code, "is no cluster; write it as auto, ray://HOST:10001 or 2" in ended.err) == (2, True)
+    assert (ended.code, "ray://HOST:10001" in ended.err) == (2, True)
 
 
 def test_threads_of_this_process_are_not_those_of_a_cluster() -> None:

@@ -104,16 +104,16 @@ def test_mbt_adds_what_quint_adds() -> None:
 @pytest.mark.parametrize(
     ("options", "told"),
     [
-        (("-o", "x.svg", "--with", "choices"), "--with choices means nothing to svg; it is for dot and graphml"),
-        (("-o", "x.html", "--all-shortest"), "--all-shortest means nothing to html"),
-        (("-o", "x.dot", "--mbt"), "--mbt means nothing to dot; it is for itf"),
-        (("-o", "x.dot", "--all-shortest", "--with", "choices"), "two different graphs"),
-        (("-o", "x.dot", "--up-to-renaming"), "--up-to-renaming goes with --all-shortest"),
+        (("-o", "x.svg", "--with", "choices"), "--with choices does not apply to svg; it is for dot and graphml"),
+        (("-o", "x.html", "--all-shortest"), "--all-shortest does not apply to html"),
+        (("-o", "x.dot", "--mbt"), "--mbt does not apply to dot; it is for itf"),
+        (("-o", "x.dot", "--all-shortest", "--with", "choices"), "cannot be combined"),
+        (("-o", "x.dot", "--up-to-renaming"), "--up-to-renaming requires --all-shortest"),
         (("-o", "x.dot", "--all-shortest", "--max-size", "9"), "more than 9 states"),
         (("-o", "x.dot", "--max-size", "0"), "--max-size"),
-        (("-o", "x.dot", "--max-size", "9"), "--max-size goes with --all-shortest"),
-        (("-o", "x"), "does not say which format is wanted; add --format"),
-        (("-o", "-"), "does not say which format is wanted"),
+        (("-o", "x.dot", "--max-size", "9"), "--max-size requires --all-shortest"),
+        (("-o", "x"), "add --format"),
+        (("-o", "-"), "add --format"),
         (("-o", "x.dot", "--format", "pdf"), "pdf"),
         ((), "-o"),
         (("-o", ".", "--format", "dot"), "is a directory"),
@@ -165,7 +165,7 @@ def test_the_graph_has_as_many_states_and_steps_as_the_check_finds() -> None:
     [
         (("graph", "published/kip-320", "-o", "x.dot"), "more than 5,000 states at these bounds"),
         ((*SPACE, "-o", "x.dot", "--max-size", "9"), "Choose smaller bounds, or allow more with --max-size"),
-        ((*SPACE, "-o", "x.svg"), "does not say which format is wanted; add --format"),
+        ((*SPACE, "-o", "x.svg"), "add --format"),
         ((*SPACE, "-o", "x.dot", "--crashes", "1"), "has no use for --crashes"),
     ],
 )

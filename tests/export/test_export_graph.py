@@ -128,9 +128,9 @@ def test_a_choice_that_is_a_fault_of_the_model_says_so() -> None:
     trace = replay(model, model.invariants[0], (0,), [model.steps[0], model.steps[0]])
     last = of_trace(trace, "", choices=True).nodes[-1]
     assert last.state is None
-    assert last.remarks[0] == "fault of the model"
+    assert last.remarks[0] == "model error"
     for written in (dot, graphml):
-        assert "fault of the model" in written(of_trace(trace, "", choices=True))
+        assert "model error" in written(of_trace(trace, "", choices=True))
 
 
 # GraphML

@@ -77,7 +77,7 @@ def test_every_broken_promise_leads_to_its_page_and_back(rows: tuple[Row, ...]) 
 
 def test_the_table_says_what_the_terminal_says(rows: tuple[Row, ...]) -> None:
     texts = seen(report_pages(rows)["index.html"]).texts
-    assert {*NAMES, "8", "9", "holds", "177 orbits"} <= set(texts)
+    assert {*NAMES, "8", "9", "holds", "177 states"} <= set(texts)
     assert any("2 specs, 6 promises: 4 hold and 2 are broken." in text for text in texts)
 
 
@@ -183,7 +183,7 @@ def test_what_is_no_report_is_left_alone(there: Callable[[], object]) -> None:
     there()
     ended = tidegauge("compare", NAMES[1], *SMALL, "--report", "report")
     assert (ended.code, ended.out) == (2, "")
-    assert "report is there already, and is no report of tidegauge" in ended.err
+    assert "report already exists and is not a tidegauge report" in ended.err
     assert not Path("tidegauge-out").exists()
 
 

@@ -108,7 +108,7 @@ def test_the_dark_picture_is_dark(browser: Browser, tmp_path: Path) -> None:
 def test_a_picture_of_a_stored_trace_tells_what_is_known_of_it() -> None:
     picture = svg(load(trace_path("kip-101-scenario-2-broken-NoDivergenceBelowHighWatermark")))
     text = " ".join("".join(element.itertext()) for element in ElementTree.fromstring(picture))
-    assert "records lost with the power are replaced by others" in text
+    assert "KIP-101 scenario 2" in text
     assert "Source: KIP-101, scenario 2; KAFKA-3919" in text
     assert "Turning point: step 11." in text
     assert f'<a xlink:href="{address("KAFKA-3919")}">KAFKA-3919</a>' in picture

@@ -119,7 +119,7 @@ SLIPS: Final[dict[str, tuple[str, ...]]] = {
 
 MEANINGLESS: Final = {
     "But release is never enabled.": ("require(state.holder == client)", "require(state.next_grant > grants)"),
-    "But nothing ever changes written.": ("        state.written[client] = state.granted[client]\n", ""),
+    "But no step changes written.": ("        state.written[client] = state.granted[client]\n", ""),
     "But OneInside cannot fail, whatever the state.": ("state.inside.size <= 1", "state.inside.size <= clients"),
 }
 

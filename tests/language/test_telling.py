@@ -137,7 +137,7 @@ def test_verdict_and_trace_are_not_lost(
     Path("counting.toml").write_text(spec, encoding="utf-8")
     assert run(["check", "counting.toml", "--no-cache"]) == 1
     out = " ".join(capfd.readouterr().out.split())
-    assert "VIOLATED. BelowThree falls in 3 steps." in out
+    assert "VIOLATED. BelowThree is violated in 3 steps." in out
     assert f"count() (counting.py:5: tells of count raised {raised}: " in out
     for form in ("svg", "html", "mermaid"):
         trace = ["tidegauge-out/counting-BelowThree.json", "--spec", "counting.toml"]

@@ -174,7 +174,7 @@ def test_conditions_and_choices_may_be_very_deep(levels: str) -> None:
     Path("mine.toml").write_text(SPEC, encoding="utf-8")
     ended = tidegauge("check", "mine.toml", "--set", f"levels={levels}")
     assert (ended.code, ended.err) == (1, "")
-    assert "Small falls in 3 steps" in ended.unwrapped
+    assert "Small is violated in 3 steps" in ended.unwrapped
 
 
 @pytest.mark.parametrize(

@@ -42,9 +42,12 @@ def exported(ending: str) -> str:
 def test_the_story_says_what_is_repeated_and_what_would_help() -> None:
     told = tidegauge("check", "turns.toml")
     assert told.code == 1
-    assert "AdaHasIt is broken in turns: from the start on, 2 steps may go on for ever." in told.unwrapped
-    assert "Steps 1 to 2 may be repeated for ever: everything is as it was at the start." in told.unwrapped
-    assert "so that only strong fairness would help: take(person=Ada)." in told.unwrapped
+    assert (
+        "AdaHasIt is violated in turns: from the initial state, a cycle of 2 steps can repeat forever."
+        in told.unwrapped
+    )
+    assert "Steps 1 to 2 can repeat forever: the state is the same as at the start." in told.unwrapped
+    assert "strong fairness would force it: take(person=Ada)." in told.unwrapped
 
 
 def told_with(**changes: str) -> str:
@@ -61,8 +64,8 @@ def told_with(**changes: str) -> str:
 
 def test_a_forgotten_mark_is_noticed() -> None:
     told = told_with(put_back="")
-    assert "violated in 1 step, and may stay there for ever" in told
-    assert "Possible all the time, but not marked as fair: put_back()." in told
+    assert "violated in 1 step, ending in a trap state" in told
+    assert "Continuously enabled, but not fair: put_back()." in told
 
 
 def test_a_promise_is_refused_where_nothing_is_fair() -> None:
@@ -70,7 +73,7 @@ def test_a_promise_is_refused_where_nothing_is_fair() -> None:
 
 
 def test_strong_fairness_that_nobody_needs_is_noticed() -> None:
-    assert "strong fairness is not needed, weak would do" in told_with(take='(fair="strong")', goal="!= none)")
+    assert "weak fairness is sufficient" in told_with(take='(fair="strong")', goal="!= none)")
 
 
 def test_the_result_has_the_size_of_the_part() -> None:
@@ -92,7 +95,7 @@ def test_it_is_stored_and_replayed() -> None:
 def test_one_that_is_no_longer_fair_is_refused() -> None:
     checked()
     Path("turns.py").write_text(TURNS.replace('"strong" if patient else "weak"', '"strong"'), encoding="utf-8")
-    with pytest.raises(StaleTraceError, match="AdaHasIt is not broken by them"):
+    with pytest.raises(StaleTraceError, match="AdaHasIt"):
         load(TRACE, Known(load_spec("turns.toml")))
     assert tidegauge("replay", str(TRACE), "--spec", "turns.toml").code == 1
 
@@ -101,7 +104,7 @@ def test_a_loop_to_nowhere_is_refused() -> None:
     checked()
     document = json.loads(TRACE.read_text(encoding="utf-8"))
     TRACE.write_text(json.dumps({**document, "loop": 7}), encoding="utf-8")
-    with pytest.raises(TraceError, match="loop is 7, which is the number of no state"):
+    with pytest.raises(TraceError, match="loop is 7, which is not a valid state"):
         load(TRACE, Known(load_spec("turns.toml")))
 
 
@@ -113,7 +116,7 @@ def test_itf_has_the_loop_and_no_state_twice() -> None:
 
 def test_pictures_and_diagrams_mark_what_is_repeated() -> None:
     assert exported(".svg").count("↻") == 2
-    assert "loop for ever" in exported(".mmd")
+    assert "loop forever" in exported(".mmd")
     assert "s1 -> s0" in exported(".dot")
     assert exported(".html").count('class="again"') == 2
 
@@ -122,7 +125,7 @@ def test_pictures_and_diagrams_mark_what_is_repeated() -> None:
 def test_what_needs_memory_cannot_be_elsewhere(option: str) -> None:
     ended = tidegauge("check", "turns.toml", option, ".")
     assert ended.code == 2
-    assert "AdaHasIt and AdaCanHaveIt are about progress, which is looked for in memory" in " ".join(ended.err.split())
+    assert "liveness checking (AdaHasIt) needs all states in memory" in " ".join(ended.err.split())
 
 
 def test_walks_do_not_see_what_goes_on_for_ever() -> None:
@@ -134,4 +137,4 @@ def test_walks_do_not_see_what_goes_on_for_ever() -> None:
 def test_a_search_that_was_stopped_says_nothing_about_progress() -> None:
     ended = tidegauge("check", "turns.toml", "--max-states", "2")
     assert ended.code == 3
-    assert ended.unwrapped.count("inconclusive: not violated as far as explored") == 2
+    assert ended.unwrapped.count("inconclusive: no violation found so far") == 2

@@ -165,9 +165,9 @@ def spec(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: 
 
 
 def test_a_promise_of_which_nothing_was_asked_is_noticed(spec: Path) -> None:
-    assert tidegauge("check", "lift.toml").unwrapped.count("TopIsServed holds however a run goes on. rules") == 1
+    assert tidegauge("check", "lift.toml").unwrapped.count("TopIsServed holds in every behaviour. rules") == 1
     told = tidegauge("check", "lift.toml", "--set", "highest=1").unwrapped
-    assert "TopIsServed holds; nothing was asked of it, as its premise is true in no reachable state" in told
+    assert "TopIsServed holds; vacuous: its premise is true in no reachable state" in told
     spec.write_text(spec.read_text(encoding="utf-8").replace("Top", "Cellar"), encoding="utf-8")
     assert "But CellarIsServed cannot fail, whatever the state." in tidegauge("check", "lift.toml").unwrapped
 

@@ -25,6 +25,7 @@ LAYER_OF = {room: number for number, layer in enumerate(LAYERS) for room in laye
 # One door a foreign library, so that replacing one means rewriting one place.
 DOORS: dict[str, tuple[str, ...]] = {
     "click": ("checker.cli.*",),
+    "javaproperties": ("checker.brokers.configuration",),
     "jinja2": ("checker.export.template",),
     "crc32c": ("checker.brokers.disk.checksums",),
     "llvmlite": ("checker.compile.*", "checker.explore.numba_frontend", "checker.explore.intrinsics"),
@@ -32,6 +33,8 @@ DOORS: dict[str, tuple[str, ...]] = {
     "numba": ("checker.explore.numba_frontend", "checker.explore.intrinsics"),
     "numpy": ("checker.compile.*", "checker.explore.*", "checker.progress.*"),
     "pydot": ("checker.export.graph",),
+    "pysat": ("checker.prove.sat",),
+    "pysolvers": ("checker.prove.sat",),
     "pytest": ("checker.pytest_plugin",),
     "ray": ("checker.explore.ray_cluster",),
     "rich": ("checker.report.console",),

@@ -126,7 +126,7 @@ def test_a_controller_that_prefers_the_lowest_id_in_its_guard() -> None:
     found = told_of(
         report,
         """
-        Swapping A and B is not harmless: in this state elect_lowest(replica=A) is enabled, \
+        Swapping A and B is not a symmetry: in this state elect_lowest(replica=A) is enabled, \
 but in the same state with A and B swapped elect_lowest(replica=B) is not.
                  this state  with A and B swapped
         leader   none        none
@@ -144,7 +144,7 @@ def test_a_controller_that_prefers_the_lowest_id_in_its_update() -> None:
     told_of(
         report,
         """
-        Swapping A and B is not harmless: from this state elect_first() leads to leader = A; from the same state with
+        Swapping A and B is not a symmetry: from this state elect_first() leads to leader = A; from the same state with
         """.strip(),
     )
     told_of(report, "elect_first() should lead to leader = B, but leads to A")
@@ -168,7 +168,7 @@ def test_an_invariant_that_was_not_selected_does_not_count() -> None:
 def test_a_witness_that_names_a_replica() -> None:
     report = assert_sound(election(witnesses=[b_leads]))
     assert report.certificate.group.name == "Sym(A, C)"
-    told_of(report, "Swapping A and B is not harmless: the witness BLeads is")
+    told_of(report, "Swapping A and B is not a symmetry: the witness BLeads is")
 
 
 def a_leads(state: Any) -> None:
@@ -182,7 +182,7 @@ def test_an_initial_state_with_a_fixed_leader() -> None:
     told_of(
         report,
         """
-        Swapping A and B is not harmless: it turns this initial state into one that is not initial.
+        Swapping A and B is not a symmetry: it turns this initial state into one that is not initial.
         leader   A           B
         """,
     )
@@ -274,7 +274,7 @@ def test_a_default_that_names_somebody() -> None:
     )
     report = assert_sound(model)
     assert report.certificate.group.name == "Sym(B, C)"
-    told_of(report, "Swapping A and B is not harmless: from this state ask_around(replica=A) leads to buddy[A] =")
+    told_of(report, "Swapping A and B is not a symmetry: from this state ask_around(replica=A) leads to buddy[A] =")
 
 
 def everyone_is_their_own_buddy(state: Any) -> None:
@@ -319,8 +319,8 @@ def test_two_scalarsets_give_the_product() -> None:
 def test_what_breaks_one_scalarset_leaves_the_rest_of_the_other() -> None:
     report = assert_sound(locks(a_is_not_locked_by_b))
     assert report.certificate.group.name == "Sym(Replica: B, C)"
-    told_of(report, "Swapping A and B of Client is not harmless: the invariant AIsNotLockedByB is")
-    told_of(report, "Swapping A and B of Replica is not harmless")
+    told_of(report, "Swapping A and B of Client is not a symmetry: the invariant AIsNotLockedByB is")
+    told_of(report, "Swapping A and B of Replica is not a symmetry")
 
 
 # Budget

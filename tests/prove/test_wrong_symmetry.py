@@ -169,7 +169,7 @@ UNFAIR: Final[dict[str, Unfair]] = {
         election(election_rule=elect_lowest, invariants=[leader_is_alive, nobody_leads]),
         "trivial",
         (
-            "Swapping A and B is not harmless: in this state elect_lowest(replica=A) is enabled, but in the same state",
+            "Swapping A and B is not a symmetry: in this state elect_lowest(replica=A) is enabled",
             "with A and B swapped elect_lowest(replica=B) is not",
             "require(all_of(",
         ),
@@ -178,7 +178,7 @@ UNFAIR: Final[dict[str, Unfair]] = {
         election(election_rule=elect_first, invariants=[leader_is_alive, c_never_leads]),
         "trivial",
         (
-            "Swapping A and B is not harmless: from this state elect_first() leads to leader = A",
+            "Swapping A and B is not a symmetry: from this state elect_first() leads to leader = A",
             "elect_first() should lead to leader = B, but leads to A",
         ),
     ),
@@ -188,12 +188,12 @@ UNFAIR: Final[dict[str, Unfair]] = {
         ("the invariant CNeverLeads is", 'return state.leader != "C"'),
     ),
     "a witness that names a replica": Unfair(
-        election(witnesses=[b_leads]), "Sym(A, C)", ("Swapping A and B is not harmless: the witness BLeads is",)
+        election(witnesses=[b_leads]), "Sym(A, C)", ("Swapping A and B is not a symmetry: the witness BLeads is",)
     ),
     "an initial state with a fixed leader": Unfair(
         election(initial=a_leads),
         "Sym(B, C)",
-        ("Swapping A and B is not harmless: it turns this initial state into one that is not initial", "leader   A"),
+        ("Swapping A and B is not a symmetry: it turns this initial state into one that is not initial", "leader   A"),
     ),
     "ids hidden in messages": Unfair(
         requests(), "Sym(A, C)", ("answer_for_b() is", "inbox[0].target", 'require(state.inbox[0].target == "B")')
@@ -212,8 +212,8 @@ UNFAIR: Final[dict[str, Unfair]] = {
         locks(a_is_not_locked_by_b),
         "Sym(Replica: B, C)",
         (
-            "Swapping A and B of Client is not harmless: the invariant AIsNotLockedByB is",
-            "Swapping A and B of Replica is not harmless: the invariant AIsNotLockedByB is",
+            "Swapping A and B of Client is not a symmetry: the invariant AIsNotLockedByB is",
+            "Swapping A and B of Replica is not a symmetry: the invariant AIsNotLockedByB is",
         ),
     ),
 }
@@ -301,7 +301,9 @@ def test_an_audit_says_what_it_has_compared() -> None:
     model = kafka(NAMED_VARIANTS["published/kip-320"], Bounds(3, 1, 1, 2))
     orbits = search(model, whole_group(model)).distinct
     outcome = audited(model)
-    assert outcome.symmetry.notes == (f"Audited: {orbits:,} orbits are all of the 6,787 states; same depths.",)
+    assert outcome.symmetry.notes == (
+        f"Audited: {orbits:,} states up to symmetry cover all 6,787 states; same depths.",
+    )
     assert (outcome.explored.distinct, outcome.verdict) == (orbits, Verdict.HOLDS)
 
 

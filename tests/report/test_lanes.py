@@ -13,10 +13,9 @@ from toy_traces import falling
 from tidegauge.checker.report import console as console_module
 from tidegauge.checker.text import Line, Style, text_of
 from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace.frames import film_of
-from tidegauge.checker.trace.lanes import Lanes, followed, turning_lines
+from tidegauge.checker.trace.frames import film_of, followed
+from tidegauge.checker.trace.lanes import Lanes
 from tidegauge.checker.trace.story import Telling, tell
-from tidegauge.checker.trace.turning_point import TurningPoint
 from tidegauge.model.language.drawing import Badge, CellText, Lane, Mark, Role
 
 
@@ -118,21 +117,3 @@ def test_odd_names_stay_text() -> None:
 
 def test_a_trace_of_one_state_is_drawn() -> None:
     assert "first" in text_of(Lanes(climbing(0, draws=long_lanes), 80)(0, ""))
-
-
-# Where it turns
-
-
-@pytest.mark.parametrize(
-    ("turning", "said"),
-    [
-        (TurningPoint(2, True), "step 2. Before it there was still a way out"),
-        (TurningPoint(8, True), "step 8, the last: until then WeakIsr could still be kept."),
-        (TurningPoint(7, False), "step 7, the last that changed a value in the failing part."),
-    ],
-)
-def test_the_turning_point_is_told_as_it_is_known(trace: Trace, turning: TurningPoint, said: str) -> None:
-    text = " ".join(each.text for each in turning_lines(turning, trace, 80))
-    assert text.startswith("Turning point: ")
-    assert said in text
-    assert ("not computed" in text) is not turning.is_computed

@@ -194,8 +194,8 @@ def test_a_matrix_in_sections(snapshot: SnapshotAssertion) -> None:
 def test_what_was_not_explored_to_the_end_is_never_said_to_hold() -> None:
     text = text_of(compare_report([Row(spec(), outcome(complete=False))], {}, 80))
     assert "holds" not in text
-    assert re.search(r"orbits\n.* over 270,050\n", text)
-    assert "inconclusive: not violated as far as explored" in text
+    assert re.search(r"states\n.* over 270,050\n", text)
+    assert "inconclusive: no violation found so far" in text
 
 
 # Proofs and lists
@@ -215,7 +215,7 @@ def test_a_proof_that_is_given_no_time() -> None:
     lines = prove_report(spec(name="election"), report, lambda moved: Renaming(model, moved).text, 80)
     text = read(lines)
     assert report.unknowns
-    assert "no permutation is proved harmless" in text
+    assert "no symmetry" in text
     assert "unknown" in text
 
 

@@ -304,9 +304,7 @@ def test_a_ctrl_c_while_mutants_are_searched_leaves_what_is_known() -> None:
         2,
     )
     assert found.was_interrupted
-    assert tuple(map(str, found.doubts)) == (
-        "Whether a mutation threatens SaysNothing is not known: it was interrupted.",
-    )
+    assert tuple(map(str, found.doubts)) == ("Whether a mutant violates SaysNothing is not known: it was interrupted.",)
 
 
 # What is said
@@ -326,7 +324,7 @@ def test_the_report_keeps_to_the_width(width: int, monkeypatch: pytest.MonkeyPat
     monkeypatch.setenv("COLUMNS", str(width))
     ended = tidegauge("check", "published/kip-320", *SMALL, "--coverage", "--threats")
     report = ended.out[ended.out.index("Coverage of") :]
-    assert (ended.code, "\nPromises that a mutation of the rules breaks" in report) == (0, True)
+    assert (ended.code, "\nInvariants violated by a mutant" in report) == (0, True)
     lines = [line for line in report.splitlines() if not line.startswith("  tidegauge ")]  # to be copied as they are
     assert max(map(len, lines)) <= width
 

@@ -101,8 +101,8 @@ def test_a_spec_that_extends_it_inherits_the_wish_and_what_is_expected() -> None
 def test_the_story_says_what_every_action_lacks() -> None:
     ended = tidegauge("check", written())
     assert ended.code == 1
-    assert "NoDeadlock falls in 3 steps" in ended.unwrapped
-    assert "namely forks[1] = none, which would be 1 = none" in ended.unwrapped
+    assert "NoDeadlock is violated in 3 steps" in ended.unwrapped
+    assert "forks[1] = none, which would be 1 = none" in ended.unwrapped
 
 
 def test_terminal_states_are_no_deadlocks() -> None:

@@ -78,5 +78,5 @@ def test_a_search_that_sees_everything_holds() -> None:
     assert (deep.code, ": complete" in deep.out) == (0, True)
     shallow = tidegauge(*HOLDS, "--depth", "3")
     assert shallow.code == 3
-    assert "there is more beyond the depth asked for" in shallow.unwrapped
+    assert "the depth limit was reached" in shallow.unwrapped
     assert "depth 3: not complete" in shallow.out

@@ -150,8 +150,8 @@ def test_the_violation_is_stored_and_the_fault_told(
     told = " ".join(capfd.readouterr().out.split())
     fault = "counting.py:6: count() assigns 3 to count, which ranges over 0..2."
     assert code == 1
-    assert "VIOLATED. BelowTwo falls in 2 steps." in told
-    assert f"fault {fault}" in told
+    assert "VIOLATED. BelowTwo is violated in 2 steps." in told
+    assert f"model error {fault}" in told
     assert json.loads(Path("found.json").read_text("utf-8"))["fault"].startswith(fault)
     assert Path("tidegauge-out/counting-BelowTwo.json").is_file()
 
@@ -199,7 +199,7 @@ LIES: Final[dict[str, tuple[Callable[[], Change], str]]] = {
     ),
     "a fault that is none": (
         lambda: computing("expand", lambda *_: -1),
-        "the search met a fault of the model that the evaluator does not know",
+        "the search reported a model error that the evaluator cannot reproduce",
     ),
     "a name that is none": (
         lambda: computing("canonical", names_and_more),

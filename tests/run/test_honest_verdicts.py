@@ -163,7 +163,7 @@ def test_failing_fast_leaves_the_other_invariants_open() -> None:
     assert (outcome.verdict, outcome.exit_code, outcome.explored.complete) == (Verdict.VIOLATED, 1, False)
     assert found(outcome)["WeakIsr"] is Verdict.VIOLATED
     assert found(outcome)["LeaderInIsr"] is Verdict.INCONCLUSIVE
-    assert "as --fail-fast asks" in outcome.doubts[0].text
+    assert "--fail-fast" in outcome.doubts[0].text
 
 
 def test_failing_fast_changes_nothing_where_nothing_fails() -> None:

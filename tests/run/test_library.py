@@ -64,7 +64,7 @@ def test_questions_and_limits() -> None:
     assert (asked.verdict, list(asked.traces)) == (tidegauge.Verdict.VIOLATED, ["state.next_record == 1"])
     shallow = tidegauge.check("published/kip-320", bounds=SMALL, never="state.next_record > 1", depth=2)
     assert shallow.verdict is tidegauge.Verdict.INCONCLUSIVE
-    assert shallow.doubts == ("The search is not complete: there is more beyond the depth asked for.",)
+    assert shallow.doubts == ("The search is not complete: the depth limit was reached.",)
     with pytest.raises(tidegauge.TidegaugeError, match="Did you mean 'published/kip-320'"):
         tidegauge.check("published/kip-302")
 

@@ -86,7 +86,7 @@ def test_a_violation_is_told_like_a_counterexample(snapshot: SnapshotAssertion) 
 def test_where_nothing_falls_nothing_is_proved(snapshot: SnapshotAssertion) -> None:
     ended = tidegauge("simulate", *HOLDS[1:], "--walks", "1000")
     assert ended.code == 3
-    assert "which is no proof" in ended.unwrapped
+    assert "INCONCLUSIVE" in ended.unwrapped
     assert stable(ended.out) == snapshot
 
 

@@ -148,7 +148,7 @@ def test_beside_promises_of_progress_everything_is_searched() -> None:
 def test_a_limit_leaves_the_question_open() -> None:
     ended = tidegauge(*KIP_320, "--reach", TWO_LEADERS, "--max-states", "5")
     assert ended.code == 3
-    assert "inconclusive: not reached as far as explored" in ended.unwrapped
+    assert "inconclusive: not reached so far" in ended.unwrapped
 
 
 # Traces
@@ -253,4 +253,4 @@ def test_a_spec_with_a_sweep_is_asked_at_one_size() -> None:
     Path("sizes.toml").write_text(text, encoding="utf-8")
     ended = tidegauge("check", "sizes.toml", "--never", "state.next_record > 0")
     assert (ended.code, ended.out) == (2, "")
-    assert "sizes sweeps epochs, and --never tells of one size" in ended.err
+    assert "sizes sweeps epochs, but --never needs a single size" in ended.err

@@ -164,7 +164,7 @@ class TestEveryOutcomeInEveryFormat:
         text = markdown(judged.alone(name), repository)
         assert text.startswith("## tidegauge gate\n\n1 spec: 1 ")
         assert re.findall(r"^- \*\*(.*?)\*\*: ", text, re.MULTILINE) == [kind for kind, _, _ in CASES[name].surprises]
-        assert (f"| ✅ | `specs/{name}` | as wished |" in text) is (CASES[name].code == 0)
+        assert (f"| ✅ | `specs/{name}` | passed |" in text) is (CASES[name].code == 0)
 
 
 # All of them together

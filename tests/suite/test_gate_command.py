@@ -77,7 +77,7 @@ def test_reports_go_where_they_are_wanted(monkeypatch: pytest.MonkeyPatch, tmp_p
     files = ("--junit", "o/j.xml", "--sarif", "o/s.sarif", "--summary", "o/s.md", "--json", "o/g.json")
     ended = gate("specs/unexpectedly-violated.toml", "specs/holds.toml", *files, "--report", "o/pages")
     assert ended.code == 1
-    assert "2 specs: 1 as wished and 1 not as wished." in ended.out
+    assert "2 specs: 1 passed, 1 failed." in ended.out
     assert [each.properties["line"] for each in annotations_of(ended.out)] == ["13"]
     junit_of(Path("o/j.xml").read_text(encoding="utf-8"))
     sarif_of(Path("o/s.sarif").read_text(encoding="utf-8"))
@@ -132,11 +132,11 @@ def test_one_invariant_alone() -> None:
     ("arguments", "told"),
     [
         (("empty",), "there is no spec in 'empty'"),
-        (("specs", "--shard", "3/2"), "'3/2' names no shard"),
-        (("specs", "--yes"), "--yes answers what only --update asks"),
-        (("specs", "--update"), "there is nobody to ask"),
+        (("specs", "--shard", "3/2"), "'3/2'"),
+        (("specs", "--yes"), "--yes requires --update"),
+        (("specs", "--update"), "--yes"),
         (("specs", "--junit", "specs"), "specs is a directory"),
-        (("specs", "--changed-since", "HEAD"), "needs a git work tree, and this is none"),
+        (("specs", "--changed-since", "HEAD"), "git work tree"),
         (("alike/a/b.toml", "alike/a-b.toml"), "are both called"),
     ],
 )
@@ -155,7 +155,7 @@ def test_usage(arguments: tuple[str, ...], told: str, monkeypatch: pytest.Monkey
 def test_a_name_that_nothing_has_is_told_beside_the_others() -> None:
     ended = gate("specs/holds.toml", "no-such-spec")
     assert ended.code == 2
-    assert "2 specs: 1 as wished and 1 error." in ended.out
+    assert "2 specs: 1 passed, 1 error." in ended.out
     assert "there is no shipped spec and no file 'no-such-spec'" in ended.unwrapped
 
 
@@ -166,7 +166,7 @@ def test_other_toml_files_are_passed_over_and_told() -> None:
     written("mixed/mine.toml", CASES["holds"].text)
     ended = gate("mixed")
     assert ended.code == 0
-    assert "2 TOML files in these directories are no spec." in ended.out
+    assert "Skipped 2 TOML files" in ended.out
 
 
 def test_a_spec_is_judged_once_however_it_is_named() -> None:

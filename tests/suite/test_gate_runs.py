@@ -227,7 +227,7 @@ def test_nothing_has_changed() -> None:
     ended = gate("s", "--changed-since", "HEAD", *REPORTS)
     assert ended.code == 0
     assert "0 of 4 specs differ from HEAD." in ended.out
-    assert "No spec was to be judged." in ended.out
+    assert "No specs were selected." in ended.out
     assert require_whole_reports()["specs"] == []
 
 
@@ -275,7 +275,7 @@ def test_the_model_counts_where_it_is_part_of_the_work_tree(monkeypatch: pytest.
 def test_a_revision_that_git_does_not_know(revision: str) -> None:
     ended = gate("s", f"--changed-since={revision}")
     assert ended.code == 2
-    assert f"git knows no revision {revision!r}" in ended.err
+    assert f"unknown git revision {revision!r}" in ended.err
     assert not Path("x").exists()
 
 
@@ -370,7 +370,7 @@ def test_a_process_that_dies_is_inconclusive_and_named() -> None:
         os.kill(child, signal.SIGKILL)
         out, err = ended(process)
     assert (process.returncode, "Traceback" in err) == (3, False)
-    assert "the process that checked it died (signal 9)" in " ".join(out.split())
+    assert "the worker process died (signal 9)" in " ".join(out.split())
     found = require_whole_reports()
     assert [(spec["spec"], spec["status"]) for spec in found["specs"]] == [
         ("s/a", "as wished"),
@@ -392,7 +392,7 @@ def test_interrupted_reports_are_whole(number: signal.Signals, to_all: bool) -> 
         (os.killpg if to_all else os.kill)(process.pid, number)
         out, err = ended(process)
     assert (process.returncode, "Traceback" in err) == (3, False)
-    assert "7 specs: 1 as wished and 6 inconclusive. 1 cached." in out
+    assert "7 specs: 1 passed, 6 inconclusive. 1 cached." in out
     found = require_whole_reports()
     assert [spec["status"] for spec in found["specs"]] == ["as wished", *["inconclusive"] * 6]
     told = {each["text"] for spec in found["specs"][1:] for each in spec["findings"] if each["about"] == "invariant"}

@@ -138,7 +138,7 @@ def test_what_check_says() -> None:
 def test_what_tells_of_one_size_is_refused(option: str) -> None:
     written()
     ended = tidegauge("check", "my-spec.toml", option)
-    what = f"tidegauge: error: my-spec sweeps nodes and spare, and {option} tells of one size."
+    what = f"tidegauge: error: my-spec sweeps nodes and spare, but {option} needs a single size."
     assert (ended.code, ended.err) == (2, f"{what} Choose the size: give nodes and spare a value.\n")
 
 
@@ -161,7 +161,7 @@ def test_whoever_looks_at_one_size_says_so(command: list[str]) -> None:
     written(SPEC.replace('["OneLeader", "VotesCount"]', '["OneLeader"]'))
     ended = tidegauge(*command)
     assert ended.code == 0
-    assert "my-spec sweeps nodes and spare; this is about 3 nodes, spare 0 alone." in ended.unwrapped + ended.err
+    assert "my-spec sweeps nodes and spare; this command uses only 3 nodes, spare 0." in ended.unwrapped + ended.err
 
 
 def test_limits_leave_it_inconclusive() -> None:

@@ -16,6 +16,8 @@ import pytest
 from command_line import CommandExit, elsewhere, schema, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker.report.findings import status_label
+
 SMALL: Final = "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\nepochs = {epochs}\n"
 #: Minutes of search.
 ENDLESS: Final = "[bounds]\nreplicas = 3\nlog_size = 4\nrecords = 4\nepochs = 5\n"
@@ -250,7 +252,7 @@ def require_whole_reports() -> dict[str, Any]:
     surprises = [each for spec in found["specs"] for each in spec["findings"] if each["kind"] != "as wished"]
     assert len(run["results"]) == len(surprises)
     summary = Path("o/s.md").read_text(encoding="utf-8")
-    assert all(f"`{spec['spec']}` | {spec['status']} |" in summary for spec in found["specs"])
+    assert all(f"`{spec['spec']}` | {status_label(spec['status'])} |" in summary for spec in found["specs"])
     assert [path.name for path in Path("o").iterdir() if path.name.startswith(".")] == []
     return found
 

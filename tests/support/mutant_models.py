@@ -61,20 +61,25 @@ def lock() -> Protocol:
 
 #: Every mutant of the lock: the line, the change, and what becomes of it.
 FATES = {
-    ("acquire", "require((state.holder == none) & (state.uses < 2))", Change.DROPPED, 1): "OneInside falls in 2 steps",
+    (
+        "acquire",
+        "require((state.holder == none) & (state.uses < 2))",
+        Change.DROPPED,
+        1,
+    ): "OneInside is violated in 2 steps",
     ("acquire", "require((state.holder == none) & (state.uses < 2))", Change.DROPPED, 2): (
         "acquire(client=A) assigns 3 to uses, outside its domain"
     ),
     ("acquire", "require((state.holder == none) & (state.uses < 2))", Change.LOOSENED, 2): (
         "acquire(client=A) assigns 3 to uses, outside its domain"
     ),
-    ("acquire", "state.holder = client", Change.FORGOTTEN, 1): "OneInside falls in 2 steps",
+    ("acquire", "state.holder = client", Change.FORGOTTEN, 1): "OneInside is violated in 2 steps",
     ("acquire", "state.inside.add(client)", Change.FORGOTTEN, 1): "SomebodyInside is not reached",
     ("acquire", "state.uses = state.uses + 1", Change.FORGOTTEN, 1): "",  # other states: it goes on for ever
     ("release", "require(state.holder == client)", Change.DROPPED, 1): "",  # who is inside holds the lock
     ("release", "require(state.inside.has(client))", Change.DROPPED, 1): "",  # who holds the lock is inside
     ("release", "state.holder = none", Change.FORGOTTEN, 1): "",  # other states: nobody gets the lock again
-    ("release", "state.inside.remove(client)", Change.FORGOTTEN, 1): "OneInside falls in 3 steps",
+    ("release", "state.inside.remove(client)", Change.FORGOTTEN, 1): "OneInside is violated in 3 steps",
 }
 
 

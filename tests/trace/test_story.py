@@ -179,7 +179,7 @@ def test_a_step_without_a_change_says_so() -> None:
 
 
 def test_the_reason_names_a_variable_once(truncated: Trace) -> None:
-    told = next(each.text for each in tell([truncated], "x") if "not for" in each.text)
+    told = next(each.text for each in tell([truncated], "x") if "fails for" in each.text)
     assert told.split("for")[1].split() == ["leader", "=", "A,", "member", "=", "B,", "offset", "=", "0"]
 
 

@@ -8,9 +8,15 @@ import pytest
 from pictures import climbing, truncated
 from toy_traces import falling, shortest
 
+from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.trace import Trace, replay
+from tidegauge.checker.trace.frames import film_of, key_step, lost_records
+from tidegauge.checker.trace.record_history import Copy, record_history
+from tidegauge.checker.trace.trace_file import load
 from tidegauge.checker.trace.turning_point import TurningPoint, turning_point
 from tidegauge.model.language import Range, action, invariant, protocol, require
+from tidegauge.model.language.drawing import CellText, Lane, Mark
+from tidegauge.model.language.show import to_json
 
 
 def slope(circles: bool = False, stays: bool = False) -> Trace:
@@ -101,3 +107,35 @@ def test_a_fault_off_the_trace_is_no_answer() -> None:
 
 def test_a_real_one() -> None:
     assert turning_point(truncated()) == TurningPoint(8, True)
+
+
+def test_a_turning_point_is_reported_unless_it_is_the_last_step() -> None:
+    early, last = slope(), load(counterexamples_folder() / "brokers-kip-841-broken-IsrIsRunning.json").trace
+    assert key_step(early, film_of(early, ""))[0] == 1
+    assert turning_point(last) == TurningPoint(len(last.steps), True)
+    assert key_step(last, film_of(last, "")) == (None, "")
+
+
+@pytest.mark.parametrize(
+    "spec", ["kraft-last-known-leader-broken", "kraft-replaced-replica-leads-broken", "brokers-acks-1"]
+)
+def test_the_history_of_a_lost_record_agrees_with_the_states(spec: str) -> None:
+    trace = load(counterexamples_folder() / f"{spec}-NoAcknowledgedLoss.json").trace
+    (history,) = lost_records(film_of(trace, ""))
+    assert (history.status, key_step(trace, film_of(trace, ""))[0]) == ("acknowledged", history.step)
+    for step, state in enumerate(to_json(trace.protocol, each) for each in trace.states):
+        assert (set(state["acknowledged"].values()) != {None}) == (step >= history.step)
+        for name, replica in state["replicas"].items():
+            held = any(step in range(copy.gained, copy.lost or len(trace.states)) for copy in history.copies[name])
+            assert held == any(record["id"] == 0 for record in replica["log"])
+
+
+def test_a_copy_can_be_lost_twice() -> None:
+    empty, down, written = Lane("A", ()), Lane("A", (), dimmed=True), Lane("A", (CellText("m0"),))
+    committed = Lane("A", written.cells, (Mark(1, "high watermark", "HW"),))
+    history = record_history("m0", [[lane] for lane in (written, committed, down, written, empty)])
+    assert history is not None
+    assert (history.status, history.step) == ("committed", 1)
+    assert history.copies == {"A": (Copy(0, 2, crashed=True), Copy(3, 4))}
+    assert record_history("m0", [[written], [empty]]) is None
+    assert record_history("m0", [[written], [committed]]) is None

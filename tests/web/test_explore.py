@@ -186,7 +186,9 @@ def test_picking_what_was_undone_is_to_redo_it(terminal: Terminal) -> None:
 
 def test_a_stored_walk_leads_to_the_reason(terminal: Terminal) -> None:
     told = said(terminal, "jump WeakIsr")
-    assert "      WeakIsr and StrongIsr are broken here:\n        not for leader = A, member = C, offset = 0\n" in told
+    assert (
+        "      WeakIsr and StrongIsr are violated here:\n        fails for leader = A, member = C, offset = 0\n" in told
+    )
     assert "      C  | -m0 e2    follows B, epoch 1, ISR\n" in told
     assert "(breaks WeakIsr and StrongIsr)" in " ".join(said(terminal, "undo").split())
 
@@ -199,13 +201,13 @@ def test_what_is_in_the_way(terminal: Terminal) -> None:
 @pytest.mark.parametrize(
     ("typed", "message"),
     [
-        ("7", "'7' is the number of no step. Choose from 1 to 6."),
-        ("undo", "'1' is the number of no step to undo."),
-        ("s", "'s' is no command. Type the number of a step, or help."),
-        ("fly", "'fly' is no command. Type the number of a step, or help."),
-        ("help me", "help stands alone."),
+        ("7", "'7' is not a valid step. Choose from 1 to 6."),
+        ("undo", "'1' is not a valid step to undo."),
+        ("s", "unknown command 's'. Type the number of a step, or help."),
+        ("fly", "unknown command 'fly'. Type the number of a step, or help."),
+        ("help me", "help takes no argument."),
         ("why wriet", "there is no action 'wriet'. Did you mean 'write'?"),
-        ("jump WeakIrs", "no walk to WeakIrs is stored. Did you mean 'WeakIsr'?"),
+        ("jump WeakIrs", "no trace to WeakIrs is stored. Did you mean 'WeakIsr'?"),
         ("save", "save needs a name. save walk.json."),
     ],
 )
@@ -226,14 +228,14 @@ def test_other_initial_states_can_be_taken() -> None:
 def test_a_script_walks_and_its_walk_is_a_trace(monkeypatch: pytest.MonkeyPatch) -> None:
     ended = scripted(monkeypatch, KIP_279, "4", "4", "save walk.json", "quit", "never read")
     assert (ended.code, ended.err) == (0, "")
-    assert "> save walk.json\nSaved. `tidegauge explain walk.json` tells it.\n" in ended.out
+    assert "> save walk.json\nSaved. Print it with `tidegauge explain walk.json`.\n" in ended.out
     assert "never read" not in ended.out
     assert max(map(len, ended.out.splitlines())) <= 80
     document = json.loads(Path("walk.json").read_text(encoding="utf-8"))
     schema("trace").validate(document)
     assert document["walk"] is True
     told = tidegauge("explain", "walk.json")
-    assert told.out.startswith("A walk through published/kip-279, of 2 steps.\n")
+    assert told.out.startswith("A trace of published/kip-279, 2 steps.\n")
     assert tidegauge("replay", "walk.json").out == "walk.json: still possible. Its 2 steps can be taken.\n"
     for form in ("dot", "graphml", "mermaid", "itf", "svg", "html", "json"):
         assert tidegauge("export", "walk.json", "--format", form, "-o", f"x.{form}").code == 0
@@ -253,7 +255,7 @@ def test_a_walk_to_a_violation_is_a_counterexample(monkeypatch: pytest.MonkeyPat
 def test_a_script_ends_with_its_first_mistake(monkeypatch: pytest.MonkeyPatch) -> None:
     ended = scripted(monkeypatch, KIP_279, "fly", "4")
     assert ended.code == 2
-    assert ended.err == "tidegauge: error: 'fly' is no command. Type the number of a step, or help.\n"
+    assert ended.err == "unknown command tidegauge: error: 'fly'. Type the number of a step, or help.\n"
     assert "> 4" not in ended.out
 
 
@@ -267,7 +269,7 @@ def test_people_may_make_mistakes() -> None:
     os.close(ours)
     os.close(theirs)
     assert (process.returncode, err) == (0, "")
-    assert "> 'fly' is no command. Type the number of a step, or help.\n>  1  The controller elects A" in out
+    assert "unknown command > 'fly'. Type the number of a step, or help.\n>  1  The controller elects A" in out
 
 
 @pytest.mark.usefixtures("_elsewhere")
@@ -283,9 +285,9 @@ def test_the_page_shows_what_the_terminal_says(monkeypatch: pytest.MonkeyPatch) 
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
-        ((KIP_279, "--terminal", "--port", "8080"), "--port is about the page, and --terminal has none"),
-        ((KIP_279, "--spec", KIP_279), "--spec and --policy stand beside a TRACE"),
-        (("kip-279-WeakIsr", "--replicas", "2"), "a TRACE says itself which bounds and rules it is of"),
+        ((KIP_279, "--terminal", "--port", "8080"), "--port cannot be combined with --terminal"),
+        ((KIP_279, "--spec", KIP_279), "--spec and --policy apply only to a TRACE"),
+        (("kip-279-WeakIsr", "--replicas", "2"), "the bounds and rules of a TRACE cannot be changed"),
     ],
 )
 def test_options_that_do_not_fit(arguments: tuple[str, ...], message: str) -> None:
@@ -302,7 +304,7 @@ def test_the_page_is_there_until_somebody_interrupts() -> None:
     process = started("explore", KIP_279, "--no-browser")
     assert process.stdout is not None
     told = [process.stdout.readline().strip() for _ in range(3)]
-    assert told[::2] == [f"{KIP_279} is at", "until Ctrl-C. Who has the address can walk."]
+    assert told[::2] == [f"{KIP_279} is at", "Anyone on this machine with the URL can open it. Press Ctrl-C to stop."]
     with urllib.request.urlopen(told[1], timeout=20) as page:
         assert KIP_279 in page.read().decode()
     process.send_signal(signal.SIGINT)

@@ -122,7 +122,7 @@ def test_other_ways_survive_a_reload(page: Browser) -> None:
 def test_a_stored_counterexample_is_a_click_away(page: Browser) -> None:
     click(page, ".jump", "broken in 10 steps")
     shows(page, TRUNCATED)
-    assert page.text(".reason summary") == "WeakIsr and StrongIsr are broken here"
+    assert page.text(".reason summary") == "WeakIsr and StrongIsr are violated here"
     assert "since step 10" in page.text("#promises")
     page.press("ArrowLeft")
     until(lambda: "breaks WeakIsr" in page.text("#choices"), lambda: page.text("#choices"))
@@ -153,7 +153,7 @@ def test_a_walk_is_saved(page: Browser, tmp_path: Path) -> None:
 def test_a_page_fits_its_window(width: int, page: Browser, tmp_path: Path) -> None:
     page.look(width, scheme="dark")
     click(page, ".jump", "broken in 10 steps")
-    until(lambda: "broken here" in page.text("#broken"), lambda: page.text("#here"))
+    until(lambda: "violated here" in page.text("#broken"), lambda: page.text("#here"))
     assert page.screenshot(tmp_path / "page.png")[0] == width
     assert page.value("document.documentElement.scrollWidth") <= width
 

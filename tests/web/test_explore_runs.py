@@ -62,18 +62,18 @@ def test_the_way_to_a_broken_promise_is_stored(explorer: Explorer) -> None:
 def test_it_is_a_counterexample_when_it_is_saved(explorer: Explorer, monkeypatch: pytest.MonkeyPatch) -> None:
     terminal = Terminal(explorer, Walk(), 80)
     told = " ".join(said(terminal, "jump AdaHasIt").split())
-    assert "AdaHasIt is broken in turns: from the start on, 2 steps may go on for ever." in told
+    assert "AdaHasIt is violated in turns: from the initial state, a cycle of 2 steps can repeat forever." in told
     assert "awaited" in said(terminal, "promises")
     assert "`tidegauge explain mine.json --spec turns.toml`" in " ".join(said(terminal, "save mine.json").split())
     stored = Path("tidegauge-out/turns-AdaHasIt.json").read_text(encoding="utf-8")
     assert json.loads(Path("mine.json").read_text(encoding="utf-8")) == json.loads(stored)
     ended = scripted(monkeypatch, "turns.toml", "jump AdaHasI")
-    assert ended.err == "tidegauge: error: no walk to AdaHasI is stored. Did you mean 'AdaHasIt'?\n"
+    assert ended.err == "tidegauge: error: no trace to AdaHasI is stored. Did you mean 'AdaHasIt'?\n"
 
 
 def test_a_state_that_was_there_before_is_recognised(explorer: Explorer) -> None:
     told = said(Terminal(explorer, walk(explorer, "take(person=Ada)"), 80), "1")
-    assert "Everything is as it was at the start." in told
+    assert "same as at the start." in told
 
 
 def test_where_nothing_can_change_a_promise_is_broken() -> None:
@@ -93,7 +93,7 @@ def test_where_nothing_can_change_a_promise_is_broken() -> None:
     assert [[each.ending for each in view.endless] for view in views] == [
         [],
         [],
-        ["From here on there is no way to TheFloor."],
+        ["TheFloor is unreachable from this state."],
     ]
 
 
@@ -110,9 +110,9 @@ def test_the_page_tells_it_and_keeps_the_focus(page: Browser) -> None:
     assert "awaited since the start" in page.text("#promises")
     page.value("document.querySelector('.jump').focus()")
     page.press("Enter")
-    until(lambda: "2 steps may go on for ever" in page.text("#broken"), lambda: page.text("#here"))
+    until(lambda: "cycle of 2 steps" in page.text("#broken"), lambda: page.text("#here"))
     assert page.value("document.activeElement.getAttribute('aria-current')") == "step"
     click(page, ".reason summary")
-    assert "only strong fairness would help: take(person=Ada)" in page.text(".reason")
+    assert "strong fairness would force it: take(person=Ada)" in page.text(".reason")
     click(page, "#trace")
-    until(lambda: "--spec turns.toml tells it" in page.text("#kept"), lambda: page.text("#kept"))
+    until(lambda: "--spec turns.toml" in page.text("#kept"), lambda: page.text("#kept"))

@@ -95,7 +95,7 @@ class Replication:
         """Make moves again. Kafka's brokers must come out as they did before."""
         commands = [edge.command for edge in way if edge.command is not None]
         end = way[-1].end if way else node
-        assert not commands or _text(ask(commands)[-1]) == end.brokers, "Kafka's brokers did something else this time"
+        assert not commands or _text(ask(commands)[-1]) == end.brokers, "Kafka's brokers behaved differently on replay"
         return end
 
     def replay(self, difference: Difference, ask: Ask) -> list[Difference]:

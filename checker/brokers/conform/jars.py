@@ -38,7 +38,7 @@ def kafka_jars(version: str) -> Path:
     """The folder of a version's jars. Raises `MissingError` if they are not there and cannot be fetched, or are not
     those that were tested."""
     if not re.fullmatch(r"\d+(\.\d+)+", version):
-        raise UsageError(f"{version!r} is no version of Kafka", instead=f"Write it as {DEFAULT}")
+        raise UsageError(f"{version!r} is not a Kafka version", instead=f"Write it as {DEFAULT}")
     cache = user_cache().directory
     if cache is None:
         raise MissingError("there is no folder to keep Kafka's jars in", instead=f"Set {DIRECTORY_VARIABLE} to one")
