@@ -24,6 +24,7 @@ from tidegauge.model.kafka.epoch_cache import EPOCH_CACHES
 from tidegauge.model.kafka.initial import Initial, starting_from, want_possible
 from tidegauge.model.kafka.invariants import LATEST_OFFSET, READS, has_truncated, invariants, serves_reads, witnesses
 from tidegauge.model.kafka.leftovers import cleaning, following
+from tidegauge.model.kafka.lemmas import lemmas_of, rules_of
 from tidegauge.model.kafka.mechanisms import (
     Brokers,
     CaughtUp,
@@ -78,6 +79,7 @@ def _staged(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protoc
         terminal=(no_epoch_left,),
         mechanisms={**_mechanisms(variant, bounds), "serves": _serves(variant, initial)},
         draws_state=lanes,
+        lemmas=lemmas_of(variant),
         reductions=reductions(variant, _actions(variant)),
     )
 
@@ -178,7 +180,7 @@ def _mechanisms(variant: Variant, bounds: Bounds) -> dict[str, Any]:
         "checkpoint": rule_of(variant, "checkpoint"),
         "recovery": rule_of(variant, "recovery"),
         "flushing": variant.flush != "never",
-        **_truncation(variant),
+        **_truncation(variant, bounds),
     }
 
 
@@ -247,7 +249,8 @@ def _want_active(variant: Variant) -> bool:
     return can_leave and variant.isr_members == "running"
 
 
-def _truncation(variant: Variant) -> dict[str, Any]:
+def _truncation(variant: Variant, bounds: Bounds) -> dict[str, Any]:
     if variant.uses_epoch_caches:
-        return {"truncation_policy": policy.load(variant.truncation)}
+        loaded = policy.load(variant.truncation)
+        return {"truncation_policy": loaded, "rules": rules_of(variant, bounds, loaded)}
     return {"truncation": TRUNCATION[variant.truncation]}
