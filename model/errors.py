@@ -6,6 +6,7 @@ given (or a fault of the model), 3 inconclusive, 70 a fault of tidegauge itself.
 
 from __future__ import annotations
 
+import codecs
 import difflib
 import enum
 from collections.abc import Iterable
@@ -62,7 +63,9 @@ class SourceLocation:
     def source(self) -> str:
         """The text of that line, stripped; empty when the file cannot be read any more."""
         try:
-            lines = Path(self.file).read_text(encoding="utf-8").splitlines()
+            content = Path(self.file).read_bytes()
+            is_utf_16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+            lines = content.decode("utf-16" if is_utf_16 else "utf-8-sig").splitlines()
         except (OSError, UnicodeDecodeError):
             return ""
         return lines[self.line - 1].strip() if 0 < self.line <= len(lines) else ""
@@ -112,6 +115,10 @@ class TraceError(TidegaugeError):
 
 class StaleTraceError(TraceError):
     """A well-formed trace of which today's model no longer takes the steps, or breaks the promise at their end."""
+
+
+class UndecidedTraceError(StaleTraceError):
+    """A trace that cannot be mapped onto the current model. That says nothing about whether the violation remains."""
 
 
 class ModelError(TidegaugeError):
@@ -186,7 +193,7 @@ def _by_likeness(name: str, names: Iterable[str]) -> list[str]:
 def _likeness(given: str, name: str) -> float:
     """From 0 to 1; the last part of a name such as `published/kip-320` may stand for the whole."""
     parts = (name.casefold(), name.casefold().rpartition("/")[2])
-    return max(difflib.SequenceMatcher(None, part, given.casefold()).ratio() for part in parts)
+    return max(difflib.SequenceMatcher(None, part, given[:200].casefold()).ratio() for part in parts)
 
 
 def _sentence(text: str) -> str:

@@ -15,6 +15,7 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any, Final, NoReturn
 
+from tidegauge.checker.spec.query_budget import Budget, Metered
 from tidegauge.checker.text import cut
 from tidegauge.model import language
 from tidegauge.model.errors import ModelError, UsageError, nearest
@@ -31,6 +32,7 @@ STATE: Final = "state"
 
 #: Characters of a condition that an error repeats.
 LONGEST_SHOWN: Final = 200
+MAX_LENGTH: Final = 10_000
 
 _OF_THE_LANGUAGE: Final = (
     *("all_of", "any_of", "count", "declares", "empty_set", "enabled", "first", "full_set", "implies", "maximum"),
@@ -122,12 +124,16 @@ class _Text:
             self._want_sense(node)
             self._want_harmless(node, bound)
         self._note_columns(tree)
-        namespace: dict[str, Any] = {"__builtins__": {}, **self.scope}
+        Metered().visit(module)
+        namespace: dict[str, Any] = {"__builtins__": {}, **self.scope, **Budget().hooks()}
         exec(compile(module, self.file, "exec", dont_inherit=True), namespace)
         made: Callable[[Any], Any] = namespace["condition"]
         return made
 
     def _parsed(self) -> ast.expr:
+        if len(self.text) > MAX_LENGTH:
+            what = f"the condition is longer than the limit of {MAX_LENGTH:,} characters"
+            self._refuse(MAX_LENGTH + 1, what, instead="Define it in a file named by own_invariants")
         try:
             return ast.parse(self.text, mode="eval").body
         except SyntaxError as error:

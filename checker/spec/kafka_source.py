@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker.spec.initial import INITIAL, initial_document, initial_from
+from tidegauge.checker.spec.kafka_settings import canonical_rule
 from tidegauge.checker.spec.kafka_size import estimate
 from tidegauge.checker.spec.kafka_vocabulary import HELPERS, kafka_vocabulary
 from tidegauge.checker.spec.protocol_source import Vocabulary, option_of, require_use_for, unknown_code
@@ -182,11 +183,12 @@ def _rules(top: Table, name: str) -> Variant:
     table = top.table(FEATURES)
     if table is None:
         return named_variant(name)
-    for feature, rule in table.values.items():
+    rules = {feature: canonical_rule(feature, rule) for feature, rule in table.values.items()}
+    for feature, rule in rules.items():
         if not isinstance(rule, str):
             raise table.error(f"the feature {shown(feature)} is {shown(rule)}", feature, instead="Give a string")
     try:
-        return named_variant(name).changed(table.values)
+        return named_variant(name).changed(rules)
     except UsageError as error:
         raise table.error(error.what, error.key, why=error.why, instead=error.instead) from error
 

@@ -12,13 +12,13 @@ from tidegauge.checker.spec.initial import INITIAL
 from tidegauge.checker.spec.kafka_source import VARIANT, kafka_source, kafka_source_of
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside
 from tidegauge.checker.spec.query import queries_of
-from tidegauge.checker.spec.shipped import EXAMPLES, reading_order, shipped_specs
+from tidegauge.checker.spec.shipped import EXAMPLES, reading_order, shipped_name, shipped_specs
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.sweep import SWEEP, swept_bounds
 from tidegauge.checker.spec.table import Table, blaming
 from tidegauge.checker.spec.toml_file import DEADLOCK, EXPECT, EXTENDS, INVARIANTS, PROGRESS, Document, load_document
-from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, user_invariants, user_invariants_of
-from tidegauge.checker.spec.user_protocol import PROTOCOL, user_source, user_source_of
+from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
+from tidegauge.checker.spec.user_protocol import PROTOCOL, named_source, user_source, user_source_of
 from tidegauge.model.errors import TraceError, UsageError
 from tidegauge.model.language.protocol import NO_DEADLOCK
 
@@ -110,7 +110,16 @@ def _promises(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
     no_deadlock = (NO_DEADLOCK,) if top.flag(DEADLOCK) else ()
     progress = top.names(PROGRESS, vocabulary.progress, "promise of progress", [])
     invariants = top.names(INVARIANTS, vocabulary.invariants, "invariant", [] if progress or no_deadlock else None)
-    return tuple(dict.fromkeys((*invariants, *no_deadlock, *progress)))
+    return tuple(dict.fromkeys((*invariants, *no_deadlock, *progress, *_expected_beyond_base(top, vocabulary))))
+
+
+def _expected_beyond_base(top: Table, vocabulary: Vocabulary) -> list[str]:
+    """A shipped spec may check less in a later release. What a spec that extends it expects is still checked."""
+    expect, place = top.table(EXPECT), top.place(INVARIANTS)
+    if expect is None or place is None or place.file == str(top.document.files[0]):
+        return []
+    known = (*vocabulary.invariants, *vocabulary.progress) if shipped_name(Path(place.file)) else ()
+    return [name for name in expect.values if name in known]
 
 
 def _protocol_source(top: Table) -> ProtocolSource:
@@ -149,10 +158,15 @@ def _all_loaded(names: Iterable[str], is_trusted: bool) -> tuple[Spec, ...]:
 
 @dataclass(frozen=True, slots=True)
 class Known:
-    """What was named beside a trace, which has no code run by itself: its spec, and a policy that no spec names."""
+    """What was named beside a trace, which has no code run by itself: its spec, or single files of code.
+
+    `protocol` is `FILE:NAME`. Single files take precedence over those of the spec.
+    """
 
     spec: Spec | None = None
     policy: Path | None = None
+    protocol: str | None = None
+    invariants: Path | None = None
 
 
 NOTHING_KNOWN: Final = Known()
@@ -173,11 +187,11 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     spec = load_spec(name) if known.spec is None and name in shipped_specs() else known.spec
     if known.spec is not None:
         _want_same_variant(document, known.spec)
-    source = _protocol_source_of(document, spec, known.policy)
+    source = _protocol_source_of(document, spec, known)
     if known.policy is not None and source.policy is None:
         what = "the trace is of a model without a truncation policy of somebody's own"
         raise UsageError(what, instead="Leave out --policy")
-    promises = user_invariants_of(document, spec.user_invariants if spec else None, source)
+    promises = user_invariants_of(document, _invariants_file(document, spec, known), source)
     bounds = document.get("bounds")
     if not isinstance(bounds, dict):
         raise TraceError("bounds is no table of names and values")
@@ -198,10 +212,22 @@ def _want_same_variant(document: Mapping[str, Any], spec: Spec) -> None:
         raise TraceError(what, instead="Name the spec that it is of")
 
 
-def _protocol_source_of(document: Mapping[str, Any], spec: Spec | None, policy: Path | None) -> ProtocolSource:
+def _invariants_file(document: Mapping[str, Any], spec: Spec | None, known: Known) -> UserInvariants | None:
+    if known.invariants is None:
+        return spec.user_invariants if spec else None
+    if OWN_INVARIANTS not in document:
+        raise UsageError("the trace does not use custom invariants", instead="Leave out --invariants")
+    return UserInvariants(known.invariants.name, known.invariants)
+
+
+def _protocol_source_of(document: Mapping[str, Any], spec: Spec | None, known: Known) -> ProtocolSource:
+    if known.protocol is not None:
+        if PROTOCOL not in document:
+            raise UsageError("the trace is of the Kafka protocol", instead="Leave out --protocol")
+        return user_source_of(document, named_source(known.protocol))
     if PROTOCOL in document:
         return user_source_of(document, spec.protocol_source if spec else None)
     if spec is not None and PROTOCOL in spec.model_document():
         what = f"the trace is of the Kafka protocol, and {spec.name} of another"
         raise TraceError(what, instead="Name the spec that it is of")
-    return kafka_source_of(document, spec.protocol_source.code if spec else (), policy)
+    return kafka_source_of(document, spec.protocol_source.code if spec else (), known.policy)

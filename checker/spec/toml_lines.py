@@ -15,6 +15,9 @@ from typing import Final, TypeAlias
 #: The keys from the top to a value; the elements of a list are numbered from 0.
 KeyPath: TypeAlias = "tuple[str | int, ...]"
 
+#: Keys and lists within each other. `tomllib` needs memory quadratic in the length of a dotted key.
+MAX_DEPTH: Final = 32
+
 _BLANK: Final = re.compile(r"(?:[ \t\r\n]+|#[^\n]*)*")
 _SPACE: Final = re.compile(r"[ \t]*")
 _KEY: Final = re.compile(r"""[A-Za-z0-9_-]+|"(?:\\.|[^"\\\n])*"|'[^'\n]*'""")
@@ -32,10 +35,10 @@ def key_lines(text: str) -> dict[KeyPath, int]:
     """The line (from 1) of every key, table and list element of a text that is known to be valid TOML.
 
     A key that several lines mention, such as `a` in `a.b = 1` and `a.c = 2`, stands where it is mentioned first. Of a
-    text that is not TOML, the lines up to the point where it stops making sense.
+    text that is not TOML, the lines up to the point where it stops making sense. Raises `TooDeep`.
     """
     scanner = _Scanner(text)
-    with contextlib.suppress(_Lost):
+    with contextlib.suppress(_Lost, tomllib.TOMLDecodeError):
         scanner.document()
     return scanner.lines
 
@@ -47,9 +50,17 @@ def value_spans(text: str) -> dict[KeyPath, tuple[int, int]]:
     ['3']
     """
     scanner = _Scanner(text)
-    with contextlib.suppress(_Lost):
+    with contextlib.suppress(_Lost, tomllib.TOMLDecodeError):
         scanner.document()
     return scanner.spans
+
+
+class TooDeep(ValueError):
+    """Nesting beyond `MAX_DEPTH`."""
+
+    def __init__(self, line: int) -> None:
+        super().__init__(line)
+        self.line = line
 
 
 class _Lost(Exception):
@@ -109,6 +120,8 @@ class _Scanner:
         keys = [self._key()]
         while self._sees("."):
             keys.append(self._key())
+            if len(keys) > MAX_DEPTH:
+                raise TooDeep(self._line())
         return keys
 
     def _key(self) -> str:
@@ -118,6 +131,8 @@ class _Scanner:
         return str(tomllib.loads(f"key = {written}")["key"]) if written[0] in "\"'" else written
 
     def _value(self, path: KeyPath) -> None:
+        if len(path) > MAX_DEPTH:
+            raise TooDeep(self._line())
         if self._sees("["):
             self._list(path)
         elif self._sees("{"):

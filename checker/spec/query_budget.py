@@ -1,0 +1,96 @@
+"""Bounds the work of evaluating a query. Traces carry queries, and opening a trace must not take forever.
+
+Every value that the query reads or computes is charged by its size, so the limit does not depend on the clock.
+"""
+
+from __future__ import annotations
+
+import ast
+from collections.abc import Callable
+from typing import Any, Final
+
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language.formula import Formula
+from tidegauge.model.language.scalars import Truth
+
+MAX_OPERATIONS: Final = 20_000
+#: Visiting an element of a value is much cheaper than a symbolic operation.
+_ELEMENTS_PER_OPERATION: Final = 10
+
+# These are not identifiers, so a query cannot rebind them.
+_VALUE, _LEFT, _RIGHT, _DIVIDEND = "<value>", "<left>", "<right>", "<dividend>"
+
+
+class Metered(ast.NodeTransformer):
+    """Passes the value of every subexpression through the hooks of a `Budget`."""
+
+    def visit(self, node: ast.AST) -> ast.AST:
+        self.generic_visit(node)
+        match node:
+            case ast.BinOp(op=ast.Mult()):
+                node.left, node.right = _call(_LEFT, node.left), _call(_RIGHT, node.right)
+            case ast.BinOp(op=ast.Mod()):
+                node.left = _call(_DIVIDEND, node.left)
+        if isinstance(node, ast.expr) and not isinstance(getattr(node, "ctx", None), ast.Store):
+            return _call(_VALUE, node)
+        return node
+
+
+def _call(hook: str, node: ast.expr) -> ast.expr:
+    return ast.copy_location(ast.Call(ast.copy_location(ast.Name(hook, ast.Load()), node), [node], []), node)
+
+
+class Budget:
+    """What one query may still spend. Its hooks raise `ModelError` once that is used up."""
+
+    def __init__(self) -> None:
+        self._remaining = MAX_OPERATIONS * _ELEMENTS_PER_OPERATION
+        self._factors: list[Any] = []
+
+    def hooks(self) -> dict[str, Callable[[Any], Any]]:
+        """The globals that a `Metered` expression needs."""
+        return {_VALUE: self._value, _LEFT: self._left, _RIGHT: self._right, _DIVIDEND: _dividend}
+
+    def _spend(self, amount: int) -> None:
+        self._remaining -= max(amount, 0)
+        if self._remaining < 0:
+            raise ModelError(
+                f"the condition exceeds the limit of {MAX_OPERATIONS:,} operations",
+                instead="Use smaller ranges, or define it in a file named by own_invariants",
+            )
+
+    def _value(self, value: Any) -> Any:
+        self._spend(_ELEMENTS_PER_OPERATION)
+        pending = [value]
+        while pending:
+            match pending.pop():
+                case range(start=start, stop=stop, step=step):
+                    self._spend((stop - start) // step * _ELEMENTS_PER_OPERATION)
+                case int(number):
+                    self._spend(number.bit_length() // 8)
+                case str(text) | bytes(text):
+                    self._spend(len(text))
+                case Truth(formula=formula):
+                    pending.append(formula)
+                case list(parts) | tuple(parts) | set(parts) | Formula(parts=parts):
+                    self._spend(len(parts))
+                    pending.extend(parts)
+        return value
+
+    def _left(self, factor: Any) -> Any:
+        self._factors.append(factor)
+        return factor
+
+    def _right(self, factor: Any) -> Any:
+        """Charge for `[x] * n` before it is allocated."""
+        other = self._factors.pop()
+        for items, times in ((factor, other), (other, factor)):
+            if isinstance(items, str | bytes | list | tuple) and isinstance(times, int):
+                self._spend(len(items) * times)
+        return factor
+
+
+def _dividend(value: Any) -> Any:
+    if isinstance(value, str | bytes):  # a field width allocates without bound
+        raise ModelError("a condition cannot format strings with %", instead="Write the string itself")
+    return value
