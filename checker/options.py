@@ -40,6 +40,7 @@ class Options:
     cluster: str | None = None
     deadline: float | None = None
     reductions: bool = True
+    processes: int | None = None  # at most so many check several specs at once; by default one per core
 
     def __post_init__(self) -> None:
         if self.time_limit is not None and self.deadline is None:

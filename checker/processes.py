@@ -38,9 +38,14 @@ class WorkResult:
     exit: int | None = None
 
 
-def processes_for(pieces: int) -> int:
+def available_cores() -> int:
+    """The cores that this process may run on."""
+    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+
+
+def processes_for(pieces: int, limit: int | None = None) -> int:
     """How many processes so many pieces of work are shared among."""
-    return min(pieces, os.cpu_count() or 1, MOST_PROCESSES)
+    return min(pieces, available_cores(), limit or MOST_PROCESSES)
 
 
 def side_by_side(
@@ -49,12 +54,13 @@ def side_by_side(
     stopped: Callable[[], bool],
     done: Callable[[int, WorkResult], None],
     deadline: float = float("inf"),
+    limit: int | None = None,
 ) -> None:
     """Call `work` with each piece, in processes, and tell `done` (in this process, by the number of the piece) what
     came of it. Pieces are taken in their order, each when there is a process for it. Once `stopped` says so, none is
     begun any more, and whoever is at one is asked to end it, then killed. Nor is any after the deadline, a time of the
     monotonic clock: the work knows of it, and is killed if it is late. `work` must return plain data."""
-    team, waiting = Team(work, deadline + SECONDS_TO_TELL), enumerate(pieces)
+    team, waiting = Team(work, deadline + SECONDS_TO_TELL, limit), enumerate(pieces)
     try:
         while True:
             is_stopped = stopped()
@@ -102,7 +108,8 @@ class _Worker:
 class Team:
     """The processes: those that are `busy`, and those that wait for a piece of work."""
 
-    def __init__(self, work: Callable[..., Any], deadline: float) -> None:
+    def __init__(self, work: Callable[..., Any], deadline: float, limit: int | None = None) -> None:
+        self._limit = limit
         self.busy: list[_Worker] = []
         self._idle: list[_Worker] = []
         self._work = work
@@ -112,7 +119,7 @@ class Team:
 
     @property
     def has_room(self) -> bool:
-        return len(self.busy) < processes_for(MOST_PROCESSES)
+        return len(self.busy) < processes_for(len(self.busy) + 1, self._limit)
 
     def begin(self, number: int, piece: tuple[Any, ...]) -> None:
         """Have a piece of work done by whoever is free, or by a new process."""

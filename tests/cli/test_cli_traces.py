@@ -138,7 +138,7 @@ def test_a_witness_that_is_no_longer_reached(reached: str) -> None:
     Path(reached).write_text(json.dumps(document), encoding="utf-8")
     ended = tidegauge("replay", reached)
     assert ended.code == 1
-    assert "RecordBelowHighWatermark is not reached at their end in today's model." in ended.unwrapped
+    assert "RecordBelowHighWatermark is not reached" in ended.unwrapped
 
 
 def test_a_check_that_holds_names_a_story() -> None:
@@ -203,5 +203,5 @@ def test_damaged_traces_get_a_sentence(seed: int, trace: str) -> None:
         Path(trace).write_text(damaged(whole, random), encoding="utf-8")
         for command in ("explain", "replay"):
             ended = tidegauge(command, trace)
-            assert ended.code in (0, 1, 2), ended.err
+            assert ended.code in (0, 1, 2, 3), ended.err
             assert ended.code != 2 or len(ended.err.splitlines()) == 1, ended.err

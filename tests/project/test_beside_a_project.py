@@ -5,10 +5,10 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
-import sysconfig
 from pathlib import Path
 
 import pytest
+import wheels
 from source_tree import ROOT
 from wheels import run
 from wheels import wheel as wheel  # the fixture
@@ -62,15 +62,7 @@ wrong: int = load_spec("kip-320")
 @pytest.fixture(scope="module")
 def python(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """The interpreter of an environment with the wheel in it; the libraries are those of the running one."""
-    folder = tmp_path_factory.mktemp("environment")
-    run([sys.executable, "-m", "venv", "--without-pip", str(folder)], folder)
-    site = next(folder.glob("lib/python*/site-packages"))
-    run(
-        [sys.executable, "-m", "pip", "install", "-q", "--no-index", "--no-deps", "--target", str(site), str(wheel)],
-        folder,
-    )
-    (site / "libraries.pth").write_text(sysconfig.get_path("purelib"), encoding="utf-8")
-    return folder / "bin" / "python"
+    return wheels.installed(wheel, tmp_path_factory.mktemp("environment"))
 
 
 @pytest.fixture
@@ -84,6 +76,28 @@ def project(tmp_path: Path) -> Path:
 def test_pytest_runs_in_a_project_with_packages_of_the_same_names(python: Path, project: Path) -> None:
     ended = run([str(python), "-m", "pytest", "-q", "-p", "no:xdist"], project, XDG_CACHE_HOME=str(project / "cache"))
     assert "3 passed" in ended.stdout
+
+
+@pytest.mark.parametrize("file", ["model.py", "model/__init__.py", "model/namespace.py"])
+def test_a_users_own_model_wins_even_at_the_end_of_the_path(python, tmp_path, file):
+    (tmp_path / "src" / file).parent.mkdir(parents=True)
+    (tmp_path / "src" / file).touch()
+    code = "import sys, tidegauge; sys.path.append('src'); import model; print(model.__spec__); import model.language"
+    ended = subprocess.run([python, "-c", code], cwd=tmp_path, capture_output=True, text=True)
+    assert str(tmp_path / "src") in ended.stdout
+    assert "ModuleNotFoundError" in ended.stderr
+
+
+def test_a_script_for_the_first_release_runs_with_a_warning(python, tmp_path):
+    code = """
+import sys
+assert "tidegauge" not in sys.modules
+from model.kafka.policy import Cut
+from tidegauge.model.kafka.truncation import policy
+assert Cut is policy.Cut
+"""
+    assert "DeprecationWarning: model.kafka.policy" in run([str(python), "-c", code], tmp_path).stderr
+    assert "Usage" in run([str(python), "-m", "checker.cli", "--help"], tmp_path).stdout
 
 
 @pytest.mark.slow

@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import configparser
-import sys
+import json
+import shutil
 import tomllib
 import zipfile
 from pathlib import Path
 
 import pytest
 from source_tree import ROOT, modules
-from wheels import run
+from wheels import installed, run
 from wheels import wheel as wheel  # the fixture
 
 VERSION = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"]
@@ -29,7 +30,7 @@ def shipped(folder: str, suffix: str) -> set[str]:
 
 
 def test_top_level_is_one_package_and_nothing_else(contents: set[str]) -> None:
-    assert {name.partition("/")[0] for name in contents} == {"tidegauge", DIST_INFO}
+    assert {name.partition("/")[0] for name in contents} == {"tidegauge", "tidegauge-compat.pth", DIST_INFO}
 
 
 def test_every_module_is_in_it(contents: set[str]) -> None:
@@ -64,21 +65,27 @@ def test_it_carries_the_licence(contents: set[str]) -> None:
     assert f"{DIST_INFO}/licenses/LICENSE" in contents
 
 
-@pytest.mark.slow
-def test_installed_elsewhere_it_does_the_main_job(wheel: Path, tmp_path: Path) -> None:
-    # The libraries come from the running environment, so that no network is needed; tidegauge itself must come from
-    # the wheel and not from this checkout, which an editable install has put on the path too (later than PYTHONPATH).
-    site, elsewhere = tmp_path / "site", tmp_path / "elsewhere"
-    elsewhere.mkdir()
-    pip = [sys.executable, "-m", "pip", "install", "--quiet", "--no-index", "--no-deps"]
-    run([*pip, "--target", str(site), str(wheel)], elsewhere)
-    settings = {"PYTHONPATH": str(site), "XDG_CACHE_HOME": str(tmp_path / "cache")}
-    whereabouts = "from tidegauge import checker, model; print(checker.__file__); print(model.__file__)"
-    origins = run([sys.executable, "-c", whereabouts], elsewhere, **settings).stdout.split("\n")
-    assert [Path(origin).is_relative_to(site) for origin in origins if origin] == [True, True]
+def git_url(folder):
+    """A repository with the files of this checkout, committed or not."""
+    names = run(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], ROOT).stdout.split("\0")
+    for name in names:
+        if name and (ROOT / name).exists():
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(ROOT / name, folder / name, follow_symlinks=False)
+    git = ["git", "-c", "user.name=test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"]
+    for command in ("init", "add .", "commit -m test"):
+        run([*git, *command.split()], folder)
+    return f"git+{folder.as_uri()}"
 
-    tidegauge = str(site / "bin" / "tidegauge")
-    listed = run([tidegauge, "list"], elsewhere, **settings).stdout
-    assert "published/kip-320" in listed
-    matrix = run([tidegauge, "compare"], elsewhere, **settings).stdout
-    assert "holds" in matrix
+
+@pytest.mark.slow
+@pytest.mark.parametrize("origin", ["sdist", "git"])
+def test_an_installation_runs_outside_the_checkout(origin, wheel, tmp_path, monkeypatch):
+    monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "cache"))
+    python = installed(wheel if origin == "sdist" else git_url(tmp_path / "repository"), tmp_path / "environment")
+    location = run([str(python), "-c", "from tidegauge import model; print(model.__file__)"], tmp_path).stdout
+    assert Path(location).is_relative_to(tmp_path / "environment")
+    command = str(python.with_name("tidegauge"))
+    result = run([command, "check", "published/kip-320", "--replicas", "2", "--json", "-"], tmp_path).stdout
+    assert json.loads(result)["verdict"] == "holds"
+    run([command, "export", "kip-279-WeakIsr", "-o", "trace.html"], tmp_path)

@@ -12,9 +12,12 @@ from itertools import takewhile
 from pathlib import Path
 
 import pytest
+from command_line import tidegauge
+from gate_specs import spec_text, written
 from process_work import asking, dying, eventually, squared, waiting, whose
 from source_tree import ROOT
 
+from tidegauge.checker import processes
 from tidegauge.checker.processes import WorkResult, processes_for, side_by_side
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.suite.compare import compare
@@ -47,6 +50,20 @@ def test_no_work_starts_nothing() -> None:
 def test_processes_stay_warm() -> None:
     who = [result.value for result in results(whose, [(0.01,)] * 12)]
     assert len(set(who)) <= processes_for(12) < 12
+
+
+@pytest.mark.usefixtures("elsewhere")
+@pytest.mark.parametrize(
+    ("arguments", "cores", "expected"),
+    [("gate --workers 1", 4, 1), ("compare --workers 2", 4, 2), ("gate", 1, 1), ("compare --workers 1", 4, 0)],
+)
+def test_workers_and_affinity_limit_the_processes(monkeypatch, arguments, cores, expected):
+    started, worker = [], processes._Worker
+    monkeypatch.setattr(processes, "_Worker", lambda *given: started.append(1) or worker(*given))
+    monkeypatch.setattr("os.sched_getaffinity", lambda _: set(range(cores)), raising=False)
+    specs = [str(written(f"{name}{cores}.toml", spec_text('WeakIsr = "holds"'))) for name in "abc"]
+    assert tidegauge(*arguments.split(), *specs).code == 0
+    assert len(started) == expected
 
 
 def test_pieces_are_taken_when_there_is_a_process_for_them() -> None:

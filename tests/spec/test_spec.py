@@ -308,7 +308,7 @@ def test_quick_bounds() -> None:
         ({"bounds": {"replica": 2}}, "there is no bound 'replica'. Did you mean 'replicas'?"),
         ({"bounds": {"epochs": 0}}, "the bound epochs is 0. Give a number from 1 to 1000."),
         ({"features": {"synchroni": "leader"}}, "there is no feature 'synchroni'. Did you mean 'synchrony'?"),
-        ({"features": {"log_size": "3"}}, "log_size is a bound, not a feature. Write --log-size 3."),
+        ({"features": {"log_size": "x"}}, "log_size is 'x'. Use an integer."),
         ({"bounds": {"crashes": 1}}, f"published/kip-279 has no use for --crashes. {WHAT_IT_HAS}"),
         ({"invariants": ["weak_isr"]}, "there is no invariant 'weak_isr'. Did you mean 'WeakIsr'?"),
         ({"invariants": []}, "no invariant is selected, so nothing would be checked."),

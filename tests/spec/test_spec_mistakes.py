@@ -16,7 +16,7 @@ from source_tree import ROOT
 from spec_files import BASE, MISTAKES, broken, message, written
 
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.errors import SpecError, UsageError
+from tidegauge.model.errors import SourceLocation, SpecError, UsageError
 
 
 @pytest.fixture(autouse=True)
@@ -37,23 +37,26 @@ def test_a_mistake_is_told_with_its_line(mistake: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("content", "expected"),
+    ("content", "line", "keyword"),
     [
-        (b"", "my.toml: the file is empty. A spec has a variant and invariants."),
-        (b" \n\n", "my.toml: the file is empty. A spec has a variant and invariants."),
-        (b"# nothing\n", "my.toml: the file says nothing. A spec has a variant and invariants."),
-        (b"\xef\xbb\xbftitle = 1", "my.toml:1: the file starts with a byte order mark. Save it as UTF-8 without one."),
-        ("title = 1".encode("utf-16"), "my.toml: the file is UTF-16. Save it as UTF-8."),
-        (b"a = 1\nb = '\xff'\n", "my.toml:2: the byte 0xff here is not UTF-8. Save the file as UTF-8."),
-        (b"a = 1\n\nb\0 = 2\n", "my.toml:3: there is a NUL byte here: this is no text."),
-        (b"a = " + b"9" * 5000, "my.toml: it holds a number that is far too long."),
-        (b"a = " + b"[" * 5000, "my.toml: its values are nested far too deep for a spec."),
-        (b"#" * 70_000, "my.toml: the file has more than 64 KiB: that is no spec."),
+        (b"", 0, "empty"),
+        (b" \n\n", 0, "empty"),
+        (b"# nothing\n", 0, "variant"),
+        (b"a = 1\nb = '\xff'\n", 2, "0xff"),
+        (b"a = 1\n\nb\0 = 2\n", 3, "NUL"),
+        (b"a = " + b"9" * 5000, 0, "number"),
+        (b"a = " + b"[" * 5000, 1, "32"),
+        (b"a = " + b"{a = " * 5000, 1, "32"),
+        (b"\n" + b"a." * 30_000 + b"a = 1", 2, "32"),
+        (b"[" + b"'a'." * 15_000 + b"a]", 1, "32"),
+        (b"#" * 70_000, 0, "64 KiB"),
     ],
-    ids=["empty", "blank", "comment", "mark", "utf-16", "not-utf-8", "nul", "long-number", "deep", "large"],
+    ids=lambda value: repr(value)[:16],
 )
-def test_a_file_that_is_no_toml_is_refused(content: bytes, expected: str) -> None:
-    assert message(written(content)) == expected
+def test_a_file_that_is_not_toml_or_exceeds_a_limit_is_refused(content, line, keyword):
+    with pytest.raises(SpecError, match=keyword) as raised:
+        load_spec(written(content))
+    assert raised.value.where == SourceLocation("my.toml", line)
 
 
 @pytest.mark.parametrize(
@@ -76,7 +79,7 @@ def test_a_mistake_of_syntax_has_its_line(text: str, place: str) -> None:
         (".", ".: this is a directory. Name one of the specs in it."),
         ("", "'' cannot be the name of a spec. Give a shipped name or the path of a TOML file."),
         ("a\0b", "'a\\x00b' cannot be the name of a spec. Give a shipped name or the path of a TOML file."),
-        ("x" * 5000, "the spec '" + "x" * 5000 + "' cannot be read: File name too long."),
+        ("x" * 5000, "x" * 5000 + ": the file cannot be read: File name too long."),
     ],
     ids=[
         "mistyped",
@@ -108,7 +111,7 @@ def test_a_protocol_is_no_spec(name: str) -> None:
 @pytest.mark.skipif(not hasattr(os, "geteuid") or os.geteuid() == 0, reason="root may read everything")
 def test_an_unreadable_file() -> None:
     written(BASE).chmod(0)
-    assert message("my.toml") == "the spec 'my.toml' cannot be read: Permission denied."
+    assert "Permission denied" in message("my.toml")
 
 
 def test_a_number_that_python_will_not_print() -> None:

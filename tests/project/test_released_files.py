@@ -1,0 +1,122 @@
+"""Specs, traces, documents and programs of earlier releases still work. See `tests/data/releases/README.md`."""
+
+import json
+import re
+import subprocess
+import sys
+import tarfile
+
+import pytest
+from command_line import schema, tidegauge
+from source_tree import ROOT
+
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.suite.judgement import require_expectations
+from tidegauge.checker.trace.trace_file import load
+from tidegauge.model.errors import TidegaugeError
+
+FIRST, SECOND = "84beac0", "8675894"
+
+pytestmark = [
+    pytest.mark.usefixtures("elsewhere"),
+    pytest.mark.filterwarnings("ignore:.* is deprecated; use tidegauge:DeprecationWarning"),
+]
+
+
+@pytest.fixture(scope="module")
+def released(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("releases")
+    for release in (FIRST, SECOND):
+        with tarfile.open(ROOT / "tests/data/releases" / release / "files.tar.xz") as archive:
+            archive.extraction_filter = getattr(tarfile, "data_filter", None)
+            archive.extractall(folder / release)
+    return folder
+
+
+def python(*arguments):
+    done = subprocess.run([sys.executable, *arguments], capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done
+
+
+@pytest.mark.parametrize(("release", "count"), [(FIRST, 61), pytest.param(SECOND, 108, marks=pytest.mark.slow)])
+def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
+    paths = sorted((released / release).glob("specs/*/*.toml"))
+    assert len(paths) == count
+    for spec in map(load_spec, paths):
+        require_expectations(spec)
+        assert set(spec.expect) == set(spec.invariants)
+
+
+@pytest.mark.parametrize(
+    ("release", "pattern", "count"),
+    [
+        (FIRST, "brokers-kip-497-broken-*", 4),
+        pytest.param(FIRST, "*", 114, marks=pytest.mark.slow),
+        pytest.param(SECOND, "*", 192, marks=pytest.mark.slow),
+    ],
+)
+def test_every_trace_opens_whole(released, release, pattern, count):
+    paths = sorted((released / release / "counterexamples").glob(pattern))
+    assert len(paths) == count
+    for path in paths:
+        stored, trace = json.loads(path.read_bytes()), load(path).trace
+        assert [step.action for step in trace.steps] == [step["action"] for step in stored["steps"]]
+        assert (trace.predicate.name, trace.is_counterexample) == (stored["invariant"], True)
+
+
+@pytest.mark.parametrize("release", [FIRST, SECOND])
+def test_stored_documents_match_the_current_schema(released, release):
+    folder = released / release / "documents"
+    for kind in json.loads((folder / "commands.json").read_bytes()):
+        schema("result").validate(json.loads((folder / f"{kind}.json").read_bytes()))
+
+
+def fields(value, path=""):
+    """The paths of a document's keys. Names of invariants are data, and become `*`."""
+    if isinstance(value, dict):
+        return {path}.union(
+            *(fields(part, f"{path}.{'*' if key[0].isupper() else key}") for key, part in value.items())
+        )
+    return {path}.union(*(fields(part, path) for part in value)) if isinstance(value, list) else {path}
+
+
+@pytest.mark.slow
+def test_documents_only_gain_fields(released, monkeypatch):
+    monkeypatch.chdir(released / SECOND / "documents")
+    lost = set()
+    for kind, command in json.loads((released / SECOND / "documents/commands.json").read_bytes()).items():
+        current = json.loads(tidegauge(*command.split(), "--json", "-").out)
+        for path in released.glob(f"*/documents/{kind}.json"):
+            lost |= fields(json.loads(path.read_bytes()), kind) - fields(current, kind)
+    assert not lost
+
+
+def test_old_imports_in_a_custom_policy_warn_with_their_file(released):
+    with pytest.warns(DeprecationWarning, match="tidegauge.model") as caught:
+        load_spec(released / FIRST / "project/oldproj.toml")
+    assert str(released / FIRST / "project/invariants.py") in {each.filename for each in caught}
+
+
+@pytest.mark.slow
+def test_a_project_of_the_first_release_passes(released, monkeypatch):
+    monkeypatch.chdir(released / FIRST / "project")
+    ended = tidegauge("gate", ".", "--workers", "1")
+    assert ended.code == 0, ended.out
+    assert "2 passed" in python("-m", "pytest", "-q").stdout
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("page", ["language", "packing", "proof-of-symmetry", "crash-model"])
+def test_the_examples_of_the_first_manual_run(released, page, monkeypatch):
+    monkeypatch.syspath_prepend(released / FIRST / "docs")
+    monkeypatch.delitem(sys.modules, "toy_checker", raising=False)
+    text, namespace = (released / FIRST / "docs" / f"{page}.md").read_text(encoding="utf-8"), {}
+    examples = re.findall(r"(?ms)^```python\n(.*?)^```\n(?:\n```text\n(.*?)^```)?", text)
+    assert examples
+    for code, output in examples:
+        if re.search(r"(?m)^Model(Error|Fault): ", output):
+            with pytest.raises(TidegaugeError):
+                exec(code, namespace)
+        else:
+            exec(code, namespace)
