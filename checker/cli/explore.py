@@ -13,9 +13,9 @@ from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.options import DEFAULT_FOLDER, ModelChoice, beside_trace, model_options
 from tidegauge.checker.cli.specs import chosen_spec
 from tidegauge.checker.report.console import Console, warn
-from tidegauge.checker.spec import Known
+from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec.load import NOTHING_KNOWN
-from tidegauge.checker.spec.shipped import counterexamples_folder
+from tidegauge.checker.spec.shipped import counterexamples_folder, shipped_specs
 from tidegauge.checker.text import Line, line
 from tidegauge.checker.trace.trace_file import is_trace_name, load, trace_path
 from tidegauge.checker.web.explorer import Explorer, Walk
@@ -64,7 +64,11 @@ def _begin(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Wa
     stored = load(path, known)
     if stored.warning:
         warn(stored.warning)
-    explorer = Explorer(stored.spec, stored.trace.protocol, (path.parent, counterexamples_folder()))
+    # A loaded trace has every property of its protocol, also those that its spec does not claim.
+    origin = known.spec or (load_spec(stored.spec.name) if stored.spec.name in shipped_specs() else None)
+    target = () if stored.trace.is_walk else (stored.trace.predicate.name,)
+    featured = (*target, *(origin.invariants if origin else ()))
+    explorer = Explorer(stored.spec, stored.trace.protocol, (path.parent, counterexamples_folder()), featured)
     return explorer, explorer.walk_of(stored.trace)
 
 

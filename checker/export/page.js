@@ -18,7 +18,7 @@
 
   function whole(number) {
     if (!film.values.length) return null;
-    const element = within(make("details"), make("summary", "", "The whole state"));
+    const element = within(make("details"), make("summary", "", "Full state"));
     const fill = () => element.append(values(number));
     element.addEventListener("toggle", fill, { once: true });
     return element;
@@ -36,7 +36,7 @@
 
   function changes(shown) {
     if (!shown.step) return null;
-    const summary = within(make("summary", "", "This step exactly: "), make("span", "step", shown.step));
+    const summary = within(make("summary", "", "Action: "), make("span", "step", shown.step));
     return within(make("details"), summary, changed(shown.changes));
   }
 

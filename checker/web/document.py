@@ -21,7 +21,7 @@ MOST_BEGINNINGS = 24
 def model_document(explorer: Explorer, begin: Walk) -> dict[str, Any]:
     """What stays the same wherever the walk goes; `begin` is where it starts if no link says otherwise."""
     ways = {name: [walk.start, *walk.steps] for name, walk in explorer.ways().items()}
-    return {"model": explorer.model, "begin": [begin.start, *begin.steps], "ways": ways}
+    return {"model": explorer.model, "begin": [begin.start, *begin.steps], "ways": ways, "featured": explorer.featured}
 
 
 def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
@@ -44,7 +44,11 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
         "progress": [_standing(each) for each in view.progress],
         "seen": "" if view.seen_at is None or view.endless else as_before(view.seen_at),
         "broken": [
-            *(_broken(reason, invariants) for reason, invariants in view.broken.items()),
+            *(
+                _broken(reason, invariants)
+                for reason, invariants in view.broken.items()
+                if not explorer.featured or any(each.name in explorer.featured for each in invariants)
+            ),
             *(_endless(lasso, explorer.spec.name) for lasso in view.endless),
         ],
     }

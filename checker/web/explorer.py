@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 
@@ -17,7 +17,7 @@ from tidegauge.checker.trace.trace_file import file_name, load_within
 from tidegauge.checker.web.view import View, lassos, view_of
 from tidegauge.model.errors import TraceError, UsageError
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.protocol import Predicate, Protocol
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,11 +31,12 @@ class Walk:
 @dataclass(frozen=True)
 class Explorer:
     """`protocol` is that of the spec, with the invariants and witnesses to look at. In `folders` there may be traces to
-    them."""
+    them. `featured` names the properties to show first; empty means all."""
 
     spec: Spec
     protocol: Protocol
     folders: tuple[Path, ...] = ()
+    featured: tuple[str, ...] = ()
 
     @cached_property
     def model(self) -> str:
@@ -56,7 +57,11 @@ class Explorer:
 
     def view(self, walk: Walk) -> View:
         """What there is to see at its end."""
-        return view_of(self.trace_of(walk))
+        view = view_of(self.trace_of(walk))
+        return replace(view, invariants=tuple(sorted(view.invariants, key=lambda each: self._rank(each.predicate))))
+
+    def _rank(self, predicate: Predicate) -> int:
+        return (*self.featured, predicate.name).index(predicate.name)
 
     def ways(self) -> dict[str, Walk]:
         """A walk to a violation of each promise, and to each witness, as far as one is stored."""
@@ -75,7 +80,7 @@ class Explorer:
         """The walk for others. If a promise is broken at its end, it is about that, so that they are told why."""
         taken = self.trace_of(walk)
         broken = (each for each in self.protocol.invariants if not evaluate(each.expr, taken.states[-1]))
-        about = next(broken, None)
+        about = min(broken, key=self._rank, default=None)
         if about is None and (lasso := next(lassos(taken), None)):
             return lasso
         return replay(self.protocol, about or WALK, taken.states[0], taken.steps)

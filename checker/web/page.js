@@ -36,7 +36,7 @@
   async function ask(what, node) {
     const body = JSON.stringify(walkTo(node));
     const answer = await fetch(what, { method: "POST", body }).catch(() => null);
-    if (!answer) throw new Error("tidegauge does not answer. If it has ended, start it again; this walk is in the address.");
+    if (!answer) throw new Error("tidegauge is not responding. Restart it; the part of the URL after # restores this trace.");
     const document = await answer.json();
     if (!answer.ok) {
       forget(node);
@@ -105,7 +105,7 @@
     const [name, ...walk] = location.hash.slice(1).split(".");
     if (!name) return go(nodeOf(model.begin));
     if (name === model.model && walk.length && walk.every((step) => /^\d+$/.test(step))) return go(nodeOf(walk.map(Number)));
-    return go(nodeOf(model.begin)).then(() => tell("The link is of another model, or of other bounds: its steps mean nothing here."));
+    return go(nodeOf(model.begin)).then(() => tell("This link is for a different model or different bounds."));
   }
 
   // The tree survives a reload of the page, for as long as its tab is open.
@@ -146,7 +146,7 @@
     byId("steps").querySelector("[aria-current]")?.scrollIntoView({ block: "nearest" });
   }
 
-  const notes = (view) => [...view.broken.map(broken), ...(view.seen ? [make("p", "seen", view.seen)] : [])];
+  const notes = (view) => [...banner(view.broken), ...(view.seen ? [make("p", "seen", view.seen)] : [])];
 
   function state(view) {
     widest = Math.max(widest, view.width);
@@ -164,40 +164,44 @@
   function whole(view) {
     const list = make("dl", "changes");
     for (const [path, value] of view.values) within(list, make("dt", "path", path), make("dd", "path", value));
-    return within(make("details"), make("summary", "", "The whole state"), list);
+    return within(make("details"), make("summary", "", "Full state"), list);
   }
 
   // What is promised, and what should be reached
 
+  const isFeatured = (name) => !model.featured.length || model.featured.includes(name);
+
   function promises(view) {
-    const lists = [
-      ["Promises", view.invariants.map(invariant)],
-      ["In the long run", view.progress.map(progress)],
-      ["To be reached", view.witnesses.map(witness)],
-    ];
-    return lists.filter(([, items]) => items.length).map(([title, items]) =>
-      within(make("section"), make("h2", "", title), within(make("ul", "standings"), ...items)))
-      .concat(meanings([...view.invariants, ...view.progress, ...view.witnesses].filter((each) => each.summary)));
+    const items = (all, draw, featured) => all.filter(({ name }) => isFeatured(name) === featured).map(draw);
+    const list = (drawn) => within(make("ul", "standings"), ...drawn);
+    const sections = [
+      ["Invariants", items(view.invariants, invariant, true)],
+      ["Liveness", items(view.progress, progress, true)],
+      ["Witnesses", items(view.witnesses, witness, true)],
+    ].filter(([, drawn]) => drawn.length).map(([title, drawn]) => within(make("section"), make("h2", "", title), list(drawn)));
+    const others = [...items(view.invariants, invariant, false), ...items(view.progress, progress, false), ...items(view.witnesses, witness, false)];
+    if (others.length) sections.push(within(make("details"), make("summary", "", `Other properties (${others.length})`), list(others)));
+    return sections.concat(meanings([...view.invariants, ...view.progress, ...view.witnesses].filter((each) => each.summary)));
   }
 
   // Once for all: a list of which each item can be opened is long to go through with the keyboard.
   function meanings(told) {
     if (!told.length) return [];
     const list = within(make("dl"), ...told.flatMap(({ name, summary }) => [make("dt", "", name), make("dd", "", summary)]));
-    return [within(make("details", "meanings"), make("summary", "", "What they mean"), list)];
+    return [within(make("details", "meanings"), make("summary", "", "Definitions"), list)];
   }
 
   const when = (step) => (step ? `step ${step}` : "the start");
 
   function invariant(one) {
-    if (one.since === null) return standing(one, "good", "holds", "", "broken");
-    if (one.is_true) return standing(one, "good", "holds", `broken at ${when(one.since)}`);
-    return standing(one, "bad", "broken", `since ${when(one.since)}`);
+    if (one.since === null) return standing(one, "good", "holds", "", "violated");
+    if (one.is_true) return standing(one, "good", "holds", `violated at ${when(one.since)}`);
+    return standing(one, "bad", "violated", `since ${when(one.since)}`);
   }
 
   function progress(one) {
-    if (one.is_true) return standing(one, "good", "nothing awaited", "", "broken");
-    return standing(one, "", "awaited", `awaited since ${when(one.since)}`, "broken");
+    if (one.is_true) return standing(one, "good", "not pending", "", "violated");
+    return standing(one, "", "pending", `pending since ${when(one.since)}`, "violated");
   }
 
   function witness(one) {
@@ -224,22 +228,31 @@
 
   function jump(name, way, goal) {
     const steps = way.length - 1;
-    const element = button("jump", `Take the stored walk to where ${name} is ${goal}`, () => go(nodeOf(way)));
+    const element = button("jump", `Load the stored trace in which ${name} is ${goal}`, () => go(nodeOf(way)));
     return within(element, `${goal} in ${steps} ${steps === 1 ? "step" : "steps"}`);
   }
 
-  function broken([title, promised, reason, ending]) {
+  // One banner, headed by the first violation; opening it shows the reasons for all of them.
+  function banner([first, ...rest]) {
+    if (!first) return [];
+    const summary = make("summary", "", first[0]);
+    if (rest.length) within(summary, make("small", "", " (and others)"));
+    const others = rest.flatMap((each) => [make("h3", "", each[0]), reasons(each)]);
+    return [within(make("details", "reason"), summary, reasons(first), ...others)];
+  }
+
+  function reasons([, promised, reason, ending]) {
     const list = make("dl");
     const row = (term, text) => text && within(list, make("dt", "", term), within(make("dd"), text));
     const code = (text) => text && make("code", "", text);
-    for (const text of promised) row("promised", text);
-    row("instead", ending);
-    row("not for", code(reason.bindings));
+    for (const text of promised) row("property", text);
+    row("behaviour", ending);
+    row("fails for", code(reason.bindings));
     row("failing", code(reason.condition));
     row("in", code(reason.where));
-    row("namely", code(reason.comparison));
+    row("false", code(reason.comparison));
     for (const [path, value] of reason.readings) row(path, code(value));
-    return within(make("details", "reason"), make("summary", "", title), list);
+    return list;
   }
 
   // What can happen next, and why the rest cannot
@@ -249,23 +262,23 @@
     const possible = view.actions.filter((each) => each.choices.length);
     const groups = possible.map((each) => within(make("section", "group"), title(each), ...each.choices.map(choice)));
     byId("onward").textContent = picks.length ? `${picks.length} next ↓` : "no next step";
-    if (!groups.length) groups.push(make("p", "", "Nothing: no action is possible in this state."));
+    if (!groups.length) groups.push(make("p", "", "No step is enabled."));
     const others = view.beginnings.map(beginning);
-    if (others.length) groups.push(within(make("section", "group"), make("h3", "", "Or begin elsewhere"), ...others));
+    if (others.length) groups.push(within(make("section", "group"), make("h3", "", "Other initial states"), ...others));
     return groups;
   }
 
   function choice(one) {
-    if (one.fault) return within(make("p", "fault"), make("b", "", "A fault of the model: "), one.fault);
+    if (one.fault) return within(make("p", "fault"), make("b", "", "Model error: "), one.fault);
     const element = button("choice", one.text, () => pick(one));
     within(element, make("span", "number", picks.push(() => pick(one))), make("span", "", one.sentence));
     return within(element, within(make("span", "news"), ...news(one)));
   }
 
   function* news(one) {
-    for (const name of one.breaks) yield make("span", "badge down", `breaks ${name}`);
+    for (const name of one.breaks.filter(isFeatured)) yield make("span", "badge down", `violates ${name}`);
     for (const name of one.reaches) yield make("span", "badge member", `reaches ${name}`);
-    if (here.children.some((each) => each.step === one.step)) yield make("span", "badge", "been there");
+    if (here.children.some((each) => each.step === one.step)) yield make("span", "badge", "visited");
   }
 
   function button(classes, title, work) {
@@ -288,7 +301,7 @@
     const blocked = view.actions.filter((each) => each.obstacles.length);
     const [summary, list] = byId("impossible").children;
     byId("impossible").hidden = !blocked.length;
-    summary.textContent = "What cannot, and why";
+    summary.textContent = "Disabled steps";
     list.replaceChildren(...blocked.map(obstacles));
   }
 
@@ -322,7 +335,7 @@
   function forks(node) {
     return node.parent.children.filter((each) => each !== node).map((other) => {
       const last = [other, ...onward(other)].at(-1);
-      const link = make("a", "", `↳ ${other.sentence || "another beginning"}`);
+      const link = make("a", "", `↳ ${other.sentence || "another initial state"}`);
       link.href = `#${[model.model, ...walkTo(last)].join(".")}`;
       const further = sizeOf(other) - 1;
       return within(make("li", "fork"), further ? within(link, make("small", "", ` and ${further} more`)) : link);
@@ -345,7 +358,7 @@
 
   async function copyLink() {
     const copied = await navigator.clipboard.writeText(location.href).then(() => "Copied.", () => "Copy the address of this page.");
-    byId("kept").textContent = `${copied} Whoever explores the same model can put the part after # behind their own address.`;
+    byId("kept").textContent = `${copied} The part after # restores this trace in any explorer of the same model.`;
   }
 
   // Hands

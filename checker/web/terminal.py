@@ -70,6 +70,7 @@ class Terminal:
             return ()
         if word.isdecimal():
             return self._take(_number(typed.strip(), len(self._view.choices), "step"))
+        word = "properties" if "promises".startswith(word) else word  # the released name
         meant = [word] if word in COMMANDS else [name for name in COMMANDS if name.startswith(word)]
         if len(meant) != 1:
             raise UsageError(f"unknown command {word!r}", instead="Type the number of a step, or help")
@@ -231,14 +232,14 @@ COMMANDS: Final = {
     "undo": Command("[N]", "go back one step, or N steps", Terminal._undo),
     "redo": Command("[N]", "repeat steps that were undone", Terminal._redo),
     "why": Command("[ACTION]", "list disabled steps and their failing guards", Terminal._obstacles),
-    "promises": Command("", "show properties, witnesses and jump targets", Terminal._promises),
+    "properties": Command("", "show properties, witnesses and jump targets", Terminal._promises),
     "jump": Command("NAME", "load a stored counterexample", Terminal._jump),
     "steps": Command("", "print the trace so far", Terminal._steps),
     "walks": Command("[N]", "list abandoned branches, or return to one", Terminal._walks),
     "begin": Command("N", "start again, in another initial state", Terminal._begin),
     "state": Command("", "every variable with its value", Terminal._variables),
     "save": Command("FILE", "save the trace for explain, replay and explore", Terminal._save),
-    "help": Command("", "this", Terminal._help),
+    "help": Command("", "show this help", Terminal._help),
     "quit": Command("", "exit (or Ctrl-D)", Terminal._quit),
 }
 
@@ -292,17 +293,17 @@ def _told(drawn: DrawnLane) -> str:
 
 
 def _choice(choice: Choice) -> str:
-    verbs = (("breaks", choice.breaks), ("reaches", choice.reaches))
+    verbs = (("violates", choice.breaks), ("reaches", choice.reaches))
     news = ", ".join(f"{verb} {listed(names)}" for verb, names in verbs if names)
     return f"{choice.sentence} ({news})" if news else choice.sentence
 
 
 def _invariant(standing: Standing) -> Piece:
-    return ("holds", Style.GOOD) if standing.is_true else ("broken", Style.BAD)
+    return ("holds", Style.GOOD) if standing.is_true else ("violated", Style.BAD)
 
 
 def _progress(standing: Standing) -> Piece:
-    return ("not pending", Style.GOOD) if standing.is_true else ("awaited", Style.DOUBT)
+    return ("not pending", Style.GOOD) if standing.is_true else ("pending", Style.DOUBT)
 
 
 def _witness(standing: Standing) -> Piece:

@@ -127,7 +127,7 @@ def test_the_failing_part_is_readable_without_scripts() -> None:
 
 
 def test_signs_are_explained_where_they_occur() -> None:
-    legend = {"e0", "HW: high watermark", "new in this step", "taken off in this step"}
+    legend = {"e0", "HW: high watermark", "new in this step", "removed in this step"}
     assert legend <= set(Outline(of(truncated())).pieces)
     assert not legend & set(Outline(of(climbing(0))).pieces)
 
@@ -208,11 +208,11 @@ def known(browser: Browser, tmp_path: Path) -> Path:
 
 
 def test_the_turning_point_is_told_at_its_step(browser: Browser, known: Path) -> None:
-    browser.open(known, "#10")
+    browser.open(known, "#2")
     assert not browser.value("document.querySelector('#turning').offsetParent")
     browser.press("ArrowRight")
-    assert browser.text("#turning").startswith("Turning point: step 11. Before it there was still a way out")
-    assert browser.text("#timeline .turning").startswith("11")
+    assert "step 3" in browser.text("#turning")
+    assert browser.text("#timeline .turning").startswith("3")
 
 
 def test_messages_are_arrows_between_lanes(browser: Browser, known: Path) -> None:

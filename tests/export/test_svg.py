@@ -40,9 +40,9 @@ def test_a_picture_tells_what_happens() -> None:
     assert shown[0] == "WeakIsr is violated in some/spec, in 8 steps."
     assert {"m0", "e0", "HW 1", "stale leader", "ISR", "Why WeakIsr fails here"} <= set(shown)
     assert "replicas[A].high_watermark = 1" in " ".join(shown)
-    assert "Namely replicas[B].log.length > 0, which would be 0 > 0." in shown
-    legend = "HW: high watermark; orange: new in this step; dashed and struck out: taken off in this step; "
-    assert shown[-1] == f"{legend}arrows: messages, answers are dashed."
+    assert "False condition: replicas[B].log.length > 0, which would be 0 > 0." in shown
+    legend = "HW: high watermark; orange: new in this step; dashed and struck out: removed in this step; "
+    assert shown[-1] == f"{legend}arrows: messages, responses are dashed."
 
 
 def test_a_picture_is_reproducible() -> None:
@@ -110,6 +110,6 @@ def test_a_picture_of_a_stored_trace_tells_what_is_known_of_it() -> None:
     text = " ".join("".join(element.itertext()) for element in ElementTree.fromstring(picture))
     assert "KIP-101 scenario 2" in text
     assert "Source: KIP-101, scenario 2; KAFKA-3919" in text
-    assert "Turning point: step 11." in text
+    assert "acknowledged in step 3" in text
     assert f'<a xlink:href="{address("KAFKA-3919")}">KAFKA-3919</a>' in picture
     assert picture.count("<title>fetch from offset 0</title>") == 1

@@ -12,7 +12,9 @@ from browser import Browser
 from pictures import HOSTILE, hostile_lanes
 from walks import KIP_279, box, click, explorer_of, serving, shows, until
 
-from tidegauge.checker.spec import load_spec
+from tidegauge.checker.cli.explore import _begin
+from tidegauge.checker.cli.options import ModelChoice
+from tidegauge.checker.spec import NOTHING_KNOWN, load_spec
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.checker.web.explorer import Explorer, Walk
 from tidegauge.checker.web.server import Site
@@ -120,12 +122,12 @@ def test_other_ways_survive_a_reload(page: Browser) -> None:
 
 
 def test_a_stored_counterexample_is_a_click_away(page: Browser) -> None:
-    click(page, ".jump", "broken in 10 steps")
+    click(page, ".jump", "violated in 10 steps")
     shows(page, TRUNCATED)
     assert page.text(".reason summary") == "WeakIsr and StrongIsr are violated here"
     assert "since step 10" in page.text("#promises")
     page.press("ArrowLeft")
-    until(lambda: "breaks WeakIsr" in page.text("#choices"), lambda: page.text("#choices"))
+    until(lambda: "violates WeakIsr" in page.text("#choices"), lambda: page.text("#choices"))
 
 
 def test_what_is_in_the_way_is_told(page: Browser) -> None:
@@ -152,10 +154,32 @@ def test_a_walk_is_saved(page: Browser, tmp_path: Path) -> None:
 @pytest.mark.parametrize("width", [390, *(pytest.param(width, marks=pytest.mark.slow) for width in (1000, 1280))])
 def test_a_page_fits_its_window(width: int, page: Browser, tmp_path: Path) -> None:
     page.look(width, scheme="dark")
-    click(page, ".jump", "broken in 10 steps")
+    click(page, ".jump", "violated in 10 steps")
     until(lambda: "violated here" in page.text("#broken"), lambda: page.text("#here"))
     assert page.screenshot(tmp_path / "page.png")[0] == width
     assert page.value("document.documentElement.scrollWidth") <= width
+
+
+def test_three_replicas_and_every_step_fit_a_laptop(browser: Browser, tmp_path: Path) -> None:
+    spec = "stale-high-watermark-broken"
+    explorer, walk = _begin(f"{spec}-NoAcknowledgedLoss", ModelChoice({}, {}, ()), NOTHING_KNOWN)
+    browser.look(1280, 900)
+    with serving(explorer, walk) as site:
+        browser.visit(site.address)
+        shows(browser, explorer.trace_of(walk).sentences()[-1])
+    browser.screenshot(tmp_path / "page.png")
+
+    def each(selector: str, value: str) -> list[Any]:
+        return browser.value(f"[...document.querySelectorAll('{selector}')].map((each) => each.{value})")
+
+    assert len(each(".track", "id")) == 3
+    assert each("#past, #here", "scrollTop") == [0, 0]
+    assert max(each(".lane, #steps li", "getBoundingClientRect().bottom")) < 880
+    assert len(explorer.view(walk).broken) > 1
+    (banner,) = each("#broken summary", "innerText")
+    assert banner.startswith("NoAcknowledgedLoss")
+    listed = each("#promises section li", "textContent")
+    assert all(name in text for name, text in zip(load_spec(spec).invariants, listed, strict=True))
 
 
 def test_on_a_phone_the_next_steps_are_a_tap_away(page: Browser) -> None:
@@ -176,7 +200,7 @@ def test_a_page_whose_server_has_ended_says_so(browser: Browser) -> None:
         browser.visit(site.address)
         shows(browser, BEGIN)
     browser.press("1")
-    until(lambda: "tidegauge does not answer" in browser.text("#trouble"), lambda: "no word about it")
+    until(lambda: "not responding" in browser.text("#trouble"), lambda: "no word about it")
     assert browser.text("#sentence") == BEGIN
     browser.complaints.clear()  # the browser says so, too
 
@@ -233,6 +257,8 @@ def test_the_page_would_let_no_script_run(browser: Browser, site: Site) -> None:
     shows(browser, BEGIN)
     injected = "try { document.body.innerHTML = '<b>markup</b>'; 'taken' } catch (error) { error.name }"
     assert browser.value(injected) == "TypeError"
-    assert browser.value("fetch('http://localhost:1/').then(() => 'sent', () => 'refused')") == "refused"
+    with serving(site.explorer) as other:
+        request = f"fetch('{other.address}', {{mode: 'no-cors'}})"
+        assert browser.value(f"{request}.then(() => 'sent', () => 'refused')") == "refused"
     assert any("Content Security Policy" in each for each in browser.complaints)
     browser.complaints.clear()  # as wished

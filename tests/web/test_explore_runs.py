@@ -63,7 +63,7 @@ def test_it_is_a_counterexample_when_it_is_saved(explorer: Explorer, monkeypatch
     terminal = Terminal(explorer, Walk(), 80)
     told = " ".join(said(terminal, "jump AdaHasIt").split())
     assert "AdaHasIt is violated in turns: from the initial state, a cycle of 2 steps can repeat forever." in told
-    assert "awaited" in said(terminal, "promises")
+    assert "pending" in said(terminal, "promises")
     assert "`tidegauge explain mine.json --spec turns.toml`" in " ".join(said(terminal, "save mine.json").split())
     stored = Path("tidegauge-out/turns-AdaHasIt.json").read_text(encoding="utf-8")
     assert json.loads(Path("mine.json").read_text(encoding="utf-8")) == json.loads(stored)
@@ -107,7 +107,7 @@ def page(browser: Browser, explorer: Explorer) -> Iterator[Browser]:
 
 
 def test_the_page_tells_it_and_keeps_the_focus(page: Browser) -> None:
-    assert "awaited since the start" in page.text("#promises")
+    assert "pending since the start" in page.text("#promises")
     page.value("document.querySelector('.jump').focus()")
     page.press("Enter")
     until(lambda: "cycle of 2 steps" in page.text("#broken"), lambda: page.text("#here"))
