@@ -37,7 +37,7 @@ means).
 
 from tidegauge.model.language.asking import enabled, quiet
 from tidegauge.model.language.composites import record
-from tidegauge.model.language.containers import MapValue, RecordValue, SequenceValue, declares
+from tidegauge.model.language.containers import MapValue, RecordValue, SequenceValue, copy_of, declares
 from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Record, Scalarset, Sequence, Set
 from tidegauge.model.language.draft import require
 from tidegauge.model.language.evaluate import apply, evaluate, step_text, successors
@@ -57,7 +57,7 @@ from tidegauge.model.language.reductions import late, normaliser, renaming
 from tidegauge.model.language.rewriting import reset
 from tidegauge.model.language.runs import always_eventually, eventually_always, leads_to
 from tidegauge.model.language.scalars import Member, Number, Truth, none
-from tidegauge.model.language.sets import SetValue, empty_set, full_set
+from tidegauge.model.language.sets import SetValue, empty_set, full_set, subsets
 from tidegauge.model.language.staging import protocol
 
 __all__ = [
@@ -84,6 +84,7 @@ __all__ = [
     "always_reachable",
     "any_of",
     "apply",
+    "copy_of",
     "count",
     "declares",
     "empty_set",
@@ -111,6 +112,7 @@ __all__ = [
     "reset",
     "situation",
     "step_text",
+    "subsets",
     "successors",
     "terminal",
     "where",

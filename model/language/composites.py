@@ -7,20 +7,34 @@ part of the state updates its leaves.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any, TypeAlias
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.domains import Domain, Map, Option, Record, Scalar, Sequence, Set, shown_outside
+from tidegauge.model.language.clashes import Clash, any_occurs
+from tidegauge.model.language.domains import (
+    Domain,
+    Map,
+    Option,
+    Record,
+    Scalar,
+    Scalarset,
+    Sequence,
+    Set,
+    shown_outside,
+)
+from tidegauge.model.language.draft import known_so_far
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.scalars import Truth, lift, looks_like_none, want_same_none
-from tidegauge.model.language.shapes import describe, leaves_of, shape_of, width
+from tidegauge.model.language.gaps import lowest
+from tidegauge.model.language.scalars import Truth, clashes_of, lift, lift_key, looks_like_none, want_same_none, wrap
+from tidegauge.model.language.shapes import describe, leaves_of, shape_of, slots_of, width
 from tidegauge.model.language.source_location import here
 from tidegauge.model.language.sources import Source
 
 Value: TypeAlias = Any  # a symbolic scalar or composite; which one depends on the domain
+Leaves: TypeAlias = list[tuple[Expr, list[Clash]]]  # each with the clashes of its conversion
 
 
 class Composite:
@@ -39,8 +53,10 @@ class Composite:
         object.__setattr__(self, "_base", base)
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic
-        pairs = zip(load(self), lift_composite(other, self._domain), strict=True)
-        return Truth(Formula(Shape.ATOM, ex.conjunction(ex.equal(a, b) for a, b in pairs), place=here()))
+        pairs = list(zip(load(self), converted(other, self._domain), strict=True))
+        same = [ex.equal(ours, theirs) for ours, (theirs, _) in pairs]
+        clash = any_occurs(clash for _, (_, clashes) in pairs for clash in clashes)
+        return Truth(Formula(Shape.ATOM, ex.conjunction((*same, ex.negate(clash))), place=here()))
 
     def __ne__(self, other: object) -> Truth:  # type: ignore[override]
         return ~(self == other)
@@ -56,10 +72,13 @@ class Composite:
         return describe(self._domain)
 
     def _assign(self, domain: Domain, offset: int, value: object) -> None:
-        if isinstance(domain, Option) and looks_like_none(value, domain):
+        if isinstance(domain, Option) and isinstance(value, int) and looks_like_none(value, domain):
             self._source.rely_on(lift(value, domain), domain.inner, "what is assigned here")
-        for leaf, expr in enumerate(lift_composite(value, domain)):
+        for leaf, (expr, clashes) in enumerate(converted(value, domain)):
             self._source.store(self._base + offset + leaf, expr)
+            for clash in clashes:
+                if clash.code >= leaves_of(domain)[leaf].domain.low:  # else it is out of range anyway
+                    self._source.forbid(self._base + offset + leaf, clash)
 
 
 def load(value: Composite) -> tuple[Expr, ...]:
@@ -67,17 +86,31 @@ def load(value: Composite) -> tuple[Expr, ...]:
     return tuple(value._source.load(value._base + leaf) for leaf in range(width(value._domain)))
 
 
-def lift_composite(value: object, domain: Domain) -> tuple[Expr, ...]:
-    """The leaves of anything that can stand for a value of `domain`: a symbolic value, `record(...)`, a Python set."""
+def lift_composite(value: object, domain: Domain, condition: Expr = ex.TRUE) -> tuple[Expr, ...]:
+    """The leaves of a computed value, which is used where `condition` holds. It has no cell to report a clash for, so
+    one that ranges do not rule out is refused."""
+    leaves = converted(value, domain)
+    for (_, clashes), leaf in zip(leaves, leaves_of(domain), strict=True):
+        for clash in clashes:
+            if clash.under(condition).is_possible(known_so_far()):
+                what = f"none and {clash.code} cannot be told apart in this value of {leaf.domain}"
+                raise ModelError(what, where=here(), instead="Rule that out first, or use one domain for both")
+    return tuple(expr for expr, _ in leaves)
+
+
+def converted(value: object, domain: Domain) -> Leaves:
+    """The leaves of anything that can stand for a value of `domain`: a symbolic value, `record(...)`, a set, a list."""
     if isinstance(domain, Scalar):
-        return (lift(value, domain),)
+        return [(lift(value, domain), clashes_of(value, domain))]
     if isinstance(value, Composite):
-        return _same_shape(value, domain)
+        return [(expr, []) for expr in load(value)] if value._domain == domain else list(_recoded(value, domain))
     match domain:
         case Record(fields=fields) if isinstance(value, Mapping):
             return _lift_record(value, fields)
         case Set(element) if isinstance(value, set | frozenset):
-            return _lift_set(value, element)
+            return [(flag, []) for flag in _lift_set(value, element)]
+        case Sequence(capacity=capacity) if isinstance(value, list | tuple) and len(value) <= capacity:
+            return _lift_list(value, domain)
         case _:
             instead = _INSTEAD[type(domain)]
             raise ModelError(f"{value!r} is not a value of {describe(domain)}", where=here(), instead=instead)
@@ -85,33 +118,56 @@ def lift_composite(value: object, domain: Domain) -> tuple[Expr, ...]:
 
 _INSTEAD: dict[type[Domain], str] = {
     Record: "Write record(name=value, ...)",
-    Map: "Assign to its entries one by one",
+    Map: "Assign to its entries one by one, or write m.mapped(lambda key, value: ...)",
     Set: "Write empty_set(domain), full_set(domain) or another set, with including(x) and without(x)",
-    Sequence: "Write another sequence, or change this one with append(...) and truncate(...)",
+    Sequence: "Write a list or another sequence, or change this one with append(...) and truncate(...)",
 }
 
 
-def _same_shape(value: Composite, domain: Domain) -> tuple[Expr, ...]:
+def _recoded(value: Composite, domain: Domain) -> Iterator[tuple[Expr, list[Clash]]]:
+    """Unused places of a sequence hold the lowest value of their domain, which may differ between the two."""
     if shape_of(value._domain) != shape_of(domain):
         message = f"{describe(value._domain)} cannot be compared with or assigned to {describe(domain)}"
         raise ModelError(message, where=here())
-    for one, other in zip(leaves_of(value._domain), leaves_of(domain), strict=True):
-        want_same_none(one.domain, other.domain)
-    return load(value)
+    exprs = load(value)
+    shapes = leaves_of(value._domain), leaves_of(domain), slots_of(value._domain), slots_of(domain)
+    for expr, old, new, old_slot, new_slot in zip(exprs, *shapes, strict=True):
+        want_same_none(old.domain, new.domain)
+        clashes = clashes_of(wrap(expr, old.domain), new.domain)
+        if old_slot and new_slot:
+            length, index, declared = new_slot
+            used = ex.less(ex.constant(index), exprs[length])
+            clashes += _unnamed(expr, declared) if old_slot[2] != declared else []
+            clashes = [clash.under(used) for clash in clashes]
+            expr = expr if old.domain.low == new.domain.low else ex.choose(used, expr, lowest(new.domain))
+        yield expr, clashes
 
 
-def _lift_record(value: Mapping[Any, object], fields: Mapping[str, Domain]) -> tuple[Expr, ...]:
+def _unnamed(expr: Expr, declared: Scalar) -> list[Clash]:
+    """A sequence of scalarset members has none in its unused places only."""
+    return [Clash(expr, -1, "assigns none to")] if isinstance(declared, Scalarset) else []
+
+
+def _lift_list(items: list[Any] | tuple[Any, ...], domain: Sequence) -> Leaves:
+    leaves: Leaves = [(ex.constant(len(items)), [])]
+    for item in items:
+        pairs = zip(converted(item, domain.element), leaves_of(domain.element), strict=True)
+        leaves += [(expr, clashes + _unnamed(expr, leaf.domain)) for (expr, clashes), leaf in pairs]
+    return leaves + [(lowest(leaf.domain), []) for leaf in leaves_of(domain)[len(leaves) :]]
+
+
+def _lift_record(value: Mapping[Any, object], fields: Mapping[str, Domain]) -> Leaves:
     for name in value:
         if name not in fields:
             raise ModelError(f"there is no field {name!r}", where=here(), instead=nearest(str(name), fields))
     missing = [name for name in fields if name not in value]
     if missing:
         raise ModelError(f"the record lacks {', '.join(missing)}", where=here(), instead="Give every field a value")
-    return tuple(expr for name, part in fields.items() for expr in lift_composite(value[name], part))
+    return [leaf for name, part in fields.items() for leaf in converted(value[name], part)]
 
 
 def _lift_set(value: set[Any] | frozenset[Any], element: Scalar) -> tuple[Expr, ...]:
-    members = {lift(item, element).value for item in value}  # constants: a symbolic value cannot stand in a Python set
+    members = {lift_key(item, element).value for item in value}  # a Python set holds constants only
     for code in members.difference(element.codes()):
         raise ModelError(f"{shown_outside(element, code)} is never in a set of {element}", where=here())
     return tuple(ex.truth(code in members) for code in element.codes())

@@ -3,18 +3,29 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from typing import Final, Generic, TypeVar
+from typing import Any, Final, Generic, TypeVar, cast
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.composites import Composite, Value, lift_composite
-from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set
-from tidegauge.model.language.draft import Reliance, read_nothing
+from tidegauge.model.language.clashes import Clash
+from tidegauge.model.language.composites import Composite, Value, converted, lift_composite, load
+from tidegauge.model.language.domains import Domain, Map, Option, Range, Record, Scalar, Sequence, Set
+from tidegauge.model.language.draft import Reliance, popped, read_nothing
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.gaps import lowest
-from tidegauge.model.language.scalars import Number, Truth, lift, member, number, wrap
-from tidegauge.model.language.sets import SetValue
+from tidegauge.model.language.scalars import (
+    Choice,
+    Number,
+    Truth,
+    clashes_of,
+    lift,
+    lift_key,
+    member,
+    number,
+    wrap,
+)
+from tidegauge.model.language.sets import SetValue, full_set
 from tidegauge.model.language.shapes import leaves_of, length_domain, width
 from tidegauge.model.language.source_location import here
 from tidegauge.model.language.sources import Candidate, Chosen, Computed, Elements, Source, refuse_element
@@ -54,12 +65,28 @@ class MapValue(Composite):
     def __iter__(self) -> Iterator[Value]:
         return (member(self._domain.key, code) for code in self._domain.key.codes())
 
+    def keys(self) -> list[Value]:
+        return list(self)
+
+    def values(self) -> list[Value]:
+        return [self[key] for key in self]
+
+    def items(self) -> list[tuple[Value, Value]]:
+        return [(key, self[key]) for key in self]
+
     def __getitem__(self, key: object) -> Value:
         """The entry of a key that the map has: conditions must rule out every other."""
         return view(self._domain.value, *self._entry(key))
 
     def get(self, key: object, default: object) -> Value:
         """The entry, or `default` where the map does not have the key."""
+        entry = self._domain.value
+        if isinstance(entry, Scalar) and clashes_of(default, entry):
+            found = view(entry, *self._entry(key, lambda _: lowest(entry)))
+            present = full_set(self._domain.key).has(key).expr
+            option = entry if isinstance(entry, Option) else cast(Choice, default).domain
+            chosen = ex.choose(present, found.expr, lift(default, option))
+            return Choice(chosen, cast(Option, option), (present, found, default))
         leaves = lift_composite(default, self._domain.value)
         return view(self._domain.value, *self._entry(key, leaves.__getitem__))
 
@@ -73,7 +100,7 @@ class MapValue(Composite):
 
     def _entry(self, key: object, otherwise: Callable[[int], Expr] | None = None) -> tuple[Source, int]:
         domain, size = self._domain, width(self._domain.value)
-        index = lift(key, domain.key)
+        index = lift_key(key, domain.key)
         places = tuple(
             (ex.equal(index, ex.constant(code, index.sort)), self._base + position * size)
             for position, code in enumerate(domain.key.codes())
@@ -118,8 +145,18 @@ class SequenceValue(Composite, Generic[Element]):
         return Truth(Formula(Shape.ATOM, inside.expr, place=here()))
 
     def __getitem__(self, offset: object) -> Element:
+        if isinstance(offset, slice):
+            instead = "Write s.take(n) for s[:n], s.drop(n) for s[n:], or s.pop(0) to remove the first element"
+            raise ModelError("a sequence cannot be sliced", where=here(), instead=instead)
         source, base = self._slot(offset)
-        element: Element = view(self._domain.slot, Elements(source), base)
+        pops = len(popped())
+
+        def want_unmoved() -> None:
+            if len(popped()) > pops and self.length.expr in popped()[pops:]:
+                what = "this element was looked up before pop() moved the elements"
+                raise ModelError(what, where=here(), instead="Use the value that pop() returns, or copy_of(element)")
+
+        element: Element = view(self._domain.slot, Elements(source, want_unmoved), base)
         return element
 
     def __setitem__(self, offset: object, element: object) -> None:
@@ -129,7 +166,7 @@ class SequenceValue(Composite, Generic[Element]):
         raise ModelError(
             "a symbolic sequence cannot be listed while the protocol is staged",
             where=here(),
-            instead="Write all_of(implies(s.has(offset), ...) for offset in s.offsets)",
+            instead="Write s.contains(x), s.all(lambda x: ...), or all_of(implies(s.has(i), ...) for i in s.offsets)",
         )
 
     def __len__(self) -> int:
@@ -144,18 +181,74 @@ class SequenceValue(Composite, Generic[Element]):
         """Add one element at the end. On a full sequence this is a fault of the model: require `~is_full` first."""
         length = self.length
         source, base = self._slot(length)
-        for leaf, expr in enumerate(self._lifted(element)):
-            source.store(base + leaf, expr)
+        if length.expr.is_constant and length.expr.value < self.capacity:
+            load(self)  # after clear(), the place is overwritten on purpose
+        stored = leaves_of(self._domain.slot)
+        leaves = zip(converted(element, self._domain.element), leaves_of(self._domain.element), stored, strict=True)
+        for (expr, _), declared, slot in leaves:
+            if declared.domain != slot.domain:  # only an unused place may name no individual
+                self._source.rely_on(expr, declared.domain, "what is appended here")
+        Composite(self._domain.element, source, base)._assign(self._domain.element, 0, element)
         self._source.store(self._base, (length + 1).expr)
 
-    def _lifted(self, element: object) -> tuple[Expr, ...]:
-        """The leaves of a new element, which must name individuals where an unused place need not."""
-        exprs = lift_composite(element, self._domain.element)
-        stored = leaves_of(self._domain.slot)
-        for expr, declared, slot in zip(exprs, leaves_of(self._domain.element), stored, strict=True):
-            if declared.domain != slot.domain:
-                self._source.rely_on(expr, declared.domain, "what is appended here")
-        return exprs
+    def pop(self, offset: object = None) -> Element:
+        """Remove the element at `offset`, by default the last, and return it. It is a model error if there is none."""
+        length = self.length
+        is_last = offset is None or (isinstance(offset, int) and offset == -1)
+        index = length - 1 if is_last else number(lift(offset, length.domain))
+        taken: Element = copy_of(self[index])
+        self._source.forbid(self._base, Clash(self.has(index).expr, 0, "pops an element that is not below"))
+        self._source.forbid(self._base, Clash((length > self.capacity).expr, 1, "appends beyond the limit of"))
+        old, size = self._places(), width(self._domain.slot)
+        for leaf in range(self.capacity * size):
+            stays = ex.less(ex.constant(leaf // size), index.expr)
+            self._source.store(self._base + 1 + leaf, ex.choose(stays, old[leaf], old[leaf + size]))
+        self._source.store(self._base, (length - 1).expr)
+        popped().append(self.length.expr)
+        return taken
+
+    def __delitem__(self, offset: object) -> None:
+        self.pop(offset)
+
+    def clear(self) -> None:
+        self.truncate(0)
+
+    def take(self, count: object) -> SequenceValue[Element]:
+        """A copy of the first `count` elements, or of all if there are fewer."""
+        kept, old, size = self._clamped(count), self._places(), width(self._domain.slot)
+        leaves = range(self.capacity * size)
+        new = (
+            ex.choose(ex.less(ex.constant(leaf // size), kept), old[leaf], old[leaf % size - size]) for leaf in leaves
+        )
+        return SequenceValue(self._domain, Computed((kept, *new)), 0)
+
+    def drop(self, count: object) -> SequenceValue[Element]:
+        """A copy without the first `count` elements."""
+        dropped, new, size = self._clamped(count), self._places(), width(self._domain.slot)
+        for done in self.offsets:
+            moves = ex.less(ex.constant(done), dropped)
+            new[:-size] = [ex.choose(moves, new[leaf + size], new[leaf]) for leaf in range(self.capacity * size)]
+        return SequenceValue(self._domain, Computed((ex.subtract(self.length.expr, dropped), *new[:-size])), 0)
+
+    def _clamped(self, count: object) -> Expr:
+        return ex.minimum_of(ex.maximum_of(lift(count, self.length.domain), ex.constant(0)), self.length.expr)
+
+    def _places(self) -> list[Expr]:
+        """The leaves of every place, and of one unused place after them."""
+        return [*load(self)[1:], *(lowest(leaf.domain) for leaf in leaves_of(self._domain.slot))]
+
+    def contains(self, element: object) -> Truth:
+        return self.any(lambda each: each == element)
+
+    def any(self, holds: Callable[[Element], Any]) -> Truth:
+        """Whether some element satisfies `holds`."""
+        parts = tuple((self.has(offset) & holds(self[offset])).formula for offset in self.offsets)
+        return Truth(Formula(Shape.ANY, ex.disjunction(part.expr for part in parts), parts, place=here()))
+
+    def all(self, holds: Callable[[Element], Any]) -> Truth:
+        """Whether every element satisfies `holds`."""
+        parts = tuple((~self.has(offset) | holds(self[offset])).formula for offset in self.offsets)
+        return Truth(Formula(Shape.ALL, ex.conjunction(part.expr for part in parts), parts, place=here()))
 
     def truncate(self, to: object) -> None:
         """Keep the elements below offset `to`; nothing happens if there are no others."""
@@ -222,6 +315,11 @@ def view(domain: Domain, source: Source, base: int) -> Value:
             return SequenceValue(domain, source, base)
         case Scalar():
             return wrap(source.load(base), domain)
+
+
+def copy_of(value: Value) -> Value:
+    """The value as it is now. A record, map, set or sequence read from the state is a view, and changes with it."""
+    return view(value._domain, Computed(load(value)), 0) if isinstance(value, Composite) else value
 
 
 def declares(value: RecordValue, name: str) -> bool:

@@ -13,11 +13,11 @@ cell for each leaf.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import accumulate
-from typing import TypeAlias
+from typing import Any, ClassVar, TypeAlias
 
 from tidegauge.model.errors import ModelError
 
@@ -34,6 +34,18 @@ class Scalar:
 
     low: int
     high: int
+    _member: ClassVar[Callable[..., Any]]
+
+    def __iter__(self) -> Iterator[Any]:
+        """Its members, as symbolic constants: `all_of(state.up[node] for node in Node)`."""
+        return map(self._member, self.codes())
+
+    def __getitem__(self, value: Json) -> Any:
+        """One member: `Role["leader"]`."""
+        try:
+            return self._member(self.code_of(value))
+        except ValueError as error:
+            raise ModelError(str(error)) from None
 
     @property
     def sort(self) -> str:
@@ -229,6 +241,7 @@ class Option(Scalar):
     high: int = field(default=0, init=False)
 
     def __post_init__(self) -> None:
+        _require_scalar(self.inner, "the value of an option", "For one value or none, write Sequence(domain, 1)")
         if isinstance(self.inner, Option | Bool):
             raise ModelError(f"an option of {self.inner} is ambiguous", instead="Use an Enum that names the cases")
         object.__setattr__(self, "low", self.inner.low - 1)
@@ -267,7 +280,7 @@ class Map:
     value: Domain
 
     def __post_init__(self) -> None:
-        _require_scalar(self.key, "the keys of a map")
+        _require_scalar(self.key, "the keys of a map", "For a pair of keys, write Map(A, Map(B, value))")
 
 
 @dataclass(frozen=True, slots=True)
@@ -277,7 +290,7 @@ class Set:
     element: Scalar
 
     def __post_init__(self) -> None:
-        _require_scalar(self.element, "the elements of a set")
+        _require_scalar(self.element, "the elements of a set", "For a set of pairs or messages, write Map(A, Set(B))")
 
 
 @dataclass(frozen=True)
@@ -347,10 +360,10 @@ Domain: TypeAlias = "Scalar | Map | Set | Sequence | Record"
 _KINDS = "Use Bool(), Range, Enum, Scalarset, Option, Map, Set, Sequence or Record"
 
 
-def _require_scalar(domain: object, role: str) -> None:
+def _require_scalar(domain: object, role: str, hint: str) -> None:
     if not isinstance(domain, Scalar):
         shown = f"a {type(domain).__name__}" if isinstance(domain, Map | Set | Sequence | Record) else repr(domain)
-        raise ModelError(f"{role} cannot be {shown}", instead="Use Bool(), Range, Enum, Scalarset or Option")
+        raise ModelError(f"{role} cannot be {shown}", instead=f"Use Bool(), Range, Enum or Scalarset. {hint}")
 
 
 @dataclass(frozen=True, slots=True)

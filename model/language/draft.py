@@ -12,11 +12,12 @@ from typing import Any
 
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language.clashes import Clash
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.gaps import gap, lowest
 from tidegauge.model.language.protocol import Choice, Condition
-from tidegauge.model.language.ranges import Known, span
+from tidegauge.model.language.ranges import Known, facts, span
 from tidegauge.model.language.scalars import Truth, as_truth
 from tidegauge.model.language.source_location import here, instruction
 from tidegauge.model.language.sources import Source
@@ -53,6 +54,8 @@ class Draft(Source):
         self.choices: list[Choice] = []
         self.assigned: dict[int, SourceLocation | None] = {}
         self.reliances: list[Reliance] = []
+        self.clashes: dict[int, list[Clash]] = {}
+        self.popped: list[Expr] = []
         self.is_ruled_out = False  # a required condition is false in every state
         self.impossible = False  # the parameters alone rule this step out
         self._unread: set[int] = set()
@@ -78,6 +81,13 @@ class Draft(Source):
 
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:
         self.reliances.append(Reliance(value, domain, what, here()))
+
+    def forbid(self, leaf: int, clash: Clash) -> None:
+        self.clashes.setdefault(leaf, []).append(clash)
+
+    def errors(self, leaf: int, known: Known) -> tuple[tuple[Expr, str], ...]:
+        """The clashes of a cell that ranges do not rule out: the condition and the text of each."""
+        return tuple((each.occurs, each.what) for each in self.clashes.get(leaf, ()) if each.is_possible(known))
 
     def read_nothing(self, read: Reliance, domain: Scalar) -> Expr:
         """What a place of that domain gives that is not there."""
@@ -130,6 +140,16 @@ def draft_of(what: str) -> Draft:
 def read_nothing(read: Reliance, domain: Scalar) -> Expr:
     """What a place of that domain gives where the read does not make sense."""
     return _drafts[-1].read_nothing(read, domain) if _drafts else lowest(domain)
+
+
+def known_so_far() -> Known:
+    """What the action being staged has required up to here."""
+    return facts(condition.expr for condition in _drafts[-1].guard) if _drafts else {}
+
+
+def popped() -> list[Expr]:
+    """The new length of each sequence that the action being staged has popped from."""
+    return _drafts[-1].popped if _drafts else []
 
 
 def note_choice(condition: Expr, case: int) -> None:

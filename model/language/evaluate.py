@@ -87,7 +87,9 @@ def apply(protocol: Protocol, step: Step, state: State, memo: Memo | None = None
         value = evaluate(update.value, state, memo)
         cell = protocol.cells[update.cell]
         if not cell.domain.low <= value <= cell.domain.high:
-            assignment = f"{step_text(protocol, step)} assigns {shown_outside(cell.domain, value)} to {cell.path}"
+            errors = (what for occurs, what in update.errors if evaluate(occurs, state, memo))
+            what = next(errors, f"assigns {shown_outside(cell.domain, value)} to")
+            assignment = f"{step_text(protocol, step)} {what} {cell.path}"
             raise ModelFault(
                 f"{assignment}, which ranges over {cell.domain}",
                 assignment=assignment,

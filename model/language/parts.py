@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TypeAlias
 
 from tidegauge.model.errors import SourceLocation
@@ -65,6 +65,8 @@ class Update:
     value: Expr
     place: SourceLocation | None
     proved: bool
+    #: Conditions under which `value` is outside the domain only to signal a model error, each with its text.
+    errors: tuple[tuple[Expr, str], ...] = field(default=(), compare=False, repr=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -178,6 +180,12 @@ class ProgressPromise(Predicate):
     course: Course
     premise: Formula | None = None
     undisturbed: bool = False
+    further: tuple[ProgressPromise, ...] = ()
+
+    @property
+    def conjuncts(self) -> tuple[ProgressPromise, ...]:
+        """What has to hold, each by itself: this goal and the `further` ones, such as one for each replica."""
+        return (replace(self, further=()), *self.further) if self.further else (self,)
 
     @property
     def wants_fairness(self) -> bool:

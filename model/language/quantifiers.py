@@ -60,8 +60,11 @@ def _either(condition: Any, then: Value, otherwise: Value) -> Value:
     test = as_truth(condition).expr
     for value, other in ((then, otherwise), (otherwise, then)):
         if isinstance(value, Composite):
-            pairs = zip(load(value), lift_composite(other, value._domain), strict=True)
+            is_other = ex.negate(test) if value is then else test
+            pairs = zip(load(value), lift_composite(other, value._domain, is_other), strict=True)
             return view(value._domain, Computed(tuple(_choose(test, value is then, a, b) for a, b in pairs)), 0)
+    if isinstance(then, dict) and isinstance(otherwise, dict) and then.keys() == otherwise.keys():
+        return {name: _either(condition, then[name], otherwise[name]) for name in then}
     domain = _domain_of(then, otherwise)
     chosen = ex.choose(test, lift(then, domain), lift(otherwise, domain))
     if isinstance(domain, Option) and domain.sort == INT:
@@ -158,7 +161,11 @@ def _domain_of(*values: object) -> Scalar:
     numbers = [value for value in values if value is not none]
     if numbers and all(isinstance(value, int) and not isinstance(value, bool) for value in numbers):
         return Range(0, 0) if len(numbers) == len(values) else Option(Range(0, 0))
-    raise ModelError("the two alternatives have no common type", where=here(), instead="Give two values of one domain")
+    raise ModelError(
+        "the two alternatives have no common type",
+        where=here(),
+        instead='Give two values of one domain, and name it for one of them: Role["leader"]',
+    )
 
 
 __all__ = ["all_of", "any_of", "count", "first", "implies", "maximum", "minimum", "where"]

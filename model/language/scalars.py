@@ -7,11 +7,13 @@ instead (`where`, `&`, `|`, `~`, `has`).
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import cache
 from typing import Final
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language.clashes import Clash, any_occurs
 from tidegauge.model.language.domains import BOOL, INT, Bool, Enum, Json, Option, Range, Scalar, Scalarset
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
@@ -30,6 +32,9 @@ none: Final = Nothing()
 
 _BOOL: Final = Bool()
 
+#: Division, remainder and power are tables with an entry for each value.
+LARGEST_TABLE: Final = 1_024
+
 
 class Scalarlike:
     """What the three kinds share. `domain` is what is known of the value's origin."""
@@ -43,8 +48,12 @@ class Scalarlike:
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic, as in every embedded language
         same = ex.equal(self.expr, lift(other, self.domain))
         for option, value in ((self, other), (other, self)):
-            if isinstance(option, Scalarlike) and looks_like_none(value, option.domain):
-                same = ex.conjunction((same, ex.negate(ex.equal(option.expr, lift(none, option.domain)))))
+            if isinstance(option, Scalarlike) and isinstance(option.domain, Option):
+                ours, theirs = (any_occurs(clashes_of(each, option.domain)) for each in (option, value))
+                if ours is ex.FALSE and looks_like_none(value, option.domain):
+                    theirs = ex.equal(option.expr, lift(none, option.domain))
+                same = same if ours is theirs else ex.conjunction((same, ex.equal(theirs, ours)))
+                break
         return _atom(same, self._fixed_with(other))
 
     def __ne__(self, other: object) -> Truth:  # type: ignore[override]
@@ -95,7 +104,6 @@ class Truth(Scalarlike):
         self.fixed = fixed
 
     __add__ = __radd__ = lacks("+ of conditions", "Write count(a, b) for how many hold")
-    __xor__ = __rxor__ = lacks("^", "Write a != b, with each condition in parentheses")
     __lt__ = __le__ = __gt__ = __ge__ = lacks("order of conditions", "Write implies(a, b)")
 
     def __and__(self, other: object) -> Truth:
@@ -104,6 +112,10 @@ class Truth(Scalarlike):
     def __or__(self, other: object) -> Truth:
         return both(Shape.ANY, self, as_truth(other))
 
+    def __xor__(self, other: object) -> Truth:
+        return self != as_truth(other)
+
+    __rxor__ = __xor__
     __rand__ = __and__
     __ror__ = __or__
 
@@ -117,20 +129,16 @@ class Truth(Scalarlike):
         return super().__bool__()
 
 
+_AS_PARAMETER: Final = "Make it a parameter k of the action, and write require(k == ...)"
+
+
 class Number(Scalarlike):
     """An integer, with exact ranges: arithmetic never wraps."""
 
     __slots__ = ()
 
-    __mod__ = __rmod__ = lacks(
-        "%", "To count in a circle, write where(x == last, 0, x + 1); else list what fits: any_of(x == 0, x == 2)"
-    )
-    __floordiv__ = __truediv__ = __divmod__ = __rfloordiv__ = __rtruediv__ = __rdivmod__ = lacks(
-        "division", "Multiply the other side (2 * votes > nodes), or list the cases: first([(x < 2, 0)], otherwise=1)"
-    )
-    __pow__ = __rpow__ = lacks("**", "Write x * x")
-    __neg__ = lacks("unary -", "Write 0 - x")
-    __abs__ = lacks("abs", "Write maximum(x, 0 - x)")
+    __truediv__ = __rtruediv__ = lacks("fractions", "Write x // 2, or multiply the other side: 2 * votes > nodes")
+    __divmod__ = __rdivmod__ = lacks("divmod", "Write x // k and x % k")
     __and__ = __or__ = __invert__ = lacks("&, | and ~ of numbers", IN_PARENTHESES)
 
     def __add__(self, other: object) -> Number:
@@ -149,6 +157,48 @@ class Number(Scalarlike):
         return number(ex.multiply(self.expr, lift(other, self.domain)))
 
     __rmul__ = __mul__
+
+    def __neg__(self) -> Number:
+        return 0 - self
+
+    def __abs__(self) -> Number:
+        return number(ex.maximum_of(self.expr, (-self).expr))
+
+    def __floordiv__(self, other: object) -> Number:
+        return self._tabulated("//", other, int.__floordiv__)
+
+    def __mod__(self, other: object) -> Number:
+        return self._tabulated("%", other, int.__mod__)
+
+    def __pow__(self, other: object) -> Number:
+        return self._tabulated("**", other, int.__pow__)
+
+    def __rfloordiv__(self, other: object) -> Number:
+        return number(lift(other, self.domain)) // self
+
+    def __rmod__(self, other: object) -> Number:
+        return number(lift(other, self.domain)) % self
+
+    def __rpow__(self, other: object) -> Number:
+        return number(lift(other, self.domain)) ** self
+
+    def _tabulated(self, operator: str, other: object, compute: Callable[[int, int], int]) -> Number:
+        right, low, high = lift(other, self.domain), self.expr.low, self.expr.high
+        if not right.is_constant or right.value < 1:
+            what = f"the right side of {operator} must be a positive constant"
+            raise ModelError(what, where=here(), instead=_AS_PARAMETER)
+        too_large = operator == "**" and max(-low, high).bit_length() * right.value > 60
+        if high - low >= LARGEST_TABLE or too_large:
+            what = f"{operator} is limited to {LARGEST_TABLE:,} values and 60 bits, and this number is in {low}..{high}"
+            raise ModelError(what, where=here(), instead="Use a smaller range")
+
+        def table(first: int, last: int) -> Expr:
+            if first == last:
+                return ex.constant(compute(first, right.value))
+            middle = (first + last + 1) // 2
+            return ex.choose(ex.less(self.expr, ex.constant(middle)), table(first, middle - 1), table(middle, last))
+
+        return number(table(low, high))
 
     def __lt__(self, other: object) -> Truth:
         return _atom(ex.less(self.expr, lift(other, self.domain)), self._fixed_with(other))
@@ -263,6 +313,9 @@ def member(domain: Scalar, code: int) -> Truth | Number | Member:
     return wrap(ex.constant(code, domain.sort), domain)
 
 
+Scalar._member = member  # domains are defined before symbolic values, and list theirs through this
+
+
 def lift(value: object, domain: Scalar) -> Expr:
     """The expression of anything that can stand for a value of `domain`'s sort. Raises `ModelError` otherwise."""
     if isinstance(value, Scalarlike):
@@ -292,6 +345,27 @@ def looks_like_none(value: object, domain: Scalar) -> bool:
     if not isinstance(domain, Option) or domain.sort != INT or domain.none < 0 or isinstance(value, Nothing):
         return False
     return not (isinstance(value, Scalarlike) and isinstance(value.domain, Option))
+
+
+def clashes_of(value: object, domain: Scalar) -> list[Clash]:
+    """Where `lift(value, domain)` confuses none with a number."""
+    if isinstance(value, Choice) and isinstance(domain, Option):
+        test, then, otherwise = value.cases
+        branches = ((test, then), (ex.negate(test), otherwise))
+        return [clash.under(taken) for taken, branch in branches for clash in clashes_of(branch, domain)]
+    if looks_like_none(value, domain):
+        return [Clash(lift(value, domain), domain.low, f"assigns {domain.low} to")]
+    if isinstance(value, Number) and looks_like_none(0, value.domain) and not isinstance(domain, Option):
+        is_number = any_occurs(clashes_of(value, value.domain))
+        return [Clash(value.expr, value.domain.low, "assigns none to", ex.negate(is_number))]
+    return []
+
+
+def lift_key(value: object, domain: Scalar) -> Expr:
+    """As `lift`, for a key or a member: what only looks like a value of the domain is moved outside it."""
+    key = lift(value, domain)
+    clashes = [clash for clash in clashes_of(value, domain) if clash.code >= domain.low]
+    return ex.choose(any_occurs(clashes), ex.constant(domain.low - 1), key) if clashes else key
 
 
 def want_same_none(one: Scalar, other: Scalar) -> None:

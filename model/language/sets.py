@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import inspect
+import itertools
 from collections.abc import Callable, Iterator
 
 from tidegauge.model.errors import ModelError
@@ -13,10 +14,12 @@ from tidegauge.model.language.draft import Reliance, read_nothing
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.lacking import lacks
-from tidegauge.model.language.scalars import Number, Truth, as_truth, lift, member, number
+from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, member, number
 from tidegauge.model.language.shapes import describe
 from tidegauge.model.language.source_location import here
 from tidegauge.model.language.sources import Computed
+
+MOST_SUBSETS = 4_096
 
 
 class SetValue(Composite):
@@ -25,11 +28,7 @@ class SetValue(Composite):
     __slots__ = ()
     _domain: Set
 
-    __le__ = __lt__ = lacks("<= of sets", "Write a.minus(b).is_empty")
-    __ge__ = __gt__ = lacks(">= of sets", "Write b.minus(a).is_empty")
-    __or__ = __ror__ = __add__ = lacks("| of sets", "Write a.union(b)")
-    __and__ = __rand__ = lacks("& of sets", "Write a.minus(a.minus(b))")
-    __sub__ = lacks("- of sets", "Write a.minus(b)")
+    __add__ = lacks("+ of sets", "Write a | b")
 
     def members(self) -> Iterator[Value]:
         """Everything that could be a member."""
@@ -52,7 +51,7 @@ class SetValue(Composite):
         """Whether `item` is a member. What may be outside the domain, or none, is not one there; what always is outside
         is a mistake."""
         element = self._domain.element
-        index = lift(item, element)
+        index = lift_key(item, element)
         if _never_in(index, element):
             read = Reliance(index, element, "what is looked for here", here(), "Look for what can be a member")
             return Truth(Formula(Shape.ATOM, read_nothing(read, Bool()), place=here()))
@@ -77,17 +76,45 @@ class SetValue(Composite):
         pairs = zip(load(self), lift_composite(other, self._domain), strict=True)
         return SetValue(self._domain, Computed(tuple(ex.conjunction((a, ex.negate(b))) for a, b in pairs)), 0)
 
+    def intersection(self, other: object) -> SetValue:
+        pairs = zip(load(self), lift_composite(other, self._domain), strict=True)
+        return SetValue(self._domain, Computed(tuple(ex.conjunction(pair) for pair in pairs)), 0)
+
+    def filter(self, holds: Callable[[Value], Truth | bool]) -> SetValue:
+        """The members that satisfy `holds`."""
+        element = self._domain.element
+        return self._with(lambda code, flag: ex.conjunction((flag, as_truth(holds(member(element, code))).expr)))
+
+    __or__ = __ror__ = union
+    __and__ = __rand__ = intersection
+    __sub__ = minus
+
+    def __le__(self, other: object) -> Truth:
+        return self.minus(other).is_empty
+
+    def __ge__(self, other: object) -> Truth:
+        return self.union(other) <= self
+
+    def __lt__(self, other: object) -> Truth:
+        return (self <= other) & (self != other)
+
+    def __gt__(self, other: object) -> Truth:
+        return (self >= other) & (self != other)
+
     def just(self, item: object) -> SetValue:
         """The set whose one and only member is `item`."""
         return empty_set(self._domain.element).including(item)
 
     def add(self, item: object) -> None:
         element = self._domain.element
-        self._source.rely_on(lift(item, element), element, "what is added here")
+        self._source.rely_on(lift_key(item, element), element, "what is added here")
         self._assign(self._domain, 0, self.including(item))
 
     def remove(self, item: object) -> None:
         self._assign(self._domain, 0, self.without(item))
+
+    def clear(self) -> None:
+        self._assign(self._domain, 0, self.minus(self))
 
     @property
     def size(self) -> Number:
@@ -103,7 +130,8 @@ class SetValue(Composite):
 
     def is_just(self, item: object) -> Truth:
         """Whether `item` is the one and only member."""
-        return self == self.just(item)
+        index, same = self._element_of(item), self == self.just(item)
+        return same if self._domain.element.covers(index.low, index.high) else same & ~self.is_empty
 
     def all(self, holds: Callable[[Value], Truth | bool]) -> Truth:
         """Whether every member satisfies `holds`."""
@@ -128,7 +156,7 @@ class SetValue(Composite):
         return Truth(Formula(shape, junction(part.expr for part in parts), tuple(parts), place=here()))
 
     def _element_of(self, item: object) -> Expr:
-        index, element = lift(item, self._domain.element), self._domain.element
+        index, element = lift_key(item, self._domain.element), self._domain.element
         if _never_in(index, element):
             raise ModelError(f"{shown_outside(element, index.low)} is never in {describe(self._domain)}", where=here())
         return index
@@ -155,3 +183,12 @@ def empty_set(element: Scalar) -> SetValue:
 
 def full_set(element: Scalar) -> SetValue:
     return SetValue(Set(element), Computed((ex.TRUE,) * element.size), 0)
+
+
+def subsets(element: Scalar) -> list[SetValue]:
+    """Every subset of a domain, to quantify over."""
+    if Set(element).element.size >= MOST_SUBSETS.bit_length():
+        what = f"{element} has more than {MOST_SUBSETS:,} subsets"
+        raise ModelError(what, where=here(), instead="Count instead: 2 * votes.size > nodes")
+    choices = itertools.product((ex.FALSE, ex.TRUE), repeat=element.size)
+    return [SetValue(Set(element), Computed(flags), 0) for flags in choices]

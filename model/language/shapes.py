@@ -4,7 +4,20 @@ from __future__ import annotations
 
 from functools import cache
 
-from tidegauge.model.language.domains import Domain, Leaf, Map, Path, Range, Record, Scalar, Sequence, Set, leaves
+from tidegauge.model.language.domains import (
+    Domain,
+    Leaf,
+    Length,
+    Map,
+    Path,
+    Range,
+    Record,
+    Scalar,
+    Sequence,
+    Set,
+    Slot,
+    leaves,
+)
 
 
 @cache
@@ -40,3 +53,28 @@ def describe(domain: Domain) -> str:
             return f"a sequence of at most {capacity}"
         case Scalar():
             return str(domain)
+
+
+@cache
+def slots_of(domain: Domain) -> tuple[tuple[int, int, Scalar] | None, ...]:
+    """For each leaf inside a sequence: the leaf with the length of the innermost one, the index in it, and the domain
+    that the leaf has while that index is in use."""
+    numbers = {leaf.path: number for number, leaf in enumerate(leaves_of(domain))}
+    found = []
+    for leaf, declared in zip(leaves_of(domain), _declared(domain), strict=True):
+        parts = leaf.path.parts
+        slots = [(Path(parts[:at]) + Length(), part.index) for at, part in enumerate(parts) if isinstance(part, Slot)]
+        found.append((numbers[slots[-1][0]], slots[-1][1], declared) if slots else None)
+    return tuple(found)
+
+
+def _declared(domain: Domain) -> list[Scalar]:
+    match domain:
+        case Sequence(element, capacity):
+            return [length_domain(domain), *_declared(element) * capacity]
+        case Map(key, value):
+            return _declared(value) * key.size
+        case Record(fields=fields):
+            return [scalar for part in fields.values() for scalar in _declared(part)]
+        case _:
+            return [leaf.domain for leaf in leaves_of(domain)]

@@ -10,6 +10,7 @@ from typing import NoReturn, Protocol, TypeAlias
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language.clashes import Clash
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.source_location import here
@@ -29,6 +30,9 @@ class Source(Protocol):
         """An assignment makes sense only where `value`, which is `what`, lies in `domain`. Ranges must show that it
         does once the step has been staged: a cell that is not there cannot report a fault."""
 
+    def forbid(self, leaf: int, clash: Clash) -> None:
+        """The step is a model error, reported for this leaf, in the states where the clash occurs."""
+
 
 class Computed:
     """The leaves of a value that is not stored anywhere."""
@@ -47,15 +51,20 @@ class Computed:
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:
         pass  # storing is refused anyway
 
+    def forbid(self, leaf: int, clash: Clash) -> None:
+        pass
+
 
 class Elements:
     """The elements of a sequence, which are read only: assigned by offset, a place beyond the length could come to hold
     something, and then equal sequences would no longer be equal states."""
 
-    def __init__(self, source: Source) -> None:
+    def __init__(self, source: Source, before_read: Callable[[], None] = lambda: None) -> None:
         self._source = source
+        self._before_read = before_read
 
     def load(self, leaf: int) -> Expr:
+        self._before_read()
         return self._source.load(leaf)
 
     def store(self, leaf: int, value: Expr) -> None:  # noqa: ARG002  # a source's signature
@@ -64,12 +73,15 @@ class Elements:
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:
         pass  # storing is refused anyway
 
+    def forbid(self, leaf: int, clash: Clash) -> None:
+        pass
+
 
 def refuse_element() -> NoReturn:
     raise ModelError(
         "an element of a sequence cannot be assigned to",
         where=here(),
-        instead="Use truncate(...) and append(...), or keep what changes in a Map",
+        instead="Use append(...), pop(...) and truncate(...), or keep what changes in a Map",
     )
 
 
@@ -104,3 +116,7 @@ class Chosen:
 
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:
         self._source.rely_on(value, domain, what)
+
+    def forbid(self, leaf: int, clash: Clash) -> None:
+        for condition, base in self._places:
+            self._source.forbid(base + leaf, clash.under(condition))

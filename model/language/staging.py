@@ -226,13 +226,17 @@ def _step(stage: _Stage, draft: Draft, name: str, arguments: tuple[int, ...]) ->
     known = facts(condition.expr for condition in draft.guard)
     _check_reliances(draft, known)
     leaves = leaves_of(stage.record)
-    changed = sorted(number for number in draft.assigned if not _unchanged(draft.cells[number], number))
+    changed = sorted(n for n in draft.assigned if not _unchanged(draft.cells[n], n) or draft.errors(n, known))
     updates = tuple(_update(draft, number, leaves[number], known) for number in changed)
     return Step(0, name, arguments, tuple(draft.guard), updates, choices=tuple(dict.fromkeys(draft.choices)))
 
 
 def _update(draft: Draft, number: int, leaf: Leaf, known: Known) -> Update:
     value, place = draft.cells[number], draft.assigned[number]
+    if errors := draft.errors(number, known):
+        outside = ex.constant(leaf.domain.low - 1, value.sort)
+        value = ex.choose(ex.disjunction(occurs for occurs, _ in errors), outside, value)
+        return Update(number, value, place, proved=False, errors=errors)
     if leaf.domain.covers(value.low, value.high):
         return Update(number, value, place, proved=True)
     low, high = span(value, known)
@@ -471,6 +475,8 @@ def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...
 def _initial_state(stage: _Stage, draft: Draft) -> State:
     _check_reliances(draft, {})
     for number, leaf in enumerate(leaves_of(stage.record)):
+        for _, what in draft.errors(number, {}):
+            raise ModelError(f"the initial state {what} {leaf.path}", where=draft.assigned[number])
         code = draft.cells[number].value
         if code not in leaf.domain.codes():
             what = f"{leaf.path} starts as {code}, which is not in {leaf.domain}"

@@ -10,26 +10,15 @@ from playground import stage, told
 from syrupy.assertion import SnapshotAssertion
 
 OPERATIONS: dict[str, Callable[[Any], object]] = {
-    "remainder": lambda state: state.number % 2 == 0,
     "remainder of a plain number": lambda state: 7 % state.number == 0,
-    "division": lambda state: state.number // 2 == 1,
     "true division": lambda state: state.number / 2 == 1,
-    "power": lambda state: state.number**2 == 4,
-    "minus": lambda state: -state.number == state.other,
-    "absolute value": lambda state: abs(state.number - state.other) <= 1,
     "not of a number": lambda state: ~state.number == 2,
     "number and condition": lambda state: state.number & (state.other == 2),
     "sum of conditions": lambda state: state.flag + (state.number > 1) == 1,
-    "exclusive or": lambda state: state.flag ^ (state.number > 1),
     "order of conditions": lambda state: state.flag <= (state.number > 1),
     "order of members": lambda state: state.phase < "done",
     "next member": lambda state: state.phase + 1 == "done",
     "not of a member": lambda state: ~state.holder == state.owner,
-    "subset": lambda state: state.members <= state.guests,
-    "superset": lambda state: state.members >= state.guests,
-    "union": lambda state: (state.members | state.guests).is_empty,
-    "intersection": lambda state: (state.members & state.guests).is_empty,
-    "difference": lambda state: (state.members - state.guests).is_empty,
 }
 
 

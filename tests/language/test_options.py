@@ -7,7 +7,7 @@ from typing import Any, Final
 import pytest
 from playground import Function, stage, state_with
 
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language import Option, Range, evaluate, first, implies, none, require, successors, where
 from tidegauge.model.language.show import to_json
 
@@ -36,7 +36,7 @@ def test_a_number_is_never_equal_to_none() -> None:
 
 @pytest.mark.parametrize(
     ("value", "outside"),
-    [(lambda _: 0, "is 0"), (lambda state: state.number, "may be 0"), (lambda _: 4, "is 4")],
+    [(lambda _: 0, "is 0"), (lambda _: 4, "is 4")],
 )
 def test_a_number_does_not_become_none(value: Function, outside: str) -> None:
     def act(state: Any) -> None:
@@ -45,6 +45,15 @@ def test_a_number_does_not_become_none(value: Function, outside: str) -> None:
     with pytest.raises(ModelError) as raised:
         stage(act, extra=EXTRA)
     assert outside in str(raised.value)
+
+
+def test_a_number_that_may_not_fit_is_checked_when_it_is_assigned() -> None:
+    def act(state: Any) -> None:
+        state.slot = state.number
+
+    assert changed(act, number=2) == 2
+    with pytest.raises(ModelFault, match="assigns 0 to slot"):
+        changed(act, number=0)
 
 
 def test_a_guard_may_show_that_it_does_not() -> None:
