@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
@@ -48,6 +48,7 @@ class Draft(Source):
     def __init__(self, cells: list[Expr], shows_gaps: bool = False, staged: object = None) -> None:
         self.cells = cells
         self.staged = staged
+        self.mechanisms: Mapping[str, object] = {}
         self.shows_gaps = shows_gaps
         self.reads: list[Reliance] = []
         self.guard: list[Condition] = []
@@ -78,6 +79,10 @@ class Draft(Source):
         self.cells[leaf] = value
         self.assigned[leaf] = here()
         self._unread.add(leaf)
+
+    def allow_overwriting(self) -> None:
+        """Let later code replace what has been assigned so far."""
+        self._unread.clear()
 
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:
         self.reliances.append(Reliance(value, domain, what, here()))

@@ -306,6 +306,7 @@ def _runs(
 
 
 def _call(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[object]) -> Any:
+    draft.mechanisms = stage.mechanisms
     state = view(stage.record, draft, 0)
     with _located(function), being_staged(draft):
         return function(state, *chosen, **mechanisms_for(function, stage.mechanisms))

@@ -240,7 +240,7 @@ def record_for_a_scalar(state: Any) -> None:
 
 @in_action
 def list_for_a_sequence(state: Any) -> None:
-    state.queue = []
+    state.queue = [1, 2, 3]
 
 
 @in_action
