@@ -27,6 +27,7 @@ MOVED: Final[dict[str, str]] = {
     # checker.compile
     "checker.compile.native_orbits": "checker.compile.orbits",
     # checker.explore
+    "checker.explore.written_loops": "checker.explore.loop_ir",
     # checker.prove
     "checker.prove.symmetry": "checker.prove.prover",
     # checker.report

@@ -1,0 +1,34 @@
+"""The search loops as LLVM IR, which numba generates from the kernels in a second or two."""
+
+from __future__ import annotations
+
+import importlib
+from functools import cache
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker.compile.toolchain import simplified
+
+#: The module that defines each loop.
+MODULES: Final = {
+    "kernels": "tidegauge.checker.explore.kernels",
+    "link_kernels": "tidegauge.checker.explore.link_kernels",
+    "round_kernels": "tidegauge.checker.explore.round_kernels",
+    "walk_kernels": "tidegauge.checker.explore.walk_kernels",
+}
+
+
+def loop_ir(module: str, words: int) -> str:
+    """The IR of a loop for states of so many words."""
+    return _generated(module, words)
+
+
+@cache
+def _generated(module: str, words: int) -> str:
+    return simplified(importlib.import_module(MODULES[module]).source(words))
+
+
+# Released names; nothing is stored in this folder.
+FOLDER: Final = Path(__file__).parent
+WIDTHS: Final = range(1, 5)
+written_loop = text_to_write = loop_ir
