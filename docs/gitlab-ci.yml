@@ -4,7 +4,7 @@
   variables:
     TIDEGAUGE_PACKAGE: "" # what pip installs: git+https://HOST/OWNER/tidegauge@REVISION
     TIDEGAUGE_SPECS: specs # specs and folders of specs, one a line
-    TIDEGAUGE_TIME_LIMIT: "" # for each spec: 90s, 10m, 1h
+    TIDEGAUGE_TIME_LIMIT: "" # for all specs together: 90s, 10m, 1h
     TIDEGAUGE_CHANGED_SINCE: "" # a git revision; needs GIT_DEPTH to reach it
     TIDEGAUGE_CACHE_DIR: $CI_PROJECT_DIR/.cache/tidegauge
   cache:

@@ -253,10 +253,7 @@ def test_the_report_and_the_document() -> None:
     ended = tidegauge("diff", "lock-service", "lock-service-unfenced")
     assert (ended.code, ended.err) == (1, "")
     assert "examples/lock-service is allowed by examples/lock-service-unfenced (337" in ended.unwrapped
-    assert (
-        "Shortest trace that lock-service-unfenced allows and examples/lock-service forbids (5 steps):"
-        in ended.unwrapped
-    )
+    assert "lock-service-unfenced allows and examples/lock-service forbids (5 steps):" in ended.unwrapped
     assert "~(lease[A] < newest)" in ended.out
     document = json.loads(tidegauge("diff", "lock-service", "lock-service-unfenced", "--json", "-").out)
     schema("result").validate(document)

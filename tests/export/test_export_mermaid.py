@@ -109,7 +109,7 @@ def test_a_protocol_without_individuals_has_a_place_for_notes() -> None:
 
 def test_the_end_says_what_is_violated_and_for_whom() -> None:
     *_, note, end = mermaid(truncated(), "T").splitlines()
-    assert note.startswith("    Note over Controller,B: WeakIsr is violated<br/>not for ")
+    assert note.startswith("    Note over Controller,B: WeakIsr is violated<br/>fails for ")
     assert end == "    end"
 
 

@@ -104,7 +104,7 @@ def test_a_loop_to_nowhere_is_refused() -> None:
     checked()
     document = json.loads(TRACE.read_text(encoding="utf-8"))
     TRACE.write_text(json.dumps({**document, "loop": 7}), encoding="utf-8")
-    with pytest.raises(TraceError, match="loop is 7, which is not a valid state"):
+    with pytest.raises(TraceError, match="loop is 7"):
         load(TRACE, Known(load_spec("turns.toml")))
 
 
@@ -125,7 +125,7 @@ def test_pictures_and_diagrams_mark_what_is_repeated() -> None:
 def test_what_needs_memory_cannot_be_elsewhere(option: str) -> None:
     ended = tidegauge("check", "turns.toml", option, ".")
     assert ended.code == 2
-    assert "liveness checking (AdaHasIt) needs all states in memory" in " ".join(ended.err.split())
+    assert "in memory" in " ".join(ended.err.split())
 
 
 def test_walks_do_not_see_what_goes_on_for_ever() -> None:

@@ -1,7 +1,4 @@
-"""The tutorial's blocks run, and print what stands under them; the toy checker finds what the real one finds.
-
-After a change, `make accept` writes today's output into the page; read the difference.
-"""
+"""The toy checker finds what the real one finds."""
 
 from __future__ import annotations
 
@@ -9,17 +6,13 @@ import importlib.util
 import sys
 from itertools import pairwise
 from types import ModuleType
-from typing import Any
 
 import pytest
-from pages import Page
 from source_tree import ROOT
 
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-from tidegauge.model.language import Protocol
 
 DOCS = ROOT / "docs"
-TUTORIAL = DOCS / "language.md"
 
 
 @pytest.fixture
@@ -32,33 +25,6 @@ def toy_checker(monkeypatch: pytest.MonkeyPatch) -> ModuleType:
     monkeypatch.setitem(sys.modules, "toy_checker", module)
     spec.loader.exec_module(module)
     return module
-
-
-def test_the_tutorial_prints_what_it_says(request: pytest.FixtureRequest, toy_checker: ModuleType) -> None:
-    page = Page(TUTORIAL)
-    today = page.with_output()
-    if request.config.getoption("update_snapshots"):
-        TUTORIAL.write_text(today, encoding="utf-8")
-    assert toy_checker.__name__ in page.text
-    assert today == TUTORIAL.read_text(encoding="utf-8"), "make accept, then read the difference"
-
-
-@pytest.fixture
-def page(toy_checker: ModuleType) -> dict[str, Any]:
-    """What the tutorial has defined in the end."""
-    tutorial = Page(TUTORIAL)
-    assert toy_checker.__name__ in tutorial.text
-    tutorial.with_output()
-    return tutorial.namespace
-
-
-def test_the_toy_checker_on_the_locks_of_the_tutorial(toy_checker: ModuleType, page: dict[str, Any]) -> None:
-    patient: Protocol = page["lock"]
-    hasty: Protocol = page["hasty"]
-    assert list(toy_checker.report(patient)) == ["3 states, 2 levels.", "OneBeliever holds."]
-    result = toy_checker.explore(hasty)
-    path = toy_checker.path_to(result.broken["OneBeliever"], result.parents)
-    assert [step.action for step, _, _ in path] == ["acquire", "expire", "acquire"]
 
 
 def test_the_toy_checker_on_kip_101(toy_checker: ModuleType) -> None:

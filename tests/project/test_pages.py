@@ -1,6 +1,6 @@
 """Pages say what is true: blocks run, tables list what the code has, links lead somewhere.
 
-After a change, `make accept` writes today's output into the pages; read the difference. Tables are mended by hand.
+After a change, `make accept` writes today's output into the pages; read the difference. `make docs` writes tables.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ import re
 from pathlib import Path
 from typing import Final
 
+import doc_tables
 import pytest
 from pages import Page, anchors, links
 from source_tree import ROOT
@@ -16,7 +17,7 @@ from source_tree import ROOT
 from tidegauge.checker.cache import DIRECTORY_VARIABLE
 
 DOCS: Final = ROOT / "docs"
-RUN: Final = ("python", "packing", "visited-set", "proof-of-symmetry", "crash-model")
+RUN: Final = ("reference",)
 PAGES: Final = sorted(
     [*ROOT.glob("*.md"), *DOCS.glob("*.md"), *ROOT.glob("specs/**/*.md"), ROOT / "tests/data/README.md"]
 )
@@ -37,6 +38,12 @@ def test_blocks_print_what_the_page_says(name: str, request: pytest.FixtureReque
     if request.config.getoption("update_snapshots"):
         page.path.write_text(today, encoding="utf-8")
     assert today == page.path.read_text(encoding="utf-8"), "make accept, then read the difference"
+
+
+@pytest.mark.parametrize("name", doc_tables.PAGES)
+def test_generated_tables_are_current(name: str) -> None:
+    text = (ROOT / name).read_text(encoding="utf-8")
+    assert text.splitlines() == doc_tables.regenerated(text).splitlines(), "run make docs"
 
 
 # Links

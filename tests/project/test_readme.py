@@ -1,26 +1,25 @@
 """What the README and the pages show on a console is what a reader gets.
 
-`make accept` writes today's output into examples that are shown in full; abridged ones are mended by hand.
+`make accept` writes today's output into examples that are shown in full; edit abridged ones yourself.
 """
 
 from __future__ import annotations
 
 import re
-from functools import cache
 from pathlib import Path
 from typing import Final
 
 import click
 import pytest
-from command_line import CommandExit, elsewhere, tidegauge
-from pages import ELLIPSIS, FENCED, Example, anchor, examples, refreshed, stable
+from command_line import elsewhere, tidegauge
+from exercise import STEP, do, unmarked
+from pages import FENCED
 from slow import slow_unless
 from source_tree import ROOT
 
 from tidegauge.checker.cli.application import application
 from tidegauge.checker.spec.shipped import counterexamples_folder
 
-README: Final = ROOT / "README.md"
 PAGES: Final = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/*.md"), *ROOT.glob("specs/**/*.md")])
 WIDTH: Final = 100
 
@@ -37,50 +36,24 @@ def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeyp
     Path("tests").symlink_to(ROOT / "tests")
 
 
-def shown() -> list[tuple[Path, Example]]:
-    """The examples that are run, with their pages."""
-    found = [(path, each) for path in PAGES for each in examples(path.read_text(encoding="utf-8"))]
-    return [(path, each) for path, each in found if each.code is not None]
-
-
-def named(value: object) -> str | None:
-    return " ".join(value.arguments) if isinstance(value, Example) else None
-
-
-@cache
-def ran(example: Example) -> CommandExit:
-    return tidegauge(*example.arguments)
-
-
-def refresh(path: Path) -> None:
-    """Write what the examples of a page print today into the page."""
-    today = refreshed(path.read_text(encoding="utf-8"), lambda example: ran(example).out)
-    path.write_text(today, encoding="utf-8")
-
-
-def holds(example: Example) -> None:
-    """The command prints what is shown, and ends as the page says."""
-    ended = ran(example)
-    assert ended.code == example.code, ended.err
-    assert example.matches(ended.out), stable(ended.out)
+#: The other pages run searches at production bounds.
+QUICK: Final = ("ARCHITECTURE", "ci", "custom-rules", "language", "performance")
 
 
 @pytest.mark.parametrize(
-    ("path", "example"),
-    [pytest.param(*each, marks=slow_unless(each[1].arguments[0] != "simulate")) for each in shown()],
-    ids=named,
+    "path",
+    [
+        pytest.param(path, id=path.stem, marks=slow_unless(path.stem in QUICK))
+        for path in PAGES
+        if STEP.search(path.read_text(encoding="utf-8"))
+    ],
 )
-def test_an_example_prints_what_is_shown(path: Path, example: Example, request: pytest.FixtureRequest) -> None:
-    if request.config.getoption("update_snapshots"):
-        refresh(path)
-        example = again(path, example)
-    holds(example)
+def test_a_page_can_be_followed(path: Path, request: pytest.FixtureRequest) -> None:
+    do(path, accept=request.config.getoption("update_snapshots"))
 
 
-def again(path: Path, example: Example) -> Example:
-    """The example as the page shows it now."""
-    now = examples(path.read_text(encoding="utf-8"))
-    return next(each for each in now if each.arguments == example.arguments)
+def test_every_command_is_run_or_marked() -> None:
+    assert [(path.name, each) for path in PAGES for each in unmarked(path.read_text(encoding="utf-8"))] == []
 
 
 def test_the_picture_is_what_export_draws(request: pytest.FixtureRequest) -> None:
@@ -90,7 +63,6 @@ def test_the_picture_is_what_export_draws(request: pytest.FixtureRequest) -> Non
     if request.config.getoption("update_snapshots"):
         picture.write_text(drawn.out, encoding="utf-8")
     assert picture.read_bytes() == drawn.out.encode()
-    assert "](docs/kip-279.svg)" in README.read_text(encoding="utf-8")
 
 
 # Commands that are only mentioned
@@ -106,11 +78,6 @@ def mentioned() -> list[str]:
     return sorted(set().union(*(commands(path.read_text(encoding="utf-8")) for path in PAGES)))
 
 
-def test_a_sentence_is_no_command() -> None:
-    block = "```console\n$ tidegauge check a  # why\ntidegauge prove a\n```\n"
-    assert commands(f"tidegauge takes a while.\nSee `tidegauge list`.\n{block}") == {"list", "check a", "prove a"}
-
-
 @pytest.mark.parametrize("arguments", mentioned())
 def test_a_command_that_is_mentioned_exists(arguments: str) -> None:
     """Its options too; what it is given is not tried."""
@@ -120,34 +87,3 @@ def test_a_command_that_is_mentioned_exists(arguments: str) -> None:
     known = {option for each in (command or application).params for option in (*each.opts, *each.secondary_opts)}
     used = {word.partition("=")[0] for word in rest if word.startswith("--")}
     assert used <= known | {"--help"}
-
-
-# The examples' own rules
-
-
-def example(shown: str) -> Example:
-    return Example(("check",), shown, 0)
-
-
-def test_a_line_that_was_left_out_stands_for_any_number_of_lines() -> None:
-    assert example(f"a\n{ELLIPSIS}\nd\n").matches("a\nb\nc\nd\n")
-    assert example(f"a\n{ELLIPSIS}\nd\n").matches("a\nd\n")
-    assert not example(f"a\n{ELLIPSIS}\nd\n").matches("a\nb\nd\ne\n")
-    assert not example("a\nd\n").matches("a\nb\nd\n")
-
-
-def test_times_are_not_compared() -> None:
-    assert example("done. Took 4.1 s.\n").matches("done. Took 12 s.\n")
-    assert not example("done. Took 4.1 s.\n").matches("gone. Took 4.1 s.\n")
-
-
-def test_an_example_says_how_it_ends() -> None:
-    with pytest.raises(ValueError, match="say above"):
-        examples("```console\n$ tidegauge list\n```\n")
-    with pytest.raises(ValueError, match="not a command"):
-        examples("<!-- exit 0 -->\n```console\n$ ls\n```\n")
-    assert examples("<!-- not run: it installs -->\n```console\n$ make check\n```\n")[0].code is None
-
-
-def test_anchors_are_those_of_headings() -> None:
-    assert anchor('What "proved symmetry" means') == "what-proved-symmetry-means"

@@ -1,4 +1,4 @@
-"""What is written about the format of specs is true: the JSON Schema in docs/, and the README beside the specs."""
+"""What is written about the format of specs is true: the JSON Schema in docs/, and the reference page."""
 
 from __future__ import annotations
 
@@ -59,8 +59,8 @@ def test_the_schema_finds_what_loading_refuses(mistake: str) -> None:
     assert not SCHEMA.is_valid(tomllib.loads(broken(mistake)))
 
 
-def test_the_format_in_the_readme_loads() -> None:
-    readme = (ROOT / "specs" / "README.md").read_text(encoding="utf-8")
+def test_the_format_in_the_manual_loads() -> None:
+    readme = (ROOT / "docs" / "reference.md").read_text(encoding="utf-8")
     example, initial = re.findall(r"```toml\n(.*?)```", readme, re.DOTALL)
     spec = load_spec(written(example))
     assert (spec.expect["WeakIsr"], bounds_of(spec.at_quick_bounds())) == (Expectation(13), Bounds(epochs=2))

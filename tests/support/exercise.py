@@ -1,6 +1,11 @@
-"""Exercises of docs/, done from top to bottom: files are written, commands run, in their order.
+"""Follow a page of the manual from top to bottom, in an empty directory. A comment above a block says what to do:
 
-`make accept` writes today's output into examples that are shown in full; abridged ones are mended by hand.
+    <!-- file NAME -->        write the block to NAME
+    <!-- exit 1 -->           run the `$ tidegauge` command of a console block; compare exit code and output
+    <!-- not run: needs … --> skip the block
+
+In an `sh` block without a comment, each line is a `tidegauge` command that exits with 0, or as `# exit N` says.
+In output, a line with only … stands for any lines. `make accept` rewrites output that is shown in full.
 """
 
 from __future__ import annotations
@@ -12,13 +17,13 @@ from typing import Final
 
 import pytest
 from command_line import elsewhere, tidegauge
-from pages import Example, stable
+from pages import FENCED, Example, stable
 
-#: A file to be written, or a command with what it prints. Commands are not run alone, so their remark says so.
 STEP: Final = re.compile(
-    r"^<!-- (?:file (?P<file>\S+)|not run: alone; exit (?P<code>\d)) -->\n"
+    r"^<!-- (?:file (?P<file>\S+)|(?:not run: alone; )?exit (?P<code>\d)) -->\n"
     r"```\w+\n(?:\$ tidegauge (?P<command>[^\n]*)\n)?"
-    r"(?P<text>.*?)^```\n",
+    r"(?P<text>.*?)^```\n"
+    r"|(?<!-->\n)^```sh\n(?P<script>.*?)^```\n",
     re.DOTALL | re.MULTILINE,
 )
 
@@ -37,22 +42,27 @@ def do(page: Path, accept: bool) -> None:
     assert today == page.read_text(encoding="utf-8"), "make accept, then read the difference"
 
 
-def want_whole(page: Path) -> None:
-    """Nothing of the page is left out."""
-    text = page.read_text(encoding="utf-8")
-    steps = list(STEP.finditer(text))
-    assert len(steps) == text.count("\n```\n")
-    assert len(re.findall(r"^\$ ", text, flags=re.MULTILINE)) == len([step for step in steps if step["code"]])
+def unmarked(text: str) -> list[str]:
+    """The commands in a page's blocks that are neither run nor marked with what they need."""
+    rest = re.sub(r"(?ms)^<!-- not run: [^\n]+ -->\n```.*?^```$", "", STEP.sub("", text))
+    return re.findall(r"(?m)^(?:\$ )?(?:tidegauge|make) .*", "\n".join(FENCED.findall(rest)))
 
 
 def _done(step: re.Match[str]) -> str:
     """The step as it would have to be shown today; abridged output is left as it is, if it fits."""
+    if step["script"]:
+        for line in step["script"].splitlines():
+            name, *arguments = shlex.split(line, comments=True)
+            assert name == "tidegauge", f"mark the block with what it needs: {line}"
+            ended = tidegauge(*arguments)
+            assert ended.code == int(line.partition("# exit ")[2][:1] or 0), f"{line}\n{ended.out}{ended.err}"
+        return step[0]
     if step["file"]:
         Path(step["file"]).write_text(step["text"], encoding="utf-8")
         return step[0]
     ended = tidegauge(*shlex.split(step["command"]))
     assert ended.code == int(step["code"]), ended.err
-    printed = ended.out + ended.err
+    printed = ended.out or ended.err  # not the progress lines of a long search
     example = Example((), step["text"], ended.code)
     if example.is_abridged or example.matches(printed):
         assert example.matches(printed), stable(printed)

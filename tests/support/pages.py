@@ -1,21 +1,11 @@
-"""Pages for people, read by tests: Python blocks are run, console examples too, tables and links are looked up.
-
-A console example is a fenced block of the kind `console`, with a remark above it:
-
-    <!-- exit 1 -->          the command ends with this code, and prints what stands below it
-    <!-- not run: why -->    somebody else's command
-
-In what is printed, a line of nothing but … stands for any number of lines that were left out. Times and rates, which
-differ from run to run, are not compared.
-"""
+"""Read the manual: its Python blocks, tables, links and example output."""
 
 from __future__ import annotations
 
 import contextlib
 import io
 import re
-import shlex
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
@@ -27,11 +17,7 @@ from tidegauge.model.errors import TidegaugeError
 
 ELLIPSIS: Final = "…"
 PYTHON: Final = re.compile(r"^```python\n(?P<code>.*?)^```\n(?:\n```text\n.*?^```\n)?", re.DOTALL | re.MULTILINE)
-CONSOLE: Final = re.compile(
-    r"^(?:<!-- (?P<remark>[^\n]*?) -->\n)?^```console\n\$ (?P<command>(?:[^\n]*\\\n)*[^\n]*)\n(?P<shown>.*?)^```\n",
-    re.DOTALL | re.MULTILINE,
-)
-LINK: Final = re.compile(r"(?<!!)\[[^\]]*\]\((?P<target>[^)\s]+)\)")
+LINK: Final = re.compile(r"\[[^\]]*\]\((?P<target>[^)\s]+)\)")
 HEADING: Final = re.compile(r"^#+ (?P<text>.+)$", re.MULTILINE)
 FENCED: Final = re.compile(r"^```.*?^```$", re.DOTALL | re.MULTILINE)
 IN_CODE: Final = re.compile(r"`[^`\n]+`")
@@ -91,35 +77,6 @@ class Example:
     @property
     def is_abridged(self) -> bool:
         return any(line.strip() == ELLIPSIS for line in self.shown.splitlines())
-
-
-def examples(text: str) -> tuple[Example, ...]:
-    """The console examples of a page, in order. Raises `ValueError` for one without a remark."""
-    return tuple(_example(found) for found in CONSOLE.finditer(text))
-
-
-def _example(found: re.Match[str]) -> Example:
-    name, *arguments = shlex.split(found["command"].replace("\\\n", " "))
-    remark = found["remark"] or ""
-    code = re.fullmatch(r"exit (\d+)", remark)
-    if code is None and not remark.startswith("not run: "):
-        raise ValueError(f"say above `{found['command']}` how it ends, or why it is not run")
-    if code is not None and name != "tidegauge":
-        raise ValueError(f"`{name}` is not a command that tests run")
-    return Example(tuple(arguments), found["shown"], int(code[1]) if code else None)
-
-
-def refreshed(text: str, printed: Callable[[Example], str]) -> str:
-    """The page with what its examples print today; abridged ones are left to whoever abridged them."""
-
-    def block(found: re.Match[str]) -> str:
-        example = _example(found)
-        if example.code is None or example.is_abridged or example.matches(printed(example)):
-            return found[0]
-        start, end = found.start("shown") - found.start(), found.end("shown") - found.start()
-        return found[0][:start] + printed(example) + found[0][end:]
-
-    return CONSOLE.sub(block, text)
 
 
 def stable(text: str) -> str:
