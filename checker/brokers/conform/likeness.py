@@ -1,6 +1,6 @@
 """Brokers of the model in the form of Kafka's, and where the two differ.
 
-What Kafka does is not a copy of the model, so that some differences are none; `docs/conformance.md` tells them:
+What Kafka does is not a copy of the model, so that some differences are none; `docs/validation.md` lists them:
 
 - A follower of the model forgets an epoch that it has led without records when it follows, Kafka's at its next fetch.
 - A leader of the model does not ask for another ISR where the controller would refuse, Kafka's does.
