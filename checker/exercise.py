@@ -12,6 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from tidegauge.checker.outcome import Exercise, InvariantOutcome, Outcome
+from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.language.expr import FALSE, TRUE, Expr
 from tidegauge.model.language.protocol import PREDICATE_LIMIT, Predicate, Protocol
@@ -19,7 +20,7 @@ from tidegauge.model.language.protocol import PREDICATE_LIMIT, Predicate, Protoc
 
 def with_situations(protocol: Protocol, resume: Path | None = None) -> Protocol:
     """The protocol with a witness for each situation of its invariants, as far as there is room for predicates."""
-    if resume is not None and _was_begun_as(protocol, resume):
+    if resume is not None and was_begun_as(protocol, resume):
         return protocol
     known = {TRUE, FALSE, *(witness.expr for witness in protocol.witnesses)}
     added = []
@@ -33,8 +34,8 @@ def with_situations(protocol: Protocol, resume: Path | None = None) -> Protocol:
     return replace(protocol, witnesses=(*protocol.witnesses, *added[:room])) if added else protocol
 
 
-def _was_begun_as(protocol: Protocol, checkpoint: Path) -> bool:
-    """A checkpoint of a release without situations has not looked for them, and resumes without them."""
+def was_begun_as(protocol: Protocol, checkpoint: Path) -> bool:
+    """Whether the checkpoint is of exactly this protocol. It resumes as it began: without situations or reductions."""
     with suppress(OSError):
         files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
         return any(file.is_file() and protocol.content_hash.encode() in file.read_bytes() for file in files)
@@ -47,16 +48,19 @@ def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> O
     reached |= {TRUE: True, FALSE: False}
     exercises = {invariant.name: _exercise(invariant, reached) for invariant in protocol.invariants}
 
+    def rebased(trace: Trace) -> Trace:
+        return trace if trace.bounds else replace(trace, protocol=protocol)
+
     def restored(found: InvariantOutcome) -> InvariantOutcome:
         exercise = exercises.get(found.name) if found.verdict is Verdict.HOLDS else None
-        return replace(found, exercise=exercise, trace=found.trace and replace(found.trace, protocol=protocol))
+        return replace(found, exercise=exercise, trace=found.trace and rebased(found.trace))
 
     own = protocol.witness_names
     return replace(
         outcome,
         invariants=tuple(map(restored, outcome.invariants)),
         witnesses={name: steps for name, steps in outcome.witnesses.items() if name in own},
-        reached=tuple(replace(trace, protocol=protocol) for trace in outcome.reached if trace.predicate.name in own),
+        reached=tuple(rebased(trace) for trace in outcome.reached if trace.predicate.name in own),
     )
 
 

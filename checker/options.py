@@ -41,6 +41,7 @@ class Options:
     deadline: float | None = None
     reductions: bool = True
     processes: int | None = None  # at most so many check several specs at once; by default one per core
+    reduce_above: int = 1_000_000  # stored states; a smaller search is over before the proofs would be
 
     def __post_init__(self) -> None:
         if self.time_limit is not None and self.deadline is None:

@@ -9,12 +9,13 @@ import secrets
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, NamedTuple, TypeAlias
 
 from tidegauge.checker.cache import engine_hash, source_hash
 from tidegauge.checker.limits import LimitReached, most_memory
 from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.prove.reductions.certificate import ReductionCertificate
 from tidegauge.checker.text import steps_text
 from tidegauge.checker.trace import Trace, replay, unpermuted
 from tidegauge.checker.verdict import Stopped
@@ -36,6 +37,8 @@ if TYPE_CHECKING:  # z3, numba and llvmlite are loaded when they are needed, not
     from tidegauge.checker.prove.certificate import SymmetryCertificate
     from tidegauge.checker.prove.group import Group
     from tidegauge.checker.prove.prover import SymmetryReport
+
+Certificate: TypeAlias = "SymmetryCertificate | ReductionCertificate"
 
 SHARE_OF_PROOF: Final = 0.5
 """Of the time that is left: without symmetry the search is longer, but it is a search."""
@@ -201,7 +204,7 @@ def symmetry_report(protocol: Protocol, options: Options, clock: Clock) -> Symme
         return unproved(protocol, "Symmetry is not proved: its share of the time limit was spent.")
 
 
-def compiled(protocol: Protocol, certificate: SymmetryCertificate | None, options: Options, clock: Clock) -> Prepared:
+def compiled(protocol: Protocol, certificate: Certificate | None, options: Options, clock: Clock) -> Prepared:
     """The protocol as machine code that prunes by the certificate, if there is one."""
     from tidegauge.checker.compile.native import compile_native
     from tidegauge.checker.compile.packing import Packing
@@ -210,28 +213,42 @@ def compiled(protocol: Protocol, certificate: SymmetryCertificate | None, option
     with clock.phase("compiling"):
         if certificate is not None:
             certificate.require_for(protocol)
+        if protocol.rewrites and not isinstance(certificate, ReductionCertificate):
+            raise InternalError(f"{protocol.name} is reduced, and has no certificate for that")
         native = compile_native(protocol, packing, certificate.group if certificate else None, options.kept())
     return Prepared(protocol, packing, native)
 
 
+class Ends(NamedTuple):
+    """The predicates that end a search early, as `Prepared.search` takes them."""
+
+    stop_mask: int
+    enough: int
+
+
+def _ends(protocol: Protocol, options: Options) -> Ends:
+    wants_all = protocol.invariants or protocol.progress or options.wants_all
+    stop_mask = (1 << len(protocol.invariants)) - 1 if options.fail_fast else 0
+    return Ends(stop_mask, 0 if wants_all else (1 << len(protocol.witnesses)) - 1)
+
+
 def searched(
     protocol: Protocol,
-    certificate: SymmetryCertificate | None,
+    certificate: Certificate | None,
     options: Options,
     clock: Clock,
     cluster: Carrier | None = None,
+    ends: Ends | None = None,
 ) -> Search:
     """Compile the protocol and search all of it, here or on a cluster; or until its witnesses are reached, if it
     promises nothing."""
-    folder, identity = _folder(options), _identity(protocol, certificate)
+    folder, identity = states_folder(options), _identity(protocol, certificate)
     storage = _storage(folder, identity, options) if folder and not cluster else None
     prepared = compiled(protocol, certificate, options, clock)
     group = certificate.group if certificate else None
     members = _recruited(cluster, prepared, group, identity, options) if cluster else None
     with clock.phase("searching", minds_memory=True):
-        stop_mask = (1 << len(protocol.invariants)) - 1 if options.fail_fast else 0
-        wants_all = protocol.invariants or protocol.progress or options.wants_all
-        enough = 0 if wants_all else (1 << len(protocol.witnesses)) - 1
+        stop_mask, enough = ends or _ends(protocol, options)
         return prepared.search(
             options, clock.observer, stop_mask=stop_mask, enough=enough, storage=storage, cluster=members
         )
@@ -262,7 +279,7 @@ def _recruited(
     from tidegauge.checker.compile.native import portable
     from tidegauge.checker.explore.recruits import Recruits
 
-    protocol, folder = prepared.protocol, _folder(options)
+    protocol, folder = prepared.protocol, states_folder(options)
     return cluster.recruit(
         Recruits(
             protocol=portable(protocol, prepared.packing, group),
@@ -281,7 +298,7 @@ def _recruited(
     )
 
 
-def _folder(options: Options) -> Path | None:
+def states_folder(options: Options) -> Path | None:
     """Where states are kept, if somebody says so. Raises `UsageError` if that is said twice."""
     places = {"--scratch": options.scratch, "--checkpoint": options.checkpoint, "--resume": options.resume}
     given = [option for option, folder in places.items() if folder is not None]
@@ -290,7 +307,7 @@ def _folder(options: Options) -> Path | None:
     return next((folder for folder in places.values() if folder is not None), None)
 
 
-def _identity(protocol: Protocol, certificate: SymmetryCertificate | None) -> Mapping[str, str]:
+def _identity(protocol: Protocol, certificate: Certificate | None) -> Mapping[str, str]:
     """What is searched, for whoever wants to go on with it."""
     group = repr(certificate.group) if certificate else "none"
     return {"version": engine_hash(), "model": protocol.content_hash, "symmetry": group}

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import InitVar, dataclass, replace
-from typing import Final, Literal, TypeAlias
+from typing import Any, Final, Literal, TypeAlias
 
 from tidegauge.checker.prove.certificate import Finding
 from tidegauge.checker.prove.group import Group
@@ -33,6 +34,13 @@ class ReductionResult:
     def is_used(self) -> bool:
         """Whether it shrinks the search. Lemmas and renamings only serve other proofs."""
         return self.finding is Finding.PROVED and self.kind not in ("lemma", "renaming")
+
+    def to_json(self) -> dict[str, str]:
+        return {"name": self.name, "kind": self.kind, "finding": self.finding.value, "about": self.about}
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> ReductionResult:
+        return cls(data["name"], data["kind"], Finding(data["finding"]), data["about"])
 
 
 @dataclass(frozen=True)
