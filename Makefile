@@ -19,7 +19,7 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
-.PHONY: help install check test test-slow test-thorough test-cluster test-kafka layout lint format accept bench bench-larger mutants counterexamples clean
+.PHONY: help install check gate test test-slow test-thorough test-cluster test-kafka layout lint format accept bench bench-larger mutants counterexamples clean
 
 help: ## say what can be made
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -43,23 +43,26 @@ $(INSTALLED): pyproject.toml constraints.txt
 check: $(INSTALLED) ## the main job, tidegauge compare (every truncation rule against every promise)
 	$(BIN)/tidegauge compare
 
+gate: $(INSTALLED) ## check the shipped specs against their expectations, starting from an empty cache
+	cache=$$(mktemp -d) && trap 'rm -rf "$$cache"' EXIT && TIDEGAUGE_CACHE_DIR=$$cache $(BIN)/tidegauge gate
+
 test: layout ## lint, types (tests/project/test_architecture.py asks mypy) and every test but the slow ones
-	$(PYTEST) -n $(WORKERS) -m "not slow" $(ARGS)
+	$(PYTEST) -n $(WORKERS) -m "not slow and not thorough" $(ARGS)
 	@echo "The tests marked slow were left out: make test-slow runs them."
 
 test-slow: $(INSTALLED) ## the tests at larger bounds, a fresh installation, and random tests with more examples
 	@# Exit code 5: ARGS leaves no test of that kind.
 	$(PYTEST) -n $(WORKERS) -m "slow and not cluster and not kafka and not thorough" $(ARGS) || [ $$? -eq 5 ]
-	$(PYTEST) -n $(WORKERS) -m "hypothesis and not slow" --hypothesis-profile=thorough $(ARGS) || [ $$? -eq 5 ]
+	$(PYTEST) -n $(WORKERS) -m "hypothesis and not slow and not thorough" --hypothesis-profile=thorough $(ARGS) || [ $$? -eq 5 ]
 	@echo "Searches on a Ray cluster were left out: make test-cluster runs them."
 
-test-thorough: $(INSTALLED) ## what takes ten minutes or more by itself: every pair of features, every damage to a directory
+test-thorough: $(INSTALLED) ## what CI leaves out: all mutants, all feature pairs, all disk damage, the largest bounds
 	$(PYTEST) -n $(WORKERS) -m thorough $(ARGS)
 
 # Ray is 70 MB, so who does not want it does not get it.
 test-cluster: $(INSTALLED) ## searches on a Ray cluster of this machine, and installs Ray for that
 	@$(PIP) install --constraint constraints.txt --no-build-isolation --editable '.[ray]' || { echo "$(NO_PACKAGES)" >&2; exit 1; }
-	$(BIN)/python -m pytest -m cluster -r s $(ARGS)
+	$(BIN)/python -m pytest -m "cluster and not thorough" -r s $(ARGS)
 
 test-kafka: $(INSTALLED) ## Kafka's own classes against the model (Maven fetches them; skipped without a JDK)
 	$(BIN)/python -m pytest -m "kafka and not thorough" -r s $(ARGS)
@@ -76,7 +79,7 @@ format: $(INSTALLED) ## let ruff lay the code out and mend what it can
 	$(BIN)/python -m ruff check --fix .
 
 accept: $(INSTALLED) ## take today's output as the expected one; read the difference before you commit it
-	$(BIN)/python -m pytest -m "not slow" --snapshot-update $(ARGS)
+	$(BIN)/python -m pytest -m "not slow and not thorough" --snapshot-update $(ARGS)
 
 bench: $(INSTALLED) ## states a second, beside a peer on the same protocol
 	$(BIN)/python benchmarks/run.py $(ARGS)

@@ -14,6 +14,7 @@ import command_line
 import pytest
 from browser import Browser, running_browser
 from hypothesis import HealthCheck, settings
+from required_tests import pytest_addoption, pytest_configure  # noqa: F401  # hooks
 from source_tree import ROOT
 
 from tidegauge.checker.cli import WORTH_COLLECTING
