@@ -2,7 +2,7 @@
 # changed: a changed truncation policy concerns every spec that names it. What has not changed comes from the cache.
 - id: tidegauge
   name: tidegauge
-  description: Check that replication specs keep and break their promises as they expect
+  description: Check replication specs against their expected results
   entry: tidegauge gate
   args: [specs]
   language: python

@@ -2,14 +2,14 @@
 #
 # Inputs reach the scripts as environment variables and never as part of their text: an input is data, whatever it says.
 name: tidegauge
-description: Check replication specs exhaustively, and fail when a promise is not kept or broken as the specs expect
+description: Check replication specs exhaustively, and fail when a result differs from what its spec expects
 branding:
   icon: activity
   color: blue
 
 inputs:
   specs:
-    description: Specs and folders of specs, one a line, as seen from the working directory
+    description: Specs and folders of specs, one per line, relative to the working directory
     required: true
   working-directory:
     description: Where to run; reports are written there too
@@ -18,30 +18,30 @@ inputs:
     description: How long all specs may take, as 90s, 10m or 1h; a spec not finished by then is inconclusive and fails
     default: ""
   changed-since:
-    description: Judge only specs one of whose files differs from this git revision; needs its history to be checked out
+    description: Check only specs whose files changed since this git revision, which must have been fetched
     default: ""
   shard:
-    description: Judge only a part of the specs, as 2/5 for the second of five
+    description: Check one shard of the specs, such as 2/5 for the second of five
     default: ""
   junit:
-    description: Where to write JUnit XML; empty for nowhere
+    description: Where to write JUnit XML; leave empty to skip
     default: tidegauge.junit.xml
   sarif:
-    description: Where to write SARIF 2.1.0, for code scanning; empty for nowhere
+    description: Where to write SARIF 2.1.0, for code scanning; leave empty to skip
     default: tidegauge.sarif
   report:
-    description: The folder to write pages to, with every counterexample to step through; empty for nowhere
+    description: The folder for the HTML report, which includes every counterexample; leave empty to skip
     default: tidegauge-report
   python-version:
     description: The Python to run with, 3.11 or later
     default: "3.12"
   cache:
-    description: Whether to keep proofs, machine code and results between runs (true or false)
+    description: Whether to cache proofs, machine code and results between runs (true or false)
     default: "true"
 
 outputs:
   exit-code:
-    description: 0 as wished, 1 not as expected, 2 a spec cannot be judged, 3 inconclusive, 70 a fault of tidegauge
+    description: 0 passed, 1 unexpected result, 2 usage or model error, 3 inconclusive, 70 internal error
     value: ${{ steps.gate.outputs.exit-code }}
 
 runs:
@@ -49,14 +49,14 @@ runs:
   steps:
     - name: Set up Python
       id: python
-      uses: actions/setup-python@v5
+      uses: actions/setup-python@v6
       with:
         python-version: ${{ inputs.python-version }}
         update-environment: false
 
-    - name: Bring back what earlier runs have kept
+    - name: Restore the cache
       if: inputs.cache == 'true'
-      uses: actions/cache@v4
+      uses: actions/cache@v5
       with:
         path: ${{ runner.temp }}/tidegauge-cache
         key: tidegauge-${{ runner.os }}-${{ runner.arch }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ strategy.job-index }}
@@ -82,7 +82,7 @@ runs:
         ln -sf "$home/environment/bin/tidegauge" "$home/bin/tidegauge"
         echo "$home/bin" >>"$GITHUB_PATH"
 
-    - name: Judge the specs
+    - name: Check the specs
       id: gate
       shell: bash
       working-directory: ${{ inputs.working-directory }}
@@ -110,7 +110,7 @@ runs:
         add --report "$REPORT"
         if [ "$CACHE" != true ]; then arguments+=(--no-cache); fi
 
-        # Without any spec the shipped ones would be judged, which says nothing about this repository.
+        # Without any spec the shipped ones would be checked, which says nothing about this repository.
         arguments+=(--)
         named=0
         while read -r spec || [ -n "$spec" ]; do

@@ -21,13 +21,14 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final, TypeAlias
 
-from tidegauge.model.errors import SourceLocation
+from tidegauge.model.errors import SourceLocation, UsageError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT, Range
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Condition, Protocol, State, Step, Update
 from tidegauge.model.language.show import show_expr
+from tidegauge.model.text_files import read_text
 
 _HEAD: Final = re.compile(r"(?P<indent> *)(?:async )?def (?P<name>\w+)\(")
 
@@ -64,8 +65,8 @@ class Mutant:
     def function(self) -> str:
         """The name of the function that the line stands in; empty if the file cannot be read."""
         try:
-            lines = Path(self.place.file).read_text(encoding="utf-8").splitlines()[: self.place.line]
-        except (OSError, UnicodeDecodeError):
+            lines = read_text(Path(self.place.file)).splitlines()[: self.place.line]
+        except UsageError:
             return ""
         depth = len(lines[-1]) - len(lines[-1].lstrip()) if lines else 0
         heads = (_HEAD.match(each) for each in reversed(lines[:-1]))

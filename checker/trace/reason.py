@@ -18,13 +18,14 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Final, assert_never
 
-from tidegauge.model.errors import SourceLocation
+from tidegauge.model.errors import SourceLocation, UsageError
 from tidegauge.model.language.domains import shown_outside
 from tidegauge.model.language.evaluate import evaluate, step_text
 from tidegauge.model.language.expr import Expr, Op, cells_read, constant
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.protocol import NO_DEADLOCK, Condition, Predicate, Protocol, State, Step
 from tidegauge.model.language.show import show_expr, show_state
+from tidegauge.model.text_files import read_text
 
 
 @dataclass(frozen=True, slots=True)
@@ -177,8 +178,8 @@ def _unit(path: str, units: Iterable[str]) -> str:
 def _condition(place: SourceLocation) -> str:
     """The expression that begins with this line, on one line; the line as it stands if none does."""
     try:
-        found = _written_at(Path(place.file).read_text(encoding="utf-8"), place.line)
-    except (OSError, ValueError, SyntaxError):  # the file has gone, or has changed since
+        found = _written_at(read_text(Path(place.file)), place.line)
+    except (UsageError, ValueError, SyntaxError):  # the file has gone, or has changed since
         found = ""
     return found or place.source()
 

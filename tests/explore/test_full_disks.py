@@ -75,7 +75,7 @@ def _small_disk(tmp_path: Path) -> Iterator[Path]:
     folder = tmp_path / "disk"
     folder.mkdir()
     if not mounted(folder, "200k"):
-        pytest.skip("only root may have a disk of its own, and not everywhere")
+        pytest.skip("privileges: cannot mount a file system")
     yield folder
     subprocess.run(["umount", str(folder)], check=True)
 

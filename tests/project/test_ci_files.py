@@ -191,7 +191,7 @@ def test_scripts_are_clean(name: str) -> None:
 
 
 def test_the_gate_with_nothing_but_specs(runner: Runner) -> None:
-    ended = runner.action("Judge the specs", {"specs": "specs"})
+    ended = runner.action("Check the specs", {"specs": "specs"})
     assert ended.returncode == 0, ended.stderr
     assert runner.arguments == ["gate", "--annotations", "github", *REPORTS, "--", "specs"]
     assert runner.output == "exit-code=0\n"
@@ -207,7 +207,7 @@ def test_the_gate_with_everything(runner: Runner) -> None:
         "report": "out/pages",
         "cache": "false",
     }
-    runner.action("Judge the specs", {"specs": "specs/one.toml\r\n\n  more specs \nlast", **inputs})
+    runner.action("Check the specs", {"specs": "specs/one.toml\r\n\n  more specs \nlast", **inputs})
     options = ["--time-limit", "10m", "--changed-since", "origin/main", "--shard", "2/5", "--junit", "a b.xml"]
     expected = [*options, "--report", "out/pages", "--no-cache", "--", "specs/one.toml", "more specs", "last"]
     assert runner.arguments == ["gate", "--annotations", "github", *expected]
@@ -215,13 +215,13 @@ def test_the_gate_with_everything(runner: Runner) -> None:
 
 @pytest.mark.parametrize("code", [0, 1, 2, 3, 70])
 def test_the_gate_ends_as_tidegauge_does(runner: Runner, code: int) -> None:
-    assert runner.action("Judge the specs", {"specs": "specs"}, code).returncode == code
+    assert runner.action("Check the specs", {"specs": "specs"}, code).returncode == code
     assert runner.output == f"exit-code={code}\n"
 
 
 @pytest.mark.parametrize("specs", ["", "\n  \n", "\r\n"])
 def test_without_specs_nothing_is_judged_and_that_is_an_error(runner: Runner, specs: str) -> None:
-    ended = runner.action("Judge the specs", {"specs": specs})
+    ended = runner.action("Check the specs", {"specs": specs})
     assert (ended.returncode, runner.was_called, runner.output) == (2, False, "exit-code=2\n")
     assert ended.stdout == "::error::the input 'specs' names no spec and no folder of specs\n"
 
@@ -232,14 +232,14 @@ TEXTS: Final = ("specs", "time-limit", "changed-since", "shard", "junit", "sarif
 @pytest.mark.parametrize("text", EVIL)
 @pytest.mark.parametrize("name", TEXTS)
 def test_an_input_is_never_run(runner: Runner, name: str, text: str) -> None:
-    ended = runner.action("Judge the specs", {"specs": "specs", name: text})
+    ended = runner.action("Check the specs", {"specs": "specs", name: text})
     assert ended.returncode == 0, ended.stderr
     assert text in runner.arguments
     assert list((runner.folder / "work").iterdir()) == []
 
 
 def test_a_spec_is_never_an_option(runner: Runner) -> None:
-    runner.action("Judge the specs", {"specs": "--update\n--yes"})
+    runner.action("Check the specs", {"specs": "--update\n--yes"})
     assert runner.arguments[-3:] == ["--", "--update", "--yes"]
 
 
@@ -390,7 +390,7 @@ def test_the_step_with_the_real_gate(runner: Runner, text: str, code: int, tmp_p
     work = runner.folder / "work"
     (work / "specs").mkdir()
     (work / "specs" / "mine.toml").write_text(text, encoding="utf-8")
-    step = steps()["Judge the specs"]
+    step = steps()["Check the specs"]
     settings = dict.fromkeys(step["env"], "") | {"SPECS": "specs", "CACHE": "true", "PYTHONPATH": str(ROOT)}
     settings |= {"JUNIT": "out.xml", "SARIF": "out.sarif", "REPORT": "pages"}
     settings[DIRECTORY_VARIABLE] = str(tmp_path_factory.getbasetemp() / "cache")

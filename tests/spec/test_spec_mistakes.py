@@ -108,7 +108,7 @@ def test_a_protocol_is_no_spec(name: str) -> None:
     assert 'Write protocol = "my.py:name" into my.toml beside it' in told
 
 
-@pytest.mark.skipif(not hasattr(os, "geteuid") or os.geteuid() == 0, reason="root may read everything")
+@pytest.mark.skipif(not hasattr(os, "geteuid") or os.geteuid() == 0, reason="privileges: root reads anything")
 def test_an_unreadable_file() -> None:
     written(BASE).chmod(0)
     assert "Permission denied" in message("my.toml")

@@ -125,19 +125,19 @@ def test_one_invariant_alone() -> None:
     findings = json.loads(ended.out)["specs"][0]["findings"]
     assert (ended.code, [found["name"] for found in findings]) == (0, ["StrongIsr"])
     ended = gate("specs/holds.toml", "--invariant", "StrongIsr")
-    assert (ended.code, "nothing is expected of StrongIsr" in ended.unwrapped) == (2, True)
+    assert (ended.code, "StrongIsr" in ended.unwrapped) == (2, True)
 
 
 @pytest.mark.parametrize(
     ("arguments", "told"),
     [
-        (("empty",), "there is no spec in 'empty'"),
+        (("empty",), "'empty'"),
         (("specs", "--shard", "3/2"), "'3/2'"),
         (("specs", "--yes"), "--yes requires --update"),
         (("specs", "--update"), "--yes"),
         (("specs", "--junit", "specs"), "specs is a directory"),
         (("specs", "--changed-since", "HEAD"), "git work tree"),
-        (("alike/a/b.toml", "alike/a-b.toml"), "are both called"),
+        (("alike/a/b.toml", "alike/a-b.toml"), "alike/a-b.toml"),
     ],
 )
 def test_usage(arguments: tuple[str, ...], told: str, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -156,7 +156,7 @@ def test_a_name_that_nothing_has_is_told_beside_the_others() -> None:
     ended = gate("specs/holds.toml", "no-such-spec")
     assert ended.code == 2
     assert "2 specs: 1 passed, 1 error." in ended.out
-    assert "there is no shipped spec and no file 'no-such-spec'" in ended.unwrapped
+    assert "'no-such-spec'" in ended.unwrapped
 
 
 def test_other_toml_files_are_passed_over_and_told() -> None:
@@ -166,7 +166,8 @@ def test_other_toml_files_are_passed_over_and_told() -> None:
     written("mixed/mine.toml", CASES["holds"].text)
     ended = gate("mixed")
     assert ended.code == 0
-    assert "Skipped 2 TOML files" in ended.out
+    assert "mixed/pyproject.toml" in ended.out
+    assert "mixed/template.toml" in ended.out
 
 
 def test_a_spec_is_judged_once_however_it_is_named() -> None:

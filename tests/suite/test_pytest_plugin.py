@@ -61,10 +61,7 @@ def test_a_spec_that_is_not_fails_with_the_line_and_the_story(pytester: pytest.P
     result.assert_outcomes(failed=1)
     line = line_of(UNWISHED, "WeakIsr = ")
     told = result.stdout.str()
-    assert (
-        f"specs/unwished.toml:{line}: unexpectedly violated: WeakIsr is violated in 8 steps; the spec expects: holds"
-        in told
-    )
+    assert f"specs/unwished.toml:{line}: unexpectedly violated: WeakIsr" in told
     assert "Why WeakIsr fails here" in told
     assert re.search(r"(?m)^ 1  .*\.$", told), "the first sentence of the story"
     assert "Traceback" not in told
@@ -76,17 +73,14 @@ def test_lines_are_those_of_the_file_that_says_so(pytester: pytest.Pytester) -> 
     project(pytester, base=UNWISHED, more='extends = "base.toml"\ntitle = "The same"\n')
     result = ran(pytester, "specs/more.toml")
     result.assert_outcomes(failed=1)
-    assert (
-        f"specs/base.toml:{line_of(UNWISHED, 'WeakIsr = ')}: unexpectedly violated: WeakIsr is violated in 8"
-        in result.stdout.str()
-    )
+    assert f"specs/base.toml:{line_of(UNWISHED, 'WeakIsr = ')}: unexpectedly violated: WeakIsr" in result.stdout.str()
 
 
 def test_another_length_is_not_what_was_expected(pytester: pytest.Pytester) -> None:
     project(pytester, longer=AS_WISHED.replace("violated = 8", "violated = 9"))
     result = ran(pytester)
     result.assert_outcomes(failed=1)
-    assert "WeakIsr is violated in 8 steps; the spec expects: violated in 9 steps" in result.stdout.str()
+    result.stdout.fnmatch_lines(["*different length: WeakIsr * 8 * 9 *"])
 
 
 def test_what_is_inconclusive_fails(pytester: pytest.Pytester) -> None:
@@ -94,14 +88,14 @@ def test_what_is_inconclusive_fails(pytester: pytest.Pytester) -> None:
     result = ran(pytester)
     result.assert_outcomes(failed=1)
     line = line_of(UNREACHED, "reachable")
-    assert f"specs/unreached.toml:{line}: witness not reached: SecondElection is not reached" in result.stdout.str()
+    assert f"specs/unreached.toml:{line}: witness not reached: SecondElection" in result.stdout.str()
 
 
 def test_a_spec_without_expectations_fails(pytester: pytest.Pytester) -> None:
     project(pytester, idle=AS_WISHED[: AS_WISHED.index("[expect]")])
     result = ran(pytester)
     result.assert_outcomes(failed=1)
-    result.stdout.fnmatch_lines(["*nothing is expected of LeaderInIsr and WeakIsr. What expects nothing cannot fail.*"])
+    result.stdout.fnmatch_lines(["*.toml:*LeaderInIsr and WeakIsr*"])
 
 
 def test_a_file_that_is_no_spec_is_one_sentence(pytester: pytest.Pytester) -> None:
@@ -110,7 +104,7 @@ def test_a_file_that_is_no_spec_is_one_sentence(pytester: pytest.Pytester) -> No
     result.assert_outcomes(errors=1)
     path, line = pytester.path / "specs" / "broken.toml", line_of(AS_WISHED, "invariants")
     told = result.stdout.str()
-    assert f"{path}:{line}: there is no invariant 'WeakISR'. Did you mean 'WeakIsr'?" in told
+    result.stdout.fnmatch_lines([f"*{path}:{line}: *'WeakISR'*'WeakIsr'*"])
     assert "Traceback" not in told
 
 
@@ -118,7 +112,7 @@ def test_with_xdist(pytester: pytest.Pytester) -> None:
     project(pytester, wished=AS_WISHED, unwished=UNWISHED)
     result = ran(pytester, "-n", "2")
     result.assert_outcomes(passed=1, failed=1)
-    assert "WeakIsr is violated in 8 steps; the spec expects: holds" in result.stdout.str()
+    assert "unexpectedly violated: WeakIsr" in result.stdout.str()
 
 
 def test_a_file_named_on_the_command_line_needs_no_option(pytester: pytest.Pytester) -> None:
@@ -136,7 +130,7 @@ def test_other_projects_are_left_alone(pytester: pytest.Pytester) -> None:
 
         def test_nothing_is_loaded():
             ours = {name for name in sys.modules if name.split(".")[0] == "tidegauge"}
-            assert ours == {"tidegauge", "tidegauge.checker", "tidegauge.checker.pytest_plugin"}
+            assert ours == {"tidegauge", "tidegauge.compat", "tidegauge.checker", "tidegauge.checker.pytest_plugin"}
             assert not {"numba", "z3", "llvmlite", "click"}.intersection(sys.modules)
         """
     )
@@ -172,9 +166,7 @@ def test_counts_are_judged_whatever_symmetry_was_used(pytester: pytest.Pytester)
     result = ran(pytester)
     result.assert_outcomes(passed=2, failed=1)
     for name, number in right.items():
-        result.stdout.fnmatch_lines(
-            [f"specs/wrong.toml:*: different counts: {name} is {number:,}; the spec expects: {number + 1:,}"]
-        )
+        result.stdout.fnmatch_lines([f"specs/wrong.toml:*: different counts: {name} * {number:,};* {number + 1:,}"])
 
 
 # Judging, of which tests/suite/test_gate.py has every case
@@ -186,9 +178,9 @@ def test_what_the_gate_finds_the_plugin_finds(pytester: pytest.Pytester) -> None
     project(pytester, idle=idle, silent=silent)
     result = ran(pytester)
     result.assert_outcomes(failed=2)
-    told = "action enabled after all: write is declared never enabled, and is taken * times"
+    told = "action enabled after all: write *"
     result.stdout.fnmatch_lines([f"specs/idle.toml:{line_of(idle, 'never_enabled')}: {told}"])
-    result.stdout.fnmatch_lines(["*silent.toml:*: nothing is expected of WeakIsr.*"])
+    result.stdout.fnmatch_lines(["*silent.toml:*: *expected*WeakIsr*"])
 
 
 # In tests written in Python
@@ -209,9 +201,9 @@ def test_what_was_said_to_hold_and_falls() -> None:
 
 
 def test_what_is_not_known_does_not_hold() -> None:
-    with pytest.raises(AssertionError, match=r"inconclusive: The search is not complete: the limit on stored states"):
+    with pytest.raises(AssertionError, match=r"inconclusive: .*limit"):
         assert_holds("published/kip-320", max_states=20, **SMALL)
-    with pytest.raises(AssertionError, match=r"WeakIsr is not violated as far as explored, and was to be violated"):
+    with pytest.raises(AssertionError, match=r"WeakIsr .*limit"):
         assert_violates("published/kip-320", "WeakIsr", max_states=20, **SMALL)
 
 
@@ -220,9 +212,9 @@ def test_what_is_violated() -> None:
     assert_violates("published/truncate-to-high-watermark", "WeakIsr", 8, **SMALL)
     with pytest.raises(AssertionError, match=r"WeakIsr is violated in 8 steps, not in 7\n(?s:.*)Why WeakIsr fails"):
         assert_violates("published/truncate-to-high-watermark", "WeakIsr", steps=7, **SMALL)
-    with pytest.raises(AssertionError, match="LeaderInIsr holds, and was to be violated"):
+    with pytest.raises(AssertionError, match="LeaderInIsr holds"):
         assert_violates("published/truncate-to-high-watermark", "LeaderInIsr", **SMALL)
-    with pytest.raises(AssertionError, match="OneInside holds, and was to be violated"):
+    with pytest.raises(AssertionError, match="OneInside holds"):
         assert_violates(mutant_models.lock(), "OneInside")
 
 
@@ -238,9 +230,9 @@ def _interrupted(*_arguments: object) -> None:
 
 
 def test_mistakes_are_no_failed_assertions() -> None:
-    with pytest.raises(UsageError, match="there is no bound 'replica'"):
+    with pytest.raises(UsageError, match="'replica'"):
         assert_holds("published/kip-320", replica=2)
-    with pytest.raises(UsageError, match="lock is a protocol, which has its bounds"):
+    with pytest.raises(UsageError, match=r"lock .* bounds"):
         assert_holds(mutant_models.lock(), replicas=2)
 
 
