@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import sys
 import warnings
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
@@ -25,25 +25,85 @@ MOVED: Final[dict[str, str]] = {
     # checker.brokers
     # checker.cli
     # checker.compile
-    "checker.compile.native_orbits": "checker.compile.orbits",
     # checker.explore
     "checker.explore.written_loops": "checker.explore.loop_ir",
     # checker.prove
-    "checker.prove.symmetry": "checker.prove.prover",
     # checker.report
     # checker, other modules
-    "checker.spec_schema": "checker.spec.schema",
     # model.kafka
     "model.kafka.policies": "model.kafka.truncation.policies",
-    "model.kafka.policy": "model.kafka.truncation.policy",
     # model, other modules
 }
 
 #: Old `module:name` -> new `module:name`.
 RENAMED: Final[dict[str, str]] = {
+    "checker.run:NOBODY": "checker.observer:SILENT",
+    "checker.run:Watch": "checker.observer:Observer",
     # checker
     # model
     "model.errors:Place": "model.errors:SourceLocation",
+}
+
+#: As `MOVED`, for the moves between the first two releases.
+_FIRST_RELEASE: Final = {
+    "checker.compare": "checker.suite.compare",
+    "checker.compile.calls": "checker.compile.python_calls",
+    "checker.compile.native_arrangements": "checker.compile.arrangements",
+    "checker.compile.native_canonical": "checker.compile.canonical",
+    "checker.compile.native_comparisons": "checker.compile.comparisons",
+    "checker.compile.native_coverage": "checker.compile.coverage",
+    "checker.compile.native_expand": "checker.compile.expand",
+    "checker.compile.native_expressions": "checker.compile.expressions",
+    "checker.compile.native_guards": "checker.compile.guards",
+    "checker.compile.native_objects": "checker.compile.toolchain",
+    "checker.compile.native_orbits": "checker.compile.orbits",
+    "checker.compile.native_predicates": "checker.compile.predicates",
+    "checker.compile.native_swaps": "checker.compile.swaps",
+    "checker.compile.smt": "checker.prove.smt",
+    "checker.data": "checker.spec.shipped",
+    "checker.diff": "checker.analysis.diff",
+    "checker.equivalents": "checker.analysis.equivalents",
+    "checker.estimate": "checker.spec.kafka_size",
+    "checker.explore.front_end": "checker.explore.numba_frontend",
+    "checker.export.frames": "checker.trace.frames",
+    "checker.export.lines": "checker.export.jsonl",
+    "checker.gate": "checker.suite.gate",
+    "checker.judgement": "checker.suite.judgement",
+    "checker.own_origin": "checker.spec.user_protocol",
+    "checker.product": "checker.analysis.product",
+    "checker.prove.certificate": "checker.prove.group",
+    "checker.prove.symmetry": "checker.prove.prover",
+    "checker.reason": "checker.trace.reason",
+    "checker.report.catalogue": "checker.report.list_specs",
+    "checker.report.lanes": "checker.trace.lanes",
+    "checker.report.layout": "checker.text",
+    "checker.report.matrix": "checker.report.compare",
+    "checker.report.proof": "checker.report.prove",
+    "checker.report.story": "checker.trace.story",
+    "checker.report.table": "checker.report.compare_table",
+    "checker.result_cache": "checker.suite.result_cache",
+    "checker.row": "checker.suite.row",
+    "checker.run": "checker.observer checker.search",
+    "checker.shortest": "checker.analysis.shortest",
+    "checker.shrink": "checker.analysis.shrink",
+    "checker.spec_file": "checker.spec.toml_file",
+    "checker.spec_schema": "checker.spec.schema",
+    "checker.spec_search": "checker.spec.search",
+    "checker.spec_table": "checker.spec.table",
+    "checker.spec_text": "checker.spec.render",
+    "checker.spec_update": "checker.suite.update",
+    "checker.sweep": "checker.suite.sweep",
+    "checker.toml_lines": "checker.spec.toml_lines",
+    "checker.trace_file": "checker.trace.trace_file",
+    "checker.turning_point": "checker.trace.turning_point",
+    "model.kafka.policy": "model.kafka.truncation.policy",
+    "model.kafka.policy_file": "model.kafka.truncation.user_policy",
+    "model.kafka.truncation": "model.kafka.truncation.whole_logs",
+    "model.language.composites": "model.language model.language.containers model.language.shapes",
+    "model.language.places": "model.language.source_location",
+    "model.language.show": "model.language.lanes",
+    "model.language.staging": "model.language",
+    "model.own_file": "model.user_code",
 }
 
 #: Names that mean something else under `tidegauge.` than they did in the first release.
@@ -80,7 +140,7 @@ def _successors(module: str, seen: tuple[str, ...] = ()) -> Iterator[str]:
     if module in seen or module.partition(".")[0] not in _PACKAGES:
         return
     yield module
-    targets = MOVED.get(module, "").split()
+    targets = MOVED.get(module, "").split() + _FIRST_RELEASE.get(module, "").split()
     package, _, leaf = module.rpartition(".")
     if not targets and not _source(package):
         targets = [f"{each}.{leaf}" for each in _successors(package)]
@@ -99,7 +159,17 @@ def _attribute(module: str, name: str, *, warn: bool) -> Any:
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
     if warn:
         warnings.warn(f"{module}.{name} is deprecated; use {'.'.join(found)}", DeprecationWarning, stacklevel=2)
-    return getattr(sys.modules[found[0]], found[1])
+    value = getattr(sys.modules[found[0]], found[1])
+    return _with_watch(value) if module == "checker.run" and name in ("check", "check_protocol", "prove") else value
+
+
+def _with_watch(function: Callable[..., Any]) -> Callable[..., Any]:
+    """The first release called the parameter `observer` `watch`."""
+
+    def call(*arguments: Any, **keywords: Any) -> Any:
+        return function(*arguments, **{"observer" if key == "watch" else key: each for key, each in keywords.items()})
+
+    return call
 
 
 def exported_names(module: str) -> list[str]:
