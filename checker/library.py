@@ -14,15 +14,18 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker.certify.result import Certification
 from tidegauge.checker.export.formats import FORMATS, ExportOptions, format_for
 from tidegauge.checker.export.template import filled
 from tidegauge.checker.files import write_text
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome as Found
+from tidegauge.checker.report.certify import certify_report
 from tidegauge.checker.report.check import check_report, headline
 from tidegauge.checker.report.console import live_progress
 from tidegauge.checker.run import check as run_check
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, load_spec
+from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.query import NEVER, REACH, Query
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.checker.text import text_of
@@ -34,7 +37,7 @@ from tidegauge.model.errors import TidegaugeError, UsageError, nearest
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.show import to_json
 
-__all__ = ["Outcome", "Step", "TidegaugeError", "Trace", "Verdict", "check", "load_trace"]
+__all__ = ["Outcome", "Proof", "Step", "TidegaugeError", "Trace", "Verdict", "certify", "check", "load_trace"]
 
 Checkable: TypeAlias = "str | Path | Spec | Protocol"
 
@@ -164,6 +167,62 @@ def check(
     )
     with live_progress(quiet=not progress) as observer:
         return _outcome(subject, run_check(subject, options, observer))
+
+
+@dataclass(frozen=True)
+class Proof:
+    """What `certify` found. `proved` says that every selected invariant holds at these `bounds` and that no value
+    leaves its domain. `invariants` and `lemmas` have the status of each: `proved`, `not inductive`, `false`, `unknown`
+    or `liveness`."""
+
+    spec: str
+    proved: bool
+    bounds: Mapping[str, int]
+    invariants: Mapping[str, str]
+    lemmas: Mapping[str, str]
+    found: Certification = field(repr=False, compare=False)
+
+    def __bool__(self) -> bool:
+        return self.proved
+
+    def __str__(self) -> str:
+        """What `tidegauge certify` prints."""
+        return text_of(certify_report(self.found, WIDTH))
+
+
+def certify(
+    spec: Checkable,
+    *,
+    bounds: Mapping[str, int] | None = None,
+    features: Mapping[str, str] | None = None,
+    invariants: Sequence[str] = (),
+    max_states: int | None = None,
+    time_limit: float | None = None,
+    memory_limit: int | None = None,
+    symmetry: bool = True,
+    workers: int = 1,
+    progress: bool = False,
+) -> Proof:
+    """Prove a spec's invariants by induction. The arguments are those of `check`, with the spec's `[certify]` table for
+    defaults; `max_states` limits the small search after a failed proof. `workers` are processes, so a script that wants
+    several needs `if __name__ == "__main__"`. Raises `TidegaugeError` for whatever is wrong in what was given."""
+    from tidegauge.checker.certify.run import certify as run_certify
+
+    with sized_for_proofs():
+        subject = _spec(spec).at_proof_bounds().changed(bounds, features, invariants or None)
+    options = Options(
+        max_states=max_states,
+        time_limit=time_limit,
+        memory_limit=memory_limit,
+        symmetry="on" if symmetry else "off",
+        workers=workers,
+    )
+    with live_progress(quiet=not progress) as observer:
+        found = run_certify(subject, options, observer)
+    selected, lemmas = (
+        {each.name: each.status.value for each in claims} for claims in (found.invariants, found.lemmas)
+    )
+    return Proof(subject.name, found.is_proved, subject.used_bounds(), selected, lemmas, found)
 
 
 def load_trace(path: str | Path, spec: str | Path | None = None) -> Trace:

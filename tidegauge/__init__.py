@@ -21,7 +21,17 @@ from tidegauge import compat
 compat.install()
 
 if TYPE_CHECKING:
-    from tidegauge.checker.library import Outcome, Step, TidegaugeError, Trace, Verdict, check, load_trace
+    from tidegauge.checker.library import (
+        Outcome,
+        Proof,
+        Step,
+        TidegaugeError,
+        Trace,
+        Verdict,
+        certify,
+        check,
+        load_trace,
+    )
 else:
 
     def __getattr__(name: str) -> object:
@@ -32,4 +42,4 @@ else:
         return getattr(library, name)
 
 
-__all__ = ["Outcome", "Step", "TidegaugeError", "Trace", "Verdict", "check", "load_trace"]
+__all__ = ["Outcome", "Proof", "Step", "TidegaugeError", "Trace", "Verdict", "certify", "check", "load_trace"]

@@ -30,6 +30,7 @@ GROUPS = {
         "check": "Check every reachable state of a spec.",
         "compare": "Check several specs and print a table of results.",
         "simulate": "Run random walks through a spec too large to check.",
+        "certify": "Prove invariants by induction, at bounds beyond any search.",
         "prove": "Prove or refute replica symmetry.",
     },
     "Study a counterexample": {

@@ -10,13 +10,23 @@ from typing import Any, Final
 from tidegauge.checker.spec.expectations import expectations, expected_counts, wants_exact_counts
 from tidegauge.checker.spec.initial import INITIAL
 from tidegauge.checker.spec.kafka_source import VARIANT, kafka_source, kafka_source_of
+from tidegauge.checker.spec.proof import proof_request
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside
 from tidegauge.checker.spec.query import queries_of
 from tidegauge.checker.spec.shipped import EXAMPLES, reading_order, shipped_name, shipped_specs
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.sweep import SWEEP, swept_bounds
 from tidegauge.checker.spec.table import Table, blaming
-from tidegauge.checker.spec.toml_file import DEADLOCK, EXPECT, EXTENDS, INVARIANTS, PROGRESS, Document, load_document
+from tidegauge.checker.spec.toml_file import (
+    CERTIFY,
+    DEADLOCK,
+    EXPECT,
+    EXTENDS,
+    INVARIANTS,
+    PROGRESS,
+    Document,
+    load_document,
+)
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
 from tidegauge.checker.spec.user_protocol import PROTOCOL, named_source, user_source, user_source_of
 from tidegauge.model.errors import TraceError, UsageError
@@ -36,7 +46,7 @@ KEYS: Final = (
         DEADLOCK,
         "reachable",
     ),
-    *("reachable", "never_enabled", "bounds", "features", INITIAL, EXPECT, "gate", "quick", SWEEP),
+    *("reachable", "never_enabled", "bounds", "features", INITIAL, EXPECT, "gate", "quick", SWEEP, CERTIFY),
 )
 
 
@@ -62,7 +72,7 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
     _want_in_place(top, vocabulary)
     invariants = _promises(top, vocabulary)
     quick = top.table("quick")
-    return replace(
+    spec = replace(
         blank,
         title=top.text("title"),
         source=top.text("source", ""),
@@ -78,6 +88,9 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
         exact_counts=wants_exact_counts(top),
         sweep=swept_bounds(top, source, document.name),
     )
+    violated = [name for name, expected in spec.expect.items() if expected.steps is not None]
+    provable = [name for name in invariants if name not in (*violated, *vocabulary.progress)]
+    return replace(spec, proof=proof_request(top, source, provable))
 
 
 def _named_by(top: Table) -> Vocabulary:

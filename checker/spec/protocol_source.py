@@ -9,6 +9,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, redirect_stdout
+from contextvars import ContextVar
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
@@ -24,6 +25,26 @@ MOST_INDIVIDUALS: Final = 8
 #: A packed state fits a cache line: eight words of 64 bits. (5 replicas with logs of 4, 4 records and 5 epochs take 242
 #: bits in the published models, and 493 with most mechanisms of the crash model switched on.)
 MOST_BITS: Final = 512
+
+#: A proof packs no states. This limit only refuses bounds that would take very long even to stage.
+MOST_BITS_IN_PROOFS: Final = 8_192
+
+_most_bits: ContextVar[int] = ContextVar("most_bits", default=MOST_BITS)
+
+
+def most_bits() -> int:
+    """The largest state that a source may stage now."""
+    return _most_bits.get()
+
+
+@contextmanager
+def sized_for_proofs() -> Iterator[None]:
+    """Specs that are loaded, changed or staged inside may be too large for a search."""
+    token = _most_bits.set(MOST_BITS_IN_PROOFS)
+    try:
+        yield
+    finally:
+        _most_bits.reset(token)
 
 
 def beyond_limits(sizes: Iterable[tuple[int, int, str]]) -> tuple[str, ...]:

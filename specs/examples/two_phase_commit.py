@@ -2,9 +2,34 @@
 transaction manager whether to commit. Messages may come late, and be read again, but are not lost."""
 
 from tidegauge.model.language import Enum, Map, Scalarset, Set, action, any_of, invariant, protocol, reachable, require
+from tidegauge.model.language import all_of, implies, lemma
 
 Phase = Enum("Phase", ("working", "prepared", "committed", "aborted"))
 Decision = Enum("Decision", ("undecided", "commit", "abort"))
+
+
+@lemma
+def votes_are_heard(state):
+    """Only votes that were sent are heard, and a decision to commit takes all of them."""
+    heard = state.prepared_heard
+    unanimous = all_of(heard.has(manager) for manager in state.phase)
+    return heard.minus(state.prepared_sent).is_empty & implies(state.decision == "commit", unanimous)
+
+
+@lemma
+def votes_are_binding(state):
+    """A manager that has voted stays prepared, or commits, unless the decision is to abort."""
+    return state.prepared_sent.all(
+        lambda manager: (
+            (state.phase[manager] != "working") & implies(state.phase[manager] == "aborted", state.decision == "abort")
+        )
+    )
+
+
+@lemma
+def commits_follow_the_decision(state):
+    """No manager commits before the decision to commit."""
+    return all_of(implies(state.phase[manager] == "committed", state.decision == "commit") for manager in state.phase)
 
 
 def two_phase_commit(managers=3):
@@ -55,4 +80,5 @@ def two_phase_commit(managers=3):
     variables |= {"prepared_sent": Set(Manager), "prepared_heard": Set(Manager)}
     actions = [prepare, give_up, hear, decide_to_commit, decide_to_abort, obey]
     promises = {"invariants": [all_or_nothing], "witnesses": [somebody_commits]}
-    return protocol("two_phase_commit", variables=variables, actions=actions, **promises)
+    lemmas = [votes_are_heard, votes_are_binding, commits_follow_the_decision]
+    return protocol("two_phase_commit", variables=variables, actions=actions, lemmas=lemmas, **promises)

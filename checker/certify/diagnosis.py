@@ -1,0 +1,121 @@
+"""Why a proof failed: where it began to come apart, a small counterexample to induction, and which claims are false."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker.certify.result import Certification, Claim, InductionCounterexample, SmallSearch, Status
+from tidegauge.checker.observer import Observer
+from tidegauge.checker.options import Options
+from tidegauge.checker.prove.answers import Refuted
+from tidegauge.checker.prove.induction import Dropped, InductionCertificate, breaks
+from tidegauge.checker.prove.sat import SatSolver
+from tidegauge.checker.prove.symbolic import arbitrary
+from tidegauge.checker.run import check_protocol
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.verdict import Stopped
+from tidegauge.model.errors import InternalError, ModelError, ModelFault, SpecError, UsageError
+from tidegauge.model.language.domains import Length
+from tidegauge.model.language.evaluate import apply, evaluate
+from tidegauge.model.language.expr import Expr, conjunction
+from tidegauge.model.language.protocol import PREDICATE_LIMIT, Predicate, Protocol, State, Step
+
+#: States that the small search stores, unless the user gives another limit.
+SMALL_SEARCH: Final = 1_000_000
+
+_CONFLICTS_TO_SIMPLIFY: Final = 2_000
+
+
+def root_cause(
+    certificate: InductionCertificate, lemmas: Sequence[Predicate], goals: Sequence[Predicate]
+) -> Dropped | None:
+    """One lost lemma takes many claims with it. So go back from the first goal that was lost, each time to the earliest
+    lost claim that would have excluded its counterexample."""
+    exprs = {each.name: each.expr for each in (*lemmas, *goals)}
+    lost = [each for each in certificate.dropped if each.name in exprs]
+    cause = next((each for each in lost if any(each.name == goal.name for goal in goals)), certificate.out_of_domain)
+    while cause is not None and cause.state is not None and cause.step is not None:
+        earlier = lost[: lost.index(cause)] if cause in lost else lost
+        missed = next((each for each in earlier if not evaluate(exprs[each.name], cause.state)), None)
+        if missed is None:
+            break
+        cause = missed
+    return cause
+
+
+def counterexample(protocol: Protocol, cause: Dropped) -> InductionCounterexample | None:
+    """Minimised, and confirmed by the evaluator; none if no step is known to break the claim."""
+    if cause.state is None or cause.step is None:
+        return None
+    step, hypothesis = protocol.steps[cause.step], conjunction(cause.assumed)
+    claim = next((each for each in (*protocol.lemmas, *protocol.promises) if each.name == cause.name), None)
+    state = _minimised(protocol, step, hypothesis, claim, cause.state)
+    if not (evaluate(hypothesis, state) and breaks(protocol, step, claim, state)):
+        raise InternalError(f"the SAT solver refutes {cause.name} with the state {state}, and the evaluator disagrees")
+    try:
+        return InductionCounterexample(protocol, step, state, apply(protocol, step, state), claim)
+    except ModelFault as fault:
+        return InductionCounterexample(protocol, step, state, fault=fault.what)
+
+
+def _minimised(protocol: Protocol, step: Step, hypothesis: Expr, claim: Predicate | None, state: State) -> State:
+    """Brings one cell after the other, lengths of sequences first, as close to its initial value as it can get."""
+    now = arbitrary(protocol.cells)
+    after, within = now.after(step.updates), now.circuit.within
+    broken = (after.in_domains(), -after.holds(claim.expr)) if claim else (-after.in_domains(),)
+    with SatSolver(now, _CONFLICTS_TO_SIMPLIFY) as solver:
+        solver.assume(now.holds(hypothesis), now.holds(step.enabled), *broken)
+        for cell in sorted(protocol.cells, key=lambda each: not isinstance(each.path.parts[-1], Length)):
+            value, initial = now.values[cell.number], protocol.initial[0][cell.number]
+            for distance in range(abs(state[cell.number] - initial)):
+                answer = solver.prove(-within(value, initial - distance, initial + distance))
+                if isinstance(answer, Refuted):
+                    state = answer.state
+                    break
+            solver.assume(within(value, state[cell.number], state[cell.number]))
+    return state
+
+
+def tested(found: Certification, options: Options, observer: Observer) -> Certification:
+    """With what a small search says of the unproved claims: one that it refutes is false, not just not inductive."""
+    try:
+        spec = _small(found.spec)
+        with prints_aside():
+            protocol = spec.full_protocol()
+            predicates = {each.name: each for each in (*protocol.lemmas, *protocol.promises)}
+    except (ModelError, SpecError, UsageError):  # too large for any search, or this mix of bounds makes no protocol
+        return found
+    claims = (*found.invariants, *found.lemmas)
+    doubted = [each.name for each in claims if each.status in (Status.NOT_INDUCTIVE, Status.UNKNOWN)]
+    wanted = [predicates[name] for name in doubted if name in predicates][:PREDICATE_LIMIT]
+    if not wanted:
+        return found
+    limits = replace(options, max_states=options.max_states or SMALL_SEARCH, reductions=False, workers=1)
+    try:
+        outcome = check_protocol(
+            replace(protocol, invariants=tuple(wanted), witnesses=(), progress=()), limits, observer
+        )
+    except ModelFault as fault:
+        return replace(found, search=SmallSearch(spec, 0, complete=False, fault=spec.rephrase(fault).what))
+    traces, explored = {each.name: each.trace for each in outcome.invariants if each.trace}, outcome.explored
+
+    def judged(claim: Claim) -> Claim:
+        return replace(claim, status=Status.FALSE, trace=traces[claim.name]) if claim.name in traces else claim
+
+    limit = explored.stopped in (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED)
+    return replace(
+        found,
+        invariants=tuple(map(judged, found.invariants)),
+        lemmas=tuple(map(judged, found.lemmas)),
+        search=SmallSearch(spec, explored.distinct, explored.complete),
+        stopped=explored.stopped if limit else None,
+    )
+
+
+def _small(spec: Spec) -> Spec:
+    """No bound above the one in the spec's file, which its author chose for a search."""
+    written = spec.written_source.used_bounds() if spec.written_source else {}
+    return spec.changed({name: min(value, written.get(name, value)) for name, value in spec.used_bounds().items()})

@@ -1,0 +1,92 @@
+"""What an attempt at an inductive proof found."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.trace import Trace
+from tidegauge.checker.verdict import Stopped
+from tidegauge.model.errors import ExitCode
+from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+
+
+class Status(enum.Enum):
+    """What became of an invariant or a lemma. Only `PROVED` is a verdict."""
+
+    PROVED = "proved"
+    NOT_INDUCTIVE = "not inductive"
+    FALSE = "false"  # in an initial state, or in one that the small search reached
+    UNKNOWN = "unknown"  # the solver's budget or a limit ran out
+    LIVENESS = "liveness"
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    """An invariant or a lemma. `step` is the one that did not preserve it; `trace` leads to where it is false."""
+
+    name: str
+    status: Status
+    summary: str = ""
+    step: str = ""
+    trace: Trace | None = field(default=None, repr=False)
+
+    @property
+    def is_proved(self) -> bool:
+        return self.status is Status.PROVED
+
+
+@dataclass(frozen=True, slots=True)
+class InductionCounterexample:
+    """A step from a state that satisfies the induction hypothesis, and may be unreachable, to one in which the
+    `predicate` is false. If the step leaves a domain instead, there is a `fault` and no predicate or state `after`."""
+
+    protocol: Protocol
+    step: Step
+    before: State
+    after: State | None = None
+    predicate: Predicate | None = None
+    fault: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class SmallSearch:
+    """The search that tested what was not proved. `fault` is a model error that it reached."""
+
+    spec: Spec
+    states: int
+    complete: bool
+    fault: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Certification:
+    """`invariants` are those selected. `cause` names the claim with which a failed proof began to come apart."""
+
+    spec: Spec
+    invariants: tuple[Claim, ...]
+    lemmas: tuple[Claim, ...] = ()
+    in_domains: bool = False
+    searchable: bool = True  # whether a state fits the limit of searches
+    steps: int = 0
+    steps_checked: int = 0
+    group: str = "trivial"
+    cause: str = ""
+    counterexample: InductionCounterexample | None = None
+    search: SmallSearch | None = None
+    stopped: Stopped | None = None
+    phases: Mapping[str, float] = field(default_factory=dict)
+
+    @property
+    def unproved(self) -> tuple[Claim, ...]:
+        return tuple(each for each in self.invariants if not each.is_proved)
+
+    @property
+    def is_proved(self) -> bool:
+        return self.in_domains and not self.unproved
+
+    @property
+    def exit_code(self) -> ExitCode:
+        return ExitCode.AS_WISHED if self.is_proved else ExitCode.INCONCLUSIVE

@@ -1,0 +1,93 @@
+"""One proof: spec -> lemmas -> induction -> diagnosis of what is left."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+
+from tidegauge.checker.certify.diagnosis import counterexample, root_cause, tested
+from tidegauge.checker.certify.result import Certification, Claim, Status
+from tidegauge.checker.limits import reason_of
+from tidegauge.checker.observer import SILENT, Clock, Observer
+from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.prove.induction import InductionCertificate, Reason, prove_inductive, with_consequences
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.protocol_source import MOST_BITS, prints_aside, sized_for_proofs
+from tidegauge.model.errors import UsageError
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.protocol import Predicate, ProgressPromise, Protocol
+
+_STATUS = {Reason.INITIAL: Status.FALSE, Reason.NOT_INDUCTIVE: Status.NOT_INDUCTIVE, Reason.UNKNOWN: Status.UNKNOWN}
+
+
+def certify(
+    spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT, diagnose: bool = True
+) -> Certification:
+    """Try to prove the spec's invariants at its bounds. A limit or Ctrl-C gives what was established until then.
+    Raises `ModelError` for a lemma that is not well formed and for a number with too many values to encode."""
+    if options.symmetry == "audit":
+        raise UsageError("--symmetry=audit compares two searches", instead="Use --no-symmetry to check every step")
+    if getattr(spec, "unbounded", ()):
+        what = f"an inductive proof needs a number for {' and '.join(spec.unbounded)}"
+        raise UsageError(what, instead="Give one, or use `tidegauge check` for an unbounded search")
+    clock = options.clock(observer)
+    found = Certification(spec, tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants), phases=clock.seconds)
+    try:
+        with clock.phase("staging"), sized_for_proofs(), prints_aside():
+            protocol = spec.full_protocol()
+            lemmas, goals = protocol.lemmas, protocol.selecting(spec.invariants).invariants
+        for certificate in certificates(protocol, goals, options, clock):
+            found = _updated(found, protocol, certificate)
+        if diagnose and not found.is_proved and (cause := root_cause(certificate, lemmas, goals)):
+            with clock.phase("minimising"):
+                found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause))
+            with clock.phase("small search", to_the_end=True):  # which keeps to the limits by itself
+                found = tested(found, options, observer)
+    except KeyboardInterrupt as interruption:
+        return replace(found, stopped=reason_of(interruption))
+    return found
+
+
+def certificates(
+    protocol: Protocol, goals: Sequence[Predicate], options: Options, clock: Clock
+) -> Iterator[InductionCertificate]:
+    """Ever stronger certificates. The lemmas come first, as they usually imply the goals; if they do not, whatever is
+    left is tried together with all the protocol's invariants."""
+    prove = partial(
+        prove_inductive, protocol, symmetry=options.symmetry != "off", workers=options.workers, observer=clock.observer
+    )
+    with clock.phase("proving lemmas"):
+        first = with_consequences(protocol, prove(protocol.lemmas), goals)
+    yield first
+    if not first.in_domains or any(goal.name not in first.names for goal in goals):
+        candidates = {each.name: each for each in (*protocol.lemmas, *goals, *protocol.invariants)}
+        with clock.phase("proving invariants"):
+            second = prove([each for name, each in candidates.items() if name not in first.names], given=first)
+        yield second
+
+
+def _updated(found: Certification, protocol: Protocol, certificate: InductionCertificate) -> Certification:
+    dropped = {each.name: each for each in certificate.dropped}
+    by_name = {each.name: each for each in protocol.promises}
+
+    def claim(predicate: Predicate) -> Claim:
+        name, summary = predicate.name, " ".join(predicate.summary.split())
+        if isinstance(predicate, ProgressPromise):
+            return Claim(name, Status.LIVENESS, summary)
+        if name not in dropped:
+            return Claim(name, Status.PROVED if name in certificate.names else Status.UNKNOWN, summary)
+        number = dropped[name].step
+        step = "" if number is None else step_text(protocol, protocol.steps[number])
+        return Claim(name, _STATUS[dropped[name].reason], summary, step)
+
+    return replace(
+        found,
+        invariants=tuple(claim(by_name[name]) for name in found.spec.invariants),
+        lemmas=tuple(map(claim, protocol.lemmas)),
+        in_domains=certificate.in_domains,
+        searchable=sum(cell.domain.bits for cell in protocol.cells) <= MOST_BITS,
+        steps=len(protocol.steps),
+        steps_checked=certificate.steps_checked,
+        group=certificate.group.name,
+    )

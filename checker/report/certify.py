@@ -1,0 +1,232 @@
+"""What `certify` prints, and its JSON document."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Sequence
+from typing import Any, Final
+
+from tidegauge.checker.certify.result import Certification, Claim, InductionCounterexample, Status
+from tidegauge.checker.files import readable
+from tidegauge.checker.spec.protocol_source import option_of
+from tidegauge.checker.spec.shipped import shipped_specs
+from tidegauge.checker.spec.user_protocol import PROTOCOL
+from tidegauge.checker.spec.wording import bounds_text, rules_text
+from tidegauge.checker.text import (
+    BLANK,
+    Line,
+    Style,
+    agreeing,
+    count_text,
+    faint,
+    grid,
+    labelled,
+    line,
+    listed,
+    plain,
+    seconds_text,
+    steps_text,
+    wrapped,
+)
+from tidegauge.checker.trace import Trace
+from tidegauge.checker.trace.lanes import Lanes
+from tidegauge.checker.trace.story import tell_briefly
+from tidegauge.checker.trace.trace_file import parameters_of
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.show import differences, to_json
+
+CERTIFICATION: Final = "tidegauge/certification/1"
+
+
+def certify_report(found: Certification, width: int, every_lemma: bool = False) -> Iterator[Line]:
+    yield from wrapped(_headline(found), width, Style.GOOD if found.is_proved else Style.DOUBT)
+    yield BLANK
+    yield from _summary(found, width)
+    yield BLANK
+    yield from _table(found.invariants, width)
+    unproved = [each for each in found.lemmas if not each.is_proved]
+    if every_lemma and found.lemmas:
+        yield from (BLANK, line("Lemmas", Style.HEADING))
+        for each in found.lemmas:
+            yield from _table([each], width)
+            yield from wrapped(each.summary, width, Style.FAINT, "    ")
+    elif unproved and not found.is_proved:
+        yield from (BLANK, line("Lemmas that are not proved", Style.HEADING), *_table(unproved, width))
+    if found.counterexample:
+        yield from _counterexample(found.counterexample, width)
+    if not found.is_proved:
+        yield from _advice(found, width)
+
+
+def _headline(found: Certification) -> str:
+    claims = found.unproved or found.invariants
+    names = listed([each.name for each in claims]) if len(claims) <= 2 else count_text(len(claims), "invariants")
+    if found.is_proved:
+        hold = agreeing(len(claims), "hold")
+        return f"PROVED: {found.spec.name}. {names} {hold} in every reachable state at these bounds."
+    what = f"of {names}" if found.unproved else "that every value stays in its domain"
+    stopped = f": {found.stopped.text}" if found.stopped else ""
+    return f"NOT PROVED: {found.spec.name}. No inductive proof {what} was found{stopped}."
+
+
+def _summary(found: Certification, width: int) -> Iterator[Line]:
+    spec, search = found.spec, found.search
+    yield from labelled("rules", spec.title, width)
+    yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
+    yield from labelled("bounds", bounds_text(spec), width)
+    if found.steps:
+        proved = sum(each.is_proved for each in found.lemmas)
+        spare = "; the others are not needed" if found.is_proved and proved < len(found.lemmas) else ""
+        yield from labelled(
+            "lemmas", f"{proved} of {len(found.lemmas)} proved{spare}" if found.lemmas else "none", width
+        )
+        rest = f"; the others follow by symmetry, {found.group}" if found.steps_checked < found.steps else ""
+        yield from labelled("steps", f"{found.steps_checked:,} of {found.steps:,} checked{rest}", width)
+        yield from labelled("domains", "no value leaves its domain" if found.in_domains else "not proved", width)
+    if search:
+        extent = f"{count_text(search.states, 'states')}, {'complete' if search.complete else 'not complete'}"
+        result = f"model error: {search.fault}" if search.fault else extent
+        yield from labelled("searched", "; ".join(filter(None, (bounds_text(search.spec), result))), width)
+    phases = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in found.phases.items())
+    yield from labelled("time", f"{seconds_text(sum(found.phases.values()))} ({phases})", width)
+
+
+def _table(claims: Sequence[Claim], width: int) -> Iterator[Line]:
+    rows = [[plain(each.name), (_status(each), Style.GOOD if each.is_proved else Style.DOUBT)] for each in claims]
+    yield from _fitted(rows, width, "  ")
+
+
+def _fitted(rows: Sequence[Sequence[tuple[str, Style]]], width: int, margin: str) -> Iterator[Line]:
+    """Two columns; where a row is too wide, its second goes below its first."""
+    for (name, (text, style)), row in zip(rows, grid(rows, margin), strict=True):
+        yield from (
+            [row] if len(row.text) <= width else [line(*name, margin), *wrapped(text, width, style, f"{margin}  ")]
+        )
+
+
+def _status(claim: Claim) -> str:
+    match claim.status:
+        case Status.PROVED:
+            return "proved"
+        case Status.NOT_INDUCTIVE:
+            return f"not inductive: {claim.step.partition('(')[0]}"
+        case Status.FALSE:
+            return (
+                f"false in the search, after {steps_text(len(claim.trace.steps))}" if claim.trace else "false initially"
+            )
+        case Status.UNKNOWN:
+            return "unknown: the solver's budget ran out" if claim.step else "unknown"
+        case Status.LIVENESS:
+            return "liveness, which needs `tidegauge check`"
+
+
+def _counterexample(found: InductionCounterexample, width: int) -> Iterator[Line]:
+    protocol, margin = found.protocol, "    "
+    yield from (BLANK, line("Counterexample to induction (possibly unreachable)", Style.HEADING))
+    broken = (
+        f"{step_text(protocol, found.step)} does not preserve {found.predicate.name}"
+        if found.predicate
+        else found.fault
+    )
+    yield from (*wrapped(f"{broken}.", width), BLANK)
+    unusual = [[faint(c.path), plain(c.after)] for c in differences(protocol, protocol.initial[0], found.before)]
+    before = line("  Before (variables not listed have their initial values)")
+    if found.predicate is None or found.after is None:
+        yield from (before, *_fitted(unusual, width, margin))
+        return
+    # For drawing only: it starts in no initial state, so it is never stored or handed out as a trace.
+    pair = Trace(protocol, found.predicate, (found.step,), (found.before, found.after))
+    lanes, reason = Lanes(pair, width, full=True), pair.reason()
+    yield from (*lanes.legend(), before, *lanes.rows(0, margin), *_fitted(unusual, width, margin), BLANK)
+    yield from wrapped(f"After: {pair.sentences()[0]}", width, margin="  ")
+    changes = [[faint(c.path), plain(f"{c.before} -> {c.after}")] for c in differences(protocol, *pair.states)]
+    yield from (*lanes.rows(1, margin), *_fitted(changes, width, margin), BLANK)
+    yield from labelled("claim", " ".join(found.predicate.summary.split()), width)
+    yield from labelled("fails for", reason.bindings_text, width)
+    yield from labelled("defined at", readable(str(found.predicate.place or "")), width)
+
+
+def _advice(found: Certification, width: int) -> Iterator[Line]:
+    yield BLANK
+    cause = next((each for each in found.lemmas if each.name == found.cause and each.status is Status.FALSE), None)
+    if any(each.status is Status.FALSE for each in found.invariants):
+        advice = "There is a real counterexample at the bounds of this search:"
+    else:
+        advice = "A failed proof is not a violation. To search for a real counterexample:"
+        if cause and cause.trace:
+            yield from wrapped(f"The lemma {cause.name} is false after these steps:", width, Style.HEADING)
+            yield from tell_briefly(cause.trace, width)
+        elif found.counterexample:
+            yield from wrapped("If the first state is unreachable, add a lemma that excludes it.", width)
+    if command := check_command(found):
+        yield from (*wrapped(advice, width), line(command, margin="  "))
+
+
+def check_command(found: Certification) -> str:
+    """The search for a real counterexample: at the small bounds if one is known there or no search fits the proof's.
+    Empty if everything is proved, or if the protocol has no spec file."""
+    if found.is_proved or found.spec.written_source is None:
+        return ""
+    refuted = [each for each in found.invariants if each.trace]
+    spec = found.search.spec if found.search and (refuted or not found.searchable) else found.spec
+    is_shipped = spec.path is not None and shipped_specs().get(spec.name) == spec.path
+    words = ["tidegauge", "check", spec.name if is_shipped else str(spec.path)]
+    written, is_custom = found.spec.written_source.bounds(), PROTOCOL in spec.model_document()
+    for name, value in spec.used_bounds().items():
+        if value != written.get(name):
+            words += ["--set", f"{name}={value}"] if is_custom else [option_of(name), str(value)]
+    for name, rule in spec.changed_features.items():
+        words += ["--set", f"{name}={rule}"]
+    for each in refuted or found.unproved:
+        words += ["--invariant", each.name]
+    is_live = any(each.status is Status.LIVENESS for each in found.invariants)
+    return shlex.join(words if is_live else [*words, "--fail-fast"])
+
+
+def certification_document(found: Certification) -> dict[str, Any]:
+    spec, search = found.spec, found.search
+    return {
+        "schema": CERTIFICATION,
+        "spec": spec.name,
+        **spec.model_document(),
+        "bounds": spec.all_bounds(),
+        "proved": found.is_proved,
+        "in_domains": found.in_domains,
+        "invariants": [_claim_document(each) for each in found.invariants],
+        "lemmas": [_claim_document(each) for each in found.lemmas],
+        "steps": {"total": found.steps, "checked": found.steps_checked, "group": found.group},
+        "counterexample_to_induction": _counterexample_document(found.counterexample) if found.counterexample else None,
+        "search": None
+        if search is None
+        else {
+            "bounds": search.spec.all_bounds(),
+            "states": search.states,
+            "complete": search.complete,
+            "fault": search.fault or None,
+        },
+        "check_command": check_command(found) or None,
+        "stopped": found.stopped.value if found.stopped else None,
+        "seconds": {name: round(spent, 3) for name, spent in found.phases.items()},
+    }
+
+
+def _claim_document(claim: Claim) -> dict[str, Any]:
+    steps = len(claim.trace.steps) if claim.trace else 0
+    return {
+        "name": claim.name,
+        "status": claim.status.value,
+        "summary": claim.summary,
+        "step": claim.step or None,
+        "false_after": steps if claim.status is Status.FALSE else None,
+    }
+
+
+def _counterexample_document(found: InductionCounterexample) -> dict[str, Any]:
+    return {
+        "claim": found.predicate.name if found.predicate else None,
+        "fault": found.fault or None,
+        "action": found.step.action,
+        "parameters": parameters_of(found.protocol, found.step),
+        "before": to_json(found.protocol, found.before),
+        "after": None if found.after is None else to_json(found.protocol, found.after),
+    }
