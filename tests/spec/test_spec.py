@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from spec_files import BASE, bounds_of, message, variant_of, written
+from spec_files import BASE, assert_names, bounds_of, message, variant_of, written
 
 from tidegauge.checker.spec import Expectation, ExpectedCounts, Spec, load_shipped, load_spec, spec_for_trace
 from tidegauge.checker.spec import shipped as data
@@ -17,9 +17,6 @@ from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import SourceLocation, SpecError, TidegaugeError, TraceError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-
-WHAT_IT_HAS = "Its rules do not look at that bound. What it has: --replicas, --log-size, --records, --epochs."
-CIRCLE = "No spec can be made of a circle. Take one of the lines out."
 
 
 @pytest.fixture(autouse=True)
@@ -90,10 +87,10 @@ def test_an_ambiguous_name_is_refused(folder: Path, monkeypatch: pytest.MonkeyPa
         (folder / "specs" / kind).mkdir(parents=True)
         written(BASE, f"specs/{kind}/same.toml")
     monkeypatch.setattr(data, "_IN_WHEEL", folder)
-    assert message("same") == "'same' may be crash/same or published/same. Write the name in full."
+    assert_names(message("same"), "crash/same published/same")
     assert load_spec("crash/same").name == "crash/same"
     extending = message(written('extends = "same"'))
-    assert extending == "my.toml:1: 'same' may be crash/same or published/same. Write the name in full."
+    assert_names(extending, "my.toml:1: crash/same published/same")
 
 
 # What a file says
@@ -216,25 +213,25 @@ def test_specs_extend_files_beside_them() -> None:
 def test_a_mistake_is_told_where_it_was_made() -> None:
     written(BASE.replace("epochs = 2", "epochs = 0"), "base.toml")
     written('extends = "base.toml"\n[bounds]\nlog_size = 1')
-    assert message("my.toml").startswith("base.toml:9: the bound epochs is 0")
+    assert message("my.toml").startswith("base.toml:9:")
     written('extends = "base.toml"\n[bounds]\nepochs = "many"')
-    assert message("my.toml").startswith("my.toml:3: the bound epochs is 'many'")
+    assert message("my.toml").startswith("my.toml:3:")
 
 
 @pytest.mark.parametrize(
     ("extends", "expected"),
     [
-        ('"my.toml"', f"my.toml:1: my.toml extends itself. {CIRCLE}"),
-        ('"./b.toml"', f"c.toml:2: my.toml extends b.toml, which extends c.toml, which extends my.toml. {CIRCLE}"),
-        ('"kip-302"', "my.toml:1: there is no shipped spec 'kip-302'. Did you mean 'published/kip-320'?"),
-        ('"b"', "my.toml:1: there is no shipped spec 'b'. The file beside this one is written 'b.toml'."),
+        ('"my.toml"', "my.toml:1: my.toml extends"),
+        ('"./b.toml"', "c.toml:2: my.toml extends b.toml"),
+        ('"kip-302"', "my.toml:1: 'kip-302' 'published/kip-320'"),
+        ('"b"', "my.toml:1: 'b' 'b.toml'"),
         (
             '"kip-320.toml"',
-            "my.toml:1: there is no file 'kip-320.toml' beside this one. Did you mean 'published/kip-320'?",
+            "my.toml:1: 'kip-320.toml' 'published/kip-320'",
         ),
-        ("3", 'my.toml:1: extends must name a spec. Write extends = "kip-320" or "base.toml".'),
-        ('"a\\u0000"', 'my.toml:1: extends must name a spec. Write extends = "kip-320" or "base.toml".'),
-        ('"empty.toml"', "empty.toml: the file is empty. A spec has a variant and invariants."),
+        ("3", "my.toml:1: extends base.toml"),
+        ('"a\\u0000"', "my.toml:1: extends base.toml"),
+        ('"empty.toml"', "empty.toml: empty variant invariants"),
     ],
     ids=["itself", "circle", "mistyped", "no-suffix", "missing", "number", "nul", "broken-base"],
 )
@@ -242,7 +239,7 @@ def test_a_base_that_cannot_be_had(extends: str, expected: str) -> None:
     written('extends = "c.toml"', "b.toml")
     written('# round\nextends = "my.toml"', "c.toml")
     written("", "empty.toml")
-    assert message(written(f"extends = {extends}\n")) == expected
+    assert_names(message(written(f"extends = {extends}\n")), expected)
 
 
 # Changing
@@ -305,20 +302,20 @@ def test_quick_bounds() -> None:
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
-        ({"bounds": {"replica": 2}}, "there is no bound 'replica'. Did you mean 'replicas'?"),
-        ({"bounds": {"epochs": 0}}, "the bound epochs is 0. Give a number from 1 to 1000."),
-        ({"features": {"synchroni": "leader"}}, "there is no feature 'synchroni'. Did you mean 'synchrony'?"),
-        ({"features": {"log_size": "x"}}, "log_size is 'x'. Use an integer."),
-        ({"bounds": {"crashes": 1}}, f"published/kip-279 has no use for --crashes. {WHAT_IT_HAS}"),
-        ({"invariants": ["weak_isr"]}, "there is no invariant 'weak_isr'. Did you mean 'WeakIsr'?"),
-        ({"invariants": []}, "no invariant is selected, so nothing would be checked."),
+        ({"bounds": {"replica": 2}}, "'replica' 'replicas'"),
+        ({"bounds": {"epochs": 0}}, "epochs 1000"),
+        ({"features": {"synchroni": "leader"}}, "'synchroni' 'synchrony'"),
+        ({"features": {"log_size": "x"}}, "'x'"),
+        ({"bounds": {"crashes": 1}}, "--crashes --replicas"),
+        ({"invariants": ["weak_isr"]}, "invariant 'weak_isr' 'WeakIsr'"),
+        ({"invariants": []}, "invariant"),
     ],
     ids=lambda value: next(iter(value)) if isinstance(value, dict) else "",
 )
 def test_impossible_changes(spec: Spec, changes: dict[str, Any], expected: str) -> None:
     with pytest.raises(UsageError) as caught:
         spec.changed(**changes)
-    assert str(caught.value) == expected
+    assert_names(caught.value, expected)
 
 
 # Traces

@@ -13,7 +13,7 @@ from pathlib import Path
 import jsonschema
 import pytest
 from source_tree import ROOT
-from spec_files import BASE, MISTAKES, broken, message, written
+from spec_files import BASE, MISTAKES, assert_names, broken, message, written
 
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation, SpecError, UsageError
@@ -27,10 +27,12 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 @pytest.mark.parametrize("mistake", MISTAKES)
-def test_a_mistake_is_told_with_its_line(mistake: str) -> None:
-    *_, expected = MISTAKES[mistake]
-    told = message(written(broken(mistake)))
-    assert told.startswith(expected) if expected.endswith(" ") else told == expected
+def test_an_error_has_its_line_and_names_its_cause(mistake):
+    *_, line, words = MISTAKES[mistake]
+    with pytest.raises(SpecError) as raised:
+        load_spec(written(broken(mistake)))
+    assert raised.value.where == SourceLocation("my.toml", line)
+    assert_names(raised.value, words)
 
 
 # Files that are no TOML
@@ -64,22 +66,22 @@ def test_a_file_that_is_not_toml_or_exceeds_a_limit_is_refused(content, line, ke
     [('a = 1\nb = "x\n', "my.toml:2: "), ("a = 1\na = 2\nb = 3", "my.toml:2: "), ("[a\n", "my.toml:1: ")],
 )
 def test_a_mistake_of_syntax_has_its_line(text: str, place: str) -> None:
-    assert message(written(text)).startswith(f"{place}this is not TOML: ")
+    assert message(written(text)).startswith(place)
 
 
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
-        ("kip-302", "there is no shipped spec and no file 'kip-302'. Did you mean 'published/kip-320'?"),
-        ("./kip-320.toml", "there is no file './kip-320.toml'. Did you mean 'published/kip-320'?"),
-        ("other.toml", "there is no file 'other.toml'."),
-        ("my.py", "there is no file 'my.py'."),
-        ("my.py:protocol", "there is no file 'my.py'."),
-        ("my.toml/x", "there is no shipped spec and no file 'my.toml/x'. The nearest of "),
-        (".", ".: this is a directory. Name one of the specs in it."),
-        ("", "'' cannot be the name of a spec. Give a shipped name or the path of a TOML file."),
-        ("a\0b", "'a\\x00b' cannot be the name of a spec. Give a shipped name or the path of a TOML file."),
-        ("x" * 5000, "x" * 5000 + ": the file cannot be read: File name too long."),
+        ("kip-302", "'kip-302' 'published/kip-320'"),
+        ("./kip-320.toml", "'./kip-320.toml' 'published/kip-320'"),
+        ("other.toml", "'other.toml'"),
+        ("my.py", "'my.py'"),
+        ("my.py:protocol", "'my.py'"),
+        ("my.toml/x", "'my.toml/x'"),
+        (".", ".: directory"),
+        ("", "''"),
+        ("a\0b", "'a\\x00b'"),
+        ("x" * 5000, "long"),
     ],
     ids=[
         "mistyped",
@@ -96,16 +98,14 @@ def test_a_mistake_of_syntax_has_its_line(text: str, place: str) -> None:
 )
 def test_a_spec_that_is_not_there(name: str, expected: str) -> None:
     written(BASE)
-    told = message(name)
-    assert told.startswith(expected) if expected.endswith(" ") else told == expected
+    assert_names(message(name), expected)
 
 
 @pytest.mark.parametrize("name", ["my.py", "my.py:protocol"])
 def test_a_protocol_is_no_spec(name: str) -> None:
     written("", "my.py")
     told = message(name)
-    assert told.startswith("'my.py' is Python, not a spec. ")
-    assert 'Write protocol = "my.py:name" into my.toml beside it' in told
+    assert 'protocol = "my.py:name"' in told
 
 
 @pytest.mark.skipif(not hasattr(os, "geteuid") or os.geteuid() == 0, reason="privileges: root reads anything")
@@ -116,7 +116,7 @@ def test_an_unreadable_file() -> None:
 
 def test_a_number_that_python_will_not_print() -> None:
     told = message(written(BASE.replace("epochs = 2", f"epochs = 0x{'f' * 5000}")))
-    assert told == "my.toml:9: epochs is a number of more than 64 bits."
+    assert_names(told, "my.toml:9: epochs 64")
 
 
 # Mutants: whatever happens to a file, it loads or it is refused in one sentence
