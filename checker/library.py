@@ -110,6 +110,11 @@ class Outcome:
     found: tuple[Spec, Found] = field(repr=False, compare=False)
 
     @property
+    def not_exercised(self) -> Mapping[str, str]:
+        """The invariants that hold without having been put to the test, each with the bound to raise."""
+        return {each.name: each.unexercised.bound for each in self.found[1].invariants if each.unexercised}
+
+    @property
     def holds(self) -> bool:
         """Whether everything holds, in the whole space."""
         return self.verdict is Verdict.HOLDS

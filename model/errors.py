@@ -103,6 +103,7 @@ class UsageError(TidegaugeError):
     ) -> None:
         super().__init__(what, where=where, why=why, instead=instead)
         self.key = key
+        self.command = ""  # a corrected command line, if one is known
 
 
 class SpecError(TidegaugeError):

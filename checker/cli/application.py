@@ -17,9 +17,10 @@ import click
 from click.exceptions import NoArgsIsHelpError
 
 from tidegauge.checker.limits import LimitReached, interrupt, room_for_depth
-from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, nearest
+from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, UsageError, nearest
 
 NAME = "tidegauge"
+ARGUMENTS = "tidegauge.arguments"  # the key of the command line in click's context
 DEBUG_VARIABLE = "TIDEGAUGE_DEBUG"
 COMPLETION_VARIABLE = "_TIDEGAUGE_COMPLETE"  # the name that click's scripts for shells give it
 
@@ -88,7 +89,7 @@ class _Commands(click.Group):
     def resolve_command(
         self, ctx: click.Context, args: list[str]
     ) -> tuple[str | None, click.Command | None, list[str]]:
-        name = args[0]
+        name, ctx.meta[ARGUMENTS] = args[0], list(args)
         if name not in COMMANDS and not name.startswith("-"):
             raise click.UsageError(f"there is no command {name!r}. {nearest(name, COMMANDS)}", ctx)
         return super().resolve_command(ctx, args)
@@ -201,6 +202,8 @@ def _usage(error: click.ClickException) -> int:
 
 
 def _mistake(error: TidegaugeError) -> int:
+    if isinstance(error, UsageError) and error.command:
+        return _told(f"error: {error}\nWith the features that it needs:\n  {error.command}", error.exit_code)
     return _internal(str(error)) if isinstance(error, InternalError) else _told(f"error: {error}", error.exit_code)
 
 

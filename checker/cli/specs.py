@@ -2,13 +2,20 @@
 
 from __future__ import annotations
 
+import shlex
+from collections.abc import Sequence
+from dataclasses import replace
 from typing import Final
 
+import click
+
+from tidegauge.checker.cli.application import ARGUMENTS, NAME
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.report.console import warn
 from tidegauge.checker.spec import Spec, load_shipped, load_spec
+from tidegauge.checker.spec.missing_features import missing_features
 from tidegauge.checker.spec.protocol_source import require_use_for
 from tidegauge.checker.spec.query import Query
 from tidegauge.checker.spec.wording import one_size
@@ -44,7 +51,7 @@ def _tell_of_one_size(spec: Spec) -> None:
 def chosen_specs(names: tuple[str, ...], model: ModelChoice, options: Options = DEFAULTS) -> list[Spec]:
     """The specs named, or all that are shipped, each changed as the command line says."""
     with options.clock(SILENT).phase(LOADING):
-        specs = [changed(spec, model) for spec in [load_spec(name) for name in dict.fromkeys(names)] or load_shipped()]
+        specs = all_changed([(spec, model) for spec in [*map(load_spec, dict.fromkeys(names))] or load_shipped()])
     twice = [spec.name for spec in specs if [each.name for each in specs].count(spec.name) > 1]
     if twice:
         raise UsageError(f"two of the specs are called {twice[0]!r}", why="Results are identified by spec name")
@@ -87,6 +94,36 @@ def _size(spec: Spec) -> float:
 
 def changed(spec: Spec, model: ModelChoice) -> Spec:
     """The spec with the bounds, features and invariants that were asked for."""
+    return all_changed([(spec, model)])[0]
+
+
+def all_changed(requests: Sequence[tuple[Spec, ModelChoice]]) -> list[Spec]:
+    """Each spec as requested. If that needs other features changed too, the error ends with the command that works."""
+    try:
+        return [_changed(spec, model) for spec, model in requests]
+    except UsageError as error:
+        error.command = _working_command(requests)
+        raise
+
+
+def _working_command(requests: Sequence[tuple[Spec, ModelChoice]]) -> str:
+    context = click.get_current_context(silent=True)
+    if context is None or ARGUMENTS not in context.meta:
+        return ""
+    for extra in missing_features([(spec, model.features, model.bounds) for spec, model in requests]):
+        try:
+            for spec, model in requests:
+                _changed(spec, replace(model, features=model.features | extra))
+        except UsageError:
+            continue
+        given = context.meta[ARGUMENTS]
+        end = given.index("--") if "--" in given else len(given)
+        added = [part for name, rule in extra.items() for part in ("--set", f"{name}={rule}")]
+        return shlex.join([NAME, *given[:end], *added, *given[end:]])
+    return ""
+
+
+def _changed(spec: Spec, model: ModelChoice) -> Spec:
     wanted = spec.changed(model.bounds, model.features, model.invariants or None)
     require_use_for(model.bounds, wanted.protocol_source, spec.name)
     return wanted
