@@ -41,6 +41,9 @@ RENAMED: Final[dict[str, str]] = {
     "checker.run:Watch": "checker.observer:Observer",
     # checker
     # model
+    "model.kafka.kraft:RESTARTS": "model.kafka.mechanisms.restarts:REGISTRATIONS",
+    "model.kafka.late_answers:ACTIONS": "model.kafka.deprecated:LATE_ACTIONS",
+    "model.kafka.rules:Mechanism": "model.kafka.custom_rule:RuleKind",
     "model.errors:Place": "model.errors:SourceLocation",
 }
 
@@ -106,6 +109,55 @@ _FIRST_RELEASE: Final = {
     "model.own_file": "model.user_code",
 }
 
+#: The Kafka model before it was grouped by mechanism, as `MOVED` but relative to `model.kafka`.
+_KAFKA_MOVED: Final = {
+    "arrows": (
+        "follower controller leader mechanisms.reassignment mechanisms.alter_partition mechanisms.kraft "
+        "mechanisms.restarts mechanisms.on_fetch mechanisms.late_answers mechanisms.crashes "
+        "mechanisms.shutdown phrases mechanisms.ledger"
+    ),
+    "beliefs": "mechanisms.late_answers mechanisms.flush mechanisms.positions follower deprecated",
+    "broker": (
+        "mechanisms.crashes mechanisms.restarts mechanisms.kraft mechanisms.shutdown controller "
+        "mechanisms.flush deprecated"
+    ),
+    "controller": "mechanisms.eligible mechanisms.alter_partition mechanisms.shutdown",
+    "follower": "mechanisms.on_fetch deprecated",
+    "invariants": (
+        "mechanisms.reads mechanisms.ledger mechanisms.shutdown mechanisms.crashes mechanisms.kraft follower deprecated"
+    ),
+    "kraft": (
+        "mechanisms.kraft mechanisms.reassignment mechanisms.restarts mechanisms.kraft_shutdown "
+        "mechanisms.alter_partition mechanisms.eligible"
+    ),
+    "late_answers": "mechanisms.late_answers deprecated",
+    "leader": "mechanisms.alter_partition state controller deprecated",
+    "ledger": "mechanisms.ledger deprecated",
+    "leftovers": "mechanisms.cache_cleaning deprecated",
+    "positions": "mechanisms.positions",
+    "protocol": "deprecated",
+    "registration": (
+        "mechanisms.eligible mechanisms.kraft mechanisms.restarts mechanisms.alter_partition "
+        "mechanisms.kraft_shutdown mechanisms.reassignment deprecated"
+    ),
+    "rules": "custom_rule",
+    "state": "protocol leader",
+    "stories": (
+        "follower leader controller mechanisms.late_answers phrases mechanisms.kraft "
+        "mechanisms.reassignment mechanisms.alter_partition mechanisms.restarts mechanisms.on_fetch "
+        "mechanisms.crashes mechanisms.shutdown mechanisms.ledger mechanisms.flush"
+    ),
+    "succession": "mechanisms.elections",
+    "synchrony": "mechanisms.flush mechanisms.shutdown",
+    "variant": "features bounds",
+}
+for _old, _homes in _KAFKA_MOVED.items():
+    _listed = MOVED.get(f"model.kafka.{_old}", "").split()
+    MOVED[f"model.kafka.{_old}"] = " ".join([*(f"model.kafka.{home}" for home in _homes.split()), *_listed])
+
+#: Modules whose functions got a prefix when they moved next to the actions of the same names.
+_PREFIXED: Final = {"model.kafka.stories": "tell_", "model.kafka.arrows": "draw_"}
+
 #: Names that mean something else under `tidegauge.` than they did in the first release.
 _REUSED: Final = {"model.language:enabled": "model.language.evaluate:enabled"}
 
@@ -127,6 +179,11 @@ def current_modules(module: str) -> list[str]:
 
 def current_name(module: str, name: str) -> tuple[str, str] | None:
     """The module and name that `from module import name` means today."""
+    prefix = _PREFIXED.get(module.removeprefix(_PREFIX), "")
+    if not name.startswith(prefix) and (found := current_name(module, prefix + name)):
+        return found
+    if module.removeprefix(_PREFIX) == "model.kafka" and name in _KAFKA_MOVED:
+        import_module(f"{_PREFIX}model.kafka.{name}")  # the package used to import these itself
     for each in _successors(module.removeprefix(_PREFIX)):
         renamed = _REUSED.get(f"{module}:{name}") or RENAMED.get(f"{each}:{name}")
         if renamed:

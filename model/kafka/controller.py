@@ -1,4 +1,4 @@
-"""The controller: takes replicas out of the ISR, elects leaders, and tells everybody in a LeaderAndIsr request.
+"""The ZooKeeper controller: it removes replicas from the ISR, elects leaders, and sends LeaderAndIsr requests.
 
 Each step takes the next leader epoch, stores the new leader and ISR under it, and sends the request.
 Source: KafkaReplication.tla, `ControllerShrinkIsr` and `ControllerElectLeader`; KIP-966 (eligible leader replicas).
@@ -6,19 +6,69 @@ Source: KafkaReplication.tla, `ControllerShrinkIsr` and `ControllerElectLeader`;
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any, Final
 
-from tidegauge.model.kafka import arrows, stories
+from tidegauge.model.kafka.assembly import Model
 from tidegauge.model.kafka.fairness import is_down, nobody_leads
-from tidegauge.model.kafka.mechanisms import Brokers, Membership
-from tidegauge.model.kafka.state import Replica, State, is_active, is_enough
-from tidegauge.model.language import SetValue, Truth, action, none, record, require, where
+from tidegauge.model.kafka.features import Feature
+from tidegauge.model.kafka.hooks import fire
+from tidegauge.model.kafka.mechanisms import Brokers, Membership, always, nothing
+from tidegauge.model.kafka.phrases import decision_note, isr_text
+from tidegauge.model.kafka.state import Replica, State, enter_epoch
+from tidegauge.model.language import SetValue, Truth, action, none, require, where
+from tidegauge.model.language.sequence_diagram import Drawn
+from tidegauge.model.language.show import Snapshot
+
+# Step texts and diagrams
 
 
-@action(tells=stories.controller_shrinks_isr, draws=arrows.controller_shrinks_isr, fair="weak", fair_where=is_down)
+def tell_controller_shrinks_isr(before: Snapshot, after: Snapshot, replica: str) -> str:
+    epoch = after.quorum.leader_epoch
+    if before.quorum.leader == replica:
+        is_last = replica in after.quorum.isr
+        isr = f"{replica} stays the only ISR member" if is_last else f"the ISR is now {isr_text(after)}"
+        return f"The controller considers leader {replica} failed and starts epoch {epoch} without a leader; {isr}."
+    return f"The controller removes {replica} from the ISR, which is now {isr_text(after)}, and starts epoch {epoch}."
+
+
+def draw_controller_shrinks_isr(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
+    what = "removes leader" if before.quorum.leader == replica else "removes ISR member"
+    return decision_note(after, f"{what} {replica}")
+
+
+def tell_controller_elects(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"The controller elects {replica} leader of epoch {after.quorum.leader_epoch} with ISR {isr_text(after)}."
+
+
+def draw_controller_elects(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
+    return decision_note(after, f"elects {replica}")
+
+
+def tell_controller_elects_unclean(before: Snapshot, after: Snapshot, replica: str) -> str:
+    epoch = after.quorum.leader_epoch
+    text = f"the controller elects {replica}, which is outside it, leader of epoch {epoch}"
+    return f"No member of the ISR is up, so {text} (unclean election)."
+
+
+def draw_controller_elects_unclean(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
+    return decision_note(after, f"elects {replica} uncleanly")
+
+
+def tell_controller_elects_eligible(before: Snapshot, after: Snapshot, replica: str) -> str:
+    epoch = after.quorum.leader_epoch
+    return f"The ISR is empty, so the controller elects the eligible replica {replica} leader of epoch {epoch}."
+
+
+def draw_controller_elects_eligible(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
+    return decision_note(after, f"elects {replica}, which is eligible")
+
+
+# Actions
+
+
+@action(tells=tell_controller_shrinks_isr, draws=draw_controller_shrinks_isr, fair="weak", fair_where=is_down)
 def controller_shrinks_isr(state: State, replica: Replica, *, epochs: int, membership: Membership) -> None:
-    """The controller believes that a replica has failed. The last member stays in the ISR, though it leads no more."""
+    """The controller considers a replica failed. The last ISR member stays in the ISR, but loses leadership."""
     quorum = state.quorum
     leads = quorum.leader == replica
     require(leads | quorum.isr.has(replica))
@@ -27,31 +77,34 @@ def controller_shrinks_isr(state: State, replica: Replica, *, epochs: int, membe
     decide(state, epochs, where(leads, none, quorum.leader), where(stays, quorum.isr, others), membership)
 
 
-@action(tells=stories.controller_elects, draws=arrows.controller_elects, fair="weak", fair_where=nobody_leads)
+@action(tells=tell_controller_elects, draws=draw_controller_elects, fair="weak", fair_where=nobody_leads)
 def elect_from_isr(state: State, replica: Replica, *, epochs: int, membership: Membership, brokers: Brokers) -> None:
-    """A clean election: any member of the ISR that does not lead already."""
+    """A clean election of any ISR member other than the current leader."""
     require(state.quorum.isr.has(replica))
     require(state.quorum.leader != replica)
     require(brokers.electable(state, replica))
     decide(state, epochs, replica, state.quorum.isr, membership)
+    fire("elect", state, replica)
 
 
-@action(tells=stories.controller_elects_unclean, draws=arrows.controller_elects_unclean, fair="weak")
+@action(tells=tell_controller_elects_unclean, draws=draw_controller_elects_unclean, fair="weak")
 def elect_any(state: State, replica: Replica, *, epochs: int, membership: Membership, brokers: Brokers) -> None:
-    """An unclean election: when no member of the ISR works, any other replica that does becomes leader, alone."""
+    """An unclean election: with no ISR member up, any live replica becomes leader and the only ISR member."""
     require(state.quorum.leader == none)
     require(~state.quorum.isr.any(lambda member: brokers.works(state, member)))
     require(brokers.electable(state, replica))
     decide(state, epochs, replica, state.quorum.isr.just(replica), membership)
+    fire("elect", state, replica)
 
 
-@action(tells=stories.controller_elects_eligible, draws=arrows.controller_elects_eligible, fair="weak")
+@action(tells=tell_controller_elects_eligible, draws=draw_controller_elects_eligible, fair="weak")
 def elect_eligible(state: State, replica: Replica, *, epochs: int, membership: Membership, brokers: Brokers) -> None:
     """KIP-966: with the ISR empty, an eligible leader replica holds everything that was committed."""
     require(state.quorum.isr.is_empty)
     require(state.quorum.eligible.has(replica))
     require(brokers.electable(state, replica))
     decide(state, epochs, replica, state.quorum.isr.just(replica), membership)
+    fire("elect", state, replica)
 
 
 def decide(state: State, epochs: int, leader: Any, isr: Any, membership: Membership) -> None:
@@ -60,47 +113,17 @@ def decide(state: State, epochs: int, leader: Any, isr: Any, membership: Members
     enter_epoch(state, epochs, leader, isr)
 
 
-def enter_epoch(state: State, epochs: int, leader: Any, isr: Any) -> None:
-    """A leader epoch begins, and whoever hears of it hears of this leader and ISR."""
-    epoch = state.next_epoch
-    require(epoch < epochs)
-    state.requests[epoch] = record(leader=leader, isr=isr)
-    state.quorum.leader_epoch = epoch
-    state.quorum.leader = leader
-    state.next_epoch = epoch + 1
-
-
 def store_isr(state: State, isr: SetValue) -> None:
     state.quorum.isr = isr
 
 
-def eligible_at(min_insync: int) -> Callable[[State, SetValue], None]:
-    """KIP-966: below min.insync.replicas the high watermark is frozen, so whoever leaves the ISR then still holds
-    everything committed, and stays eligible until the ISR is large enough again."""
-
-    def store(state: State, isr: SetValue) -> None:
-        left = state.quorum.isr.minus(isr)
-        kept = state.quorum.eligible.union(left).minus(isr)
-        state.quorum.eligible = where(is_enough(state, isr, min_insync), set(), kept)
-        state.quorum.isr = isr
-
-    return store
+def the_same_isr(isr: SetValue) -> SetValue:
+    return isr
 
 
-def outdating_proposals(store: Callable[[State, SetValue], None]) -> Callable[[State, SetValue], None]:
-    """KIP-497: whatever changes the partition changes its epoch, and requests that name an older one are refused."""
-
-    def store_and_outdate(state: State, isr: SetValue) -> None:
-        store(state, isr)
-        for leader in state.replicas:
-            state.replicas[leader].proposal.stands = False
-
-    return store_and_outdate
-
-
-def all_active(state: State, isr: SetValue) -> Truth:
-    """KIP-841: the controller refuses an ISR with a broker that is fenced or shutting down."""
-    return isr.all(lambda member: is_active(state, member))
+def as_it_was(state: State, leader: Replica) -> Truth:
+    """KIP-497: neither the partition nor a member has changed since the request was sent."""
+    return state.replicas[leader].proposal.stands
 
 
 ELECTIONS: Final = {
@@ -108,3 +131,29 @@ ELECTIONS: Final = {
     "unclean": (elect_from_isr, elect_any),
     "eligible": (elect_from_isr, elect_eligible),
 }
+
+FEATURES: Final = (
+    Feature(
+        "controller",
+        ("zookeeper", "kraft"),
+        "which controller manages the partition",
+        choice_needs={"kraft": ("isr_change=in-flight",)},
+    ),
+)
+
+
+def install(model: Model) -> None:
+    model.provide(
+        membership=Membership(store_isr, last_stays=True, admits=always, stands=as_it_was),
+        brokers=Brokers(
+            works=always,
+            electable=always,
+            accepts=always,
+            registered=nothing,
+            adopted=nothing,
+            led=nothing,
+            noted=the_same_isr,
+        ),
+    )
+    if model.features.controller == "zookeeper":
+        model.add(controller_shrinks_isr, *ELECTIONS[model.features.election])

@@ -5,6 +5,9 @@ Logs are blocks coloured by leader epoch. Like the stories, this reads snapshots
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
+from tidegauge.model.kafka.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane, Mark, Role
 from tidegauge.model.language.show import Snapshot
 
@@ -29,7 +32,11 @@ def _controller(state: Snapshot) -> Lane:
         facts.append(Fact("losses left", str(state.losses_left)))
     if getattr(quorum, "last_leader", None) is not None:
         facts.append(Fact("last known leader", quorum.last_leader))
-    return Lane("controller", badges=_decision(quorum), facts=tuple(facts))
+    return Lane(
+        "controller",
+        badges=_decision(quorum),
+        facts=(*facts, *_others(quorum, CONTROLLER_ORDER), *_others(state, GLOBAL_ORDER)),
+    )
 
 
 _SETS = {
@@ -62,7 +69,7 @@ def _replica(state: Snapshot, name: str) -> Lane:
         cells=tuple(_cell(state, offset, record) for offset, record in enumerate(replica.log)),
         marks=_marks(replica),
         badges=tuple(_badges(state, name)),
-        facts=tuple(_facts(state, name)),
+        facts=(*_facts(state, name), *_others(replica, REPLICA_ORDER)),
         dimmed=not _is_up(replica),
     )
 
@@ -103,14 +110,14 @@ def _badges(state: Snapshot, name: str) -> list[Badge]:
 
 def _facts(state: Snapshot, name: str) -> list[Fact]:
     replica = state.replicas[name]
-    facts = [Fact("on its way", text)] if (text := _requests(state, replica)) else []
+    facts = [Fact("in flight", text)] if (text := _requests(state, replica)) else []
     if hasattr(replica, "proposal") and replica.proposal.isr:
-        facts.append(Fact("asked the controller", f"for the ISR {_set(replica.proposal.isr)}"))
+        facts.append(Fact("proposed ISR", _set(replica.proposal.isr)))
     if hasattr(replica, "epoch_cache"):
         facts.append(Fact("epoch cache", _starts(replica.epoch_cache)))
     if replica.leader == name:
         facts.append(Fact("its ISR", _set(replica.isr)))
-        facts += [Fact("has seen fetch", _fetched(replica.positions))] if hasattr(replica, "positions") else []
+        facts += [Fact("fetch offsets", _fetched(replica.positions))] if hasattr(replica, "positions") else []
     return facts
 
 
@@ -137,3 +144,25 @@ def _fetched(positions: dict[str, int | None]) -> str:
 
 def _set(names: list[str]) -> str:
     return "{" + ", ".join(names) + "}"
+
+
+# Variables of further mechanisms
+
+
+def _others(record: Snapshot, drawn: str) -> list[Fact]:
+    known = drawn.split()
+    return [Fact(name.replace("_", " "), _text(value)) for name, value in vars(record).items() if name not in known]
+
+
+def _text(value: object) -> str:
+    match value:
+        case SimpleNamespace():
+            return _text(vars(value))
+        case dict():
+            return _set([f"{key}: {_text(each)}" for key, each in value.items()])
+        case list():
+            return f"[{', '.join(map(_text, value))}]"
+        case bool() | None:
+            return str(value).lower()
+        case _:
+            return str(value)

@@ -1,12 +1,13 @@
-"""What a replica does as a follower: take a leader, truncate, fetch."""
+"""What a replica does as a follower: adopt a leader, truncate, fetch."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
+from typing import Any, Final
 
-from tidegauge.model.kafka import arrows, stories
-from tidegauge.model.kafka import epoch_cache as caches
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.features import Feature
+from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.kafka.mechanisms import (
     Asks,
     Brokers,
@@ -15,16 +16,117 @@ from tidegauge.model.kafka.mechanisms import (
     FetchFencing,
     Positions,
     TruncationFencing,
+    always,
 )
-from tidegauge.model.kafka.positions import forget_followers
+from tidegauge.model.kafka.phrases import control_message, cut, fetch_arrows, truncation_note, watermark
 from tidegauge.model.kafka.state import Epoch, Replica, ReplicaState, State, follows, presumes_leadership
-from tidegauge.model.kafka.truncation.policy import FetchCheck, Policy
-from tidegauge.model.kafka.truncation.whole_logs import Truncation, diverges
-from tidegauge.model.language import Truth, action, declares, minimum, require, where
+from tidegauge.model.kafka.truncation import POLICIES
+from tidegauge.model.kafka.truncation.policy import Policy, load
+from tidegauge.model.kafka.truncation.whole_logs import TRUNCATION, Truncation, diverges
+from tidegauge.model.language import (
+    Bool,
+    Truth,
+    action,
+    all_of,
+    any_of,
+    implies,
+    invariant,
+    minimum,
+    reachable,
+    require,
+    where,
+)
 from tidegauge.model.language.scalars import as_truth
+from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
+from tidegauge.model.language.show import Snapshot
+
+# Step texts and diagrams
 
 
-@action(tells=stories.become_follower, draws=arrows.follow, fair="weak")
+def tell_become_follower(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
+    return f"{follower} becomes follower of {leader} in epoch {epoch} and {cut(before, after, follower)}."
+
+
+def draw_follow(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> tuple[Drawn, ...]:
+    return control_message(after, follower, epoch), *truncation_note(before, after, follower)
+
+
+def tell_adopt_leader(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
+    return f"{follower} becomes follower of {leader} in epoch {epoch} and keeps its log."
+
+
+def tell_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    return f"{follower}, whose log diverges from {leader}'s, {cut(before, after, follower)}."
+
+
+def draw_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
+    return (Note((follower,), f"diverges from {leader}, {cut(before, after, follower)}"),)
+
+
+def tell_replicate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    replica = after.replicas[follower]
+    record, offset = replica.log[-1], len(replica.log) - 1
+    watermark = replica.high_watermark
+    return f"{follower} fetches {record.id} at offset {offset} from {leader}; its high watermark is {watermark}."
+
+
+def draw_fetch_record(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
+    record = after.replicas[follower].log[-1]
+    return fetch_arrows(before, follower, leader, f"{record.id} of epoch {record.epoch}, {_watermark(before, leader)}")
+
+
+def tell_follow(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
+    text = f"{follower} becomes follower of {leader} in epoch {epoch}"
+    if after.replicas[follower].truncating:
+        return f"{text}; truncation is pending."
+    return f"{text} and {cut(before, after, follower)}."
+
+
+def tell_ask_and_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    more = " and must ask again" if after.replicas[follower].truncating else ""
+    return f"{follower} asks {leader} where {follower}'s last epoch ends, and {cut(before, after, follower)}{more}."
+
+
+def draw_ask_and_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
+    question = Message(follower, leader, "OffsetsForLeaderEpoch")
+    answer = Message(leader, follower, "EpochEndOffset", is_answer=True)
+    again = (Note((follower,), "must ask again"),) if after.replicas[follower].truncating else ()
+    return question, answer, *truncation_note(before, after, follower), *again
+
+
+def tell_fetch_record(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    replica = after.replicas[follower]
+    fetched = f"{replica.log[-1].id} at offset {len(replica.log) - 1}"
+    return f"{follower} fetches {fetched} from {leader}; {watermark(before, after, follower)}."
+
+
+def tell_fetch_nothing(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    text = f"{follower} fetches from {leader} at log end {len(after.replicas[follower].log)}"
+    return f"{text}, and {leader} records that offset; {watermark(before, after, follower)}."
+
+
+def draw_fetch_nothing(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
+    return fetch_arrows(before, follower, leader, f"no record, {_watermark(before, leader)}")
+
+
+def tell_fetch_out_of_range(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    return f"{follower} fetches beyond {leader}'s log end, and {cut(before, after, follower)}."
+
+
+def draw_fetch_out_of_range(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
+    answer = f"out of range: log end {len(before.replicas[leader].log)}"
+    return *fetch_arrows(before, follower, leader, answer), *truncation_note(before, after, follower)
+
+
+def _watermark(before: Snapshot, leader: str) -> str:
+    """The leader answers with what it knew before the fetch."""
+    return f"high watermark {before.replicas[leader].high_watermark}"
+
+
+# Actions
+
+
+@action(tells=tell_become_follower, draws=draw_follow, fair="weak")
 def become_follower(
     state: State,
     follower: Replica,
@@ -34,7 +136,7 @@ def become_follower(
     truncation: Truncation,
     truncation_fencing: TruncationFencing,
 ) -> None:
-    """A replica takes a request that names another leader, and truncates its log to where the policy says."""
+    """A replica applies a request that names another leader, and truncates as the policy says."""
     _hears_of(state, follower, leader, epoch)
     require(truncation_fencing(state, leader, epoch))
     replica = state.replicas[follower]
@@ -42,18 +144,20 @@ def become_follower(
     require(point <= replica.log.length)
     truncate_log(replica, point)
     _adopt(state, follower, leader, epoch, state.requests[epoch].isr)
+    fire("become_follower", state, follower)
 
 
-@action(tells=stories.adopt_leader, draws=arrows.follow, fair="weak")
+@action(tells=tell_adopt_leader, draws=draw_follow, fair="weak")
 def adopt_leader(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> None:
-    """A replica takes a request that names another leader, and keeps its log until it sees that it diverges."""
+    """A replica applies a request that names another leader, and keeps its log until it detects divergence."""
     _hears_of(state, follower, leader, epoch)
     _adopt(state, follower, leader, epoch, state.requests[epoch].isr)
+    fire("become_follower", state, follower)
 
 
-@action(tells=stories.truncate, draws=arrows.truncate, fair="weak")
+@action(tells=tell_truncate, draws=draw_truncate, fair="weak")
 def truncate(state: State, follower: Replica, leader: Replica, *, truncation: Truncation) -> None:
-    """A follower whose end is not in the leader's log cuts its own."""
+    """A follower whose last record is not in the leader's log truncates."""
     require(follower != leader)
     require(presumes_leadership(state, leader))
     require(follows(state, follower, leader))
@@ -62,7 +166,7 @@ def truncate(state: State, follower: Replica, leader: Replica, *, truncation: Tr
     truncate_log(replica, truncation(replica, state.replicas[leader]))
 
 
-@action(tells=stories.replicate, draws=arrows.fetch_record, fair="weak")
+@action(tells=tell_replicate, draws=draw_fetch_record, fair="weak")
 def replicate(state: State, follower: Replica, leader: Replica, *, caught_up: CaughtUp) -> None:
     """A follower fetches one record, and the leader's high watermark with it."""
     require(follower != leader)
@@ -71,14 +175,17 @@ def replicate(state: State, follower: Replica, leader: Replica, *, caught_up: Ca
     offset = replica.log.length
     require(caught_up(state, follower, leader, offset))
     require(source.log.has(offset))
+    fire("fetch", state, follower, leader)
     replica.log.append(source.log[offset])
     replica.high_watermark = minimum(source.high_watermark, replica.log.length)
+    fire("append", state, follower, offset)
+    fire("fetch_response", state, follower, leader, True)
 
 
-# With epoch caches: what a follower asks, how it cuts, what it fetches
+# With epoch caches
 
 
-@action(tells=stories.follow, draws=arrows.follow, fair="weak")
+@action(tells=tell_follow, draws=draw_follow, fair="weak")
 def follow(
     state: State,
     follower: Replica,
@@ -90,8 +197,8 @@ def follow(
     asks: Asks,
     deposed: Callable[[ReplicaState], None],
 ) -> None:
-    """A broker takes a request that names another leader. With nothing to ask, it cuts at once; else it must ask the
-    leader before its log counts as truncated."""
+    """A broker applies a request that names another leader. If the policy has no epoch to look up, it truncates at
+    once; otherwise its truncation is pending."""
     _hears_of(state, follower, leader, epoch)
     require(brokers.works(state, follower), brokers.accepts(state, follower, epoch))
     replica = state.replicas[follower]
@@ -101,10 +208,8 @@ def follow(
     replica.truncating = where(silent | ~as_truth(asks(replica, leader)), False, True)
     _adopt(state, follower, leader, epoch, brokers.noted(state.requests[epoch].isr))
     brokers.adopted(replica)
-    forget_followers(replica)
     deposed(replica)
-    if declares(replica, "idle"):
-        replica.idle = False
+    fire("become_follower", state, follower)
 
 
 def asks_a_new_leader(replica: ReplicaState, leader: Replica) -> Truth:
@@ -112,7 +217,7 @@ def asks_a_new_leader(replica: ReplicaState, leader: Replica) -> Truth:
     return replica.leader != leader
 
 
-@action(tells=stories.ask_and_truncate, draws=arrows.ask_and_truncate, fair="weak")
+@action(tells=tell_ask_and_truncate, draws=draw_ask_and_truncate, fair="weak")
 def ask_and_truncate(
     state: State,
     follower: Replica,
@@ -121,7 +226,7 @@ def ask_and_truncate(
     truncation_policy: Policy,
     truncation_fencing: TruncationFencing,
 ) -> None:
-    """One round of OffsetsForLeaderEpoch: question, answer, cut. Not finished means: another round."""
+    """One round of OffsetsForLeaderEpoch: request, response, truncation. The policy may ask for another round."""
     _asks(state, follower, leader)
     replica = state.replicas[follower]
     require(replica.truncating)
@@ -131,7 +236,7 @@ def ask_and_truncate(
     replica.truncating = where(cut.finished, False, True)
 
 
-@action(tells=stories.fetch_record, draws=arrows.fetch_record, fair="weak")
+@action(tells=tell_fetch_record, draws=draw_fetch_record, fair="weak")
 def fetch_record(
     state: State,
     follower: Replica,
@@ -149,121 +254,38 @@ def fetch_record(
     require(~replica.truncating)
     require(source.log.has(offset))
     positions.fetched(state, leader, follower)
+    fire("fetch", state, follower, leader)
     fetched = source.log[offset]
     replica.log.append(fetched)
     epoch_cache.appended(replica, fetched.epoch, offset)
     replica.high_watermark = minimum(source.high_watermark, replica.log.length)
+    fire("append", state, follower, offset)
+    fire("fetch_response", state, follower, leader, True)
 
 
-@action(tells=stories.fetch_nothing, draws=arrows.fetch_nothing, fair="weak")
+@action(tells=tell_fetch_nothing, draws=draw_fetch_nothing, fair="weak")
 def fetch_nothing(
     state: State, follower: Replica, leader: Replica, *, fetch_fencing: FetchFencing, positions: Positions
 ) -> None:
-    """A follower fetches from the leader's log end: only positions and high watermark travel."""
+    """A follower fetches at the leader's log end: only the fetch offset and the high watermark are exchanged."""
     fetches(state, follower, leader, fetch_fencing)
     replica, source = state.replicas[follower], state.replicas[leader]
     require(~replica.truncating)
     require(replica.log.length == source.log.length)
     positions.fetched(state, leader, follower)
+    fire("fetch", state, follower, leader)
     replica.high_watermark = minimum(source.high_watermark, replica.log.length)
+    fire("fetch_response", state, follower, leader, False)
 
 
-@action(tells=stories.fetch_out_of_range, draws=arrows.fetch_out_of_range, fair="weak")
+@action(tells=tell_fetch_out_of_range, draws=draw_fetch_out_of_range, fair="weak")
 def fetch_out_of_range(state: State, follower: Replica, leader: Replica, *, fetch_fencing: FetchFencing) -> None:
-    """OFFSET_OUT_OF_RANGE: the leader's log ends before the offset asked for; the follower cuts to the leader's end."""
+    """OFFSET_OUT_OF_RANGE: the follower fetches beyond the leader's log end, and truncates to it."""
     fetches(state, follower, leader, fetch_fencing)
     replica, source = state.replicas[follower], state.replicas[leader]
     require(~replica.truncating)
     require(source.log.length < replica.log.length)
     truncate_log(replica, source.log.length)
-
-
-# Truncate-on-fetch: the fetch itself carries the last fetched epoch (Kafka 2.7)
-
-
-@action(tells=stories.fetch_record, draws=arrows.fetch_record, fair="weak")
-def fetch_record_if_matching(
-    state: State,
-    follower: Replica,
-    leader: Replica,
-    *,
-    fetch_fencing: FetchFencing,
-    positions: Positions,
-    epoch_cache: EpochCache,
-    truncation_policy: Policy,
-) -> None:
-    """As `fetch_record`, but the leader first compares the follower's last epoch with its own cache."""
-    _matches(state, follower, leader, truncation_policy, brings_nothing=False)
-    fetch_record.function(
-        state, follower, leader, fetch_fencing=fetch_fencing, positions=positions, epoch_cache=epoch_cache
-    )
-
-
-@action(tells=stories.fetch_nothing, draws=arrows.fetch_nothing, fair="weak")
-def fetch_nothing_if_matching(
-    state: State,
-    follower: Replica,
-    leader: Replica,
-    *,
-    fetch_fencing: FetchFencing,
-    positions: Positions,
-    truncation_policy: Policy,
-) -> None:
-    """As `fetch_nothing`, with the same comparison."""
-    _matches(state, follower, leader, truncation_policy, brings_nothing=True)
-    fetch_nothing.function(state, follower, leader, fetch_fencing=fetch_fencing, positions=positions)
-
-
-@action(tells=stories.fetch_diverging, draws=arrows.fetch_diverging, fair="weak")
-def fetch_diverging(
-    state: State,
-    follower: Replica,
-    leader: Replica,
-    *,
-    fetch_fencing: FetchFencing,
-    truncation_policy: Policy,
-    diverging: Callable[[State, Replica, Replica], None],
-) -> None:
-    """The answer is a diverging epoch instead of records: the follower cuts, and fetches again."""
-    fetches_diverging(state, follower, leader, fetch_fencing, truncation_policy, diverging)
-    replica = state.replicas[follower]
-    truncate_log(replica, truncation_policy.round(replica, state.replicas[leader]).offset)
-
-
-@action(tells=stories.fetch_unanswered, draws=arrows.fetch_unanswered)
-def fetch_unanswered(
-    state: State,
-    follower: Replica,
-    leader: Replica,
-    *,
-    fetch_fencing: FetchFencing,
-    positions: Positions,
-    truncation_policy: Policy,
-) -> None:
-    """The answer is lost: the leader knows how far the follower has come, and the follower learns nothing."""
-    fetches_matching(state, follower, leader, fetch_fencing, positions, truncation_policy)
-
-
-def checked(state: State, follower: Replica, leader: Replica, policy: Policy) -> FetchCheck:
-    """The leader's comparison of the follower's last epoch and log end with its own cache."""
-    replica, source = state.replicas[follower], state.replicas[leader]
-    last_epoch = policy.epoch_asked_by(replica)
-    if declares(replica, "idle"):
-        last_epoch = where(replica.idle, caches.UNDEFINED, last_epoch)
-    return policy.fetch_check(source.epoch_cache, source.log.length, last_epoch, replica.log.length)
-
-
-def _matches(state: State, follower: Replica, leader: Replica, policy: Policy, *, brings_nothing: bool) -> None:
-    """The leader finds that the logs agree, so there is nothing left to cut."""
-    require(checked(state, follower, leader, policy).served)
-    replica = state.replicas[follower]
-    replica.truncating = False
-    note_idle(replica, brings_nothing)
-
-
-def note_idle(replica: ReplicaState, idle: bool) -> None:
-    if declares(replica, "idle"):
-        replica.idle = idle
 
 
 def _asks(state: State, follower: Replica, leader: Replica) -> None:
@@ -277,38 +299,11 @@ def fetches(state: State, follower: Replica, leader: Replica, fetch_fencing: Fet
     require(fetch_fencing(state, follower, leader))
 
 
-def fetches_matching(
-    state: State, follower: Replica, leader: Replica, fetch_fencing: FetchFencing, positions: Positions, policy: Policy
-) -> None:
-    """A fetch at which the leader finds that the logs agree, and notes how far the follower has come."""
-    fetches(state, follower, leader, fetch_fencing)
-    require(checked(state, follower, leader, policy).served)
-    require(state.replicas[follower].log.length <= state.replicas[leader].log.length)
-    positions.fetched(state, leader, follower)
-
-
-def fetches_diverging(
-    state: State,
-    follower: Replica,
-    leader: Replica,
-    fetch_fencing: FetchFencing,
-    policy: Policy,
-    diverging: Callable[[State, Replica, Replica], None],
-) -> None:
-    """A fetch at which the leader finds that the logs diverge."""
-    fetches(state, follower, leader, fetch_fencing)
-    require(checked(state, follower, leader, policy).diverging)
-    diverging(state, leader, follower)
-
-
 def truncate_log(replica: ReplicaState, to: Any) -> None:
-    """Cut the log, and with it whatever describes its end: high watermark, epoch cache, flushed part."""
+    """Truncate the log, and with it the high watermark and whatever mechanisms keep about its end."""
     replica.log.truncate(to)
     replica.high_watermark = minimum(to, replica.high_watermark)
-    if declares(replica, "epoch_cache"):
-        replica.epoch_cache = caches.truncated(replica.epoch_cache, replica.log.length)
-    if declares(replica, "flushed"):
-        replica.flushed = minimum(replica.flushed, replica.log.length)
+    fire("truncate", replica)
 
 
 def _hears_of(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> None:
@@ -324,9 +319,57 @@ def _adopt(state: State, follower: Replica, leader: Replica, epoch: Epoch, isr: 
     replica.isr = isr
 
 
-FOLLOWING = {
+def end_truncation(state: State, leader: Replica) -> None:
+    replica = state.replicas[leader]
+    replica.truncating = False  # a leader has no one to ask
+
+
+# Properties
+
+
+@invariant
+def leader_has_truncated(state: State) -> Truth:
+    """A replica that considers itself leader has no truncation pending, so invariants about truncated replicas cover
+    it."""
+    return all_of(
+        implies(presumes_leadership(state, replica), ~state.replicas[replica].truncating) for replica in state.replicas
+    )
+
+
+@reachable
+def truncation_pending(state: State) -> Truth:
+    """A follower has adopted a leader epoch and not yet truncated for it."""
+    return any_of(state.replicas[replica].truncating for replica in state.replicas)
+
+
+FOLLOWER_ACTIONS: Final = {
     "at-adoption": (replicate, become_follower),
     "lazily": (replicate, adopt_leader, truncate),
     "by-asking": (fetch_record, fetch_nothing, fetch_out_of_range, follow, ask_and_truncate),
-    "on-fetch": (fetch_record_if_matching, fetch_nothing_if_matching, fetch_diverging, fetch_out_of_range, follow),
+    "on-fetch": (),  # added by mechanisms.on_fetch
 }
+FEATURES: Final = (
+    Feature("truncation", POLICIES, "the truncation policy: a shipped one, or a Python file"),
+    Feature("truncates", tuple(FOLLOWER_ACTIONS), "when a follower truncates, and how it finds the offset"),
+    Feature(
+        "truncates_for",
+        ("every-epoch", "new-leader"),
+        "whether a follower truncates when the same leader starts a new epoch",
+        ("truncates=by-asking",),
+    ),
+)
+
+
+def install(model: Model) -> None:
+    features = model.features
+    model.add(*FOLLOWER_ACTIONS[features.truncates])
+    if not features.uses_epoch_caches:
+        model.provide(truncation=TRUNCATION[features.truncation])
+        return
+    model.replica_variables(truncating=Bool())
+    model.provide(
+        truncation_policy=load(features.truncation),
+        asks=asks_a_new_leader if features.truncates_for == "new-leader" else always,
+    )
+    model.on("become_leader", end_truncation)
+    model.add(leader_has_truncated, truncation_pending)

@@ -11,9 +11,10 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka.controller import enter_epoch
-from tidegauge.model.kafka.state import Replica, ReplicaState, State
-from tidegauge.model.kafka.variant import Bounds, Variant
+from tidegauge.model.kafka.bounds import Bounds
+from tidegauge.model.kafka.features import Features
+from tidegauge.model.kafka.hooks import fire
+from tidegauge.model.kafka.state import Replica, ReplicaState, State, enter_epoch
 from tidegauge.model.language import declares, none, record
 from tidegauge.model.language.domains import individual_name
 
@@ -57,9 +58,6 @@ def starting_from(initial: Initial) -> Callable[..., None]:
     """The function that makes this initial state."""
 
     def begin(state: State, *, epochs: int, crashes: int, losses: int) -> None:
-        state.crashes_left = crashes
-        if declares(state, "losses_left"):
-            state.losses_left = losses
         replicas = list(state.replicas)
         for replica, found in zip(replicas, initial.replicas, strict=True):
             _restore(state.replicas[replica], found, initial.leader_epoch)
@@ -69,6 +67,7 @@ def starting_from(initial: Initial) -> Callable[..., None]:
             offset = initial.offsets[written]
             state.acknowledged[written] = offset
             state.visible[offset] = written
+        fire("start", state, initial=initial, crashes=crashes, losses=losses)
 
     return begin
 
@@ -79,7 +78,6 @@ def _restore(own: ReplicaState, found: InitialReplica, leader_epoch: int) -> Non
     for epoch, start in found.epoch_cache:
         own.epoch_cache[epoch] = start
     own.high_watermark = found.high_watermark
-    own.up = found.up
     if found.up:
         own.registration = leader_epoch
     if declares(own, "flushed"):
@@ -99,18 +97,15 @@ def _register(state: State, initial: Initial, replicas: list[Replica], epochs: i
     enter_epoch(state, epochs, none if initial.leader is None else replicas[initial.leader], quorum.isr)
 
 
-# What cannot be
-
-
-def want_possible(initial: Initial, variant: Variant, bounds: Bounds) -> None:
+def want_possible(initial: Initial, variant: Features, bounds: Bounds) -> None:
     """Raise `UsageError` unless there can be such a state; its key is that of a field: `isr`, or `A.log`."""
     for problem in _problems(initial, variant, bounds):
         raise problem
 
 
-def _problems(initial: Initial, variant: Variant, bounds: Bounds) -> Iterator[UsageError]:
+def _problems(initial: Initial, variant: Features, bounds: Bounds) -> Iterator[UsageError]:
     if variant.controller != "kraft" or variant.crash == "none" or variant.acks == "unobserved":
-        what = "an initial state is that of brokers which go down, under KRaft's controller, with producers"
+        what = "[initial] needs the KRaft controller, crashes and acknowledgements"
         yield _error("", what, "Name one of the variants kraft/…")
     if len(initial.replicas) != bounds.replicas:
         what = f"the initial state has {len(initial.replicas)} replicas, and the bounds {bounds.replicas}"
@@ -121,25 +116,25 @@ def _problems(initial: Initial, variant: Variant, bounds: Bounds) -> Iterator[Us
         yield from _replica_problems(individual_name(number), replica, initial.leader_epoch, variant, bounds)
 
 
-def _controller_problems(initial: Initial, variant: Variant, bounds: Bounds) -> Iterator[UsageError]:
+def _controller_problems(initial: Initial, variant: Features, bounds: Bounds) -> Iterator[UsageError]:
     if initial.leader_epoch >= bounds.epochs:
         what = f"the leader epoch is {initial.leader_epoch}, and the bounds have {bounds.epochs} epochs"
         yield _error("leader_epoch", what, f"Epochs count from 0: set epochs = {initial.leader_epoch + 1} or more")
     if initial.leader is not None and (initial.leader not in initial.isr or initial.leader in initial.fenced):
-        yield _error("leader", "the leader is fenced or not in the ISR", "Take the line out if nobody leads")
+        yield _error("leader", "the leader is fenced or not in the ISR", "Remove the line if there is no leader")
     if initial.eligible and not variant.has_eligible_replicas:
-        yield _error("eligible", "the rules of this variant have no eligible leader replicas", "Take the line out")
+        yield _error("eligible", "the rules of this variant have no eligible leader replicas", "Remove the line")
     for key in ("removed", "adding"):
         if getattr(initial, key) and variant.reassignment == "none":
             yield _error(key, "replicas are not reassigned in this variant", "Set reassignment = fenced")
     if set(initial.removed) & set(initial.isr):
-        yield _error("removed", "a replica is both removed and in the ISR", "Take it out of one of the two")
+        yield _error("removed", "a replica is both removed and in the ISR", "Remove it from one of the two")
     if set(initial.eligible) & set(initial.isr):
         yield _error("eligible", "a replica is both in the ISR and eligible", "Eligible are those outside the ISR")
     if initial.last_leader is not None and not variant.has_last_leader:
-        yield _error("last_leader", "the rules of this variant do not know who led last", "Take the line out")
+        yield _error("last_leader", "the rules of this variant have no last known leader", "Remove the line")
     if initial.last_leader is not None and initial.leader is not None:
-        yield _error("last_leader", "there is a leader, so there is no last known one", "Take out one of the two")
+        yield _error("last_leader", "there is a leader, so there is no last known one", "Remove one of the two")
 
 
 def _record_problems(initial: Initial, bounds: Bounds) -> Iterator[UsageError]:
@@ -157,25 +152,25 @@ def _record_problems(initial: Initial, bounds: Bounds) -> Iterator[UsageError]:
 
 
 def _replica_problems(
-    name: str, replica: InitialReplica, leader_epoch: int, variant: Variant, bounds: Bounds
+    name: str, replica: InitialReplica, leader_epoch: int, variant: Features, bounds: Bounds
 ) -> Iterator[UsageError]:
     epochs, starts = [epoch for _, epoch in replica.log], dict(replica.epoch_cache)
     if len(epochs) > bounds.log_size:
         what = f"the log of {name} has {len(epochs)} records, and the bounds allow {bounds.log_size}"
         yield _error(f"{name}.log", what, f"Set log_size = {len(epochs)} or more")
     if any(later < epoch for epoch, later in pairwise(epochs)):
-        yield _error(f"{name}.log", f"an epoch falls within the log of {name}", "Epochs only rise in a log")
+        yield _error(f"{name}.log", f"epochs decrease in the log of {name}", "Order the records by epoch")
     for field, known in (("log", epochs), ("epoch_cache", list(starts))):
         if max(known, default=0) > leader_epoch:
-            what = f"{name} knows epoch {max(known)}, and the controller has come to {leader_epoch}"
-            yield _error(f"{name}.{field}", what, "Set leader_epoch to the last that was given")
+            what = f"{name} knows epoch {max(known)}, and the controller's leader epoch is {leader_epoch}"
+            yield _error(f"{name}.{field}", what, "Set leader_epoch to the latest epoch")
     if max(starts.values(), default=0) > len(epochs):
-        yield _error(f"{name}.epoch_cache", f"an epoch starts behind the log's end on {name}", "Take it out")
+        yield _error(f"{name}.epoch_cache", f"an epoch starts beyond the log end on {name}", "Remove it")
     if replica.high_watermark > len(epochs):
         what = f"the high watermark of {name} is {replica.high_watermark}, and its log ends at {len(epochs)}"
-        yield _error(f"{name}.high_watermark", what, "A broker that starts goes by its log's end then")
+        yield _error(f"{name}.high_watermark", what, "Lower it to the log end, as a starting broker does")
     if replica.clean and variant.restart != "as-stopped":
-        what = "the rules of this variant do not ask how a broker stopped"
+        what = "the rules of this variant do not track clean shutdowns"
         yield _error(f"{name}.clean", what, "Set restart = as-stopped")
 
 

@@ -1,31 +1,23 @@
-"""What is promised (invariants), and what must be able to happen for a promise to mean anything (witnesses)."""
+"""The main invariants, and the witnesses without which they would hold vacuously. Mechanisms add their own."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from itertools import combinations, pairwise
-from typing import Any, Final
 
-from tidegauge.model.kafka.mechanisms import Brokers, always
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.mechanisms import Brokers
 from tidegauge.model.kafka.situations import DIVERGENCE, FAILOVER, LOSS
-from tidegauge.model.kafka.state import (
-    LogRecord,
-    Replica,
-    ReplicaState,
-    State,
-    is_active,
-    is_true_leader,
-    presumes_leadership,
-)
+from tidegauge.model.kafka.state import LogRecord, Replica, ReplicaState, State, is_true_leader, presumes_leadership
 from tidegauge.model.kafka.truncation.whole_logs import holds_the_same
-from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, implies, invariant, reachable
 from tidegauge.model.language import SequenceValue as Log
 
 
 @invariant(exercised_by=FAILOVER)
 def weak_isr(state: State, *, brokers: Brokers) -> Truth:
-    """Whoever presumes leadership agrees, below its high watermark, with every member of the ISR it knows."""
+    """Every replica that considers itself leader agrees, below its high watermark, with each live member of its own
+    ISR."""
     return all_of(
         implies(presumes_leadership(state, leader), _agrees_with(state, leader, state.replicas[leader].isr, brokers))
         for leader in state.replicas
@@ -34,7 +26,8 @@ def weak_isr(state: State, *, brokers: Brokers) -> Truth:
 
 @invariant(exercised_by=FAILOVER)
 def strong_isr(state: State, *, brokers: Brokers) -> Truth:
-    """Whoever presumes leadership agrees, below its high watermark, with every member of the controller's ISR."""
+    """Every replica that considers itself leader agrees, below its high watermark, with each live member of the
+    controller's ISR."""
     return all_of(
         implies(presumes_leadership(state, leader), _agrees_with(state, leader, state.quorum.isr, brokers))
         for leader in state.replicas
@@ -43,7 +36,7 @@ def strong_isr(state: State, *, brokers: Brokers) -> Truth:
 
 @invariant
 def leader_in_isr(state: State) -> Truth:
-    """The leader that the controller names, if any, is in the ISR."""
+    """The controller's leader, if there is one, is in the ISR."""
     return implies(state.quorum.leader.is_some, state.quorum.isr.has(state.quorum.leader))
 
 
@@ -63,13 +56,13 @@ def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers)
 
 @reachable
 def record_below_high_watermark(state: State) -> Truth:
-    """Something was committed."""
+    """A record is committed."""
     return any_of(state.replicas[replica].high_watermark > 0 for replica in state.replicas)
 
 
 @reachable
 def second_election(state: State) -> Truth:
-    """A leader was elected after another, so that truncation has something to decide."""
+    """A second leader is elected."""
     epochs = list(state.requests)
     return any_of(
         state.requests[later].leader.is_some
@@ -79,7 +72,14 @@ def second_election(state: State) -> Truth:
     )
 
 
-# With epoch caches, crashes and a ledger
+@reachable
+def epochs_used_up(state: State) -> Truth:
+    """The last leader epoch was reached by a broker."""
+    last = list(state.requests)[-1]
+    return any_of(state.replicas[replica].leader_epoch == last for replica in state.replicas)
+
+
+# With epoch caches and acknowledgements
 
 
 def serves_reads(own: ReplicaState) -> Truth:
@@ -87,14 +87,9 @@ def serves_reads(own: ReplicaState) -> Truth:
     return own.leader_epoch.is_some
 
 
-def has_truncated(own: ReplicaState) -> Truth:
-    """Stands in for `serves_reads` where a truncating follower exposes only records that were checked before."""
-    return serves_reads(own) & ~own.truncating
-
-
 @invariant(exercised_by=LOSS)
 def no_acknowledged_loss(state: State) -> Truth:
-    """What was acknowledged is in the log of every later true leader, at its offset."""
+    """Every acknowledged record is in the current leader's log, at its offset."""
     return all_of(
         implies(
             is_true_leader(state, leader) & state.acknowledged[record].is_some,
@@ -107,7 +102,7 @@ def no_acknowledged_loss(state: State) -> Truth:
 
 @invariant(exercised_by=DIVERGENCE)
 def no_divergence_below_high_watermark(state: State) -> Truth:
-    """Two replicas that follow the same leader epoch, and have truncated for it, agree below both high watermarks."""
+    """Two replicas that have truncated for the same leader epoch hold the same records below both high watermarks."""
     return all_of(
         implies(
             _in_same_epoch(state, one, other),
@@ -123,8 +118,8 @@ def no_divergence_below_high_watermark(state: State) -> Truth:
 
 @invariant(exercised_by=FAILOVER)
 def no_visible_rollback(state: State, *, serves: Callable[[ReplicaState], Truth] = serves_reads) -> Truth:
-    """What a consumer could read stays there: in the log of every later true leader, and below the high watermark of
-    every replica that serves reads."""
+    """A record that consumers could read stays in the current leader's log, and no replica serves another at its
+    offset."""
     return all_of(
         implies(
             state.visible[offset].is_some & _must_show(state, replica, offset, serves),
@@ -163,8 +158,8 @@ def no_epoch_ahead_of_replica(state: State) -> Truth:
 
 @invariant
 def loss_is_certain(state: State) -> Truth:
-    """Whoever leads lacks something that was acknowledged. Asked of a given initial state: where it fails, the trace is
-    a way to keep everything."""
+    """Every leader lacks an acknowledged record. For a given initial state, a counterexample is a recovery without
+    loss."""
     return all_of(
         implies(
             is_true_leader(state, leader),
@@ -175,58 +170,6 @@ def loss_is_certain(state: State) -> Truth:
         )
         for leader in state.replicas
     )
-
-
-@invariant
-def isr_is_running(state: State) -> Truth:
-    """KIP-841: while somebody leads, nobody in the controller's ISR is fenced or shutting down."""
-    return implies(state.quorum.leader.is_some, state.quorum.isr.all(lambda member: is_active(state, member)))
-
-
-@invariant
-def only_committed_is_read(
-    state: State, *, readable: Callable[[ReplicaState], Number], serves: Callable[[ReplicaState], Truth] = serves_reads
-) -> Truth:
-    """KIP-392: what a consumer may read, at the leader or at a follower, is committed, and the same everywhere."""
-    return all_of(
-        implies(
-            serves(state.replicas[replica]) & (offset < readable(state.replicas[replica])),
-            state.replicas[replica].log[offset].id == state.visible[offset],
-        )
-        for replica in state.replicas
-        for offset in state.visible
-    )
-
-
-@invariant(exercised_by=FAILOVER)
-def latest_offset_never_back(state: State, *, lists_offsets: Callable[[ReplicaState], Truth | bool]) -> Truth:
-    """KIP-207: no leader answers a latest offset below what consumers could read before."""
-    return all_of(
-        implies(
-            is_true_leader(state, leader) & lists_offsets(state.replicas[leader]) & state.visible[offset].is_some,
-            offset < state.replicas[leader].high_watermark,
-        )
-        for leader in state.replicas
-        for offset in state.visible
-    )
-
-
-def to_high_watermark(own: ReplicaState) -> Number:
-    return own.high_watermark
-
-
-def to_log_end(own: ReplicaState) -> Number:
-    """A mutation: consumers may read whatever is there."""
-    return own.log.length
-
-
-def from_epoch_start(own: ReplicaState) -> Truth:
-    """KIP-207: until then a new leader's high watermark may lag behind its predecessor's."""
-    return own.high_watermark >= own.epoch_start
-
-
-READS: Final = {"high-watermark": to_high_watermark, "log-end": to_log_end}
-LATEST_OFFSET: Final = {"after-epoch-start": from_epoch_start, "at-once": always}
 
 
 def _holds(replica: ReplicaState, offset: Number | int, record: Number | int) -> Truth:
@@ -250,73 +193,14 @@ def _same_epoch_at(one: Log[LogRecord], other: Log[LogRecord], offset: Number | 
     return one.has(offset) & other.has(offset) & (one[offset].epoch == other[offset].epoch)
 
 
-@reachable
-def record_acknowledged(state: State) -> Truth:
-    """A producer was told that its record is safe."""
-    return any_of(state.acknowledged[record].is_some for record in state.acknowledged)
-
-
-@reachable
-def record_visible(state: State) -> Truth:
-    """A consumer could read something."""
-    return any_of(state.visible[offset].is_some for offset in state.visible)
-
-
-@reachable
-def epochs_used_up(state: State) -> Truth:
-    """The last leader epoch was reached by a broker."""
-    last = list(state.requests)[-1]
-    return any_of(state.replicas[replica].leader_epoch == last for replica in state.replicas)
-
-
-@reachable
-def crash_happened(state: State) -> Truth:
-    """Some broker is down."""
-    return any_of(~state.replicas[replica].up for replica in state.replicas)
-
-
-@reachable
-def leader_at_work(state: State) -> Truth:
-    """The leader that the controller names has taken up its epoch."""
-    return any_of(is_true_leader(state, replica) for replica in state.replicas)
-
-
-@reachable
-def truncation_pending(state: State) -> Truth:
-    """A follower has adopted a leader and must still ask where to truncate."""
-    return any_of(state.replicas[replica].truncating for replica in state.replicas)
-
-
 PUBLISHED = (leader_in_isr, weak_isr, strong_isr)
-ON_BROKERS = (
-    no_acknowledged_loss,
-    no_divergence_below_high_watermark,
-    no_visible_rollback,
-    offset_epoch_identifies_record,
-    no_epoch_ahead_of_replica,
-    only_committed_is_read,
-    latest_offset_never_back,
-)
 
 
-def invariants(variant: Variant) -> tuple[Any, ...]:
-    """Every invariant that can be stated of a variant."""
-    on_brokers = ON_BROKERS if variant.uses_epoch_caches and variant.acks != "unobserved" else ()
-    can_leave = variant.shutdown == "controlled" or variant.controller == "kraft"
-    on_leaving = (isr_is_running,) if can_leave else ()
-    on_recovery = (loss_is_certain,) if variant.controller == "kraft" and on_brokers else ()
-    return (*PUBLISHED, *on_brokers, *on_leaving, *on_recovery)
-
-
-def witnesses(variant: Variant) -> tuple[Any, ...]:
-    """Every witness that can be stated of a variant."""
-    found = [record_below_high_watermark, second_election, epochs_used_up]
-    if variant.acks != "unobserved":
-        found += [record_acknowledged, record_visible]
-    if variant.crash != "none":
-        found.append(crash_happened)
-    if variant.uses_epoch_caches:
-        found.append(truncation_pending)
-    if variant.controller == "kraft":
-        found.append(leader_at_work)
-    return tuple(found)
+def install(model: Model) -> None:
+    features = model.features
+    model.add(*PUBLISHED, record_below_high_watermark, second_election, epochs_used_up)
+    if features.uses_epoch_caches and features.acks != "unobserved":
+        model.add(no_acknowledged_loss, no_divergence_below_high_watermark, no_visible_rollback)
+        model.add(offset_epoch_identifies_record, no_epoch_ahead_of_replica)
+        if features.controller == "kraft":
+            model.add(loss_is_certain)

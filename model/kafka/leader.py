@@ -1,12 +1,13 @@
-"""What a replica does while it presumes leadership: append, look after the ISR, advance the high watermark."""
+"""What a replica does while it considers itself leader: append, maintain the ISR, advance the high watermark."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from typing import Final
 
-from tidegauge.model.kafka import arrows, stories
-from tidegauge.model.kafka.ledger import wait
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.features import ZOOKEEPER, Feature
+from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.kafka.mechanisms import (
     Brokers,
     CaughtUp,
@@ -17,24 +18,84 @@ from tidegauge.model.kafka.mechanisms import (
     Positions,
     Producer,
 )
-from tidegauge.model.kafka.positions import forget_request
-from tidegauge.model.kafka.state import (
-    Epoch,
-    Replica,
-    State,
-    is_enough_for,
-    is_true_leader,
-    nobody_elected,
-    presumes_leadership,
-)
-from tidegauge.model.language import SetValue, Truth, action, declares, record, require
+from tidegauge.model.kafka.phrases import CONTROLLER, control_message, isr_text, set_text
+from tidegauge.model.kafka.state import Epoch, Replica, State, is_enough_for, is_true_leader, presumes_leadership
+from tidegauge.model.language import Truth, action, record, require
+from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
+from tidegauge.model.language.show import Snapshot
+
+# Step texts and diagrams
 
 
-@action(tells=stories.become_leader, draws=arrows.become_leader, fair="weak")
+def tell_become_leader(before: Snapshot, after: Snapshot, leader: str, epoch: int) -> str:
+    replica = after.replicas[leader]
+    end = len(replica.log)
+    return f"{leader} becomes leader of epoch {epoch} with log end {end} and high watermark {replica.high_watermark}."
+
+
+def draw_become_leader(before: Snapshot, after: Snapshot, leader: str, epoch: int) -> tuple[Drawn, ...]:
+    own = after.replicas[leader]
+    text = f"leads epoch {epoch}: log end {len(own.log)}, high watermark {own.high_watermark}"
+    return control_message(after, leader, epoch), Note((leader,), text)
+
+
+def tell_write(before: Snapshot, after: Snapshot, leader: str) -> str:
+    log = after.replicas[leader].log
+    text = f"{leader} appends {log[-1].id} at offset {len(log) - 1} in epoch {log[-1].epoch}"
+    return f"{text}, and acknowledges it at once." if _is_news(before, after, log[-1]) else f"{text}."
+
+
+def draw_write(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
+    log = after.replicas[leader].log
+    return (Note((leader,), f"appends {log[-1].id} at offset {len(log) - 1} in epoch {log[-1].epoch}"),)
+
+
+def tell_advance_high_watermark(before: Snapshot, after: Snapshot, leader: str) -> str:
+    replica = after.replicas[leader]
+    committed = replica.log[replica.high_watermark - 1]
+    isr = ", ".join(replica.isr)
+    acknowledged = " and acknowledged" if _is_news(before, after, committed) else ""
+    text = f"{leader} advances its high watermark to {replica.high_watermark}"
+    return f"{text}: {committed.id} is committed{acknowledged} with ISR {{{isr}}}."
+
+
+def draw_advance_high_watermark(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
+    own = after.replicas[leader]
+    committed = own.log[own.high_watermark - 1].id
+    return (Note((leader,), f"advances its high watermark to {own.high_watermark}: {committed} is committed"),)
+
+
+def tell_leader_shrinks_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
+    return f"{leader} has not seen {follower} catch up, and removes it from the ISR, which is now {isr_text(after)}."
+
+
+def draw_leader_changes_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> tuple[Drawn, ...]:
+    verb = "add" if follower in after.quorum.isr else "remove"
+    return (Message(leader, CONTROLLER, f"{verb} {follower}: ISR {set_text(after.quorum.isr)}"),)
+
+
+def tell_leader_expands_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
+    reached = after.replicas[leader].high_watermark
+    return (
+        f"{leader} has seen {follower} reach high watermark {reached}, and adds it to the ISR, now {isr_text(after)}."
+    )
+
+
+def _is_news(before: Snapshot, after: Snapshot, record: Snapshot) -> bool:
+    """Whether the step acknowledges the record; not all variants have acknowledgements."""
+    ledgers = (getattr(state, "acknowledged", {}) for state in (before, after))
+    old, new = (ledger.get(record.id) for ledger in ledgers)
+    return old is None and new is not None
+
+
+# Actions
+
+
+@action(tells=tell_become_leader, draws=draw_become_leader, fair="weak")
 def become_leader(
     state: State, leader: Replica, epoch: Epoch, *, brokers: Brokers, positions: Positions, epoch_cache: EpochCache
 ) -> None:
-    """A replica takes a request that names it as the leader. Log and high watermark stay as they are."""
+    """A replica applies a request that makes it leader. Its log and high watermark do not change."""
     request, replica = state.requests[epoch], state.replicas[leader]
     require(request.leader == leader)
     require(replica.leader_epoch < epoch)
@@ -44,17 +105,16 @@ def become_leader(
     replica.leader = leader
     replica.isr = request.isr
     brokers.led(request)
-    if declares(replica, "truncating"):
-        replica.truncating = False  # whatever it had still to ask as a follower
     epoch_cache.elected(replica, epoch)
     positions.start_epoch(replica)
+    fire("become_leader", state, leader)
 
 
-@action(tells=stories.write, draws=arrows.write)
+@action(tells=tell_write, draws=draw_write)
 def write(
     state: State, leader: Replica, *, records: int, min_insync: int, producer: Producer, epoch_cache: EpochCache
 ) -> None:
-    """A producer's record is appended, stamped with the epoch that the leader believes in."""
+    """The leader appends a produced record in its own leader epoch."""
     replica = state.replicas[leader]
     offset, written = replica.log.length, state.next_record
     require(presumes_leadership(state, leader))
@@ -64,15 +124,16 @@ def write(
     replica.log.append(record(id=written, epoch=replica.leader_epoch))
     epoch_cache.appended(replica, replica.leader_epoch, offset)
     producer.appended(state, written, offset)
-    wait(replica, written, offset)
     state.next_record = written + 1
+    fire("produce", state, leader, written, offset)
+    fire("append", state, leader, offset)
 
 
-@action(tells=stories.advance_high_watermark, draws=arrows.advance_high_watermark, fair="weak")
+@action(tells=tell_advance_high_watermark, draws=draw_advance_high_watermark, fair="weak")
 def advance_high_watermark(
     state: State, leader: Replica, *, caught_up: CaughtUp, commitment: Commitment, producer: Producer, min_insync: int
 ) -> None:
-    """One more record is on every replica that the leader waits for."""
+    """The leader commits one more record, which every replica that it waits for has fetched."""
     require(presumes_leadership(state, leader))
     replica = state.replicas[leader]
     offset = replica.high_watermark
@@ -83,16 +144,17 @@ def advance_high_watermark(
     enough = is_enough_for(state, leader, waits_for, min_insync)
     producer.committed(state, replica.log[offset].id, offset, enough)
     replica.high_watermark = offset + 1
+    fire("commit", state, leader, offset)
 
 
 # The ISR, changed at the leader and the controller in one step
 
 
-@action(tells=stories.leader_shrinks_isr, draws=arrows.leader_changes_isr, fair="weak")
+@action(tells=tell_leader_shrinks_isr, draws=draw_leader_changes_isr, fair="weak")
 def leader_shrinks_isr(
     state: State, leader: Replica, follower: Replica, *, caught_up: CaughtUp, membership: Membership
 ) -> None:
-    """The leader takes a follower that is not caught up to its log end out of the ISR."""
+    """The leader removes a follower that has not reached its log end from the ISR."""
     require(follower != leader)
     require(is_true_leader(state, leader))
     replica = state.replicas[leader]
@@ -101,7 +163,7 @@ def leader_shrinks_isr(
     membership.store(state, replica.isr)
 
 
-@action(tells=stories.leader_expands_isr, draws=arrows.leader_changes_isr, fair="weak")
+@action(tells=tell_leader_expands_isr, draws=draw_leader_changes_isr, fair="weak")
 def leader_expands_isr(
     state: State,
     leader: Replica,
@@ -111,7 +173,7 @@ def leader_expands_isr(
     isr_expansion: IsrExpansion,
     membership: Membership,
 ) -> None:
-    """The leader takes a follower that has reached its high watermark into the ISR."""
+    """The leader adds a follower that has reached its high watermark to the ISR."""
     require(follower != leader)
     require(is_true_leader(state, leader))
     replica = state.replicas[leader]
@@ -133,85 +195,18 @@ def may_join(
     return ~replica.isr.has(follower) & reached & isr_expansion(state, leader, follower)
 
 
-# The ISR, changed by an AlterPartition request that takes its time (KIP-497)
+# Initial states
 
 
-@action(tells=stories.propose_isr, draws=arrows.propose_isr, fair="weak")
-def propose_shrink(
-    state: State, leader: Replica, follower: Replica, *, caught_up: CaughtUp, membership: Membership
-) -> None:
-    """The leader asks the controller to take a follower out of the ISR; one request at a time."""
-    require(follower != leader)
-    require(presumes_leadership(state, leader))
-    require(may_leave(state, leader, follower, caught_up))
-    _propose(state, leader, state.replicas[leader].isr.without(follower), membership)
-
-
-@action(tells=stories.propose_isr, draws=arrows.propose_isr, fair="weak")
-def propose_expansion(
-    state: State,
-    leader: Replica,
-    follower: Replica,
-    *,
-    caught_up: CaughtUp,
-    isr_expansion: IsrExpansion,
-    membership: Membership,
-) -> None:
-    """The leader asks the controller to take a follower into the ISR."""
-    require(follower != leader)
-    require(presumes_leadership(state, leader))
-    require(may_join(state, leader, follower, caught_up, isr_expansion))
-    _propose(state, leader, state.replicas[leader].isr.including(follower), membership)
-
-
-def _propose(state: State, leader: Replica, isr: SetValue, membership: Membership) -> None:
-    """One request at a time. It stands if the leader knows the partition as it is."""
-    replica = state.replicas[leader]
-    require(replica.proposal.isr.is_empty)
-    require(membership.hears(state, leader))
-    replica.proposal.isr = isr
-    replica.proposal.stands = is_up_to_date(state, leader)
-
-
-def is_up_to_date(state: State, leader: Replica) -> Truth:
-    """The leader knows the partition as it is, so that a request which it sends now may be applied."""
-    return is_true_leader(state, leader) & (state.replicas[leader].isr == state.quorum.isr)
-
-
-@action(tells=stories.controller_alters_isr, draws=arrows.controller_alters_isr, fair="weak")
-def controller_alters_isr(state: State, leader: Replica, *, membership: Membership) -> None:
-    """The controller applies the request, if nothing has changed since it was sent; the answer is on its way."""
-    proposal = state.replicas[leader].proposal
-    require(membership.stands(state, leader))
-    require(membership.admits(state, proposal.isr))
-    membership.store(state, proposal.isr)
-
-
-@action(tells=stories.leader_learns_isr, draws=arrows.leader_learns_isr, fair="weak")
-def leader_learns_isr(state: State, leader: Replica, *, membership: Membership) -> None:
-    """The answer arrives: applied or refused, the leader's ISR is the controller's again."""
-    replica = state.replicas[leader]
-    require(is_true_leader(state, leader))
-    require(~replica.proposal.isr.is_empty)
-    require(~(membership.stands(state, leader) & membership.admits(state, replica.proposal.isr)))
-    replica.isr = state.quorum.isr
-    forget_request(replica)
-
-
-def as_it_was(state: State, leader: Replica) -> Truth:
-    """KIP-497: neither the partition nor a member has changed since the request was sent."""
-    return state.replicas[leader].proposal.stands
-
-
-def of_the_leader(state: State, leader: Replica) -> Truth:
-    """A mutation: it is enough that the request comes from the leader of this epoch."""
-    proposal = state.replicas[leader].proposal
-    return is_true_leader(state, leader) & ~proposal.isr.is_empty & (proposal.isr != state.quorum.isr)
+def nobody_elected(state: State, *, crashes: int, losses: int) -> None:
+    """The published initial state: no leader yet, every replica in the ISR, all logs empty, all brokers up."""
+    _fill_isr(state)
+    fire("start", state, crashes=crashes, losses=losses)
 
 
 def epoch_zero_led(state: State, leader: Replica, *, crashes: int, losses: int, epoch_cache: EpochCache) -> None:
     """An initial state for each leader: everybody has adopted epoch 0, with all replicas in the ISR and empty logs."""
-    nobody_elected(state, crashes=crashes, losses=losses)
+    _fill_isr(state)
     everyone = state.quorum.isr
     state.quorum.leader_epoch = 0
     state.quorum.leader = leader
@@ -223,12 +218,25 @@ def epoch_zero_led(state: State, leader: Replica, *, crashes: int, losses: int, 
         replica.leader = leader
         replica.isr = everyone
     epoch_cache.elected(state.replicas[leader], state.quorum.leader_epoch)
+    fire("start", state, crashes=crashes, losses=losses)
+
+
+def _fill_isr(state: State) -> None:
+    for replica in state.replicas:
+        state.quorum.isr.add(replica)
 
 
 STARTS: Final[dict[str, Callable[..., None]]] = {"nobody-elected": nobody_elected, "epoch-0-led": epoch_zero_led}
-ACTIONS = (become_leader, write)
-ISR_CHANGES = {
-    "instant": (leader_shrinks_isr, leader_expands_isr),
-    "in-flight": (propose_shrink, propose_expansion, controller_alters_isr, leader_learns_isr),
-}
-REQUEST_CHECKS: Final = {"partition-epoch": as_it_was, "leader-epoch": of_the_leader}
+
+FEATURES: Final = (
+    Feature(
+        "start",
+        tuple(STARTS),
+        "whether epoch 0 has a leader in the initial state",
+        choice_needs={"nobody-elected": ZOOKEEPER},
+    ),
+)
+
+
+def install(model: Model) -> None:
+    model.add(become_leader, write, leader_shrinks_isr, leader_expands_isr, advance_high_watermark)

@@ -1,21 +1,21 @@
-"""What is promised of a partition once nothing happens by itself any more: no fetch, no election, no restart.
+"""Invariants of quiescent states, in which no fair action (fetch, election, restart) would change anything.
 
-Budgets must not be mistaken for faults of the protocol. Where leader epochs are used up nobody can be elected, so no
-promise speaks of that; writes and crashes are nothing that anybody waits for.
+An exhausted bound must not look like a protocol bug: no election is required once the leader epochs are used up.
 """
 
 from __future__ import annotations
 
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.features import Features
 from tidegauge.model.kafka.mechanisms import Brokers, Succession
 from tidegauge.model.kafka.state import Replica, State, is_active, is_true_leader
-from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Truth, all_of, any_of, declares, implies, invariant, quiet, reachable, terminal
 from tidegauge.model.language.marks import PredicateFunction
 
 
 @invariant
 def quiet_replicas_agree(state: State, *, brokers: Brokers) -> Truth:
-    """When nothing happens by itself any more, every running replica has the leader's log and its high watermark."""
+    """In a quiescent state, every live replica has the leader's log and high watermark."""
     return implies(
         quiet(),
         all_of(
@@ -32,8 +32,8 @@ def quiet_replicas_agree(state: State, *, brokers: Brokers) -> Truth:
 
 @invariant
 def quiet_means_answered(state: State, *, brokers: Brokers, epochs: int) -> Truth:
-    """When nothing happens by itself any more and somebody leads, no running replica waits for an answer about where to
-    truncate, or about a change of the ISR: that may take a leader epoch, so one must be left."""
+    """In a quiescent state with a leader, no live replica has a truncation pending or, while leader epochs are left, an
+    AlterPartition request."""
     return implies(
         quiet() & somebody_leads(state, brokers),
         all_of(
@@ -44,14 +44,13 @@ def quiet_means_answered(state: State, *, brokers: Brokers, epochs: int) -> Trut
 
 @invariant
 def quiet_means_led(state: State, *, brokers: Brokers, succession: Succession, epochs: int) -> Truth:
-    """When nothing happens by itself any more, and neither are leader epochs used up, a partition that somebody could
-    lead is led."""
+    """In a quiescent state with a candidate and a leader epoch left, the partition has a leader."""
     return implies(quiet() & can_elect(state, brokers, succession, epochs), somebody_leads(state, brokers))
 
 
 @reachable
 def quiet_with_a_record(state: State, *, brokers: Brokers) -> Truth:
-    """Nothing happens by itself any more, and the leader has committed something."""
+    """A quiescent state in which the leader has committed a record."""
     return quiet() & any_of(
         _leads(state, leader, brokers) & (state.replicas[leader].high_watermark > 0) for leader in state.replicas
     )
@@ -59,7 +58,7 @@ def quiet_with_a_record(state: State, *, brokers: Brokers) -> Truth:
 
 @terminal
 def no_epoch_left(state: State, *, epochs: int) -> Truth:
-    """The model gives out no more leader epochs, so that there may be nobody to follow."""
+    """The bound on leader epochs is reached, so the partition may stay leaderless."""
     return state.next_epoch == epochs
 
 
@@ -95,9 +94,13 @@ def _waits(state: State, replica: Replica, epochs: int) -> Truth:
     return own.truncating | (~own.proposal.isr.is_empty & (state.next_epoch < epochs))
 
 
-def quiet_invariants(variant: Variant) -> tuple[PredicateFunction, ...]:
+def quiet_invariants(variant: Features) -> tuple[PredicateFunction, ...]:
     """Those that can be stated of a variant. In the published models a follower hears of a high watermark only with a
     record, so that it may lag behind for ever; and where answers may be late, followers never stop fetching."""
     if not variant.uses_epoch_caches or variant.fetch_answers == "may-be-late":
         return ()
     return (quiet_replicas_agree, quiet_means_answered, quiet_means_led)
+
+
+def install(model: Model) -> None:
+    model.add(*quiet_invariants(model.features), quiet_with_a_record, no_epoch_left)

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import combinations, product
 
-from tidegauge.model.kafka.registration import led_if_possible, requests_stand_for_now
+from tidegauge.model.kafka.features import Features
+from tidegauge.model.kafka.mechanisms.alter_partition import requests_stand_for_now
+from tidegauge.model.kafka.mechanisms.kraft import led_if_possible
 from tidegauge.model.kafka.state import ReplicaState, State, presumes_leadership
-from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Truth, all_of, declares, implies, lemma, none
 from tidegauge.model.language.marks import PredicateFunction
 
@@ -131,7 +132,7 @@ def committed_offsets_are_visible(state: State) -> Truth:
     )
 
 
-def lemmas_for(variant: Variant) -> Iterator[PredicateFunction]:
+def lemmas_for(variant: Features) -> Iterator[PredicateFunction]:
     """Those that can be stated of a variant."""
     yield from (epochs_are_consecutive, no_future_epochs, views_have_epochs, views_match_requests)
     yield from (offsets_are_in_log, records_have_one_offset)

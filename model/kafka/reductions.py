@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from inspect import signature
 from typing import Final, TypeAlias
 
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.features import Features
 from tidegauge.model.kafka.reduction_lemmas import lemmas_for
 from tidegauge.model.kafka.state import Epoch, Offset, Replica, ReplicaState, State, presumes_leadership
-from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import (
     Number,
     Truth,
@@ -236,11 +238,12 @@ def crash_count(state: State, *, crashes: int) -> None:
     state.crashes_left = state.crashes_left + 1
 
 
-def reductions(variant: Variant, actions: Iterable[ActionFunction]) -> Iterator[Reduction | PredicateFunction]:
+def reductions(variant: Features, actions: Iterable[ActionFunction]) -> Iterator[Reduction | PredicateFunction]:
     """Those worth trying on a variant, normalisers in the order in which they apply."""
-    present = {action.function.__name__ for action in actions}
+    present = {action.function.__name__: signature(action.function).parameters for action in actions}
     for each in (adopts_old_epoch, leads_old_epoch, follows_old_epoch):
-        yield replace(each, actions=tuple(name for name in each.actions if name in present))
+        _, parameter = signature(each.function).parameters  # a custom mechanism may have replaced an action
+        yield replace(each, actions=tuple(name for name in each.actions if parameter in present.get(name, ())))
     yield from lemmas_for(variant)
     crashes, kraft = variant.crash != "none", variant.controller == "kraft"
     resets = variant.has_positions and variant.positions != "kept"
@@ -266,3 +269,12 @@ def reductions(variant: Variant, actions: Iterable[ActionFunction]) -> Iterator[
         Refund(crash_count, "crashes", "crashes_left"): crashes,
     }
     yield from (each for each, applies in tried.items() if applies)
+
+
+def install(model: Model) -> None:
+    def add_first() -> None:
+        found = list(reductions(model.features, [part for part in model.parts if isinstance(part, ActionFunction)]))
+        model.reduction_lemmas[:0] = [each for each in found if isinstance(each, PredicateFunction)]
+        model.parts[:0] = [each for each in found if isinstance(each, Reduction)]
+
+    model.deferred.append(add_first)

@@ -1,15 +1,16 @@
-"""What is promised of runs: once nothing more fails, the partition heals.
+"""Liveness: once failures stop, the partition recovers.
 
-Runs are undisturbed from some moment on: no more crashes, no writes, no leadership that is moved for no reason. Where
-nobody can be elected, for want of candidates or of leader epochs, nothing is owed.
+These properties are about runs that eventually have no more crashes, writes or preferred elections. Nothing is required
+where no leader can be elected, for lack of candidates or leader epochs.
 """
 
 from __future__ import annotations
 
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.features import Features
 from tidegauge.model.kafka.mechanisms import Brokers, Succession
 from tidegauge.model.kafka.quiet import can_elect, somebody_leads, takes_part
 from tidegauge.model.kafka.state import Replica, State, is_true_leader
-from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Truth, all_of, any_of, eventually_always, implies, progress
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.runs import Claim
@@ -17,21 +18,21 @@ from tidegauge.model.language.runs import Claim
 
 @progress
 def truncation_ends(state: State, *, brokers: Brokers) -> Claim:
-    """While somebody leads, no follower asks for ever where to truncate (KAFKA-10706)."""
+    """While there is a leader, every follower eventually completes its truncation (KAFKA-10706)."""
     asks = any_of(brokers.works(state, replica) & state.replicas[replica].truncating for replica in state.replicas)
     return eventually_always(~asks | ~somebody_leads(state, brokers), undisturbed=True)
 
 
 @progress
 def replicas_rejoin(state: State, *, brokers: Brokers, succession: Succession, epochs: int) -> Claim:
-    """Once nothing more fails, every replica that runs is back in the ISR."""
+    """Once failures stop, every live replica eventually stays in the ISR."""
     back = _all_in_sync(state, brokers)
     return eventually_always(back | ~can_elect(state, brokers, succession, epochs), undisturbed=True)
 
 
 @progress
 def acknowledged_is_readable(state: State, *, brokers: Brokers, succession: Succession, epochs: int) -> Claim:
-    """Once nothing more fails, whatever was acknowledged can be read at the leader."""
+    """Once failures stop, every acknowledged record eventually stays readable at the leader."""
     shown = any_of(is_true_leader(state, leader) & _shows_all(state, leader) for leader in state.replicas)
     return eventually_always(shown | ~can_elect(state, brokers, succession, epochs), undisturbed=True)
 
@@ -48,9 +49,13 @@ def _shows_all(state: State, leader: Replica) -> Truth:
     )
 
 
-def run_promises(variant: Variant) -> tuple[PredicateFunction, ...]:
+def run_promises(variant: Features) -> tuple[PredicateFunction, ...]:
     """Those that can be stated of a variant."""
     if not variant.uses_epoch_caches:
         return ()
     on_records = (acknowledged_is_readable,) if variant.acks != "unobserved" else ()
     return (truncation_ends, replicas_rejoin, *on_records)
+
+
+def install(model: Model) -> None:
+    model.add(*run_promises(model.features))

@@ -1,34 +1,31 @@
-"""What there is: the controller's view of the partition, the requests it has sent, and the replicas.
+"""The state: the controller's view of the partition, the requests it has sent, and the replicas.
 
-The classes below are for readers and the type checker: they name what `variables` declares.
+The classes below are for readers and the type checker. `Model` and the mechanisms declare the variables.
 """
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any, TypeAlias
 
-from tidegauge.model.kafka.variant import Bounds, Variant
+from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.language import (
-    Bool,
-    Map,
     MapValue,
     Member,
     Number,
-    Option,
     Range,
-    Record,
     RecordValue,
     Scalarset,
-    Sequence,
     SequenceValue,
-    Set,
     SetValue,
     Truth,
     all_of,
     declares,
     minimum,
+    record,
+    require,
 )
-from tidegauge.model.language.domains import Domain, Scalar
+from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.scalars import Nothing
 from tidegauge.model.language.typed_state import Field, Table
 
@@ -152,108 +149,6 @@ def domains(bounds: Bounds) -> dict[str, Scalar]:
     }
 
 
-def variables(variant: Variant, bounds: Bounds) -> dict[str, Domain]:
-    """The variables that a variant needs."""
-    replica, epoch, _ = domains(bounds).values()
-    view: dict[str, Domain] = {"leader_epoch": Option(epoch), "leader": Option(replica), "isr": Set(replica)}
-    quorum = dict(view)
-    if variant.has_eligible_replicas:
-        quorum["eligible"] = Set(replica)
-    if variant.shutdown == "controlled":
-        quorum["shutting_down"] = Set(replica)
-    if variant.controller == "kraft":
-        quorum["fenced"] = Set(replica)
-    if variant.reassignment != "none":
-        quorum["removed"] = Set(replica)
-        quorum["adding"] = Set(replica)
-        quorum["deleting"] = Set(replica)
-    if variant.has_last_leader:
-        quorum["last_leader"] = Option(replica)
-    return {
-        "quorum": Record(**quorum),
-        "requests": Map(epoch, Record(leader=Option(replica), isr=Set(replica))),
-        "next_epoch": Range(0, bounds.epochs),
-        "next_record": Range(0, bounds.records),
-        "replicas": Map(replica, Record(**_log(bounds), **view, **_broker(variant, bounds))),
-        **_history(variant, bounds),
-    }
-
-
-def _record_id(bounds: Bounds) -> Range:
-    return Range(0, bounds.records - 1, label="m{}")
-
-
-def _log(bounds: Bounds) -> dict[str, Domain]:
-    record = Record(id=_record_id(bounds), epoch=domains(bounds)["Epoch"]).written("{id}(e{epoch})")
-    return {"log": Sequence(record, bounds.log_size), "high_watermark": Range(0, bounds.log_size)}
-
-
-def _broker(variant: Variant, bounds: Bounds) -> dict[str, Domain]:
-    """What a replica has beyond the published models."""
-    replica, epoch, offset = domains(bounds).values()
-    fields: dict[str, Domain] = {}
-    if variant.crash != "none":
-        fields["up"] = Bool()
-        if variant.request_fencing == "registration":
-            fields["registration"] = Option(epoch)
-        if variant.restart == "as-stopped":
-            fields["clean"] = Bool()
-    if variant.flush != "never":
-        fields["flushed"] = offset
-    if variant.uses_epoch_caches:
-        fields["epoch_cache"] = Map(epoch, Option(offset))
-        fields["truncating"] = Bool()
-    if variant.has_positions:
-        fields["positions"] = Map(replica, Option(offset))
-        fields["epoch_start"] = offset
-    if variant.isr_change == "in-flight":
-        fields["proposal"] = Record(isr=Set(replica), stands=Bool())
-    if variant.acknowledges != "with-commit":
-        fields["waiting"] = Map(_record_id(bounds), Option(Range(0, bounds.log_size - 1)))
-    if variant.fetch_answers == "may-be-late":
-        fields["answers"] = Map(replica, _answer(bounds))
-    if variant.fetched_epoch == "not-when-idle":
-        fields["idle"] = Bool()
-    return fields
-
-
-def _answer(bounds: Bounds) -> Record:
-    _, epoch, offset = domains(bounds).values()
-    return Record(
-        fetched_from=Option(offset),
-        high_watermark=offset,
-        record=Option(_record_id(bounds)),
-        epoch=Option(epoch),
-        diverges_at=Option(offset),
-    )
-
-
-def _history(variant: Variant, bounds: Bounds) -> dict[str, Domain]:
-    """Budgets, and the ledger that promises are judged by."""
-    record, slot = _record_id(bounds), Range(0, bounds.log_size - 1)
-    fields: dict[str, Domain] = {}
-    if variant.crash != "none":
-        fields["crashes_left"] = Range(0, bounds.crashes)
-    if variant.counts_losses:
-        fields["losses_left"] = Range(0, bounds.losses)
-    if variant.acks != "unobserved":
-        fields["acknowledged"] = Map(record, Option(slot))
-        fields["visible"] = Map(slot, Option(record))
-    return fields
-
-
-def nobody_elected(state: State, *, crashes: int, losses: int) -> None:
-    """The published initial state: no leader yet, every replica in the ISR, all logs empty, all brokers up."""
-    for replica in state.replicas:
-        state.quorum.isr.add(replica)
-        if declares(state.replicas[replica], "up"):
-            state.replicas[replica].up = True
-    if declares(state, "crashes_left"):
-        state.crashes_left = crashes
-    if declares(state, "losses_left"):
-        state.losses_left = losses
-
-
 def presumes_leadership(state: State, replica: Replica) -> Truth:
     """The replica's own view names it as the leader; others may know better."""
     return state.replicas[replica].leader == replica
@@ -295,3 +190,28 @@ def is_enough_for(state: State, leader: Replica, isr: SetValue, min_insync: int)
 def follows(state: State, follower: Replica, leader: Replica) -> Truth:
     """The follower's view names this leader. A leader follows itself."""
     return state.replicas[follower].leader == leader
+
+
+def is_up_to_date(state: State, leader: Replica) -> Truth:
+    """The leader knows the partition as it is, so that a request which it sends now may be applied."""
+    return is_true_leader(state, leader) & (state.replicas[leader].isr == state.quorum.isr)
+
+
+def enter_epoch(state: State, epochs: int, leader: Any, isr: Any) -> None:
+    """A leader epoch begins, and whoever hears of it hears of this leader and ISR."""
+    epoch = state.next_epoch
+    require(epoch < epochs)
+    state.requests[epoch] = record(leader=leader, isr=isr)
+    state.quorum.leader_epoch = epoch
+    state.quorum.leader = leader
+    state.next_epoch = epoch + 1
+
+
+def for_every_follower(state: State, belief: Callable[[State, Replica, Replica], Truth]) -> Truth:
+    """`belief(state, follower, leader)` of any two replicas."""
+    return all_of(
+        belief(state, follower, leader)
+        for leader in state.replicas
+        for follower in state.replicas
+        if follower != leader
+    )

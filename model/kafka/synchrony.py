@@ -10,16 +10,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final
 
-from tidegauge.model.kafka.mechanisms import CaughtUp, FetchFencing, IsrExpansion, TruncationFencing, always
-from tidegauge.model.kafka.state import (
-    Epoch,
-    Replica,
-    State,
-    follows,
-    is_active,
-    is_enough_for,
-    presumes_leadership,
-)
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.custom_rule import MEMBERS, RuleKind
+from tidegauge.model.kafka.features import CACHES, Feature
+from tidegauge.model.kafka.mechanisms import CaughtUp, Commitment, FetchFencing, IsrExpansion, TruncationFencing, always
+from tidegauge.model.kafka.state import Epoch, Replica, State, follows, is_enough_for, presumes_leadership
 from tidegauge.model.language import Number, SetValue, Truth, none, where
 
 
@@ -87,15 +82,6 @@ def at_fetched_epoch_start(state: State, leader: Replica, follower: Replica) -> 
     return (position != none) & (position >= state.replicas[leader].epoch_start)
 
 
-def only_active(rule: IsrExpansion) -> IsrExpansion:
-    """KIP-841: beside what `rule` asks, the follower must be neither fenced nor shutting down."""
-
-    def expansion(state: State, leader: Replica, follower: Replica) -> Truth:
-        return rule(state, leader, follower) & is_active(state, follower)
-
-    return expansion
-
-
 # What fences requests
 
 
@@ -105,7 +91,7 @@ def truncation_unfenced(_state: State, _leader: Replica, _epoch: Epoch) -> bool:
 
 
 def truncation_in_epoch(state: State, leader: Replica, epoch: Epoch) -> Truth:
-    """KIP-320: the one asked must lead, in the epoch that the follower acts in."""
+    """KIP-320: the leader responds only in the follower's leader epoch."""
     return presumes_leadership(state, leader) & (state.replicas[leader].leader_epoch == epoch)
 
 
@@ -132,7 +118,7 @@ def the_isr(state: State, leader: Replica) -> SetValue:
 
 
 def maximal_isr(state: State, leader: Replica) -> SetValue:
-    """KIP-497: the ISR, and whoever may be in it already without the leader's knowing."""
+    """KIP-497: the ISR, and any replica that a pending request may already have added."""
     replica = state.replicas[leader]
     return replica.isr.union(replica.proposal.isr)
 
@@ -142,29 +128,6 @@ def proposed_isr(state: State, leader: Replica) -> SetValue:
     replica = state.replicas[leader]
     isr: SetValue = where(replica.proposal.isr.is_empty, replica.isr, replica.proposal.isr)
     return isr
-
-
-# Records that reach the disk before they count
-
-
-def flushed_up_to(rule: CaughtUp) -> CaughtUp:
-    """KAFKA-10533: of its own log a leader counts only what is on its disk."""
-
-    def caught_up(state: State, follower: Replica, leader: Replica, offset: Number | int) -> Truth:
-        known = rule(state, follower, leader, offset)
-        return known & (state.replicas[leader].flushed >= offset) if follower == leader else known
-
-    return caught_up
-
-
-def flushed_first(rule: FetchFencing) -> FetchFencing:
-    """KAFKA-10533: a follower flushes before it fetches on, since its fetch says how far it has come."""
-
-    def fetches(state: State, follower: Replica, leader: Replica) -> Truth:
-        own = state.replicas[follower]
-        return rule(state, follower, leader) & (own.flushed == own.log.length)
-
-    return fetches
 
 
 SYNCHRONY: Final[dict[str, CaughtUp]] = {
@@ -189,3 +152,56 @@ COMMITMENT_ALLOWED: Final[dict[str, Callable[[State, Replica, int], Truth | bool
     "min-insync": enough_in_sync,
 }
 COMMITMENT_WAITS_FOR: Final = {"isr": the_isr, "maximal-isr": maximal_isr, "proposed-isr": proposed_isr}
+
+FEATURES: Final = (
+    Feature(
+        "synchrony",
+        ("leader-epoch", "leader", "record-epoch", "position"),
+        "how a leader decides that a follower is caught up",
+        custom=RuleKind(SYNCHRONY, "position", ("state", "follower", "leader", "offset")),
+    ),
+    Feature(
+        "truncation_fencing",
+        ("leader-epoch", "none", "not-older"),
+        "how OffsetsForLeaderEpoch requests are fenced by leader epoch",
+        custom=RuleKind(TRUNCATION_FENCING, "leader-epoch", ("state", "leader", "epoch")),
+    ),
+    Feature(
+        "fetch_fencing",
+        ("leader-epoch", "none"),
+        "whether fetches are fenced by leader epoch",
+        CACHES,
+        custom=RuleKind(FETCH_FENCING, "leader-epoch", ("state", "follower", "leader")),
+    ),
+    Feature(
+        "isr_expansion",
+        ("leader-epoch-start", "high-watermark", "fetched-epoch-start"),
+        "what it takes to join the ISR besides reaching the high watermark",
+        choice_needs={"fetched-epoch-start": ("synchrony=position",)},
+        custom=RuleKind(ISR_EXPANSION, "fetched-epoch-start", ("state", "leader", "follower")),
+    ),
+    Feature(
+        "commit_waits_for",
+        tuple(COMMITMENT_WAITS_FOR),
+        "which replicas the high watermark waits for",
+        ("isr_change=in-flight",),
+        custom=RuleKind(COMMITMENT_WAITS_FOR, "maximal-isr", ("state", "leader"), MEMBERS),
+    ),
+    Feature(
+        "commit_allowed",
+        tuple(COMMITMENT_ALLOWED),
+        "whether the high watermark advances below min.insync.replicas",
+        custom=RuleKind(COMMITMENT_ALLOWED, "min-insync", ("state", "leader", "min_insync")),
+    ),
+)
+
+
+def install(model: Model) -> None:
+    chosen = {feature.name: model.chosen(feature) for feature in FEATURES}
+    model.provide(
+        caught_up=chosen["synchrony"],
+        truncation_fencing=chosen["truncation_fencing"],
+        fetch_fencing=chosen["fetch_fencing"],
+        isr_expansion=chosen["isr_expansion"],
+        commitment=Commitment(chosen["commit_allowed"], chosen["commit_waits_for"]),
+    )

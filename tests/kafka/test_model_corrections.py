@@ -10,6 +10,7 @@ import tidegauge
 from tidegauge.checker.spec import load_shipped, load_spec
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.kafka import protocol as assembly
+from tidegauge.model.kafka.mechanisms import reads
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -52,7 +53,7 @@ def test_skipping_records_that_were_checked_before_changes_no_result(name, monke
         return protocol.content_hash, {key: len(trace) for key, trace in tidegauge.check(protocol).traces.items()}
 
     skipping = lengths()
-    monkeypatch.setattr(assembly, "has_truncated", assembly.serves_reads)
+    monkeypatch.setattr(reads, "has_truncated", reads.serves_reads)
     complete = lengths()
     assert skipping[0] != complete[0]
     assert skipping[1] == complete[1] != {}

@@ -17,7 +17,8 @@ from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.kafka import Variant
-from tidegauge.model.kafka.rules import ACTION, MECHANISMS
+from tidegauge.model.kafka.custom_rule import ACTION
+from tidegauge.model.kafka.rules import MECHANISMS
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -70,7 +71,7 @@ WRONG = {
     "positions": (
         (
             f"{_BUNDLES}Positions, nothing\n"
-            "from tidegauge.model.kafka.positions import start_epoch\n\n"
+            "from tidegauge.model.kafka.mechanisms.positions import start_epoch\n\n"
             "ours = Positions(start_epoch=start_epoch, fetched=nothing)\n"
         ),
         "RecordAcknowledged",
@@ -110,7 +111,8 @@ WRONG = {
     ),
     "restart": (
         (
-            "from tidegauge.model.kafka.broker import come_up\nfrom tidegauge.model.language import action\n\n\n"
+            "from tidegauge.model.kafka.mechanisms.restarts import come_up\n"
+            "from tidegauge.model.language import action\n\n\n"
             '@action\ndef ours(state, replica: "Replica", *, brokers):\n    come_up(state, replica, brokers)\n'
         ),
         "NoAcknowledgedLoss",
@@ -118,7 +120,7 @@ WRONG = {
     ),
     "acks": (
         (
-            f"{_BUNDLES}Producer, always\nfrom tidegauge.model.kafka.ledger import acknowledge, see\n\n"
+            f"{_BUNDLES}Producer, always\nfrom tidegauge.model.kafka.mechanisms.ledger import acknowledge, see\n\n"
             "ours = Producer(admits=always, appended=acknowledge, committed=see)\n"
         ),
         "NoAcknowledgedLoss",

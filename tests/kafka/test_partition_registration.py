@@ -12,7 +12,8 @@ from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-from tidegauge.model.kafka.registration import enough_may_lead, registration_invariants
+from tidegauge.model.kafka.deprecated import registration_invariants
+from tidegauge.model.kafka.mechanisms.eligible import enough_may_lead
 from tidegauge.model.language.evaluate import enabled, step_text
 from tidegauge.model.language.show import from_json, to_json
 

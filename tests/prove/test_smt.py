@@ -20,8 +20,9 @@ from tidegauge.checker.prove.refutation import Renaming
 from tidegauge.checker.prove.smt import Answer, Proved, Refuted, Solver, SymbolicState, Term, Terms, Unknown, bit_width
 from tidegauge.checker.prove.type_correct import TypeCorrect
 from tidegauge.model.errors import InternalError
+from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.protocol import kafka
-from tidegauge.model.kafka.variant import NAMED_VARIANTS, Bounds
+from tidegauge.model.kafka.variant import NAMED_VARIANTS
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import BOOL, Option, Range, Record, Scalarset, Sequence
 from tidegauge.model.language.evaluate import enabled, evaluate

@@ -33,8 +33,9 @@ from tidegauge.checker.prove.group import rotation, swap
 from tidegauge.checker.prove.prover import SymmetryReport, prove_symmetry
 from tidegauge.checker.prove.refutation import Refutation, Renaming, plainest
 from tidegauge.model.errors import InternalError
+from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.protocol import kafka
-from tidegauge.model.kafka.variant import NAMED_VARIANTS, Bounds
+from tidegauge.model.kafka.variant import NAMED_VARIANTS
 from tidegauge.model.language import (
     Map,
     Member,

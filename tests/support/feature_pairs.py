@@ -20,7 +20,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
-from tidegauge.model.kafka.invariants import invariants
+from tidegauge.model.kafka.deprecated import invariants
 
 Change: TypeAlias = tuple[str, str]
 Names: TypeAlias = tuple[str, str, str]

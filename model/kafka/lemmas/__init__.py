@@ -7,18 +7,16 @@ NoDivergenceBelowHighWatermark, even with unclean elections; all five imply NoAc
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.bounds import Bounds
+from tidegauge.model.kafka.features import Features
 from tidegauge.model.kafka.lemmas import commits, elections, epochs, fetches, logs
 from tidegauge.model.kafka.lemmas.terms import Rules
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language.marks import PredicateFunction
 
-if TYPE_CHECKING:
-    from tidegauge.model.kafka.variant import Bounds, Variant
 
-
-def lemmas_of(variant: Variant) -> tuple[PredicateFunction, ...]:
+def lemmas_of(variant: Features) -> tuple[PredicateFunction, ...]:
     """The lemmas that can be stated of a variant, in the order of the argument. The published models have none."""
     if not variant.uses_epoch_caches:
         return ()
@@ -47,9 +45,15 @@ def lemmas_of(variant: Variant) -> tuple[PredicateFunction, ...]:
     return tuple(each for each in found if applies.get(each, True))
 
 
-def rules_of(variant: Variant, bounds: Bounds, policy: Policy) -> Rules:
+def rules_of(variant: Features, bounds: Bounds, policy: Policy) -> Rules:
     """What the lemmas ask for as `rules`."""
     flushes_first = variant.flush == "before-it-counts"
     loses_nothing = variant.crash in ("none", "process") or (variant.counts_losses and bounds.losses == 0)
     smallest_isr = 0 if variant.commit_allowed == "always" else bounds.min_insync
     return Rules(policy, smallest_isr, loses_nothing or flushes_first, flushes_first)
+
+
+def install(model: Model) -> None:
+    if model.features.uses_epoch_caches:
+        model.provide(rules=rules_of(model.features, model.bounds, model.rule("truncation_policy")))
+        model.add(*lemmas_of(model.features))

@@ -14,11 +14,11 @@ from pathlib import Path
 from typing import Any, Final, NoReturn
 
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, reason_of
+from tidegauge.model.kafka.bounds import LARGEST_BOUND
 from tidegauge.model.kafka.epoch_cache import NOT_KNOWN, UNDEFINED, EpochEnd
 from tidegauge.model.kafka.state import ReplicaState
 from tidegauge.model.kafka.truncation import is_user_policy
 from tidegauge.model.kafka.truncation.user_policy import FUNCTIONS, read_policy
-from tidegauge.model.kafka.variant import LARGEST_BOUND
 from tidegauge.model.language import MapValue, Number, Truth, all_of, any_of, where
 from tidegauge.model.language.scalars import as_truth
 from tidegauge.model.user_code import definition, line_in
@@ -199,11 +199,11 @@ def rephrase(fault: ModelFault, name: str) -> ModelFault:
 def _cut_outside(fault: ModelFault, replica: str, where: SourceLocation | None) -> ModelFault:
     beyond = _mirrored(fault.value)
     if beyond < 0:
-        offset, instead = f"{fault.value}", "Ask first whether it is UNDEFINED"
+        offset, instead = f"{fault.value}", "Check for UNDEFINED first"
     else:
         offset, instead = f"{beyond}, beyond its end", "Write minimum(offset, log_end) where that is meant"
     return ModelFault(
-        f"the truncation policy cuts the log of {replica} at offset {offset}",
+        f"the truncation policy truncates the log of {replica} at offset {offset}",
         assignment=fault.assignment,
         cell=fault.cell,
         value=fault.value,

@@ -17,7 +17,9 @@ from tidegauge.checker.brokers.conform.java import running
 from tidegauge.checker.brokers.conform.rings import compare
 from tidegauge.checker.report.conform import difference_lines
 from tidegauge.checker.text import text_of
-from tidegauge.model.kafka import controller, epoch_cache, kraft, protocol, succession
+from tidegauge.model.kafka import epoch_cache, protocol
+from tidegauge.model.kafka.mechanisms import elections as succession
+from tidegauge.model.kafka.mechanisms import eligible, kraft
 from tidegauge.model.kafka.state import Replica, State
 from tidegauge.model.language import Truth, all_of
 
@@ -136,12 +138,12 @@ MODEL_MUTANTS: dict[str, tuple[Any, str, Any]] = {
     ),
     "nobody waits for the last known leader": (succession.FOLLOWS, "last-known", succession.from_eligible),
     "whoever is there may follow": (succession.FOLLOWS, "last-known", succession.from_anywhere),
-    "the last in the assignment is elected first": (protocol, "first_assigned", last_assigned),
-    "the last member stays in the ISR": (controller, "eligible_at", lambda _: kraft.store_unless_empty),
+    "the last in the assignment is elected first": (succession, "first_assigned", last_assigned),
+    "the last member stays in the ISR": (eligible, "eligible_at", lambda _: kraft.store_unless_empty),
     "replicas are eligible one below min.insync.replicas": (
-        controller,
+        eligible,
         "eligible_at",
-        lambda min_insync, now=controller.eligible_at: now(min_insync - 1),
+        lambda min_insync, now=eligible.eligible_at: now(min_insync - 1),
     ),
 }
 

@@ -1,14 +1,13 @@
-"""The mechanisms that variants choose rules for: what an action may ask for as a keyword-only parameter.
+"""One module per mechanism, each listed in `registry`; and here, the types of the rules that mechanisms provide.
 
-Each is a function, or a small bundle of functions. The rules themselves stand where they belong (`synchrony`,
-`truncation`, `broker`, `epoch_cache`, `ledger`, …); `protocol` picks one for each mechanism, as the variant says.
+A rule is a function, or a small bundle of functions, that an action requests as a keyword-only parameter.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, TypeAlias
+from typing import Any, Final, TypeAlias
 
 from tidegauge.model.kafka.state import Epoch, Offset, Replica, ReplicaState, Request, State
 from tidegauge.model.language import Number, SetValue, Truth
@@ -111,3 +110,6 @@ class Producer:
     admits: Callable[[State, SetValue, int], Truth | bool]
     appended: Callable[[State, Number, Offset], None]
     committed: Callable[[State, Number, Offset, Truth], None]
+
+
+BUNDLES: Final = (Brokers, Membership, Succession, Commitment, Positions, EpochCache, Producer)

@@ -8,9 +8,12 @@ from __future__ import annotations
 
 from typing import Final
 
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.custom_rule import RuleKind
+from tidegauge.model.kafka.features import Feature
 from tidegauge.model.kafka.mechanisms import Positions, nothing
-from tidegauge.model.kafka.state import Replica, ReplicaState, State
-from tidegauge.model.language import declares, none, where
+from tidegauge.model.kafka.state import Replica, ReplicaState, State, for_every_follower, presumes_leadership
+from tidegauge.model.language import Map, Option, Truth, declares, implies, invariant, none, where
 
 
 def start_epoch(leader: ReplicaState) -> None:
@@ -41,6 +44,10 @@ def forget_followers(own: ReplicaState) -> None:
     own.epoch_start = 0
 
 
+def step_down(state: State, replica: Replica) -> None:
+    forget_followers(state.replicas[replica])
+
+
 def _forget_positions(own: ReplicaState) -> None:
     own.positions = own.positions.mapped(lambda _follower, _position: none)
 
@@ -56,8 +63,40 @@ def fetched(state: State, leader: Replica, follower: Replica) -> None:
     state.replicas[leader].positions[follower] = state.replicas[follower].log.length
 
 
+@invariant
+def counted_in_this_epoch(state: State) -> Truth:
+    """A leader counts only fetch offsets that the follower sent in this leader epoch."""
+
+    def is_counted_rightly(state: State, follower: Replica, leader: Replica) -> Truth:
+        epoch, is_counted = state.replicas[follower].leader_epoch, state.replicas[leader].positions[follower].is_some
+        has_come_so_far = epoch.is_none | (epoch >= state.replicas[leader].leader_epoch)
+        return implies(presumes_leadership(state, leader) & is_counted, has_come_so_far)
+
+    return for_every_follower(state, is_counted_rightly)
+
+
 OBSERVED: Final = Positions(start_epoch=nothing, fetched=nothing)
 POSITIONS: Final[dict[str, Positions]] = {
     "reset": Positions(start_epoch=start_epoch, fetched=fetched),
     "kept": Positions(start_epoch=keep_positions, fetched=fetched, learned=forget_outsiders),
 }
+
+_POSITIONS: Final = Feature(
+    "positions",
+    tuple(POSITIONS),
+    "whether a re-elected leader resets its followers' fetch offsets",
+    ("synchrony=position",),
+    custom=RuleKind(POSITIONS, "reset", ("start_epoch", "fetched"), bundle=Positions),
+)
+FEATURES: Final = (_POSITIONS,)
+
+
+def install(model: Model) -> None:
+    if not model.features.has_positions:
+        model.provide(positions=OBSERVED)
+        return
+    model.replica_variables(positions=Map(model.replica, Option(model.offset)), epoch_start=model.offset)
+    model.provide(positions=model.chosen(_POSITIONS))
+    model.on("become_follower", step_down)
+    model.on("forget", forget_followers)
+    model.add(counted_in_this_epoch)

@@ -1,4 +1,4 @@
-"""Whom KRaft's controller elects once the leader is gone, or was never there: the rules that variants choose among.
+"""Which replica the controller may elect when the partition has no leader.
 
 Source: PartitionChangeBuilder.electLeader, Kafka 3.9 to 4.x; KIP-966 for what is still to come.
 """
@@ -8,7 +8,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final
 
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.custom_rule import RuleKind
 from tidegauge.model.kafka.epoch_cache import UNDEFINED
+from tidegauge.model.kafka.features import KRAFT, OWN, Feature
+from tidegauge.model.kafka.mechanisms import Succession, always
 from tidegauge.model.kafka.state import LogRecord, Replica, State, is_active
 from tidegauge.model.language import SequenceValue, Truth, all_of, any_of, declares, where
 
@@ -31,7 +35,7 @@ def from_eligible(state: State, replica: Replica) -> Truth:
 
 
 def from_last_known(state: State, replica: Replica) -> Truth:
-    """Since Kafka 4.0: once nobody is eligible either, the last known leader, whatever it has lost."""
+    """Since Kafka 4.0: with the ISR and ELR empty, the last known leader, whatever it has lost."""
     quorum = state.quorum
     is_last = quorum.isr.is_empty & quorum.eligible.is_empty & (quorum.last_leader == replica)
     return from_eligible(state, replica) | (is_active(state, replica) & is_last)
@@ -95,3 +99,22 @@ FOLLOWS: Final[dict[str, Callable[[State, Replica], Truth]]] = {
     "longest-log": from_longest_log,
     "longest-log-of-all": from_longest_log_of_all,
 }
+
+_ELECTION: Final = Feature(
+    "election",
+    tuple(FOLLOWS),
+    "which replicas can be elected",
+    choice_needs=dict.fromkeys(("last-known", "longest-log", "longest-log-of-all", OWN), KRAFT),
+    custom=RuleKind(FOLLOWS, "last-known", ("state", "replica")),
+)
+FEATURES: Final = (
+    _ELECTION,
+    Feature("election_order", ("any", "assignment"), "whether any candidate is elected, or the first assigned", KRAFT),
+)
+
+
+def install(model: Model) -> None:
+    follows = model.chosen(_ELECTION)
+    model.provide(succession=Succession(follows, always))
+    if model.features.election_order == "assignment":
+        model.override("succession.is_first", first_assigned(model.final("succession.follows")))

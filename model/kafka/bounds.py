@@ -1,0 +1,35 @@
+"""How large the model is."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, dataclass
+from typing import Final
+
+from tidegauge.model.errors import UsageError
+
+LARGEST_BOUND: Final = 1_000
+
+
+@dataclass(frozen=True, slots=True)
+class Bounds:
+    """How large: all are counts. `epochs` is the number of leader epochs (0, 1, …), `records` how many records
+    producers may write, `log_size` how many of them one log can hold, `crashes` how often a broker may go down,
+    `losses` how often one may lose records with that, `min_insync` is min.insync.replicas."""
+
+    replicas: int = 3
+    log_size: int = 2
+    records: int = 2
+    epochs: int = 3
+    crashes: int = 0
+    min_insync: int = 1
+    losses: int = 0
+
+    def __post_init__(self) -> None:
+        for name, value in asdict(self).items():
+            least = 0 if name in ("crashes", "losses") else 1
+            if isinstance(value, bool) or not isinstance(value, int):
+                raise UsageError(f"the bound {name} is {value!r}", key=name, instead="Give a whole number")
+            if not least <= value <= LARGEST_BOUND:
+                raise UsageError(
+                    f"the bound {name} is {value}", key=name, instead=f"Give a number from {least} to {LARGEST_BOUND}"
+                )

@@ -1,0 +1,53 @@
+"""The bound `losses`: how many of the crashes may lose records."""
+
+from __future__ import annotations
+
+import functools
+from dataclasses import replace
+from typing import Any
+
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.features import is_user_rule
+from tidegauge.model.kafka.state import Offset, Replica, State
+from tidegauge.model.language import Range, Truth, any_of, require, where
+from tidegauge.model.language.marks import ActionFunction
+
+
+def allow_losses(state: State, *, losses: int) -> None:
+    state.losses_left = losses
+
+
+def count_loss(state: State, replica: Replica, kept: Offset) -> None:
+    is_lost = kept < state.replicas[replica].log.length
+    _spend(state, is_lost)
+
+
+def _spend(state: State, is_lost: Truth) -> None:
+    require(~is_lost | (state.losses_left > 0))
+    state.losses_left = where(is_lost, state.losses_left - 1, state.losses_left)
+
+
+def _counting(crash: ActionFunction) -> ActionFunction:
+    """A custom crash counts as a loss whenever it shortens a log."""
+
+    @functools.wraps(crash.function)
+    def counted(state: State, *parameters: Any, **rules: Any) -> Any:
+        logs = [(state.replicas[replica].log, state.replicas[replica].log.length) for replica in state.replicas]
+        result = crash.function(state, *parameters, **rules)
+        _spend(state, any_of(log.length < before for log, before in logs))
+        return result
+
+    return replace(crash, function=counted)
+
+
+def install(model: Model) -> None:
+    is_custom = is_user_rule(model.features.crash)
+    # Released specs with a custom crash had to leave `losses` at 0, which therefore sets no limit on one.
+    if not model.features.takes_losses or (is_custom and model.bounds.losses == 0):
+        return
+    model.variables(losses_left=Range(0, model.bounds.losses))
+    model.on("start", allow_losses)
+    if is_custom:
+        model.replace(model.rule("crash"), _counting(model.rule("crash")))
+    else:
+        model.on("power_loss", count_loss)

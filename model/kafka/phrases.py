@@ -1,0 +1,86 @@
+"""Pieces of step texts and sequence diagrams that several mechanisms share.
+
+States come as snapshots (`tidegauge.model.language.show.snapshot`): `before.replicas["A"].log` is a list of records.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
+from tidegauge.model.language.show import Snapshot
+
+CONTROLLER: Final = "Controller"
+
+
+def set_text(members: list[str]) -> str:
+    return "{" + ", ".join(members) + "}"
+
+
+def isr_text(state: Snapshot) -> str:
+    return set_text(state.quorum.isr)
+
+
+def leader_text(after: Snapshot) -> str:
+    quorum = after.quorum
+    if quorum.leader is None:
+        return f"epoch {quorum.leader_epoch} has no leader"
+    return f"{quorum.leader} leads epoch {quorum.leader_epoch} with ISR {isr_text(after)}"
+
+
+def watermark(before: Snapshot, after: Snapshot, follower: str) -> str:
+    """What the follower learns from the answer to its fetch."""
+    old, new = (state.replicas[follower].high_watermark for state in (before, after))
+    return f"{follower}'s high watermark stays {new}" if old == new else f"{follower} learns high watermark {new}"
+
+
+def cut(before: Snapshot, after: Snapshot, follower: str) -> str:
+    old, new = before.replicas[follower], after.replicas[follower]
+    if len(old.log) == len(new.log):
+        return f"truncates nothing (log end {len(new.log)})"
+    dropped = old.log[len(new.log) :]
+    names = " and ".join(record.id for record in dropped) + why_it_matters(before, dropped, follower)
+    return f"truncates its log from {len(old.log)} to {len(new.log)}, dropping {names}"
+
+
+def why_it_matters(before: Snapshot, dropped: list[Snapshot], own: str = "") -> str:
+    """Whoever counts a dropped record as committed; the replica that drops it only if nobody else does."""
+    for name, replica in sorted(before.replicas.items(), key=lambda item: item[0] == own):
+        committed = replica.log[: replica.high_watermark]
+        lost = [record.id for record in dropped if record in committed]
+        who = f"{name} counts" if name != own else "it had counted"
+        if lost and len(lost) == len(dropped):
+            return f", which {who} as committed"
+        if lost:
+            return f", of which {who} {' and '.join(lost)} as committed"
+    return ""
+
+
+def decision_note(after: Snapshot, what: str) -> tuple[Drawn, ...]:
+    quorum = after.quorum
+    return (Note((CONTROLLER,), f"{what}: {_terms(quorum.leader_epoch, quorum.leader, quorum.isr)}"),)
+
+
+def _terms(epoch: int, leader: str | None, isr: list[str]) -> str:
+    who = "no leader" if leader is None else f"leader {leader}"
+    return f"epoch {epoch}, {who}, ISR {set_text(isr)}"
+
+
+def control_message(after: Snapshot, replica: str, epoch: int) -> Message:
+    request = after.requests[str(epoch)]
+    if hasattr(after.quorum, "fenced"):  # KRaft, where the model keeps the ISR for the leader only
+        isr = f", ISR {set_text(after.replicas[replica].isr)}" if request.leader == replica else ""
+        return Message(CONTROLLER, replica, f"metadata log: epoch {epoch}, leader {request.leader}{isr}")
+    return Message(CONTROLLER, replica, f"LeaderAndIsr: {_terms(epoch, request.leader, request.isr)}")
+
+
+def truncation_note(before: Snapshot, after: Snapshot, follower: str) -> tuple[Drawn, ...]:
+    """A note on what the follower loses, if it loses anything."""
+    if len(before.replicas[follower].log) == len(after.replicas[follower].log):
+        return ()
+    return (Note((follower,), cut(before, after, follower)),)
+
+
+def fetch_arrows(before: Snapshot, follower: str, leader: str, answer: str) -> tuple[Drawn, ...]:
+    question = f"fetch from offset {len(before.replicas[follower].log)}"
+    return Message(follower, leader, question), Message(leader, follower, answer, is_answer=True)
