@@ -74,10 +74,17 @@ def start_rule(folder: Path, feature: str) -> Started:
     """The same with a rule for one mechanism, which is a shipped one under a name of its own, and a spec that follows
     it. Raises `UsageError` for a mechanism that there is not."""
     if feature not in MECHANISMS:
-        what = f"nobody can write a rule of their own for {feature!r}"
+        what = f"{feature!r} is not a feature that takes a custom rule"
         raise UsageError(what, instead=nearest(feature, MECHANISMS))
     name = _free(folder)
     texts = {"rule.py": rule_text(feature), f"{name}.toml": _rule_spec(feature)}
+    write_folder(folder, texts)
+    return Started(tuple(texts))
+
+
+def start_mechanism(folder: Path) -> Started:
+    """The same with an example of a custom mechanism, and a spec that lists it."""
+    texts = {"mechanism.py": _text("mechanism.py.txt", {}), f"{_free(folder)}.toml": _text("mechanism.toml.txt", {})}
     write_folder(folder, texts)
     return Started(tuple(texts))
 

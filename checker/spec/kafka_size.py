@@ -12,12 +12,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 from math import prod
 
-from tidegauge.checker.spec.kafka_vocabulary import SMALLEST, kafka_vocabulary
 from tidegauge.checker.spec.protocol_source import MOST_BITS, MOST_INDIVIDUALS, beyond_limits
+from tidegauge.checker.spec.user_mechanisms import UserMechanisms
 from tidegauge.model.kafka import Bounds, Variant
-from tidegauge.model.kafka.state import domains, variables
+from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set
-from tidegauge.model.language.protocol import STEP_LIMIT, Parameter
+from tidegauge.model.language.marks import ActionFunction
+from tidegauge.model.language.protocol import STEP_LIMIT
+from tidegauge.model.language.signature import parameters_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,11 +43,13 @@ class Estimate:
         )
 
 
-def estimate(variant: Variant, bounds: Bounds) -> Estimate:
+def estimate(variant: Variant, bounds: Bounds, mechanisms: UserMechanisms | None = None) -> Estimate:
     """The size of `kafka(variant, bounds)`. Takes the same time for any bounds."""
-    cells, bits = _size(Record(**variables(variant, bounds)))
-    actions = kafka_vocabulary(variant).actions.values()
-    steps = sum(prod(_choices(parameter, bounds) for parameter in parameters) for parameters in actions)
+    custom = mechanisms or UserMechanisms()
+    model = assemble(variant, bounds, None, custom.paths, custom.chosen)
+    cells, bits = _size(Record(**model.state()))
+    actions = [parameters_of(part.function, model.domains) for part in model.parts if isinstance(part, ActionFunction)]
+    steps = sum(prod(parameter.domain.size for parameter in parameters) for parameters in actions)
     return Estimate(bounds.replicas, cells, bits, steps)
 
 
@@ -68,11 +72,3 @@ def _size(domain: Domain) -> tuple[int, int]:
 
 def _times(count: int, size: tuple[int, int]) -> tuple[int, int]:
     return count * size[0], count * size[1]
-
-
-def _choices(parameter: Parameter, bounds: Bounds) -> int:
-    """How many values the parameter has at these bounds. Where two named domains are the same at the smallest bounds,
-    the larger one is taken: too many steps are a safe estimate."""
-    now = domains(bounds)
-    sizes = [now[name].size for name, domain in domains(SMALLEST).items() if domain == parameter.domain]
-    return max(sizes, default=parameter.domain.size)

@@ -12,13 +12,21 @@ from tidegauge.checker.spec.initial import INITIAL, initial_document, initial_fr
 from tidegauge.checker.spec.kafka_settings import canonical_rule
 from tidegauge.checker.spec.kafka_size import estimate
 from tidegauge.checker.spec.kafka_vocabulary import HELPERS, kafka_vocabulary
-from tidegauge.checker.spec.protocol_source import Vocabulary, option_of, require_use_for, unknown_code
+from tidegauge.checker.spec.protocol_source import Vocabulary, option_of, require_use_for, unknown_code, vocabulary_of
 from tidegauge.checker.spec.table import Table, blaming, shown
+from tidegauge.checker.spec.user_mechanisms import (
+    MECHANISMS,
+    UserMechanisms,
+    file_among,
+    user_mechanisms,
+    user_mechanisms_of,
+)
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
+from tidegauge.model.kafka.features import is_user_rule, user_file
 from tidegauge.model.kafka.initial import want_possible
 from tidegauge.model.kafka.truncation.policy import rephrase
-from tidegauge.model.kafka.variant import is_user_rule, named_variant, user_file
+from tidegauge.model.kafka.variant import named_variant
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
 
@@ -43,10 +51,11 @@ class KafkaSource:
     size: Bounds = field(default_factory=Bounds)
     folder: Path = Path()
     initial: Initial | None = None
+    mechanisms: UserMechanisms = field(default_factory=UserMechanisms)
 
     @property
     def features(self) -> dict[str, str]:
-        return differences(self.rules, named_variant(self.name))
+        return differences(self.rules, named_variant(self.name)) | self.mechanisms.changes
 
     @property
     def policy(self) -> Path | None:
@@ -69,32 +78,39 @@ class KafkaSource:
     @property
     def code(self) -> tuple[Path, ...]:
         policy = () if self.policy is None else (self.policy,)
-        return (*policy, *dict.fromkeys(self._own_rules.values()))
+        return (*policy, *dict.fromkeys(self._own_rules.values()), *self.mechanisms.paths)
 
     def bounds(self) -> dict[str, int]:
         return asdict(self.size)
 
     def used_bounds(self) -> dict[str, int]:
-        return {name: value for name, value in self.bounds().items() if name not in self.rules.unused_bounds}
+        unused = (*self.rules.unused_bounds, *(("losses",) if self._has_unlimited_losses else ()))
+        return {name: value for name, value in self.bounds().items() if name not in unused}
+
+    @property
+    def _has_unlimited_losses(self) -> bool:
+        return self.rules.takes_losses and is_user_rule(self.rules.crash) and self.size.losses == 0
 
     def document(self) -> dict[str, Any]:
         given = {} if self.initial is None else {INITIAL: initial_document(self.initial)}
-        return {VARIANT: self.name, FEATURES: asdict(self.rules), **given}
+        files = {MECHANISMS: list(self.mechanisms.files)} if self.mechanisms.files else {}
+        return {VARIANT: self.name, **files, FEATURES: {**asdict(self.rules), **self.mechanisms.chosen}, **given}
 
     def vocabulary(self) -> Vocabulary:
-        return kafka_vocabulary(self.variant)
+        # What a custom mechanism adds may depend on the bounds.
+        return vocabulary_of(self.protocol()) if self.mechanisms.paths else kafka_vocabulary(self.variant)
 
     def names(self) -> dict[str, Any]:
         return {**self.used_bounds(), **HELPERS}
 
     def protocol(self) -> Protocol:
         """Nothing of the size of bounds that are too large is made."""
-        problems = estimate(self.variant, self.size).problems
+        problems = estimate(self.variant, self.size, self.mechanisms).problems
         if problems:
             bounds = ", ".join(f"{name} {value}" for name, value in self.used_bounds().items())
             what = f"the bounds ({bounds}) are too large to be checked exhaustively: about {', '.join(problems)}"
             raise UsageError(what, instead="Choose smaller bounds")
-        return kafka(self.variant, self.size, self.initial)
+        return kafka(self.variant, self.size, self.initial, self.mechanisms.paths, self.mechanisms.chosen)
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> KafkaSource:
         known = self.bounds()
@@ -105,9 +121,27 @@ class KafkaSource:
         require_use_for([name for name in _useless(size, self.rules) if name in changes], self, owner)
         # A bound that was of use until a feature changed goes back to where it does no harm.
         harmless = {name: getattr(Bounds(), name) for name in self.rules.unused_bounds}
-        return replace(self, size=replace(size, **harmless))
+        changed = replace(self, size=replace(size, **harmless))
+        if changed._has_unlimited_losses and self.size.losses:
+            what = "losses=0 sets no limit on a custom crash rule"
+            raise UsageError(what, instead="Give 1 or more, or write a rule that keeps the log")
+        return changed
 
     def with_settings(self, changes: Mapping[str, str]) -> KafkaSource:
+        changed = self.with_features(changes)
+        rules, fenced = changed.rules, "leader-epoch"
+        is_loosened = rules.truncation_fencing not in (fenced, self.rules.truncation_fencing)
+        if is_loosened and rules.truncates == "on-fetch" and rules.fetch_fencing == fenced:
+            raise UsageError(
+                f"truncation_fencing={rules.truncation_fencing} has no effect with truncates=on-fetch",
+                key="truncation_fencing",
+                why="Followers send no OffsetsForLeaderEpoch requests",
+                instead="Set fetch_fencing=none, or truncates=by-asking",
+            )
+        return changed
+
+    def with_features(self, changes: Mapping[str, str]) -> KafkaSource:
+        """As `with_settings`, but accepts a choice that has no effect, as stored traces may have one."""
         for name in changes:
             if name in self.bounds():
                 raise UsageError(
@@ -119,7 +153,8 @@ class KafkaSource:
         stays = any(_is_own(rule) for name, rule in asdict(self.rules).items() if name not in changes)
         folder = self.folder if stays else Path()
         given = {name: _seen_from(folder, rule) for name, rule in changes.items()}
-        changed = replace(self, rules=self.rules.changed(given), folder=folder)
+        rules, mechanisms = self.mechanisms.setting(self.rules, given)
+        changed = replace(self, rules=rules, folder=folder, mechanisms=mechanisms)
         return changed.validated() if any(map(_is_own, given.values())) else changed
 
     def with_bounds_table(self, table: Table) -> KafkaSource:
@@ -146,10 +181,10 @@ class KafkaSource:
         return replace(self, name=nearest_safe)
 
     def safe_features(self) -> dict[str, str]:
-        return asdict(named_variant(self.name))
+        return {**asdict(named_variant(self.name)), **self.mechanisms.defaults}
 
     def validated(self) -> KafkaSource:
-        if self.code:
+        if self.code and not self.mechanisms.paths:  # mechanisms are staged for their vocabulary
             kafka(self.variant, REHEARSAL)
         return self
 
@@ -176,19 +211,22 @@ def kafka_source(top: Table) -> KafkaSource:
     name = top.text(VARIANT)
     if name not in NAMED_VARIANTS:
         raise top.error(f"there is no variant {shown(name)}", VARIANT, instead=nearest(name, NAMED_VARIANTS))
-    return KafkaSource(name, _rules(top, name), folder=_folder(top))
+    rules, mechanisms = _rules(top, name)
+    return KafkaSource(name, rules, folder=_folder(top), mechanisms=mechanisms)
 
 
-def _rules(top: Table, name: str) -> Variant:
-    table = top.table(FEATURES)
+def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
+    table, mechanisms = top.table(FEATURES), user_mechanisms(top)
     if table is None:
-        return named_variant(name)
+        return mechanisms.setting(named_variant(name), {})
     rules = {feature: canonical_rule(feature, rule) for feature, rule in table.values.items()}
     for feature, rule in rules.items():
         if not isinstance(rule, str):
             raise table.error(f"the feature {shown(feature)} is {shown(rule)}", feature, instead="Give a string")
+        if _is_own(rule) and table.folder(feature) != _folder(top):  # from an extended spec in another folder
+            rules[feature] = os.path.relpath(table.folder(feature) / rule, _folder(top))
     try:
-        return named_variant(name).changed(rules)
+        return mechanisms.setting(named_variant(name), rules)
     except UsageError as error:
         raise table.error(error.what, error.key, why=error.why, instead=error.instead) from error
 
@@ -236,24 +274,24 @@ def kafka_source_of(document: Mapping[str, Any], code: Sequence[Path], policy: P
     features = document.get(FEATURES)
     if not isinstance(features, dict):
         raise TraceError("features is no table of names and values")
-    blank = KafkaSource(name, named_variant(name))
-    return blank.with_settings(_with_files(features, code, policy))
+    blank = KafkaSource(name, named_variant(name), mechanisms=user_mechanisms_of(document, code))
+    return blank.with_features(_with_files(features, code, policy))
 
 
 def _with_files(features: dict[str, str], code: Sequence[Path], policy: Path | None) -> dict[str, str]:
     """The features of a trace with the user's own files as they are named now."""
-    known, given = {path.name: path for path in code}, dict(features)
+    given = dict(features)
     for feature, rule in features.items():
         if feature == TRUNCATION and _is_own(rule):
-            file = policy or known.get(Path(rule).name)
+            file = policy or file_among(code, rule)
             if file is None:
                 raise unknown_code(
                     "a model with a truncation policy", rule, ", or the file: --policy path/to/policy.py"
                 )
             given[feature] = str(file)
         elif _is_own(rule):
-            name, function = Path(user_file(rule)).name, rule.rpartition(":")[2]
-            if name not in known:
+            file, function = file_among(code, user_file(rule)), rule.rpartition(":")[2]
+            if file is None:
                 raise unknown_code("a model with a rule", rule)
-            given[feature] = f"{known[name]}:{function}"
+            given[feature] = f"{file}:{function}"
     return given

@@ -28,6 +28,7 @@ from tidegauge.checker.spec.toml_file import (
     load_document,
 )
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
+from tidegauge.checker.spec.user_mechanisms import MECHANISMS
 from tidegauge.checker.spec.user_protocol import PROTOCOL, named_source, user_source, user_source_of
 from tidegauge.model.errors import TraceError, UsageError
 from tidegauge.model.language.protocol import NO_DEADLOCK
@@ -40,6 +41,7 @@ KEYS: Final = (
         EXTENDS,
         "variant",
         PROTOCOL,
+        MECHANISMS,
         OWN_INVARIANTS,
         INVARIANTS,
         PROGRESS,

@@ -53,13 +53,14 @@ def load_mechanisms(paths: Iterable[Path]) -> list[CustomMechanism]:
     loaded, known = [], dict(SHIPPED_FEATURES)
     for path in paths:
         tree = parsed(path, _KIND)
+        mentions = [node for node in ast.walk(tree) if isinstance(node, ast.Name)]
+        _quote_domains(tree, {node.id for node in mentions if isinstance(node.ctx, ast.Store)})
         names = run(path, _KIND, tree)
         if not inspect.isfunction(names.get("install")):
             instead = "Write def install(model); tidegauge new NAME --mechanism writes an example"
             raise ModelError(
                 "the mechanism has no function install", where=SourceLocation(str(path), 0), instead=instead
             )
-        mentions = [node for node in ast.walk(tree) if isinstance(node, ast.Name)]
         _want_installed(path, names, {node.id for node in mentions if isinstance(node.ctx, ast.Load)})
         line = next((node.lineno for node in mentions if node.id == "FEATURES"), 0)
         features = _features(names.get("FEATURES", ()), known, SourceLocation(str(path), line))
@@ -79,6 +80,14 @@ def choices_of(variant: Variant, mechanisms: Iterable[CustomMechanism], settings
     for feature in features.values():
         feature.check(asdict(variant) | chosen)
     return chosen
+
+
+def _quote_domains(tree: ast.Module, assigned: set[str]) -> None:
+    """`replica: Replica` names the model's domain, as in shipped mechanisms, unless the file defines its own."""
+    domains = {"Replica", "Epoch", "Offset", "RecordId"} - assigned
+    for node in ast.walk(tree):
+        if isinstance(node, ast.arg) and isinstance(node.annotation, ast.Name) and node.annotation.id in domains:
+            node.annotation = ast.copy_location(ast.Constant(node.annotation.id), node.annotation)
 
 
 def _want_installed(path: Path, names: Mapping[str, Any], used: set[str]) -> None:

@@ -1,0 +1,124 @@
+"""A custom rule behaves like the shipped rule that it calls, whatever its name; what cannot apply is refused."""
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+
+from tidegauge import check
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import ModelError, UsageError
+from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
+from tidegauge.model.kafka.leader import STARTS
+from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.kafka.rules import MECHANISMS
+from tidegauge.model.language import protocol
+from tidegauge.model.language.marks import ActionFunction
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+BOUNDS = Bounds(replicas=2, log_size=1, records=1, epochs=3, crashes=2, min_insync=2, losses=1)
+MODULES = "tidegauge.model.kafka.mechanisms"
+
+
+def staged(base, bounds=BOUNDS, **features):
+    return kafka(NAMED_VARIANTS[base].changed(features), bounds)
+
+
+def rule(text):
+    Path("rule.py").write_text(text, encoding="utf-8")
+    return "rule.py:ours"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("base", "feature", "choice", "function"),
+    [
+        ("kraft/kafka-3", "election", "clean", "elections.from_isr"),
+        ("kraft/kafka-4", "election", "longest-log-of-all", "elections.from_longest_log_of_all"),
+        ("kraft/kafka-4", "restart", "leaves-isr-and-elr", "restarts.register_uncleanly"),
+        ("kraft/kip-966", "crash", "power", "crashes.lose_power"),
+    ],
+)
+def test_a_shipped_rule_under_another_name_reaches_the_same_states(base, feature, choice, function):
+    def explored(choice):
+        found = check(staged(base, **{feature: choice}).selecting(["NoAcknowledgedLoss", "LeaderInIsr"], []))
+        return found.states, found.depth, {name: len(trace) for name, trace in found.traces.items()}
+
+    module, name = function.split(".")
+    assert explored(rule(f"from {MODULES}.{module} import {name} as ours")) == explored(choice)
+
+
+def test_delayed_acknowledgement_never_replaces_a_custom_function():
+    head = f"from {MODULES} import Producer, always, nothing\nfrom {MODULES}.ledger import see\n"
+    staged("kraft/kip-966", acknowledges="by-offset", acks=rule(f"{head}ours = Producer(always, nothing, see)"))
+    with pytest.raises(UsageError) as raised:
+        staged("kraft/kip-966", acknowledges="by-offset", acks=rule(f"{head}ours = Producer(always, nothing, nothing)"))
+    assert raised.value.key == "acknowledges"
+
+
+def test_a_rule_that_nothing_calls_is_refused():
+    with pytest.raises(ModelError, match="truncation_fencing"):
+        staged("kraft/kip-966", truncation_fencing=rule("def ours(state, leader, epoch):\n    return False"))
+    with pytest.raises(UsageError) as raised:
+        load_spec("kraft/kip-966").changed(features={"truncation_fencing": "none"})
+    assert raised.value.key == "truncation_fencing"
+
+
+def test_diverging_fetches_are_counted_by_the_custom_rule():
+    ignoring = rule(f"from {MODULES} import Positions, nothing\nours = Positions(nothing, nothing)")
+    both = [staged("kraft/kip-966", positions=ignoring, diverging_fetch=each) for each in ("counted", "ignored")]
+    assert both[0].content_hash == both[1].content_hash
+
+
+def test_losses_limit_a_custom_crash():
+    crash = rule(f"from {MODULES}.crashes import lose_power as ours")
+    spec = load_spec("kraft/kip-966").changed(features={"crash": crash})
+    assert spec.used_bounds()["losses"] == 1
+    with pytest.raises(UsageError, match="losses"):
+        spec.changed(bounds={"losses": 0})
+
+
+def test_crash_and_restart_may_be_in_files_of_one_name_in_two_folders():
+    Path("base").mkdir()
+    Path("base/rule.py").write_text(f"from {MODULES}.crashes import crash as ours")
+    Path("base/base.toml").write_text('extends = "kraft/kip-966"\n[features]\ncrash = "rule.py:ours"')
+    restart = rule(f"from {MODULES}.restarts import register as ours")
+    Path("mine.toml").write_text(f'extends = "base/base.toml"\n[features]\nrestart = "{restart}"')
+    assert {"crash", "register"} <= set(load_spec("mine.toml").protocol().action_named)
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_a_released_rule_file_still_reaches_every_mechanism():
+    text = (
+        "from tidegauge.model.kafka import broker\nfrom tidegauge.model.kafka.stories import crash\nours = broker.crash"
+    )
+    features = {"fetch_answers": "may-be-late", "acknowledges": "by-offset"}
+    both = [
+        staged("kraft/kip-966", replace(BOUNDS, losses=0), crash=each, **features) for each in (rule(text), "process")
+    ]
+    assert both[0].selecting([]).content_hash == both[1].selecting([]).content_hash
+
+
+def test_a_custom_protocol_can_borrow_the_actions_without_hooks():
+    features = {"fetch_answers": "may-be-late", "acknowledges": "by-offset", "fetched_epoch": "not-when-idle"}
+    features |= {"restart": "as-stopped", "shutdown": "controlled", "flush": "background"}
+    model = assemble(NAMED_VARIANTS["kraft/kafka-4"].changed(features), BOUNDS)
+    borrowed = protocol(
+        "borrowed",
+        variables=model.state(),
+        actions=[part for part in model.parts if isinstance(part, ActionFunction)],
+        initial=STARTS["epoch-0-led"],
+        domains=model.domains,
+        mechanisms={name: each for name, each in model.rules.items() if name not in ("hooks", "initial")},
+    )
+    assert borrowed.content_hash == staged("kraft/kafka-4", **features).selecting([], []).content_hash
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("feature", MECHANISMS)
+def test_a_new_rule_passes_the_gate(feature):
+    assert tidegauge("new", "ours", "--rule", feature).code == 0
+    ended = tidegauge("gate", "ours")
+    assert ended.code == 0, ended.out
