@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker.certify.result import Certification, Claim, InductionCounterexample, Status
-from tidegauge.checker.files import readable
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
@@ -143,7 +143,7 @@ def _counterexample(found: InductionCounterexample, width: int) -> Iterator[Line
     yield from (*lanes.rows(1, margin), *_fitted(changes, width, margin), BLANK)
     yield from labelled("claim", " ".join(found.predicate.summary.split()), width)
     yield from labelled("fails for", reason.bindings_text, width)
-    yield from labelled("defined at", readable(str(found.predicate.place or "")), width)
+    yield from labelled("fails at", reason.where, width)
 
 
 def _advice(found: Certification, width: int) -> Iterator[Line]:
@@ -169,7 +169,9 @@ def check_command(found: Certification) -> str:
         return ""
     refuted = [each for each in found.invariants if each.trace]
     spec = found.search.spec if found.search and (refuted or not found.searchable) else found.spec
-    is_shipped = spec.path is not None and shipped_specs().get(spec.name) == spec.path
+    is_shipped = (
+        spec.name in shipped_specs() and shipped_specs()[spec.name].resolve() == Path(spec.path or "").resolve()
+    )
     words = ["tidegauge", "check", spec.name if is_shipped else str(spec.path)]
     written, is_custom = found.spec.written_source.bounds(), PROTOCOL in spec.model_document()
     for name, value in spec.used_bounds().items():

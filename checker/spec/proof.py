@@ -24,7 +24,7 @@ def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -
     if table is None:
         return None
     table.want_only(("bounds", INVARIANTS))
-    names = table.names(INVARIANTS, provable, "invariant, selected and expected to hold, named", list(provable))
+    names = table.names(INVARIANTS, provable, "provable invariant") if INVARIANTS in table.values else provable
     if not names:
         raise table.error(f"[{CERTIFY}] has no invariant to prove", instead="Select one that is expected to hold")
     bounds = table.table("bounds")
