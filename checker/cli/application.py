@@ -17,6 +17,7 @@ import click
 from click.exceptions import NoArgsIsHelpError
 
 from tidegauge.checker.limits import LimitReached, interrupt, room_for_depth
+from tidegauge.checker.text import one_line
 from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, UsageError, nearest
 
 NAME = "tidegauge"
@@ -196,7 +197,7 @@ def _usage(error: click.ClickException) -> int:
     if isinstance(error, NoArgsIsHelpError):
         return _shown(error.format_message(), error.exit_code)
     command = error.ctx.command_path if isinstance(error, click.UsageError) and error.ctx else NAME
-    message = error.format_message()
+    message = " ".join(error.format_message().split())
     stop = "" if message.endswith((".", "?", "?)")) else "."
     return _told(f"error: {message[:1].lower()}{message[1:]}{stop} See {command} --help.", error.exit_code)
 
@@ -214,11 +215,12 @@ def _internal(message: str) -> int:
     else:
         advice = f"Please report it, with the command line and the traceback that {DEBUG_VARIABLE}=1 shows."
     what = " ".join(message.split())
-    return _told(f"internal error: {what}\nThis is a bug in tidegauge. {advice}", ExitCode.INTERNAL_ERROR)
+    _told(f"internal error: {what}", ExitCode.INTERNAL_ERROR)
+    return _shown(f"This is a bug in tidegauge. {advice}", ExitCode.INTERNAL_ERROR)
 
 
 def _told(message: str, code: int) -> int:
-    return _shown(f"{NAME}: {message}", code)
+    return _shown(f"{NAME}: {one_line(message)}", code)
 
 
 def _shown(text: str, code: int) -> int:
