@@ -53,7 +53,7 @@ def processor_seconds() -> dict[int, tuple[float, bool]]:
 
 def measure(epochs: int, symmetry: str, workers: int, members: int) -> Measured:
     """Search in this process, or on a cluster that it starts."""
-    from tidegauge.checker.explore import cluster as shared
+    from tidegauge.checker.explore.cluster import coordinator as shared
     from tidegauge.checker.observer import SILENT, Clock
     from tidegauge.checker.options import Options
     from tidegauge.checker.search import gathered, searched, symmetry_report

@@ -31,9 +31,9 @@ if TYPE_CHECKING:  # z3, numba and llvmlite are loaded when they are needed, not
     from tidegauge.checker.compile.native import NativeProtocol
     from tidegauge.checker.compile.packing import Packing, Words
     from tidegauge.checker.explore.breadth_first import Exploration, Limits, NativeFunctions
-    from tidegauge.checker.explore.carrier import Carrier
-    from tidegauge.checker.explore.cluster import Cluster
-    from tidegauge.checker.explore.columns import Storage
+    from tidegauge.checker.explore.cluster.coordinator import Cluster
+    from tidegauge.checker.explore.cluster.proxy import ClusterProxy
+    from tidegauge.checker.explore.disk.columns import Storage
     from tidegauge.checker.prove.certificate import SymmetryCertificate
     from tidegauge.checker.prove.group import Group
     from tidegauge.checker.prove.prover import SymmetryReport
@@ -162,7 +162,7 @@ class Prepared:
         from tidegauge.checker.explore.breadth_first import explore
 
         if storage is None and cluster is None and options.scratch is not None:
-            from tidegauge.checker.explore.columns import Storage
+            from tidegauge.checker.explore.disk.columns import Storage
 
             storage = Storage(options.scratch)
         exploration = explore(
@@ -237,7 +237,7 @@ def searched(
     certificate: Certificate | None,
     options: Options,
     clock: Clock,
-    cluster: Carrier | None = None,
+    cluster: ClusterProxy | None = None,
     ends: Ends | None = None,
 ) -> Search:
     """Compile the protocol and search all of it, here or on a cluster; or until its witnesses are reached, if it
@@ -255,17 +255,17 @@ def searched(
 
 
 @contextmanager
-def gathered(options: Options, clock: Clock) -> Iterator[Carrier | None]:
+def gathered(options: Options, clock: Clock) -> Iterator[ClusterProxy | None]:
     """The cluster that the options name, if they name one. Raises `MissingError` if it cannot be had."""
     if options.cluster is None:
         yield None
         return
-    from tidegauge.checker.explore.carrier import carried
+    from tidegauge.checker.explore.cluster.proxy import carried
 
     with ExitStack() as stack:
         try:
             with clock.phase("connecting"):
-                cluster = stack.enter_context(carried("tidegauge.checker.explore.ray_cluster", options.cluster))
+                cluster = stack.enter_context(carried("tidegauge.checker.explore.cluster.ray_actors", options.cluster))
         except ImportError as error:
             what = f"a search on a cluster needs Ray, which cannot be loaded here ({error})"
             raise MissingError(what, instead="Install it: pip install ray") from error
@@ -273,15 +273,15 @@ def gathered(options: Options, clock: Clock) -> Iterator[Carrier | None]:
 
 
 def _recruited(
-    cluster: Carrier, prepared: Prepared, group: Group | None, identity: Mapping[str, str], options: Options
+    cluster: ClusterProxy, prepared: Prepared, group: Group | None, identity: Mapping[str, str], options: Options
 ) -> Callable[[], Cluster]:
     """Members for this search, to be had when they are wanted."""
     from tidegauge.checker.compile.native import portable
-    from tidegauge.checker.explore.recruits import Recruits
+    from tidegauge.checker.explore.cluster.member_config import MemberConfig
 
     protocol, folder = prepared.protocol, states_folder(options)
     return cluster.recruit(
-        Recruits(
+        MemberConfig(
             protocol=portable(protocol, prepared.packing, group),
             predicates=len(protocol.invariants) + len(protocol.witnesses),
             members=cluster.members,
@@ -315,8 +315,8 @@ def _identity(protocol: Protocol, certificate: Certificate | None) -> Mapping[st
 
 def _storage(folder: Path, identity: Mapping[str, str], options: Options) -> Storage:
     """Where the states of a search go. Raises `UsageError` if they cannot, or if what is there is of another search."""
-    from tidegauge.checker.explore.checkpoint import Checkpoint
-    from tidegauge.checker.explore.columns import Storage
+    from tidegauge.checker.explore.disk.checkpoint import Checkpoint
+    from tidegauge.checker.explore.disk.columns import Storage
 
     if folder == options.scratch:
         return Storage(folder)

@@ -26,7 +26,35 @@ MOVED: Final[dict[str, str]] = {
     # checker.cli
     # checker.compile
     # checker.explore
-    "checker.explore.written_loops": "checker.explore.loop_ir",
+    "checker.explore.arrays": "checker.explore.core.arrays",
+    "checker.explore.carrier": "checker.explore.cluster.proxy",
+    "checker.explore.checkpoint": "checker.explore.disk.checkpoint",
+    "checker.explore.cluster": "checker.explore.cluster.coordinator",
+    "checker.explore.columns": "checker.explore.disk.columns",
+    "checker.explore.covering": "checker.explore.core.coverage_counts",
+    "checker.explore.crew": "checker.explore.threads.pool",
+    "checker.explore.forecast": "checker.explore.core.forecast",
+    "checker.explore.intrinsics": "checker.explore.core.intrinsics",
+    "checker.explore.kernels": "checker.explore.core.kernels",
+    "checker.explore.levels": "checker.explore.threads.frontiers",
+    "checker.explore.link_kernels": "checker.explore.core.edge_kernels",
+    "checker.explore.links": "checker.explore.core.edges",
+    "checker.explore.marks": "checker.explore.disk.marks",
+    "checker.explore.member": "checker.explore.cluster.member",
+    "checker.explore.memory": "checker.explore.core.memory",
+    "checker.explore.numba_frontend": "checker.explore.core.numba_frontend",
+    "checker.explore.parcels": "checker.explore.cluster.messages",
+    "checker.explore.ray_cluster": "checker.explore.cluster.ray_actors",
+    "checker.explore.recruits": "checker.explore.cluster.member_config",
+    "checker.explore.round_kernels": "checker.explore.threads.round_kernels",
+    "checker.explore.search_loop": "checker.explore.core.search_loop",
+    "checker.explore.shard_kernels": "checker.explore.threads.shard_kernels",
+    "checker.explore.sharded_store": "checker.explore.threads.sharded_store",
+    "checker.explore.shards": "checker.explore.threads.shards",
+    "checker.explore.store": "checker.explore.core.visited",
+    "checker.explore.walk_kernels": "checker.explore.core.walk_kernels",
+    "checker.explore.walking": "checker.explore.core.random_walks",
+    "checker.explore.written_loops": "checker.explore.core.loop_ir",
     # checker.prove
     # checker.report
     # checker, other modules
@@ -40,6 +68,9 @@ RENAMED: Final[dict[str, str]] = {
     "checker.run:NOBODY": "checker.observer:SILENT",
     "checker.run:Watch": "checker.observer:Observer",
     # checker
+    "checker.explore.carrier:Carrier": "checker.explore.cluster.proxy:ClusterProxy",
+    "checker.explore.crew:Crew": "checker.explore.threads.pool:WorkerPool",
+    "checker.explore.recruits:Recruits": "checker.explore.cluster.member_config:MemberConfig",
     # model
     "model.kafka.kraft:RESTARTS": "model.kafka.mechanisms.restarts:REGISTRATIONS",
     "model.kafka.late_answers:ACTIONS": "model.kafka.deprecated:LATE_ACTIONS",

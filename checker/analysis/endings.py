@@ -94,7 +94,7 @@ class _Ways:
     def _levels(self) -> list[dict[Words, list[tuple[Words, int]]]]:
         """Of each level the states, with the states of the level before that they are reached from, and by which
         step."""
-        from tidegauge.checker.explore.store import successors
+        from tidegauge.checker.explore.core.visited import successors
 
         functions = replace(self.prepared.functions, canonical=0)
         starts = map(self._packed, self.prepared.protocol.initial)

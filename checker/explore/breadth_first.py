@@ -20,23 +20,22 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from itertools import pairwise
-from typing import TYPE_CHECKING, Any, Final, TypeAlias
+from typing import TYPE_CHECKING, Any, Final
 
 from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.explore.forecast import forecast
-from tidegauge.checker.explore.store import MOST_STATES, NativeFunctions, VisitedStore, Yielded
+from tidegauge.checker.explore.core.forecast import forecast
+from tidegauge.checker.explore.core.store import SharedStore, Store
+from tidegauge.checker.explore.core.visited import MOST_STATES, NativeFunctions, VisitedStore, Yielded
 from tidegauge.checker.limits import reason_of, resident_memory
 from tidegauge.checker.observer import Progress
 from tidegauge.checker.verdict import Stopped
 
 if TYPE_CHECKING:  # what only larger searches need is loaded when they do
-    from tidegauge.checker.explore.cluster import Cluster, ClusterStore
-    from tidegauge.checker.explore.columns import Storage
-    from tidegauge.checker.explore.sharded_store import ShardedStore
+    from tidegauge.checker.explore.cluster.coordinator import Cluster
+    from tidegauge.checker.explore.disk.columns import Storage
 
 __all__ = ["Exploration", "Fault", "FirstHit", "Limits", "NativeFunctions", "Progress", "Stopped", "explore"]
 
-Store: TypeAlias = "VisitedStore | ShardedStore | ClusterStore"
 
 WORTH_SHARING: Final = 2**17
 """States from which on several workers or files are worth it: to begin with them takes some hundredths of a second."""
@@ -159,9 +158,9 @@ def explore(
         raise ValueError(f"max_states must be at least 1, not {most_states}")
     if not 0 <= predicates <= 64 or stop_mask >> predicates:
         raise ValueError(f"stop_mask {stop_mask:#x} does not fit {predicates} predicates, of which there may be 64")
-    larger: Callable[[VisitedStore, Sequence[int]], ShardedStore | ClusterStore | None] | None = None
+    larger: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None = None
     if cluster is not None:
-        from tidegauge.checker.explore.cluster import ClusterStore
+        from tidegauge.checker.explore.cluster.coordinator import ClusterStore
 
         larger = partial(ClusterStore, functions, most_states=limits.max_states or sys.maxsize, gather=cluster)
     elif workers > 1 or storage is not None:
@@ -172,10 +171,10 @@ def explore(
     return _Search(store(), limits, stop_mask, enough, watch, ask, larger, worth_it).run(initial_states)
 
 
-def _sharded(*given: Any, storage: Storage | None, **settings: Any) -> ShardedStore | None:
+def _sharded(*given: Any, storage: Storage | None, **settings: Any) -> SharedStore | None:
     """Loaded once it is wanted: it brings threads and files along. None if one worker has to go on alone, as the system
     has no memory or no addresses for more."""
-    from tidegauge.checker.explore.sharded_store import ShardedStore
+    from tidegauge.checker.explore.threads.sharded_store import ShardedStore
 
     try:
         return ShardedStore(*given, storage=storage, **settings)
@@ -239,7 +238,7 @@ class _Search:
         enough: int,
         observer: _Watch,
         interrupted: Callable[[], bool],
-        larger: Callable[[VisitedStore, Sequence[int]], ShardedStore | ClusterStore | None] | None,
+        larger: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None,
         worth_it: int,
     ) -> None:
         self._store: Store = store

@@ -12,7 +12,7 @@ from typing import Final
 
 import numpy as np
 
-from tidegauge.checker.explore.links import Edges, mark_sources
+from tidegauge.checker.explore.core.edges import Edges, mark_sources
 from tidegauge.checker.progress.graph import Graph
 from tidegauge.checker.progress.stored import Marks, Some, StoredGraph
 

@@ -13,8 +13,8 @@ from functools import cached_property
 import numpy as np
 from numpy.typing import NDArray
 
-from tidegauge.checker.explore.links import Edges, chosen
-from tidegauge.checker.explore.search_loop import LinkLoop
+from tidegauge.checker.explore.core.edges import Edges, chosen
+from tidegauge.checker.explore.core.search_loop import LinkLoop
 from tidegauge.checker.progress.graph import Graph, Marks, Nodes
 from tidegauge.checker.progress.stored import Some, StoredGraph
 from tidegauge.model.language.expr import TRUE

@@ -17,9 +17,9 @@ from tidegauge.checker.compile.packing import Packing
 from tidegauge.checker.compile.predicates import LANES
 from tidegauge.checker.compile.truths import compile_truths
 from tidegauge.checker.explore.breadth_first import Exploration
-from tidegauge.checker.explore.links import Edges, edges_of
-from tidegauge.checker.explore.search_loop import LinkLoop, link_loop
-from tidegauge.checker.explore.store import VisitedStore
+from tidegauge.checker.explore.core.edges import Edges, edges_of
+from tidegauge.checker.explore.core.search_loop import LinkLoop, link_loop
+from tidegauge.checker.explore.core.visited import VisitedStore
 from tidegauge.model.language.expr import Expr
 
 #: For each state of a search, by its index, whether something holds.

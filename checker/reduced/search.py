@@ -19,7 +19,7 @@ from tidegauge.checker.verdict import Stopped
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker.explore.carrier import Carrier
+    from tidegauge.checker.explore.cluster.proxy import ClusterProxy
 
 PROVING: Final = "proving reductions"
 
@@ -54,7 +54,11 @@ def may_reduce(protocol: Protocol, options: Options) -> bool:
 
 
 def best_search(
-    protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock, cluster: Carrier | None
+    protocol: Protocol,
+    symmetry: SymmetryCertificate | None,
+    options: Options,
+    clock: Clock,
+    cluster: ClusterProxy | None,
 ) -> Search:
     """Search with reductions if the protocol has more than `options.reduce_above` states. Raises `CutShort`."""
 
@@ -93,7 +97,7 @@ def _ends_in_this_level(protocol: Protocol, settled: Mapping[str, Trace], option
 
 
 def search_reduced(
-    original: Protocol, reduced: Reduced, options: Options, clock: Clock, cluster: Carrier | None
+    original: Protocol, reduced: Reduced, options: Options, clock: Clock, cluster: ClusterProxy | None
 ) -> Search:
     """Stops where a search of the original would, and when the window of an unbounded search is full."""
     protocol, invariants = reduced.protocol, len(reduced.protocol.invariants)

@@ -18,7 +18,7 @@ from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker.explore.walking import Ground, Walked, Way
+    from tidegauge.checker.explore.core.random_walks import Ground, Walked, Way
     from tidegauge.checker.spec import Spec
 
 WALKS: Final = 100_000
@@ -69,7 +69,7 @@ def simulate(
 
 
 def _ground(prepared: Prepared, depth: int, seed: int, options: Options) -> Ground:
-    from tidegauge.checker.explore.walking import Ground
+    from tidegauge.checker.explore.core.random_walks import Ground
 
     protocol = prepared.protocol
     numbers = {action.name: number for number, action in enumerate(protocol.actions)}

@@ -30,7 +30,7 @@ from small_systems import (
 )
 
 from tidegauge.checker.cache import user_cache
-from tidegauge.checker.explore import breadth_first, memory, store
+from tidegauge.checker.explore import breadth_first
 from tidegauge.checker.explore.breadth_first import (
     Exploration,
     Fault,
@@ -41,8 +41,10 @@ from tidegauge.checker.explore.breadth_first import (
     Stopped,
     explore,
 )
-from tidegauge.checker.explore.search_loop import search_loop
-from tidegauge.checker.explore.store import VisitedStore
+from tidegauge.checker.explore.core import memory
+from tidegauge.checker.explore.core import visited as store
+from tidegauge.checker.explore.core.search_loop import search_loop
+from tidegauge.checker.explore.core.visited import VisitedStore
 from tidegauge.checker.limits import resident_memory
 
 ROOT = Path(__file__).parents[2]

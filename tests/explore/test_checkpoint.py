@@ -20,13 +20,15 @@ from search_findings import expected, findings
 from slow import every
 from small_systems import PlainSearch, System, counters
 
-from tidegauge.checker.explore import breadth_first, checkpoint, sharded_store
+from tidegauge.checker.explore import breadth_first
 from tidegauge.checker.explore.breadth_first import Limits, Progress, Stopped
-from tidegauge.checker.explore.checkpoint import Checkpoint
-from tidegauge.checker.explore.columns import Column
-from tidegauge.checker.explore.marks import Mark
-from tidegauge.checker.explore.sharded_store import ShardedStore
-from tidegauge.checker.explore.store import VisitedStore, Yielded
+from tidegauge.checker.explore.core.visited import VisitedStore, Yielded
+from tidegauge.checker.explore.disk import checkpoint
+from tidegauge.checker.explore.disk.checkpoint import Checkpoint
+from tidegauge.checker.explore.disk.columns import Column
+from tidegauge.checker.explore.disk.marks import Mark
+from tidegauge.checker.explore.threads import sharded_store
+from tidegauge.checker.explore.threads.sharded_store import ShardedStore
 from tidegauge.checker.limits import LimitReached
 from tidegauge.model.errors import UsageError
 

@@ -20,10 +20,12 @@ from hypothesis import strategies as st
 from local_cluster import LocalCluster
 from small_systems import PlainSearch, System, counters, faulty, keyed, necklaces, pancakes, scattered, still
 
-from tidegauge.checker.explore import breadth_first, checkpoint, cluster
+from tidegauge.checker.explore import breadth_first
 from tidegauge.checker.explore.breadth_first import Exploration, Limits, Stopped
-from tidegauge.checker.explore.cluster import ClusterStore, _dealt, _taken
-from tidegauge.checker.explore.columns import Column
+from tidegauge.checker.explore.cluster import coordinator as cluster
+from tidegauge.checker.explore.cluster.coordinator import ClusterStore, _dealt, _taken
+from tidegauge.checker.explore.disk import checkpoint
+from tidegauge.checker.explore.disk.columns import Column
 from tidegauge.model.errors import MissingError
 
 SYSTEMS: dict[str, Callable[[], System]] = {

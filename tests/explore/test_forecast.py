@@ -12,8 +12,8 @@ from small_systems import counters
 
 from tidegauge.checker.explore import breadth_first
 from tidegauge.checker.explore.breadth_first import Limits, Progress
-from tidegauge.checker.explore.columns import Storage
-from tidegauge.checker.explore.forecast import EARLY, Disk, expected_states, forecast
+from tidegauge.checker.explore.core.forecast import EARLY, Disk, expected_states, forecast
+from tidegauge.checker.explore.disk.columns import Storage
 from tidegauge.checker.observer import Forecast
 from tidegauge.checker.report.console import ProgressLine
 

@@ -22,7 +22,8 @@ import pytest
 from command_line import LARGE, CommandExit, driven, elsewhere, started, tidegauge, without_progress
 from outcomes import timeless
 
-from tidegauge.checker.explore import breadth_first, cluster
+from tidegauge.checker.explore import breadth_first
+from tidegauge.checker.explore.cluster import coordinator as cluster
 from tidegauge.checker.observer import Observer, Progress
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
@@ -36,7 +37,8 @@ PASSWORD = secrets.token_hex(32)
 
 #: A small search is shared too, in many rounds, with a mark for every level.
 AS_IF_LARGE = """
-from tidegauge.checker.explore import breadth_first, cluster
+from tidegauge.checker.explore import breadth_first
+from tidegauge.checker.explore.cluster import coordinator as cluster
 breadth_first.WORTH_SENDING, cluster.ROUND = 1_000, 5_000
 cluster.MARK_SECONDS, cluster.MARK_SHARE = 0, float("inf")
 """

@@ -12,7 +12,8 @@ from hypothesis import strategies as st
 from outcomes import timeless
 from strategies import protocols
 
-from tidegauge.checker.explore import breadth_first, reference, sharded_store
+from tidegauge.checker.explore import breadth_first, reference
+from tidegauge.checker.explore.threads import sharded_store
 from tidegauge.checker.observer import SILENT, Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove.group import Group

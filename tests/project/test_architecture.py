@@ -28,15 +28,15 @@ DOORS: dict[str, tuple[str, ...]] = {
     "javaproperties": ("checker.brokers.configuration",),
     "jinja2": ("checker.export.template",),
     "crc32c": ("checker.brokers.disk.checksums",),
-    "llvmlite": ("checker.compile.*", "checker.explore.numba_frontend", "checker.explore.intrinsics"),
+    "llvmlite": ("checker.compile.*", "checker.explore.core.numba_frontend", "checker.explore.core.intrinsics"),
     "networkx": ("checker.export.graph",),
-    "numba": ("checker.explore.numba_frontend", "checker.explore.intrinsics"),
+    "numba": ("checker.explore.core.numba_frontend", "checker.explore.core.intrinsics"),
     "numpy": ("checker.compile.*", "checker.explore.*", "checker.progress.*"),
     "pydot": ("checker.export.graph",),
     "pysat": ("checker.prove.sat",),
     "pysolvers": ("checker.prove.sat",),
     "pytest": ("checker.pytest_plugin",),
-    "ray": ("checker.explore.ray_cluster",),
+    "ray": ("checker.explore.cluster.ray_actors",),
     "rich": ("checker.report.console",),
     "scipy": ("checker.progress.components",),
     "z3": ("checker.prove.smt",),
@@ -60,7 +60,7 @@ def fits(entry: str, module: str) -> bool:
 
 
 def room(module: str) -> str:
-    """`tidegauge.checker.explore.store` is in `checker/explore`, `tidegauge.model.errors` is a room of its own."""
+    """`tidegauge.checker.explore.core.visited` is in `checker/explore`, `tidegauge.model.errors` is a room of its own."""
     return "/".join(module.split(".")[1:3])
 
 
@@ -104,7 +104,7 @@ def late():
 """
     path = tmp_path / "smt.py"
     path.write_text(source, encoding="utf-8")
-    ours = ("tidegauge.checker.compile.packing", "tidegauge.checker.explore.store", "tidegauge.model.errors")
+    ours = ("tidegauge.checker.compile.packing", "tidegauge.checker.explore.core.visited", "tidegauge.model.errors")
     known = dict.fromkeys(ours, path)
     targets = {found.target for found in module_imports("tidegauge.checker.compile.smt", path, known)}
     assert targets == {"typing", "z3", *known}

@@ -28,7 +28,8 @@ from tidegauge.checker.cache import NO_CACHE
 from tidegauge.checker.compile.coverage import compile_coverage
 from tidegauge.checker.compile.packing import Packing
 from tidegauge.checker.coverage import Coverage, counters_of, coverage_of, guards_of
-from tidegauge.checker.explore import covering, reference
+from tidegauge.checker.explore import reference
+from tidegauge.checker.explore.core import coverage_counts as covering
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome

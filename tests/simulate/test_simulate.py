@@ -21,7 +21,7 @@ from syrupy.assertion import SnapshotAssertion
 from toy_flags import finish, flags, pass_on, raise_flag, repeat
 from written_twice import Twice, conditions, written_twice
 
-from tidegauge.checker.explore import walking
+from tidegauge.checker.explore.core import random_walks as walking
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol

@@ -220,7 +220,7 @@ def test_what_is_violated() -> None:
 
 def test_a_ctrl_c_ends_the_tests_and_fails_none(monkeypatch: pytest.MonkeyPatch) -> None:
     """The search itself ends in good order, so that somebody has to pass it on."""
-    monkeypatch.setattr("tidegauge.checker.explore.store.VisitedStore.advance", _interrupted)
+    monkeypatch.setattr("tidegauge.checker.explore.core.visited.VisitedStore.advance", _interrupted)
     with pytest.raises(KeyboardInterrupt):
         assert_holds("published/kip-320", **SMALL)
 

@@ -10,8 +10,8 @@ from small_systems import (
 )
 
 from tidegauge.checker.explore.breadth_first import Exploration
-from tidegauge.checker.explore.sharded_store import ShardedStore
-from tidegauge.checker.explore.store import VisitedStore
+from tidegauge.checker.explore.core.visited import VisitedStore
+from tidegauge.checker.explore.threads.sharded_store import ShardedStore
 
 
 def findings(found: Exploration) -> tuple[Any, ...]:

@@ -24,10 +24,10 @@ from typing import Any, Final, Protocol, TypeAlias
 import numpy as np
 from numpy.typing import NDArray
 
-from tidegauge.checker.explore.checkpoint import MARK_SECONDS, MARK_SHARE
-from tidegauge.checker.explore.member import ROUNDS
-from tidegauge.checker.explore.parcels import Arranged, Pieces
-from tidegauge.checker.explore.store import NativeFunctions, VisitedStore, Yielded, successors
+from tidegauge.checker.explore.cluster.member import ROUNDS
+from tidegauge.checker.explore.cluster.messages import Arranged, Pieces
+from tidegauge.checker.explore.core.visited import NativeFunctions, VisitedStore, Yielded, successors
+from tidegauge.checker.explore.disk.checkpoint import MARK_SECONDS, MARK_SHARE
 from tidegauge.model.errors import MissingError
 
 ROUND: Final = 2**19

@@ -14,8 +14,8 @@ from typing import Any, Final
 
 import numpy as np
 
-from tidegauge.checker.explore.arrays import COUNT, CURSOR, FAULTY, NO_PARENT, Batch
-from tidegauge.checker.explore.intrinsics import (
+from tidegauge.checker.explore.core.arrays import COUNT, CURSOR, FAULTY, NO_PARENT, Batch
+from tidegauge.checker.explore.core.intrinsics import (
     call_expand,
     prefetch,
     prefetch_to_write,
@@ -26,7 +26,7 @@ from tidegauge.checker.explore.intrinsics import (
     write_16,
     write_32,
 )
-from tidegauge.checker.explore.kernels import (
+from tidegauge.checker.explore.core.kernels import (
     _EMPTY,
     _HALF,
     _INDEX,
@@ -42,7 +42,7 @@ from tidegauge.checker.explore.kernels import (
     _keep_new,
     _seen_recently,
 )
-from tidegauge.checker.explore.numba_frontend import kernel, part
+from tidegauge.checker.explore.core.numba_frontend import kernel, part
 
 _LAST_OF_ALL: Final = np.uint32(NO_PARENT)
 # Where an origin has the step and the shard, above the parent.

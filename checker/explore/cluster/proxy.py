@@ -1,13 +1,13 @@
 """A cluster whose engine lives in a process of its own.
 
 Engines take a process over: they print, they say what signals do, and Ray ends the process, without a word and with the
-exit code of a violation, if its own processes die. So whoever leads a search talks to a carrier, and the engine is
+exit code of a violation, if its own processes die. So whoever leads a search talks to a proxy, and the engine is
 there:
 
-    leader:   (3, "exchange", …)    ->  carrier:   the engine's references are kept under that number
-    leader:   (4, "barrier", 3, …)  ->  carrier:   Reply(what the members said)
+    leader:   (3, "exchange", …)    ->  proxy:   the engine's references are kept under that number
+    leader:   (4, "barrier", 3, …)  ->  proxy:   Reply(what the members said)
 
-Only what has a result is answered. A carrier whose leader is gone, however that was, tidies up and ends.
+Only what has a result is answered. A proxy whose leader is gone, however that was, tidies up and ends.
 """
 
 from __future__ import annotations
@@ -25,8 +25,8 @@ from contextlib import contextmanager, suppress
 from multiprocessing.connection import Connection, Pipe
 from typing import Any, Final, NamedTuple, Protocol
 
-from tidegauge.checker.explore.cluster import Cluster, Parcels
-from tidegauge.checker.explore.recruits import Recruits
+from tidegauge.checker.explore.cluster.coordinator import Cluster, Parcels
+from tidegauge.checker.explore.cluster.member_config import MemberConfig
 from tidegauge.model.errors import MissingError
 
 UNANSWERED: Final = ("recruit", "exchange", "ask")
@@ -44,14 +44,14 @@ class Reply(NamedTuple):
 class Engine(Cluster, Protocol):
     """A cluster that can be had for one search after the other."""
 
-    def recruit(self, recruits: Recruits) -> None:
+    def recruit(self, recruits: MemberConfig) -> None:
         """Have members for a search, who get ready while somebody else begins it."""
 
     def join(self) -> None:
         """Wait until they are."""
 
 
-class Carrier:
+class ClusterProxy:
     """A cluster, seen from whoever leads a search on it; see `Cluster`. It is a thread that talks: what the keyboard or
     a limit interrupts is the waiting, and never a word."""
 
@@ -60,11 +60,11 @@ class Carrier:
         self._talking = ThreadPoolExecutor(1)
         self.members, self.threads = self._talking.submit(self._reply).result()
 
-    def recruit(self, recruits: Recruits) -> Callable[[], Carrier]:
+    def recruit(self, recruits: MemberConfig) -> Callable[[], ClusterProxy]:
         """Have members for a search; to be called when they are wanted."""
         self._tell("recruit", recruits)
 
-        def joined() -> Carrier:
+        def joined() -> ClusterProxy:
             self._ask("join")
             return self
 
@@ -79,7 +79,7 @@ class Carrier:
         return self._tell("ask", part, given, parcels)
 
     def barrier(self, results: Parcels, seconds: float | None = None) -> list[Any] | None:
-        """See `Cluster`. The carrier never waits for long: it would not see that nobody is there any more."""
+        """See `Cluster`. The proxy never waits for long: it would not see that nobody is there any more."""
         while True:
             found: list[Any] | None = self._ask("barrier", results, LOOK_UP_SECONDS if seconds is None else seconds)
             if found is not None or seconds is not None:
@@ -114,7 +114,7 @@ class Carrier:
 
 
 @contextmanager
-def carried(engine: str, where: str) -> Iterator[Carrier]:
+def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
     """A cluster as long as this lasts. `engine` is a module with a function `serve`, which gets a connection and
     `where`.
 
@@ -134,7 +134,7 @@ def carried(engine: str, where: str) -> Iterator[Carrier]:
     )
     theirs.close()
     try:
-        yield Carrier(ours)
+        yield ClusterProxy(ours)
     finally:
         with socket.socket(fileno=ours.fileno()) as line:  # a thread may be listening still
             line.shutdown(socket.SHUT_RDWR)
@@ -145,7 +145,7 @@ def carried(engine: str, where: str) -> Iterator[Carrier]:
 
 
 def begin() -> None:
-    """In the carrier's process."""
+    """In the proxy's process."""
     engine, where, file = sys.argv[1:]
     connection = Connection(int(file))
     with suppress(EOFError, ConnectionError):  # the leader is gone

@@ -26,13 +26,13 @@ import numpy as np
 from numpy.typing import NDArray
 
 from tidegauge.checker.cache import Cache
-from tidegauge.checker.explore.arrays import INDEX, STEP, WORD, Bucket, Functions, Rows
-from tidegauge.checker.explore.checkpoint import Checkpoint
-from tidegauge.checker.explore.columns import Column
-from tidegauge.checker.explore.marks import Mark
-from tidegauge.checker.explore.parcels import Answer, Answers, Arranged, Cut, Parcel, Part, Pieces, in_order
-from tidegauge.checker.explore.shards import Shard, Worker
-from tidegauge.checker.explore.store import NativeFunctions, SideBySide, addresses_of, successors
+from tidegauge.checker.explore.cluster.messages import Answer, Answers, Arranged, Cut, Parcel, Part, Pieces, in_order
+from tidegauge.checker.explore.core.arrays import INDEX, STEP, WORD, Bucket, Functions, Rows
+from tidegauge.checker.explore.core.visited import NativeFunctions, SideBySide, addresses_of, successors
+from tidegauge.checker.explore.disk.checkpoint import Checkpoint
+from tidegauge.checker.explore.disk.columns import Column
+from tidegauge.checker.explore.disk.marks import Mark
+from tidegauge.checker.explore.threads.shards import Shard, Worker
 from tidegauge.checker.limits import resident_memory
 
 ROUNDS: Final = 3

@@ -12,9 +12,9 @@ from typing import Final
 
 from tidegauge.checker.cache import NO_CACHE, source_hash, user_cache
 from tidegauge.checker.compile.native import PortableProtocol
-from tidegauge.checker.explore.checkpoint import Checkpoint
-from tidegauge.checker.explore.member import Member, Task
-from tidegauge.checker.explore.store import NativeFunctions
+from tidegauge.checker.explore.cluster.member import Member, Task
+from tidegauge.checker.explore.core.visited import NativeFunctions
+from tidegauge.checker.explore.disk.checkpoint import Checkpoint
 from tidegauge.checker.limits import most_memory
 from tidegauge.model.errors import UsageError
 
@@ -23,7 +23,7 @@ PATIENCE_SECONDS: Final = 20.0
 
 
 @dataclass(frozen=True, slots=True)
-class Recruits:
+class MemberConfig:
     """`members` of so many `threads` each, to search for so many `predicates`.
 
     They keep their files below `folder`, a path on each one's own machine, or in a folder for passing things if there

@@ -17,10 +17,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.explore import arrays
-from tidegauge.checker.explore.arrays import addresses
-from tidegauge.checker.explore.search_loop import LinkLoop, link_loop
-from tidegauge.checker.explore.store import BATCH, VisitedStore, empty_batch
+from tidegauge.checker.explore.core import arrays
+from tidegauge.checker.explore.core.arrays import addresses
+from tidegauge.checker.explore.core.search_loop import LinkLoop, link_loop
+from tidegauge.checker.explore.core.visited import BATCH, VisitedStore, empty_batch
 
 SLICE: Final = 2**17
 """Sources that are linked in one go: some ten milliseconds, so that a Ctrl-C is heard."""

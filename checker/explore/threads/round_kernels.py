@@ -14,12 +14,12 @@ from typing import Any, Final
 
 import numpy as np
 
-from tidegauge.checker.explore import arrays
-from tidegauge.checker.explore.arrays import Bucket, Counters, Outbox, Pieces, Round, Rows, Table
-from tidegauge.checker.explore.intrinsics import lock, read, unlock, write
-from tidegauge.checker.explore.kernels import _EMPTY, _ONE, examples, move
-from tidegauge.checker.explore.numba_frontend import kernel, part, text_of
-from tidegauge.checker.explore.shard_kernels import arrange, expand, index, insert, note_origins
+from tidegauge.checker.explore.core import arrays
+from tidegauge.checker.explore.core.arrays import Bucket, Counters, Outbox, Pieces, Round, Rows, Table
+from tidegauge.checker.explore.core.intrinsics import lock, read, unlock, write
+from tidegauge.checker.explore.core.kernels import _EMPTY, _ONE, examples, move
+from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
+from tidegauge.checker.explore.threads.shard_kernels import arrange, expand, index, insert, note_origins
 
 _PATIENCE: Final = 100
 """How often a thread looks for something to do before it lets the system run another one."""

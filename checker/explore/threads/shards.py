@@ -14,10 +14,10 @@ The search goes on in *rounds*. A round takes the next states of the frontier, i
     arrange    append its new states to the next frontier, in the order in which they were generated
 
 So the order of the pieces is the order of generation, the first of equal successors is the one that is kept, and all
-states, origins and counts are those that one worker alone finds (`store.py`), whatever the number of workers or shards.
+states, origins and counts are those that one worker alone finds (`visited.py`), whatever the number of workers or shards.
 
-The threads of one process do what can be done next, piece by piece (`crew.py`). Between machines each of the three is
-done for a whole round, and the next one begins when parcels have arrived (`cluster.py`).
+The threads of one process do what can be done next, piece by piece (`pool.py`). Between machines each of the three is
+done for a whole round, and the next one begins when parcels have arrived (`coordinator.py`).
 """
 
 from __future__ import annotations
@@ -28,12 +28,11 @@ from itertools import accumulate
 from typing import TYPE_CHECKING
 
 from tidegauge.checker.cache import Cache
-from tidegauge.checker.explore import arrays
-from tidegauge.checker.explore.arrays import INDEX, WORD, Bucket, Functions, Outbox, Rows, addresses, leaves
-from tidegauge.checker.explore.columns import Column
-from tidegauge.checker.explore.memory import reserved
-from tidegauge.checker.explore.search_loop import shard_loop
-from tidegauge.checker.explore.store import (
+from tidegauge.checker.explore.core import arrays
+from tidegauge.checker.explore.core.arrays import INDEX, WORD, Bucket, Functions, Outbox, Rows, addresses, leaves
+from tidegauge.checker.explore.core.memory import reserved
+from tidegauge.checker.explore.core.search_loop import shard_loop
+from tidegauge.checker.explore.core.visited import (
     BATCH,
     NativeFunctions,
     SideBySide,
@@ -44,6 +43,7 @@ from tidegauge.checker.explore.store import (
     forget_recent,
     slots_for,
 )
+from tidegauge.checker.explore.disk.columns import Column
 
 if TYPE_CHECKING:  # see `arrays.addresses`
     import numpy as np

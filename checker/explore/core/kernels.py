@@ -1,6 +1,6 @@
 """The loops that must be fast.
 
-The kernels know nothing of levels, limits or memory: they fill arrays that `store.py` owns, and return when somebody
+The kernels know nothing of levels, limits or memory: they fill arrays that `visited.py` owns, and return when somebody
 else has to act. They are given the arrays' addresses: numba then has no arrays to take apart, and needs half the time.
 What `functions`, `table`, `rows`, `batch` and `tally` are made of is told in `arrays.py`. This file is imported only if
 there is no machine code of it in the cache (`search_loop.py`), as it brings numba with it.
@@ -31,7 +31,7 @@ from typing import Any, Final
 
 import numpy as np
 
-from tidegauge.checker.explore.arrays import (
+from tidegauge.checker.explore.core.arrays import (
     COUNT,
     CROWDED,
     CURSOR,
@@ -48,7 +48,7 @@ from tidegauge.checker.explore.arrays import (
     Rows,
     Table,
 )
-from tidegauge.checker.explore.intrinsics import (
+from tidegauge.checker.explore.core.intrinsics import (
     call_canonical,
     call_expand,
     call_violated,
@@ -62,7 +62,7 @@ from tidegauge.checker.explore.intrinsics import (
     write_16,
     write_32,
 )
-from tidegauge.checker.explore.numba_frontend import kernel, part, text_of
+from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
 
 # Typed, because numba, like numpy, makes a float of an unsigned and a signed integer.
 _EMPTY: Final = np.uint64(0)

@@ -16,10 +16,10 @@ from typing import Final
 import numpy as np
 
 from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.explore import arrays
-from tidegauge.checker.explore.arrays import AT_FAULT, BEFORE, ENDED, GONE, START, Track, Walks, addresses
-from tidegauge.checker.explore.search_loop import walk_loop
-from tidegauge.checker.explore.store import NativeFunctions, addresses_of
+from tidegauge.checker.explore.core import arrays
+from tidegauge.checker.explore.core.arrays import AT_FAULT, BEFORE, ENDED, GONE, START, Track, Walks, addresses
+from tidegauge.checker.explore.core.search_loop import walk_loop
+from tidegauge.checker.explore.core.visited import NativeFunctions, addresses_of
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.verdict import Stopped
 

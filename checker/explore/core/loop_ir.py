@@ -11,10 +11,10 @@ from tidegauge.checker.compile.toolchain import simplified
 
 #: The module that defines each loop.
 MODULES: Final = {
-    "kernels": "tidegauge.checker.explore.kernels",
-    "link_kernels": "tidegauge.checker.explore.link_kernels",
-    "round_kernels": "tidegauge.checker.explore.round_kernels",
-    "walk_kernels": "tidegauge.checker.explore.walk_kernels",
+    "kernels": "tidegauge.checker.explore.core.kernels",
+    "link_kernels": "tidegauge.checker.explore.core.edge_kernels",
+    "round_kernels": "tidegauge.checker.explore.threads.round_kernels",
+    "walk_kernels": "tidegauge.checker.explore.core.walk_kernels",
 }
 
 

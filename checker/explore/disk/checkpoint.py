@@ -23,9 +23,9 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker.explore.arrays import Kind
-from tidegauge.checker.explore.columns import Column, Storage
-from tidegauge.checker.explore.marks import Mark
+from tidegauge.checker.explore.core.arrays import Kind
+from tidegauge.checker.explore.disk.columns import Column, Storage
+from tidegauge.checker.explore.disk.marks import Mark
 from tidegauge.checker.files import write_text
 from tidegauge.model.errors import UsageError
 

@@ -25,7 +25,7 @@ from numba.core.compiler_lock import global_compiler_lock
 from numba.core.compiler_machinery import PassManager
 from numba.extending import intrinsic as numba_intrinsic
 
-from tidegauge.checker.explore.arrays import leaves
+from tidegauge.checker.explore.core.arrays import leaves
 
 _WORD: Final = ir.IntType(64)
 

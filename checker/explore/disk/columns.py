@@ -9,9 +9,9 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
-from tidegauge.checker.explore.arrays import INDEX, Kind
-from tidegauge.checker.explore.marks import Mark
-from tidegauge.checker.explore.memory import address_of, advise, give_back, memory_of_machine, reserve
+from tidegauge.checker.explore.core.arrays import INDEX, Kind
+from tidegauge.checker.explore.core.memory import address_of, advise, give_back, memory_of_machine, reserve
+from tidegauge.checker.explore.disk.marks import Mark
 from tidegauge.model.errors import UsageError
 
 if TYPE_CHECKING:  # see `arrays.addresses`

@@ -28,10 +28,10 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Final, TypeAlias, TypeVar
 
 from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.explore import arrays
-from tidegauge.checker.explore.arrays import INDEX, STEP, WORD, Batch, Counters, Functions, Rows, Table, addresses
-from tidegauge.checker.explore.memory import give_back, memory_of_machine, reserve, reserved
-from tidegauge.checker.explore.search_loop import SearchLoop, search_loop
+from tidegauge.checker.explore.core import arrays
+from tidegauge.checker.explore.core.arrays import INDEX, STEP, WORD, Batch, Counters, Functions, Rows, Table, addresses
+from tidegauge.checker.explore.core.memory import give_back, memory_of_machine, reserve, reserved
+from tidegauge.checker.explore.core.search_loop import SearchLoop, search_loop
 
 if TYPE_CHECKING:  # see `arrays.addresses`
     import numpy as np

@@ -11,9 +11,18 @@ from typing import Any, Final
 
 import numpy as np
 
-from tidegauge.checker.explore.arrays import Choice, Links, Ways
-from tidegauge.checker.explore.intrinsics import call_expand, memory, read, read_16, read_32, write, write_16, write_32
-from tidegauge.checker.explore.kernels import (
+from tidegauge.checker.explore.core.arrays import Choice, Links, Ways
+from tidegauge.checker.explore.core.intrinsics import (
+    call_expand,
+    memory,
+    read,
+    read_16,
+    read_32,
+    write,
+    write_16,
+    write_32,
+)
+from tidegauge.checker.explore.core.kernels import (
     _EMPTY,
     _INDEX,
     _NONE,
@@ -26,7 +35,7 @@ from tidegauge.checker.explore.kernels import (
     _prefetch_rows,
     examples,
 )
-from tidegauge.checker.explore.numba_frontend import kernel, part, text_of
+from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
 
 _EIGHT: Final = 8  # bytes of a word
 _read_8, _write_8 = memory(8)

@@ -12,8 +12,8 @@ from typing import TypeVar
 
 from tidegauge.checker.cache import Cache, code_hash, key_of, version_of
 from tidegauge.checker.compile.toolchain import LoadedObject, compile_object, load_object, machine
-from tidegauge.checker.explore.arrays import leaves
-from tidegauge.checker.explore.loop_ir import MODULES, loop_ir
+from tidegauge.checker.explore.core.arrays import leaves
+from tidegauge.checker.explore.core.loop_ir import MODULES, loop_ir
 
 CACHE_KIND = "loop"
 
@@ -50,7 +50,7 @@ class ShardLoop:
 
 @dataclass(frozen=True, slots=True)
 class LinkLoop:
-    """The kernels that find edges again, choose among them, and look along them; see `link_kernels.py`. Callable as
+    """The kernels that find edges again, choose among them, and look along them; see `edge_kernels.py`. Callable as
     long as this object lives."""
 
     find_edges: Callable[..., int]

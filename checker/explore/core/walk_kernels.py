@@ -12,10 +12,10 @@ from typing import Any, Final
 
 import numpy as np
 
-from tidegauge.checker.explore.arrays import AT_FAULT, BEFORE, ENDED, GONE, START, Track, Walks
-from tidegauge.checker.explore.intrinsics import call_expand, call_violated, lowest, read, read_16, write, write_16
-from tidegauge.checker.explore.kernels import _EMPTY, _HALF, _INDEX, _ONE, _copy, examples
-from tidegauge.checker.explore.numba_frontend import kernel, part, text_of
+from tidegauge.checker.explore.core.arrays import AT_FAULT, BEFORE, ENDED, GONE, START, Track, Walks
+from tidegauge.checker.explore.core.intrinsics import call_expand, call_violated, lowest, read, read_16, write, write_16
+from tidegauge.checker.explore.core.kernels import _EMPTY, _HALF, _INDEX, _ONE, _copy, examples
+from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
 
 # splitmix64 (Steele, Lea and Flood: Fast Splittable Pseudorandom Number Generators, 2014).
 _NEXT: Final = np.uint64(0x9E3779B97F4A7C15)

@@ -14,14 +14,9 @@ from functools import partial
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.explore.arrays import INDEX, STEP, WORD, Rows, addresses
-from tidegauge.checker.explore.columns import Storage
-from tidegauge.checker.explore.crew import SLOTS, Crew, Done
-from tidegauge.checker.explore.forecast import Disk
-from tidegauge.checker.explore.levels import Levels, LevelsInColumns, LevelsInShard
-from tidegauge.checker.explore.marks import Mark
-from tidegauge.checker.explore.shards import Shard, Shards, Worker, outbox_bytes
-from tidegauge.checker.explore.store import (
+from tidegauge.checker.explore.core.arrays import INDEX, STEP, WORD, Rows, addresses
+from tidegauge.checker.explore.core.forecast import Disk
+from tidegauge.checker.explore.core.visited import (
     MOST_STATES,
     NativeFunctions,
     SideBySide,
@@ -31,6 +26,11 @@ from tidegauge.checker.explore.store import (
     frozen,
     successors,
 )
+from tidegauge.checker.explore.disk.columns import Storage
+from tidegauge.checker.explore.disk.marks import Mark
+from tidegauge.checker.explore.threads.frontiers import Levels, LevelsInColumns, LevelsInShard
+from tidegauge.checker.explore.threads.pool import SLOTS, Done, WorkerPool
+from tidegauge.checker.explore.threads.shards import Shard, Shards, Worker, outbox_bytes
 from tidegauge.checker.limits import resident_memory
 
 if TYPE_CHECKING:  # see `arrays.addresses`
@@ -95,7 +95,7 @@ class ShardedStore:
         self._parents, self._steps = storage.column("parents", INDEX), storage.column("steps", STEP)
         self._initial = [visited.state(number) for number in range(levels[1] if len(levels) > 1 else len(visited))]
         self._threads = threads
-        self._hire(ROUND, max(4, min(PIECES, BUCKETS // len(kept))))
+        self._start_pool(ROUND, max(4, min(PIECES, BUCKETS // len(kept))))
         self._others: int | None = None  # what else was in memory when that got short
         self._warm = [self._shards.kept] * 2  # how many states each shard had at the start of the last two levels
         at = storage.last or self._taken_over(visited, tuple(levels))
@@ -105,15 +105,15 @@ class ShardedStore:
         self._at = at
         self.capacity = max(self.capacity, at.states)  # of what an earlier search has kept none is given up
 
-    def _hire(self, most: int, pieces: int) -> None:
-        """Have a crew for rounds in which each thread generates so many successors, in so many pieces."""
+    def _start_pool(self, most: int, pieces: int) -> None:
+        """Have a pool for rounds in which each thread generates so many successors, in so many pieces."""
         shards = len(self._shards.each)
-        self._crew = Crew(self._native, shards, self._threads, self._map, -(-most // pieces), self._cache)
+        self._pool = WorkerPool(self._native, shards, self._threads, self._map, -(-most // pieces), self._cache)
         self._plan(most * self._threads)
 
     def _plan(self, successors: int) -> None:
         """Have a round bring so many."""
-        self._shards.room = successors // len(self._shards.each) + (self._threads + 1) * self._crew.bucket
+        self._shards.room = successors // len(self._shards.each) + (self._threads + 1) * self._pool.bucket
 
     def _levels_at(self, at: Mark, words: int) -> Levels:
         """Where states are found by number from a mark on; unless they were kept, all of them are at an address."""
@@ -185,7 +185,7 @@ class ShardedStore:
 
     def _work(self, end: int) -> Done:
         states = range(self._at.cursor, end)
-        return self._crew.work(
+        return self._pool.work(
             self._functions, self._levels.expanded, states, self._at.states, self._shards, self._room_for
         )
 
@@ -236,12 +236,12 @@ class ShardedStore:
             return False
         self._cool()
         if self._others is None:
-            del self._crew  # another one takes its memory
+            del self._pool  # another one takes its memory
             self._others = resident_memory() - self._shards.table_bytes
             share = (limit - self._others) // 4 // self._threads // outbox_bytes(self._native.words)
-            self._hire(max(ROUND // 4, share), SLOTS)
+            self._start_pool(max(ROUND // 4, share), SLOTS)
         others = resident_memory() - self._shards.table_bytes
-        return self._shards.make_do(limit - max(others, self._others + self._crew.bytes))
+        return self._shards.make_do(limit - max(others, self._others + self._pool.bytes))
 
     def _first(self, states: int) -> tuple[int, ...]:
         """For each predicate the first state that met it, of all up to number `states`."""

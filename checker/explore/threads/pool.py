@@ -10,8 +10,8 @@ from functools import partial
 from typing import Any, Final
 
 from tidegauge.checker.cache import Cache
-from tidegauge.checker.explore import arrays
-from tidegauge.checker.explore.arrays import (
+from tidegauge.checker.explore.core import arrays
+from tidegauge.checker.explore.core.arrays import (
     WORD,
     Counters,
     Functions,
@@ -22,10 +22,10 @@ from tidegauge.checker.explore.arrays import (
     addresses,
     leaves,
 )
-from tidegauge.checker.explore.memory import reserved
-from tidegauge.checker.explore.search_loop import shard_loop
-from tidegauge.checker.explore.shards import Shards, bucket_of, empty_outbox, outbox_bytes
-from tidegauge.checker.explore.store import BATCH, NativeFunctions, SideBySide, empty_batch, forget_recent
+from tidegauge.checker.explore.core.memory import reserved
+from tidegauge.checker.explore.core.search_loop import shard_loop
+from tidegauge.checker.explore.core.visited import BATCH, NativeFunctions, SideBySide, empty_batch, forget_recent
+from tidegauge.checker.explore.threads.shards import Shards, bucket_of, empty_outbox, outbox_bytes
 
 SLOTS: Final = 8
 """Outboxes for every thread, so that it can go on while another one is held up."""
@@ -46,7 +46,7 @@ _NO_ROWS: Final = Rows(0, 0, 0, 0)
 _NO_PARTS: Final = (0,) * sum(len(part._fields) for part in (Table, Rows, Counters))
 
 
-class Crew:
+class WorkerPool:
     """Owns outboxes, and what threads remember of the states that they met last."""
 
     def __init__(

@@ -1,6 +1,6 @@
 """Members of a search as actors of Ray, which starts them, carries what they hand each other, and notices if one dies.
 
-The only importer of ray, itself imported in the process of a `carrier.py` only. An actor does one thing after the
+The only importer of ray, itself imported in the process of a `proxy.py` only. An actor does one thing after the
 other, in the order in which it was asked. What it returns stays in its machine's object store, and goes straight to the
 member that it is for: the leader has nothing but references.
 """
@@ -22,10 +22,10 @@ import ray
 from ray.exceptions import RayError, RayTaskError
 from ray.util.scheduling_strategies import NodeAffinitySchedulingStrategy
 
-from tidegauge.checker.explore.carrier import Reply, answer
-from tidegauge.checker.explore.cluster import MemberLostError, Parcels
-from tidegauge.checker.explore.member import Member
-from tidegauge.checker.explore.recruits import Recruits
+from tidegauge.checker.explore.cluster.coordinator import MemberLostError, Parcels
+from tidegauge.checker.explore.cluster.member import Member
+from tidegauge.checker.explore.cluster.member_config import MemberConfig
+from tidegauge.checker.explore.cluster.proxy import Reply, answer
 from tidegauge.model.errors import MissingError
 
 STORE_BYTES: Final = 300 * 2**20
@@ -40,13 +40,13 @@ class _Host:
     """The actor around a member, for one search after the other."""
 
     def __init__(self) -> None:
-        self._recruits: Recruits | None = None
+        self._config: MemberConfig | None = None
         self._member: Member | None = None
 
-    def join(self, recruits: Recruits, number: int, sharing: int, replacing: bool) -> None:
+    def join(self, recruits: MemberConfig, number: int, sharing: int, replacing: bool) -> None:
         """Be a member, on a machine that so many are sharing."""
         self.leave()
-        self._recruits, self._member = recruits, recruits.member(number, sharing, replacing=replacing)
+        self._config, self._member = recruits, recruits.member(number, sharing, replacing=replacing)
 
     def do(self, part: str, *given: Any) -> Any:
         return getattr(self._member, part)(*given)
@@ -59,8 +59,8 @@ class _Host:
     def leave(self) -> None:
         """Be none any more."""
         self._member = None
-        if self._recruits is not None:
-            self._recruits.tidy()
+        if self._config is not None:
+            self._config.tidy()
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,11 +79,11 @@ class RayCluster:
         self.members, self.threads = len(places), threads
         self._places = places
         self._actors = [self._actor(number, cores=threads) for number in range(self.members)]
-        self._recruits: Recruits | None = None
+        self._config: MemberConfig | None = None
 
-    def recruit(self, recruits: Recruits) -> None:
+    def recruit(self, recruits: MemberConfig) -> None:
         """See `Engine`. Those who are in another search leave it."""
-        self._recruits = recruits
+        self._config = recruits
         self._joining = self._told_to_join(range(self.members), replacing=False)
 
     def join(self) -> None:
@@ -97,7 +97,7 @@ class RayCluster:
     def _told_to_join(self, numbers: Iterable[int], replacing: bool) -> list[Any]:
         hosts = [place.address for place in self._places]
         return [
-            self._actors[number].join.remote(self._recruits, number, hosts.count(hosts[number]), replacing)
+            self._actors[number].join.remote(self._config, number, hosts.count(hosts[number]), replacing)
             for number in numbers
         ]
 
@@ -169,7 +169,7 @@ class RayCluster:
 
 
 def serve(connection: Connection, where: str) -> None:
-    """In a process of its own: have a cluster, and do what is asked for; see `carrier.py`."""
+    """In a process of its own: have a cluster, and do what is asked for; see `proxy.py`."""
     with _connected(where) as cluster:
         connection.send(Reply((cluster.members, cluster.threads)))
         answer(connection, cluster)

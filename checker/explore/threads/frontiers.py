@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from typing import TypeAlias
 
-from tidegauge.checker.explore.arrays import WORD
-from tidegauge.checker.explore.columns import Column, Storage
-from tidegauge.checker.explore.marks import Mark
+from tidegauge.checker.explore.core.arrays import WORD
+from tidegauge.checker.explore.disk.columns import Column, Storage
+from tidegauge.checker.explore.disk.marks import Mark
 
 
 class LevelsInShard:

@@ -11,7 +11,7 @@ from typing import Any, Final
 from llvmlite import ir
 from numba.core import types
 
-from tidegauge.checker.explore.numba_frontend import intrinsic
+from tidegauge.checker.explore.core.numba_frontend import intrinsic
 
 _WORD: Final = ir.IntType(64)
 

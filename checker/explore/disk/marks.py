@@ -14,7 +14,7 @@ class Mark:
     `levels` are the first states of all levels up to the one being expanded, `cursor` is the next state to expand, and
     `end` the one after the last of that level. There are so many `states`, each has so many `words`, and each shard
     keeps so many of them. Then successors by step, and the first state that met each predicate, -1 for none. Where this
-    is one part of a search on a cluster, `whole` says how far all of it is (`cluster.py`).
+    is one part of a search on a cluster, `whole` says how far all of it is (`coordinator.py`).
     """
 
     levels: tuple[int, ...]

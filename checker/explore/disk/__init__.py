@@ -1,0 +1,1 @@
+"""Where a sharded store keeps its rows: memory, scratch files or a checkpoint."""
