@@ -168,23 +168,26 @@ def seconds_left() -> float | None:
 
 
 def resident_memory() -> int:
-    """Bytes of memory that this process has in use; at its peak, where the system does not tell for now."""
+    """Bytes of memory that this process has in use now."""
     try:
         pages = int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1])
         return pages * resource.getpagesize()
     except OSError:
-        peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
-        return peak if sys.platform == "darwin" else peak * 1024
+        import psutil  # only without /proc: importing it would slow every start
+
+        return int(psutil.Process().memory_info().rss)
 
 
 def most_memory(sharing: int = 1) -> int | None:
     """Without a limit of the user's: most of what the machine can give to one of so many processes, so that a search
-    too large ends with a word instead of being killed. None where the system does not tell."""
+    too large ends with a word instead of being killed."""
     try:
         lines = Path("/proc/meminfo").read_text(encoding="ascii").splitlines()
         available = next(int(line.split()[1]) * 1024 for line in lines if line.startswith("MemAvailable:"))
     except (OSError, StopIteration, ValueError, IndexError):
-        return None
+        import psutil
+
+        available = int(psutil.virtual_memory().available)
     return resident_memory() + round(available * SHARE_OF_MEMORY / sharing)
 
 

@@ -8,10 +8,10 @@ from __future__ import annotations
 import secrets
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
+from dataclasses import astuple, dataclass
 from typing import TYPE_CHECKING, Final, NamedTuple, TypeAlias
 
-from tidegauge.checker.cache import engine_hash, source_hash
+from tidegauge.checker.cache import key_of, source_hash
 from tidegauge.checker.limits import LimitReached, most_memory
 from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import DEFAULTS, Options
@@ -268,7 +268,7 @@ def gathered(options: Options, clock: Clock) -> Iterator[ClusterProxy | None]:
                 cluster = stack.enter_context(carried("tidegauge.checker.explore.cluster.ray_actors", options.cluster))
         except ImportError as error:
             what = f"a search on a cluster needs Ray, which cannot be loaded here ({error})"
-            raise MissingError(what, instead="Install it: pip install ray") from error
+            raise MissingError(what, instead="Install it: pip install 'ray[client]>=2.59'") from error
         yield cluster
 
 
@@ -307,10 +307,17 @@ def states_folder(options: Options) -> Path | None:
     return next((folder for folder in places.values() if folder is not None), None)
 
 
-def _identity(protocol: Protocol, certificate: Certificate | None) -> Mapping[str, str]:
-    """What is searched, for whoever wants to go on with it."""
-    group = repr(certificate.group) if certificate else "none"
-    return {"version": engine_hash(), "model": protocol.content_hash, "symmetry": group}
+def _identity(protocol: Protocol, certificate: SymmetryCertificate | None) -> Mapping[str, str]:
+    """What a checkpoint depends on."""
+    from tidegauge.checker.compile.packing import Packing
+    from tidegauge.checker.explore.disk.marks import FORMAT
+
+    return {
+        "version": FORMAT,
+        "model": protocol.content_hash,
+        "symmetry": repr(certificate.group) if certificate else "none",
+        "packing": key_of(repr([astuple(position) for position in Packing(protocol).positions])),
+    }
 
 
 def _storage(folder: Path, identity: Mapping[str, str], options: Options) -> Storage:

@@ -32,7 +32,7 @@ from tidegauge.checker.explore.threads.sharded_store import ShardedStore
 from tidegauge.checker.limits import LimitReached
 from tidegauge.model.errors import UsageError
 
-SEARCHED = {"version": "1", "model": "counters", "symmetry": "none"}
+SEARCHED = {"version": "1", "model": "counters", "symmetry": "none", "packing": "plain"}
 FALLS = ("check", "published/truncate-to-high-watermark", "--log-size", "1")
 
 
@@ -237,7 +237,7 @@ def test_another_search_is_not_gone_on_with(changed: str, tmp_path: Path) -> Non
 
 def test_a_search_is_not_written_over(tmp_path: Path) -> None:
     begun(tmp_path)
-    with pytest.raises(UsageError, match="has a search already"):
+    with pytest.raises(UsageError, match="already has a checkpoint"):
         begun(tmp_path)
 
 
@@ -253,7 +253,7 @@ def test_files_of_somebody_else_are_left_alone(tmp_path: Path) -> None:
         folder = tmp_path / name
         folder.mkdir()
         (folder / name).write_text("mine")
-        with pytest.raises(UsageError, match="has other files"):
+        with pytest.raises(UsageError, match="is not empty"):
             begun(folder)
         assert [(path.name, path.read_text()) for path in folder.iterdir()] == [(name, "mine")]
 
@@ -268,7 +268,7 @@ def test_of_two_that_begin_at_once_one_does(tmp_path: Path, monkeypatch: pytest.
         really(file, how)
 
     monkeypatch.setattr(fcntl, "flock", late)
-    with pytest.raises(UsageError, match="another process is going on"):
+    with pytest.raises(UsageError, match="another process is using"):
         Checkpoint(tmp_path, {**SEARCHED, "model": "another"}, resume=False)
     first.clear()
     assert gone_on_with(tmp_path).last is None
@@ -276,7 +276,7 @@ def test_of_two_that_begin_at_once_one_does(tmp_path: Path, monkeypatch: pytest.
 
 def test_two_do_not_go_on_with_one(tmp_path: Path) -> None:
     first = begun(tmp_path)
-    with pytest.raises(UsageError, match="another process is going on"):
+    with pytest.raises(UsageError, match="another process is using"):
         gone_on_with(tmp_path)
     assert first.last is None
 
@@ -284,7 +284,7 @@ def test_two_do_not_go_on_with_one(tmp_path: Path) -> None:
 @pytest.mark.parametrize("content", ["", "[]", "{}", "nonsense"])
 def test_a_folder_with_something_else_has_none(content: str, tmp_path: Path) -> None:
     (tmp_path / "identity").write_text(content)
-    with pytest.raises(UsageError, match="has no search to go on with"):
+    with pytest.raises(UsageError, match="damaged: identity"):
         gone_on_with(tmp_path)
 
 
@@ -342,10 +342,10 @@ def test_what_ends_before_the_search_leaves_nothing_to_go_on_with(monkeypatch: p
 @pytest.mark.parametrize(
     ("options", "sentence"),
     [
-        (("--resume", "kept"), "kept has no search to go on with. Begin one with --checkpoint"),
+        (("--resume", "kept"), "kept has no checkpoint"),
         (("--checkpoint", "a", "--scratch", "b"), "--scratch and --checkpoint cannot be combined"),
-        (("--scratch", "file"), "states cannot be kept in file: Not a directory"),
-        (("--checkpoint", "file/kept"), "a search cannot be kept in file/kept: Not a directory"),
+        (("--scratch", "file"), "file: Not a directory"),
+        (("--checkpoint", "file/kept"), "Not a directory"),
     ],
 )
 def test_mistakes_get_a_sentence(options: tuple[str, ...], sentence: str, tmp_path: Path) -> None:

@@ -32,6 +32,7 @@ DOORS: dict[str, tuple[str, ...]] = {
     "networkx": ("checker.export.graph",),
     "numba": ("checker.explore.core.numba_frontend", "checker.explore.core.intrinsics"),
     "numpy": ("checker.compile.*", "checker.explore.*", "checker.progress.*"),
+    "psutil": ("checker.limits",),
     "pydot": ("checker.export.graph",),
     "pysat": ("checker.prove.sat",),
     "pysolvers": ("checker.prove.sat",),
@@ -60,7 +61,7 @@ def fits(entry: str, module: str) -> bool:
 
 
 def room(module: str) -> str:
-    """`tidegauge.checker.explore.core.visited` is in `checker/explore`, `tidegauge.model.errors` is a room of its own."""
+    """`tidegauge.checker.explore.reference` is in `checker/explore`, `tidegauge.model.errors` is a room of its own."""
     return "/".join(module.split(".")[1:3])
 
 
@@ -99,7 +100,7 @@ if TYPE_CHECKING:
     import z3.z3util
 def late():
     from . import packing
-    from ..explore.store import Store
+    from ..explore.core.visited import Store
     from tidegauge.model import errors
 """
     path = tmp_path / "smt.py"

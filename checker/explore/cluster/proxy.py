@@ -33,6 +33,11 @@ UNANSWERED: Final = ("recruit", "exchange", "ask")
 LOOK_UP_SECONDS: Final = 1.0
 SECONDS_TO_LEAVE: Final = 20.0
 
+#: The environment variable that names the directory for the engine's sockets.
+SOCKETS_VARIABLE: Final = "TIDEGAUGE_SOCKET_DIR"
+#: The path of a Unix socket may have 103 bytes on macOS (107 on Linux), and Ray appends up to 64.
+LONGEST_SOCKET_FOLDER: Final = 103 - 64
+
 
 class Reply(NamedTuple):
     """A value, or what went wrong."""
@@ -104,7 +109,7 @@ class ClusterProxy:
             value, error = self._connection.recv()
         except (EOFError, ConnectionError) as gone:
             what = "the cluster is gone: Ray's own processes have died on this machine"
-            raise MissingError(what, instead="With --checkpoint, a search can be gone on with by --resume") from gone
+            raise MissingError(what, instead="If the search had --checkpoint, continue it with --resume") from gone
         if error is None:
             return value
         try:
@@ -122,10 +127,12 @@ def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
     """
     ours, theirs = Pipe()
     folder = tempfile.mkdtemp(prefix="tidegauge-")  # for all that is passing there; it may not live to remove it
+    fits = len(os.fsencode(folder)) <= LONGEST_SOCKET_FOLDER
+    sockets = folder if fits else tempfile.mkdtemp(prefix="tidegauge-", dir="/tmp")
     command = [sys.executable, "-c", f"from {__name__} import begin; begin()", engine, where, str(theirs.fileno())]
     process = subprocess.Popen(
         command,
-        env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path), "TMPDIR": folder},
+        env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path), "TMPDIR": folder, SOCKETS_VARIABLE: sockets},
         pass_fds=[theirs.fileno()],
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,
@@ -142,6 +149,7 @@ def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
         with suppress(subprocess.TimeoutExpired):
             process.wait(SECONDS_TO_LEAVE)
         shutil.rmtree(folder, ignore_errors=True)
+        shutil.rmtree(sockets, ignore_errors=True)
 
 
 def begin() -> None:
@@ -157,6 +165,7 @@ def begin() -> None:
             connection.send(Reply(error=error))
         finally:
             shutil.rmtree(tempfile.gettempdir(), ignore_errors=True)
+            shutil.rmtree(os.environ.get(SOCKETS_VARIABLE, ""), ignore_errors=True)
 
 
 def answer(connection: Connection, engine: Engine) -> None:

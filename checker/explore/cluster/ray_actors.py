@@ -25,11 +25,14 @@ from ray.util.scheduling_strategies import NodeAffinitySchedulingStrategy
 from tidegauge.checker.explore.cluster.coordinator import MemberLostError, Parcels
 from tidegauge.checker.explore.cluster.member import Member
 from tidegauge.checker.explore.cluster.member_config import MemberConfig
-from tidegauge.checker.explore.cluster.proxy import Reply, answer
+from tidegauge.checker.explore.cluster.proxy import SOCKETS_VARIABLE, Reply, answer
 from tidegauge.model.errors import MissingError
 
 STORE_BYTES: Final = 300 * 2**20
 """Of a cluster of our own, for what is on its way; in /dev/shm."""
+
+#: The first version of Ray that authenticates local clusters by default.
+OLDEST_RAY: Final = (2, 59)
 
 SECONDS_TO_JOIN: Final = 300.0
 SECONDS_TO_ANSWER: Final = 30.0
@@ -195,8 +198,11 @@ def _connected(where: str) -> Iterator[RayCluster]:
 def _connect(where: str, own: int) -> None:
     ours: dict[str, Any] = {}
     if own:
+        if tuple(map(int, ray.__version__.split(".")[:2])) < OLDEST_RAY:
+            what = f"Ray {ray.__version__} would start a cluster without authentication"
+            raise MissingError(what, instead="Upgrade it: pip install 'ray[client]>=2.59'")
         ours = {"num_cpus": own, "object_store_memory": STORE_BYTES, "include_dashboard": False}
-        ours["_temp_dir"] = tempfile.gettempdir()
+        ours["_temp_dir"] = os.environ.get(SOCKETS_VARIABLE) or tempfile.gettempdir()
         os.environ["RAY_AUTH_TOKEN"] = secrets.token_hex(32)  # else Ray makes one, and leaves it in the user's home
         os.environ.setdefault("RAY_worker_niceness", "0")  # else whatever else runs here comes first
     try:

@@ -1,4 +1,4 @@
-"""Searches that can be gone on with: rows in files that have names, and marks that say how much of them counts.
+"""Checkpoints: rows in named files, and marks that say how much of each file counts and what its checksum is.
 
     identity           what is searched: a JSON object
     marks              a line for each mark, with a digest in front; of a line that was cut short nothing is believed
@@ -20,12 +20,14 @@ import os
 import shlex
 import time
 from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
 from tidegauge.checker.explore.core.arrays import Kind
 from tidegauge.checker.explore.disk.columns import Column, Storage
-from tidegauge.checker.explore.disk.marks import Mark
+from tidegauge.checker.explore.disk.integrity import checksums, damage
+from tidegauge.checker.explore.disk.marks import FORMAT, Mark
 from tidegauge.checker.files import write_text
 from tidegauge.model.errors import UsageError
 
@@ -37,20 +39,20 @@ MARK_SHARE: Final = 0.1
 
 _IDENTITY, _MARKS, _FRONTIER = "identity", "marks", "frontier-"
 
-#: What may be in a folder instead, by what differs; and what to do then.
+_SAME_OPTIONS: Final = "Use the spec and options that it was started with"
+_SAME_VERSION: Final = "Resume it with the version of tidegauge that wrote it"
+
+#: For each key of the identity: what a difference means, and the remedy.
 _OTHERS: Final = {
-    "version": ("a search that another version of tidegauge has begun", "Go on with that version"),
-    "model": (
-        "a search of another model, at other bounds or for other promises",
-        "Give the options that it was begun with",
-    ),
-    "symmetry": ("a search with another symmetry", "Give the options that it was begun with"),
-    "part": ("a search that was shared in another way", "Share it as when it was begun"),
+    "version": ("in another checkpoint format", _SAME_VERSION),
+    "model": ("of another model, or with other bounds or properties", _SAME_OPTIONS),
+    "symmetry": ("with another symmetry group", _SAME_OPTIONS),
+    "packing": ("with another state layout", _SAME_VERSION),
+    "part": ("for another cluster size", _SAME_OPTIONS),
 }
 
-
-#: Of a search that nobody shares.
-_WHOLE: Final = {"part": ""}
+#: Format 1 recorded a hash of the release's sources as its version. Its files and packing are those of format 2.
+_FORMAT_1: Final = "a06c3e13fa1e6c716aaca67ee7f2623755634da44647944d6c3fd4a1f4c113bb"
 
 
 class Checkpoint(Storage):
@@ -64,6 +66,8 @@ class Checkpoint(Storage):
         self._path = folder
         self._columns: dict[str, Column] = {}
         self._due = 0.0
+        # Files copied from a checkpoint of another search then fail their checksums.
+        self._seed = int(_digest_of({name: identity.get(name, "") for name in ("model", "symmetry", "part")})[:8], 16)
         whole = folder.parent if "part" in identity else folder
         try:
             if resume:
@@ -74,15 +78,17 @@ class Checkpoint(Storage):
             fcntl.flock(self._file, fcntl.LOCK_EX | fcntl.LOCK_NB)
             if not resume:
                 _require_unused(folder, whole)  # somebody may have been faster
-                write_text(folder / _IDENTITY, json.dumps(dict(identity), indent=2) + "\n")
+                write_text(
+                    folder / _IDENTITY, json.dumps({**identity, "checksum": _digest_of(identity)}, indent=2) + "\n"
+                )
                 _sync(folder / _IDENTITY)
+            self._marks = self._usable_marks()
         except BlockingIOError as error:
-            what = f"another process is going on with the search in {folder}"
+            what = f"another process is using the checkpoint in {folder}"
             raise UsageError(what, instead="Wait until it ends, or name another directory") from error
         except OSError as error:
-            what = f"a search cannot be kept in {folder}: {error.strerror}"
-            raise UsageError(what, instead="Name a directory that you may write to") from error
-        self._marks = self._usable_marks()
+            what = f"cannot use {folder} for a checkpoint: {error.strerror}"
+            raise UsageError(what, instead="Name a writable directory") from error
 
     def __del__(self) -> None:
         if hasattr(self, "_file"):
@@ -100,6 +106,8 @@ class Checkpoint(Storage):
 
     def go_back(self, number: int) -> Mark | None:
         """Forget all marks behind the one with that number, which is returned; with 0 all of them."""
+        if 0 < number < len(self._marks):
+            self._verify(self._marks[number - 1])
         del self._marks[number:]
         os.truncate(self._file, sum(len(_line(mark)) for mark in self._marks))
         self._columns.clear()
@@ -130,6 +138,7 @@ class Checkpoint(Storage):
         for column in self._columns.values():
             column.sync()
         _sync(self._path)
+        at = replace(at, checksums=checksums(self._path, at, self._seed, self.last))
         line = _line(at)
         if os.write(self._file, line) < len(line):  # the disk is full, and nothing may come behind half a line
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
@@ -155,38 +164,55 @@ class Checkpoint(Storage):
             ends.append(ends[-1] + len(line))
         while marks and not self._has(marks[-1]):
             marks.pop()
+        if marks:
+            self._verify(marks[-1])
         os.truncate(self._file, ends[len(marks)])
         return marks
 
+    def _verify(self, mark: Mark) -> None:
+        if how := damage(self._path, mark, self._seed):
+            raise _damaged(self._path, how)
+
     def _has(self, mark: Mark) -> bool:
         """Whether the files are as long as a mark says."""
-        state = 8 * mark.words
-        sizes = {"parents": 4 * mark.states, "steps": 2 * mark.states}
-        sizes |= {f"states-{number}": state * kept for number, kept in enumerate(mark.kept)}
-        sizes[f"{_FRONTIER}{mark.start}"] = state * (mark.end - mark.start)
-        paths = {self._path / name: size for name, size in sizes.items()}
+        paths = {self._path / name: size for name, size in mark.sizes.items()}
         return all(path.exists() and path.stat().st_size >= size for path, size in paths.items())
 
 
 def _require_unused(folder: Path, whole: Path) -> None:
     """Nothing of anybody's is written over. `whole` is the folder that a user named."""
     if (folder / _IDENTITY).exists():
-        instead = f"Go on with it by {shlex.join(['--resume', str(whole)])}, or name another directory"
-        raise UsageError(f"{whole} has a search already", instead=instead)
+        instead = f"Resume it with {shlex.join(['--resume', str(whole)])}, or name another directory"
+        raise UsageError(f"{whole} already has a checkpoint", instead=instead)
     folder.mkdir(parents=True, exist_ok=True)
     if any(path.name != _MARKS or path.stat().st_size for path in folder.iterdir()):
-        raise UsageError(f"{folder} has other files", instead="Name a directory that is new or empty")
+        raise UsageError(f"{folder} is not empty", instead="Name a directory that is new or empty")
 
 
 def _require_same(folder: Path, identity: Mapping[str, str]) -> None:
     try:
-        present = {**_WHOLE, **json.loads((folder / _IDENTITY).read_text(encoding="utf-8"))}
-        different = next((name for name in _OTHERS if present[name] != {**_WHOLE, **identity}[name]), None)
-    except (FileNotFoundError, ValueError, KeyError, TypeError) as error:
-        raise UsageError(f"{folder} has no search to go on with", instead="Begin one with --checkpoint") from error
-    if different is not None:
-        other, instead = _OTHERS[different]
-        raise UsageError(f"{folder} has {other}", instead=f"{instead}, or begin anew in another directory")
+        present = json.loads((folder / _IDENTITY).read_bytes())
+        if present["version"] == _FORMAT_1 and identity["version"] == FORMAT:
+            present |= {"version": FORMAT, "packing": identity.get("packing")}
+    except FileNotFoundError as error:
+        what = f"{folder} has no checkpoint to resume: the file {_IDENTITY} is missing"
+        raise UsageError(what, instead="Start one with --checkpoint") from error
+    except (ValueError, KeyError, TypeError, RecursionError) as error:
+        raise _damaged(folder, f"{_IDENTITY} cannot be parsed") from error
+    if present.pop("checksum", None) not in (None, _digest_of(present)):
+        raise _damaged(folder, f"{_IDENTITY} does not match its checksum")
+    for name, (other, instead) in _OTHERS.items():
+        if present.get(name) != identity.get(name):
+            raise UsageError(f"{folder} has a search {other}", instead=f"{instead}, or start again in a new directory")
+
+
+def _damaged(folder: Path, how: str) -> UsageError:
+    instead = "Restore it from a copy, or start again in a new directory"
+    return UsageError(f"the checkpoint in {folder} is damaged: {how}", instead=instead)
+
+
+def _digest_of(identity: Mapping[str, str]) -> str:
+    return _digest(json.dumps(dict(identity), sort_keys=True).encode()).decode()
 
 
 def _line(mark: Mark) -> bytes:

@@ -158,8 +158,8 @@ class Storage:
         try:
             self.column("nothing", INDEX)
         except OSError as error:
-            what = f"states cannot be kept in {self.folder}: {error.strerror}"
-            raise UsageError(what, instead="Name a directory that you may write to") from error
+            what = f"cannot store states in {self.folder}: {error.strerror}"
+            raise UsageError(what, instead="Name a writable directory") from error
 
     def renewed(self, column: Column, name: str) -> Column:  # noqa: ARG002  # files may have names
         """A column like this one, whose rows nobody needs any more, for others: here it is the same one."""

@@ -4,7 +4,11 @@ from __future__ import annotations
 
 import json
 from dataclasses import asdict, dataclass
-from typing import Any
+from typing import Any, Final
+
+#: The version of the checkpoint format. It covers the files, the choice of an orbit's representative and the hash that
+#: assigns states to shards: raise it, and migrate, when one of them changes.
+FORMAT: Final = "2"
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,11 +30,26 @@ class Mark:
     steps_taken: tuple[int, ...]
     first: tuple[int, ...]
     whole: str = ""
+    checksums: tuple[int, ...] = ()  # one for each of `sizes`; format 1 has none
 
     @property
     def written(self) -> bytes:
         """As JSON, in one line."""
-        return json.dumps(asdict(self)).encode()
+        fields = asdict(self)
+        if not self.checksums:
+            del fields["checksums"]
+        return json.dumps(fields).encode()
+
+    @property
+    def sizes(self) -> dict[str, int]:
+        """The files that this mark needs, and how many bytes of each."""
+        state = 8 * self.words
+        return {
+            "parents": 4 * self.states,
+            "steps": 2 * self.states,
+            **{f"states-{number}": state * kept for number, kept in enumerate(self.kept)},
+            f"frontier-{self.start}": state * (self.end - self.start),
+        }
 
     @classmethod
     def read(cls, written: bytes) -> Mark:

@@ -14,7 +14,8 @@ The search goes on in *rounds*. A round takes the next states of the frontier, i
     arrange    append its new states to the next frontier, in the order in which they were generated
 
 So the order of the pieces is the order of generation, the first of equal successors is the one that is kept, and all
-states, origins and counts are those that one worker alone finds (`visited.py`), whatever the number of workers or shards.
+states, origins and counts are those that one worker alone finds (`visited.py`), whatever the number of workers or
+shards.
 
 The threads of one process do what can be done next, piece by piece (`pool.py`). Between machines each of the three is
 done for a whole round, and the next one begins when parcels have arrived (`coordinator.py`).
