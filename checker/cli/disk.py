@@ -9,11 +9,14 @@ import click
 from tidegauge.checker.brokers.disk.acknowledged import read_acknowledged
 from tidegauge.checker.brokers.disk.as_spec import disk_spec
 from tidegauge.checker.brokers.disk.checksums import crc32c
-from tidegauge.checker.brokers.disk.diagnosis import Question, diagnose, the_only_one, want_replica
+from tidegauge.checker.brokers.disk.diagnosis import diagnose, the_only_one, want_replica
+from tidegauge.checker.brokers.disk.findings import Question
+from tidegauge.checker.brokers.disk.settings import read_static
 from tidegauge.checker.brokers.disk.truncation import DEFAULT, policy_named
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import PATH, document_options
 from tidegauge.checker.files import require_replaceable, write_folder, write_text
+from tidegauge.checker.report.console import live_progress
 from tidegauge.checker.report.disk import disk_lines
 from tidegauge.checker.report.disk_document import disk_document
 from tidegauge.checker.report.disk_pages import SIGN, disk_pages
@@ -22,14 +25,23 @@ from tidegauge.model.errors import ExitCode
 
 @click.command()
 @click.argument("directories", metavar="DIR...", type=PATH, nargs=-1, required=True)
-@click.option("--topic", metavar="NAME[-PARTITION]", help="Judge only this topic, or this partition.")
-@click.option("--if-leads", type=int, metavar="BROKER", help="Draw what becomes of the logs if this broker leads.")
-@click.option("--rule", default=DEFAULT, metavar="POLICY", help="How followers truncate: a policy's name, or its file.")
-@click.option("--min-insync", type=click.IntRange(min=1), metavar="N", help="min.insync.replicas, if brokers set it.")
-@click.option("--acknowledged", type=PATH, metavar="FILE", help="Offsets that producers were told are safe.")
-@click.option("--verify", is_flag=True, help="Compare every batch with its checksum, too.")
-@click.option("--report", type=PATH, metavar="DIR", help="Write a page and a picture of each partition there.")
-@click.option("--spec", type=PATH, metavar="FILE", help="Write a spec that starts from here, to be checked.")
+@click.option(
+    "--config",
+    "configs",
+    type=PATH,
+    metavar="FILE",
+    multiple=True,
+    help="A controller's server.properties. Repeatable.",
+)
+@click.option("--topic", metavar="NAME[-PARTITION]", help="Check only this topic or partition, in detail.")
+@click.option("--verbose", is_flag=True, help="Print full lists, and details of every finding.")
+@click.option("--if-leads", type=int, metavar="BROKER", help="Draw the logs after this broker is elected.")
+@click.option("--rule", default=DEFAULT, metavar="POLICY", help="The followers' truncation policy: a name or a file.")
+@click.option("--min-insync", type=click.IntRange(min=1), metavar="N", help="The static min.insync.replicas.")
+@click.option("--acknowledged", type=PATH, metavar="FILE", help="Acknowledged records: TOPIC PARTITION OFFSET lines.")
+@click.option("--verify", is_flag=True, help="Also verify the checksum of every batch.")
+@click.option("--report", type=PATH, metavar="DIR", help="Write an HTML report to DIR.")
+@click.option("--spec", type=PATH, metavar="FILE", help="Write a spec with one partition as its initial state.")
 @document_options
 def command(
     directories: tuple[Path, ...],
@@ -43,12 +55,13 @@ def command(
     spec: Path | None,
     json_file: str | None,
     quiet: bool,
+    configs: tuple[Path, ...],
+    verbose: bool,
 ) -> ExitCode:
-    """Say what stopped Kafka brokers left behind in the directories DIR: whether the logs agree, who will lead when
-    they are started again, and what is lost then.
+    """Inspect a stopped Kafka cluster: what a restart can lose, what to back up, and in which order to start brokers.
 
-    DIR is a directory of a broker's log.dirs or a controller's metadata.log.dir, or a folder of such; give those of all
-    brokers. Nothing in them is written or locked.
+    DIR is a directory from log.dirs or metadata.log.dir, a folder above them, or a tar archive. Pass those of all
+    brokers and controllers. Nothing in them is written or locked.
     """
     require_writable(report.parent if report else None, json_file)
     require_writable(spec.parent if spec else None, None)
@@ -62,18 +75,21 @@ def command(
         acknowledged=read_acknowledged(acknowledged) if acknowledged else {},
         checksum=checksum,
         wants_checksum=verify,
+        configs=[read_static(file) for file in configs],
+        details=any(each is not None for each in (topic, if_leads, json_file)),
     )
-    findings = diagnose(directories, question)
+    with live_progress(quiet) as progress:
+        findings = diagnose(directories, question, progress)
     if if_leads is not None:
         want_replica(findings, if_leads)
     is_verified = checksum is not None
     if spec:
         write_text(spec, disk_spec(the_only_one(findings)))
     if report:
-        write_folder(report, disk_pages(findings, is_verified), SIGN)
+        write_folder(report, disk_pages(findings, is_verified, topic is not None), SIGN)
     emit(
-        lambda width: disk_lines(findings, if_leads, is_verified, width, spec),
-        disk_document(findings, is_verified),
+        lambda width: disk_lines(findings, if_leads, is_verified, width, spec, verbose, topic is not None),
+        disk_document(findings, is_verified) if json_file is not None else {},
         json_file,
         quiet,
     )

@@ -1,4 +1,4 @@
-"""What `disk` says: lanes, what the controller knew, and judgements in sentences."""
+"""The console output of `disk`: the summary, then details of partitions."""
 
 from __future__ import annotations
 
@@ -9,19 +9,19 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.checker.brokers.disk.cluster import Registration
-from tidegauge.checker.brokers.disk.diagnosis import Diagnosis, Findings
+from tidegauge.checker.brokers.disk.findings import Diagnosis, Findings
 from tidegauge.checker.brokers.disk.judgements import Judgement, Weight
 from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
 from tidegauge.checker.brokers.disk.pictures import film_of
 from tidegauge.checker.brokers.disk.wording import (
-    advice,
     basis_text,
     cost_text,
     headline,
     rules_text,
     start_text,
 )
-from tidegauge.checker.text import BLANK, Line, Style, agreeing, count_text, faint, grid, line, plain, wrapped
+from tidegauge.checker.report.disk_summary import Section, counts_text, sections, worst_first
+from tidegauge.checker.text import BLANK, Line, Style, count_text, faint, grid, line, plain, wrap, wrapped
 from tidegauge.checker.trace.lanes import Lanes
 
 #: The columns of the table of registrations.
@@ -32,47 +32,69 @@ _LATEST_YEAR: Final = 253_402_300_799_000  # milliseconds, up to which a date ca
 
 
 def disk_lines(
-    findings: Findings, if_leads: int | None, verified: bool, width: int, spec: Path | None = None
+    findings: Findings,
+    if_leads: int | None,
+    verified: bool,
+    width: int,
+    spec: Path | None = None,
+    verbose: bool = False,
+    everything: bool = False,
 ) -> Iterator[Line]:
-    """The report: what concerns everything, then each partition that is worth telling; and what to ask of the `spec`
-    that was written."""
-    yield from _judgement_lines(findings.judgements, width, "")
-    if findings.judgements:
-        yield BLANK
-    told = worth_telling(findings, everything=if_leads is not None)
-    for diagnosis in told:
+    """The summary. Details follow for a single partition, for those with findings if `verbose`, or for `everything`."""
+    yield from wrapped(counts_text(findings), width, Style.HEADING)
+    yield BLANK
+    for section in sections(findings, full=verbose):
+        yield from _summary_lines(section, width)
+    everything = everything or if_leads is not None or len(findings.partitions) == 1
+    for diagnosis in worth_telling(findings, everything) if verbose or everything else ():
         yield from _partition_lines(diagnosis, if_leads, width)
-    yield from wrapped(quiet_text(findings, told), width)
     yield from wrapped(last_remark(verified), width, Style.FAINT)
+    if not (verbose or everything):
+        yield line("Details: --topic NAME, --verbose or --report DIR.", Style.FAINT)
     if spec:
         check = ["tidegauge", "check", str(spec)]
         yield BLANK
-        yield line("Every order of restarts and elections:", Style.HEADING)
+        yield line("Check every order of restarts and elections:", Style.HEADING)
         yield line(f"  {shlex.join(check)}")
-        yield line("A way to keep everything, with an election by hand if need be:", Style.HEADING)
+        yield line("Search for a restart without loss, allowing unclean elections:", Style.HEADING)
         yield line(f"  {shlex.join([*check, '--set', 'election_by_hand=unclean', '--invariant', 'LossIsCertain'])}")
 
 
+def _summary_lines(section: Section, width: int) -> Iterator[Line]:
+    yield from wrapped(
+        section.title, width, Style.HEADING if section.weight is Weight.REMARK else _STYLES[section.weight]
+    )
+    for number, item in enumerate(section.items, start=1):
+        names = ", ".join(item.partitions) + (f" and {item.more:,} more" if item.more else "")
+        bullet = f"{number}. " if section.is_numbered else ""
+        indent = _MARGIN + " " * (len(bullet) or 2) if item.text else _MARGIN
+        for row, text in enumerate(wrap(f"{names}: {item.text}" if names else item.text, max(width - len(indent), 1))):
+            yield line(text, margin=indent if row else _MARGIN + bullet)
+        yield from (line(text, margin=indent) for text in item.literal)
+    yield BLANK
+
+
 def worth_telling(findings: Findings, everything: bool = False) -> tuple[Diagnosis, ...]:
-    """The partitions that are not as they should be; all if there is only one."""
-    if everything or len(findings.partitions) == 1:
-        return findings.partitions
-    return tuple(each for each in findings.partitions if each.weight is not Weight.REMARK)
+    """The partitions with findings, the worst first; all if there is only one."""
+    everything = everything or len(findings.partitions) == 1
+    healthy = (each for each in findings.partitions if each.weight is Weight.REMARK and (everything or each.judgements))
+    return (*(each for _, each in worst_first(findings)), *healthy)
 
 
 def quiet_text(findings: Findings, told: Sequence[Diagnosis]) -> str:
-    """How many are not told; nothing if all are."""
+    """How many partitions are shown without details; empty if none."""
     quiet = len(findings.partitions) - len(told)
-    if not findings.partitions:
-        return "There is no partition in these directories."
-    which = "other partitions" if told else "partitions"
-    return f"{count_text(quiet, which)} {agreeing(quiet, 'have')} nothing to worry about." if quiet else ""
+    return f"Details of {count_text(quiet, 'partitions')} are left out; --topic shows them." if quiet else ""
 
 
 def last_remark(verified: bool) -> str:
-    """What everything rests on."""
-    unchecked = "" if verified else " Checksums were not compared; --verify does that."
-    return f"High watermarks on disk can be some seconds old.{unchecked}"
+    """The limits of every verdict."""
+    unchecked = "" if verified else " Checksums were not verified (--verify)."
+    return f"After a crash, stored high watermarks can be 5 seconds old.{unchecked}"
+
+
+def rules_of(diagnosis: Diagnosis) -> str:
+    return rules_text(diagnosis.rules, [rules for rules, _ in diagnosis.alternatives]) if diagnosis.rules else ""
 
 
 def _partition_lines(diagnosis: Diagnosis, if_leads: int | None, width: int) -> Iterator[Line]:
@@ -86,13 +108,12 @@ def _partition_lines(diagnosis: Diagnosis, if_leads: int | None, width: int) -> 
             yield from wrapped(frame.sentence, width) if frame.number else ()
             yield from lanes(frame.number, _MARGIN)
             yield BLANK
-    yield from _section("What the controller knew", list(grid(history_rows(diagnosis), _MARGIN)))
-    yield from _section("What the logs say", list(_judgement_lines(diagnosis.judgements, width)))
-    rules = wrapped(rules_text(diagnosis.rules), width, Style.FAINT, _MARGIN) if diagnosis.rules else []
+    yield from _section("Metadata history", list(grid(history_rows(diagnosis), _MARGIN)))
+    yield from _section("Findings", list(_judgement_lines(diagnosis.judgements, width)))
+    rules = wrapped(rules_of(diagnosis), width, Style.FAINT, _MARGIN)
     starts = (start_text(diagnosis, start) for start in diagnosis.starts)
-    yield from _section("Who will lead", [*_sentences(starts, width), *rules])
-    yield from _section("What each leader costs", list(_costs(diagnosis, width)))
-    yield from _section("What to do", list(_sentences(advice(diagnosis), width)))
+    yield from _section("Elections without intervention", [*_sentences(starts, width), *rules])
+    yield from _section("Loss by leader", list(_costs(diagnosis, width)))
 
 
 def _section(title: str, lines: Sequence[Line]) -> Iterator[Line]:
@@ -103,7 +124,7 @@ def _section(title: str, lines: Sequence[Line]) -> Iterator[Line]:
 
 
 def _judgement_lines(judgements: Sequence[Judgement], width: int, margin: str = _MARGIN) -> Iterator[Line]:
-    """Each with how certain it is, and the files that it rests on."""
+    """Each with the files that it rests on."""
     for each in judgements:
         yield from wrapped(each.text, width, _STYLES[each.kind.weight], margin)
         if each.files:
@@ -136,7 +157,8 @@ def history_texts(diagnosis: Diagnosis) -> Iterator[tuple[str, ...]]:
     for change in diagnosis.history:
         together = [each for each in diagnosis.broker_history if each.timestamp == change.timestamp]
         why = ", ".join(f"{each.broker} {each.what}" for each in together)
-        yield (f"{change.offset:,}", time_text(change.timestamp), *_registration(change.registration), why)
+        when = ("–", "from a snapshot") if change.from_snapshot else (f"{change.offset:,}", time_text(change.timestamp))
+        yield (*when, *_registration(change.registration), why)
 
 
 def _registration(now: Registration) -> tuple[str, ...]:

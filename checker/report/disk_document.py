@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker.brokers.disk.cluster import Registration
-from tidegauge.checker.brokers.disk.diagnosis import Diagnosis, Findings
+from tidegauge.checker.brokers.disk.controller import Start
+from tidegauge.checker.brokers.disk.findings import Diagnosis, Findings, Plan
 from tidegauge.checker.brokers.disk.judgements import Judgement
 from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
 from tidegauge.checker.brokers.disk.wording import advice
@@ -22,11 +24,34 @@ def disk_document(findings: Findings, verified: bool) -> dict[str, Any]:
         "exit_code": int(findings.exit_code),
         "checksums_compared": verified,
         "judgements": [_judgement(each) for each in findings.judgements],
-        "partitions": [_diagnosis(each) for each in findings.partitions],
+        "partitions": [_diagnosis(each, findings.plan) for each in findings.partitions],
+        "plan": _plan(findings.plan),
+        "left_out": findings.left_out,
     }
 
 
-def _diagnosis(diagnosis: Diagnosis) -> dict[str, Any]:
+def _plan(plan: Plan) -> dict[str, Any]:
+    return {
+        "backups": [str(folder) for folder in plan.backups],
+        "steps": [{"broker": step.broker, "elect": list(step.elect)} for step in plan.steps],
+        "losses": [
+            {
+                "partition": loss.partition,
+                "offsets": list(map(list, loss.offsets)),
+                "leaders": list(loss.leaders),
+                "certain": loss.is_certain,
+                "sources": list(loss.sources),
+            }
+            for loss in plan.losses
+        ],
+        "rebuild": [{"broker": broker, "folder": str(folder)} for broker, folder in plan.rebuild],
+        "undecided": list(plan.undecided),
+        "combined_nodes": list(plan.combined),
+        "brokers_not_given": list(plan.not_given),
+    }
+
+
+def _diagnosis(diagnosis: Diagnosis, plan: Plan) -> dict[str, Any]:
     return {
         "partition": diagnosis.name,
         "weight": diagnosis.weight.value,
@@ -36,23 +61,40 @@ def _diagnosis(diagnosis: Diagnosis) -> dict[str, Any]:
         ],
         "judgements": [_judgement(each) for each in diagnosis.judgements],
         "history": [
-            {"offset": change.offset, "timestamp": change.timestamp, **_registration_document(change.registration)}
+            {
+                "offset": change.offset,
+                "timestamp": change.timestamp,
+                "from_snapshot": change.from_snapshot,
+                **_registration_document(change.registration),
+            }
             for change in diagnosis.history
         ],
         "if_leads": [
-            {"leader": each.leader, "keeps": each.keeps, "loses": each.loses, "others_keep": _by_name(each.cuts)}
+            {
+                "leader": each.leader,
+                "keeps": each.keeps,
+                "loses": each.loses,
+                "others_keep": _by_name(each.cuts),
+                "lost": list(map(list, each.lost)),
+            }
             for each in diagnosis.leading
         ],
-        "starts": [
-            {
-                "brokers": list(start.brokers),
-                "last": start.last,
-                "elected": [{"leader": each.leader, "how": each.how.value} for each in start.elected],
-            }
-            for start in diagnosis.starts
-        ],
-        "advice": list(advice(diagnosis)),
+        "starts": _starts(diagnosis.starts),
+        "advice": list(advice(diagnosis, plan)),
+        "rules": asdict(diagnosis.rules) if diagnosis.rules else None,
+        "alternatives": [{"rules": asdict(rules), "starts": _starts(each)} for rules, each in diagnosis.alternatives],
     }
+
+
+def _starts(starts: Sequence[Start]) -> list[dict[str, Any]]:
+    return [
+        {
+            "brokers": list(start.brokers),
+            "last": start.last,
+            "elected": [{"leader": each.leader, "how": each.how.value} for each in start.elected],
+        }
+        for start in starts
+    ]
 
 
 def _replica(diagnosis: Diagnosis, broker: int) -> dict[str, Any]:
@@ -67,7 +109,10 @@ def _replica(diagnosis: Diagnosis, broker: int) -> dict[str, Any]:
         "recovery_point": replica.recovery_point,
         "epochs_of_log": [list(entry) for entry in replica.log.epochs],
         "epoch_cache": [list(entry) for entry in replica.epoch_cache],
-        "clean_stop": replica.clean_stop is not None,
+        "clean_stop": diagnosis.clean.get(broker, replica.clean_stop is not None),
+        "holes": list(map(list, replica.log.holes)),
+        "absent": replica.is_absent,
+        "offline": broker in diagnosis.offline,
     }
 
 

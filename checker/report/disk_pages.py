@@ -5,42 +5,58 @@ Like the other pages it has no scripts and fetches nothing, and it is the same f
 
 from __future__ import annotations
 
+import json
+import re
 from collections.abc import Iterator
 from typing import Any, Final
 
-from tidegauge.checker.brokers.disk.diagnosis import Diagnosis, Findings
+from tidegauge.checker.brokers.disk.directories import parsed
+from tidegauge.checker.brokers.disk.findings import Diagnosis, Findings, Step
 from tidegauge.checker.brokers.disk.judgements import Judgement, Weight
 from tidegauge.checker.brokers.disk.pictures import film_of
 from tidegauge.checker.brokers.disk.wording import (
-    advice,
     basis_text,
     cost_text,
     headline,
-    rules_text,
     start_text,
 )
 from tidegauge.checker.export.svg import svg_of
 from tidegauge.checker.export.template import filled
-from tidegauge.checker.report.disk import HISTORY, history_texts, last_remark, quiet_text, worth_telling
+from tidegauge.checker.report.disk import HISTORY, history_texts, last_remark, quiet_text, rules_of, worth_telling
+from tidegauge.checker.report.disk_summary import counts_text, election_file, sections
 
 #: By this a folder is known to be a report, which a newer one may replace.
 SIGN: Final = '<meta name="generator" content="tidegauge disk">'
+MAX_DETAILED: Final = 200
+#: A name from a damaged metadata log must not become a path.
+_FILE_NAME: Final = re.compile(r"[A-Za-z0-9._-]{1,250}")
 
 
-def disk_pages(findings: Findings, verified: bool) -> dict[str, str]:
+def disk_pages(findings: Findings, verified: bool, everything: bool = False) -> dict[str, str]:
     """The files of the folder, by name."""
-    told = worth_telling(findings)
+    told = worth_telling(findings, everything)[:MAX_DETAILED]
     pictures = {each.name: _picture(each) for each in told if each.partition}
     page = filled(
         "report/disk_pages.html",
         sign=SIGN,
-        summary=quiet_text(findings, told),
-        general=[_judgement(each) for each in findings.judgements],
+        summary=counts_text(findings),
+        sections=list(sections(findings, full=True)),
+        anchors={each.name: number for number, each in enumerate(told)},
         partitions=[_partition(each, pictures.get(each.name, "")) for each in told],
         columns=HISTORY,
-        remark=last_remark(verified),
+        remark=f"{quiet_text(findings, told)} {last_remark(verified)}",
     )
-    return {"index.html": page, **{f"{name}.svg": picture for name, picture in pictures.items()}}
+    return {
+        "index.html": page,
+        **{f"{name}.svg": picture for name, picture in pictures.items() if _FILE_NAME.fullmatch(name)},
+        **{election_file(step): _election_json(step) for step in findings.plan.steps if step.elect},
+    }
+
+
+def _election_json(step: Step) -> str:
+    """The input of `kafka-leader-election.sh --path-to-json-file`."""
+    partitions = [{"topic": topic, "partition": number} for topic, number in filter(None, map(parsed, step.elect))]
+    return json.dumps({"partitions": partitions}, indent=2) + "\n"
 
 
 def _picture(diagnosis: Diagnosis) -> str:
@@ -57,7 +73,6 @@ def _partition(diagnosis: Diagnosis, picture: str) -> dict[str, Any]:
         "judgements": [_judgement(each) for each in diagnosis.judgements],
         "leaders": list(_leaders(diagnosis)),
         "costs": [_item(cost_text(diagnosis, each), each.loses) for each in diagnosis.leading],
-        "advice": [_item(text) for text in advice(diagnosis)],
         "history": list(history_texts(diagnosis)),
     }
 
@@ -66,7 +81,7 @@ def _leaders(diagnosis: Diagnosis) -> Iterator[dict[str, str]]:
     for start in diagnosis.starts:
         yield _item(start_text(diagnosis, start), start in diagnosis.losing_starts)
     if diagnosis.rules:
-        yield _item(rules_text(diagnosis.rules))
+        yield _item(rules_of(diagnosis))
 
 
 def _item(text: str, is_worry: bool = False) -> dict[str, str]:

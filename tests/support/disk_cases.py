@@ -62,3 +62,33 @@ def two(
 
 
 SAME = log((0, 0, "a"), (1, 0, "b"))
+
+
+def setting(resource, name, value):
+    """Of a topic, of a node (a number), or the cluster default (an empty name)."""
+    kind = 2 if resource and isinstance(resource, str) else 4
+    return metadata(
+        Kind.CONFIG, 0, {"resource_type": kind, "resource_name": str(resource), "name": name, "value": value}
+    )
+
+
+def cluster_records(brokers, unfenced=(), elr=False, topic="t"):
+    """Brokers whose epoch is their id, and a topic."""
+    same = {"incarnation_id": kafka_files.TOPIC_ID, "end_points": (), "features": (), "rack": None}
+    registered = [{**same, "broker_id": each, "broker_epoch": each, "fenced": each not in unfenced} for each in brokers]
+    return [
+        metadata(Kind.FEATURE_LEVEL, 0, {"name": "eligible.leader.replicas.version", "feature_level": int(elr)}),
+        *(metadata(Kind.REGISTER_BROKER, 0, fields) for fields in registered),
+        metadata(Kind.TOPIC, 0, {"name": topic, "topic_id": kafka_files.TOPIC_ID}),
+    ]
+
+
+def partition_record(replicas, isr, leader=-1, **fields):
+    empty = dict.fromkeys(("removing_replicas", "adding_replicas", "directories"), ())
+    usual = {"partition_id": 0, "topic_id": kafka_files.TOPIC_ID, "leader_epoch": 5, "partition_epoch": 0}
+    return metadata(Kind.PARTITION, 2, {**empty, **usual, "replicas": replicas, "isr": isr, "leader": leader, **fields})
+
+
+def write_controller(root, records, node=100, voters=(100,)):
+    content = b"".join(kafka_files.batch(offset, 1, [value]) for offset, value in enumerate(records))
+    return write_broker(root / f"c{node}", node, {}, metadata_log=content, voters=voters)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import base64
+import json
 import struct
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from pathlib import Path
@@ -156,6 +157,7 @@ def write_broker(  # a directory has that many files
     caches: Mapping[str, Sequence[tuple[int, int]]] | None = None,
     clean_epoch: int | None = None,
     metadata_log: bytes | None = None,
+    voters: Sequence[int] = (1,),
 ) -> Path:
     """A broker's directory, with one segment for each `topic-partition`."""
     folder.mkdir(parents=True)
@@ -173,4 +175,7 @@ def write_broker(  # a directory has that many files
         (folder / name / "partition.metadata").write_text(
             "version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAAAA\n", encoding="utf-8"
         )
+    if metadata_log:
+        state = {"leaderId": 1, "leaderEpoch": 1, "currentVoters": [{"voterId": each} for each in voters]}
+        (folder / "__cluster_metadata-0/quorum-state").write_text(json.dumps(state), encoding="utf-8")
     return folder

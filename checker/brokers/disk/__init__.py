@@ -1,4 +1,4 @@
-"""What stopped brokers left behind: their directories read, judged, and asked what will become of them.
+"""Reads the log directories of a stopped cluster, and predicts what a restart loses.
 
-Nothing here writes, locks or creates anything. Formats are those of Kafka 3.9 to 4.4.
+Nothing in the directories is written, locked or created. Formats are those of Kafka 3.9 to 4.4.
 """

@@ -8,25 +8,25 @@ Epochs and offsets become ranks, and replicas are A, B, C in the order of the as
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker.brokers.disk.cluster import Registration
-from tidegauge.checker.brokers.disk.controller import Rules
-from tidegauge.checker.brokers.disk.diagnosis import Diagnosis
-from tidegauge.checker.brokers.disk.judge import best_witness
-from tidegauge.checker.brokers.disk.judgements import brokers_text
+from tidegauge.checker.brokers.disk.elections import Rules, restart_variant
+from tidegauge.checker.brokers.disk.findings import Diagnosis
+from tidegauge.checker.brokers.disk.judgements import CORRUPT, HOLE, brokers_text
 from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
 from tidegauge.checker.brokers.disk.partitions import Block, Partition, Ranks
 from tidegauge.checker.brokers.disk.replicas import Epochs, loaded_epochs
+from tidegauge.checker.brokers.disk.wording import settings_text
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.spec.render import spec_text
 from tidegauge.checker.text import listed
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import Bounds, Initial, InitialReplica, Variant
-from tidegauge.model.kafka.variant import named_variant
+from tidegauge.model.kafka.releases import CURRENT
 from tidegauge.model.language.domains import individual_name
 
 INVARIANTS: Final = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
@@ -34,31 +34,37 @@ INVARIANTS: Final = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
 REACHABLE: Final = ("LeaderAtWork",)
 #: How many leader epochs may follow once every broker has been missed, and how many records.
 EPOCHS, RECORDS = 2, 1
+_REPORT: Final = "The model has no such state; run without --spec"
 
 
 def disk_spec(diagnosis: Diagnosis) -> str:
     """The text of the spec. Raises `UsageError` for a partition of which too little is known."""
     partition, rules = diagnosis.partition, diagnosis.rules
     if partition is None:
-        raise _too_little(diagnosis, "it could not be judged", "Read first why not")
+        raise _too_little(diagnosis, "it could not be judged", "Run without --spec to see why")
     if rules is None:
-        raise _too_little(diagnosis, "nothing tells what the controller knew", "Name a controller's directory, too")
+        raise _too_little(diagnosis, "its metadata is missing", "Add the controllers' directories")
     now = diagnosis.history[-1].registration
     if not {*now.isr, *now.elr, *now.last_known, now.leader} <= {*now.replicas, NO_LEADER}:
-        raise _too_little(
-            diagnosis, "what the controller knew does not fit together", "Name a controller's directory, too"
-        )
+        raise _too_little(diagnosis, "its metadata is inconsistent", "Add the controllers' directories")
     if missing := tuple(broker for broker in now.replicas if broker not in partition.replicas):
-        raise _too_little(diagnosis, f"no directory of {brokers_text(missing)} has it", "Name those of all its brokers")
+        raise _too_little(
+            diagnosis, f"no directory of {brokers_text(missing)} has it", "Add the directories of all its brokers"
+        )
     if max(partition.ranks.epochs, default=0) > now.leader_epoch:
-        raise _too_little(diagnosis, "a log is ahead of what the controller knew", "Name a controller's directory, too")
+        raise _too_little(diagnosis, "a log is ahead of the metadata", "Add the controllers' directories")
+    if any(not span.holders for span in diagnosis.spans) or all(each.is_absent for each in partition.replicas.values()):
+        raise _too_little(diagnosis, "its records are already lost", _REPORT)
+    if diagnosis.offline or any(each.kind in (HOLE, CORRUPT) for each in diagnosis.judgements):
+        raise _too_little(diagnosis, "a log has a hole, is corrupt or is offline", _REPORT)
     assigned = replace(partition, replicas={broker: partition.replicas[broker] for broker in now.replicas})
     initial = _initial(diagnosis, assigned, now, rules)
     name, variant = _variant(rules)
     source = KafkaSource(name, variant, _bounds(initial, rules), initial=initial)
     names = listed([f"{individual_name(number)} is broker {broker}" for number, broker in enumerate(now.replicas)])
     spec = Spec(diagnosis.name, source, invariants=INVARIANTS, reachable=REACHABLE)
-    return spec_text(spec, f"{diagnosis.name} as it was found: {names}", {})
+    assumed = settings_text(rules, [other for other, _ in diagnosis.alternatives])
+    return spec_text(spec, f"{diagnosis.name} as it was found: {names}{assumed and f'; assuming {assumed}'}", {})
 
 
 def _too_little(diagnosis: Diagnosis, why: str, instead: str) -> UsageError:
@@ -68,12 +74,8 @@ def _too_little(diagnosis: Diagnosis, why: str, instead: str) -> UsageError:
 def _variant(rules: Rules) -> tuple[str, Variant]:
     """The rules of the model that are those of the topic. With eligible replicas, an unclean election comes last: the
     same as if somebody asked for one whenever nobody else can lead."""
-    if rules.elr:
-        name, features = "kraft/kafka-4", {"restart": "as-stopped"}
-        features["election_by_hand"] = "unclean" if rules.unclean else "none"
-    else:
-        name, features = "kraft/kafka-3", {"election": "unclean" if rules.unclean else "clean"}
-    return name, named_variant(name).changed({**features, "election_order": "assignment"})
+    features = {"election_by_hand" if rules.elr else "election": "unclean"} if rules.unclean else {}
+    return CURRENT.variant_name(rules.elr), restart_variant(rules.elr).changed(features)
 
 
 def _bounds(initial: Initial, rules: Rules) -> Bounds:
@@ -111,7 +113,7 @@ def _initial(diagnosis: Diagnosis, partition: Partition, now: Registration, rule
         _registered(diagnosis.unfenced, now, rules),
         replicas=tuple(map(replica, now.replicas)),
         leader_epoch=ranks.epoch(now.leader_epoch),
-        committed=tuple(contents.index(content) for content in _committed(diagnosis, partition, logs)),
+        committed=tuple(contents.index(content) for content in _committed(diagnosis, logs)),
     )
 
 
@@ -135,22 +137,18 @@ def _content(block: Block) -> tuple[int, int]:
     return block.start, block.source
 
 
-def _committed(
-    diagnosis: Diagnosis, partition: Partition, logs: Mapping[int, Sequence[Block]]
-) -> Iterator[tuple[int, int]]:
-    """What was committed: up to where the best witness knows it, what that one has; from there on, what all have that
-    have anything."""
-    best = best_witness(partition)
-    every = sorted({(block.end, *_content(block)) for log in logs.values() for block in log})
-    for end, start, source in every:
-        rivals = {other for _, at, other in every if at == start}
-        is_known = end <= best.vouched and _content_at(logs[best.broker], start) == source
-        if end <= diagnosis.committed and (is_known or (end > best.vouched and len(rivals) == 1)):
-            yield start, source
-
-
-def _content_at(log: Sequence[Block], start: int) -> int | None:
-    return next((block.source for block in log if block.start == start), None)
+def _committed(diagnosis: Diagnosis, logs: Mapping[int, Sequence[Block]]) -> list[tuple[int, int]]:
+    """The committed records of every lineage."""
+    return sorted(
+        {
+            _content(block)
+            for span in diagnosis.spans
+            if span.is_committed
+            for broker in span.holders
+            for block in logs[broker]
+            if span.start < block.end and block.start < span.end
+        }
+    )
 
 
 # In as few records as will do
@@ -162,7 +160,7 @@ def _offsets(diagnosis: Diagnosis, partition: Partition) -> tuple[int, ...]:
     replicas = partition.replicas.values()
     first, longest = max(each.start for each in replicas), max(each.log.end for each in replicas)
     if min(each.log.end for each in replicas) < first:
-        raise _too_little(diagnosis, "a log ends before another begins", "Go by the report")
+        raise _too_little(diagnosis, "a log ends before another begins", _REPORT)
     same = _same_until(partition, first)
     marks = {each.vouched for each in replicas}
     every = {*partition.ranks.offsets, diagnosis.committed}
@@ -173,7 +171,7 @@ def _same_until(partition: Partition, first: int) -> int:
     """Up to where all replicas have the same records, and know the same of epochs."""
     brokers = partition.replicas
     same = min(partition.same_until(one, other) for one in brokers for other in brokers)
-    known = [epochs for each in brokers.values() for epochs in (each.log.epochs, loaded_epochs(each))]
+    known = [epochs for each in brokers.values() for epochs in (each.epochs, loaded_epochs(each))]
     starts = (first, *(at for at in partition.ranks.offsets if at > first))
     below = {_rounded([entry for entry in epochs if entry[1] < same], starts) for epochs in known}
     return same if len(below) == 1 else first

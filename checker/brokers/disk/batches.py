@@ -22,7 +22,7 @@ _WINDOW: Final = 2**16
 _LARGE: Final = 2**12  # behind a batch of that size, reading only the next header is cheaper
 _MAGIC: Final = 2
 _SMALLEST: Final = HEADER.size - _PREFIX
-_CODEC, _CONTROL = 0x07, 0x20
+_CODEC, _CONTROL, _DELETE_HORIZON = 0x07, 0x20, 0x40
 
 #: CRC32C of some bytes, going on from the value for those before them.
 Checksum = Callable[[bytes, int], int]
@@ -62,6 +62,11 @@ class Batch(NamedTuple):
     @property
     def is_control(self) -> bool:
         return bool(self.attributes & _CONTROL)
+
+    @property
+    def is_original(self) -> bool:
+        """Whether compaction has left it as the leader wrote it."""
+        return self.record_count == self.last_offset_delta + 1 and not self.attributes & _DELETE_HORIZON
 
 
 class Ending(enum.Enum):

@@ -6,11 +6,15 @@ Source: Kafka's PartitionRegistration.merge, ClusterControlManager, Configuratio
 from __future__ import annotations
 
 import dataclasses
+import sys
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
-from tidegauge.checker.brokers.disk.metadata_log import Entry
+from tidegauge.checker.brokers.configuration import (
+    Setting,
+)
+from tidegauge.checker.brokers.disk.metadata_log import NO_TIME, Entry
 from tidegauge.checker.brokers.disk.metadata_records import LEADER_UNCHANGED, NO_LEADER, Kind
 
 ELR_FEATURE: Final = "eligible.leader.replicas.version"
@@ -32,6 +36,7 @@ class Registration:
     removing: tuple[int, ...] = ()
     adding: tuple[int, ...] = ()
     is_recovering: bool = False
+    directories: tuple[str, ...] = ()
 
     @property
     def is_reassigned(self) -> bool:
@@ -47,6 +52,11 @@ class Change:
     timestamp: int
     registration: Registration
 
+    @property
+    def from_snapshot(self) -> bool:
+        """If so, the change happened at or before `offset`, at an unknown time."""
+        return self.timestamp == NO_TIME
+
 
 @dataclass(frozen=True, slots=True)
 class BrokerChange:
@@ -60,24 +70,38 @@ class BrokerChange:
 
 @dataclass(slots=True)
 class BrokerRegistration:
-    """A broker's last registration."""
+    """A broker's last registration, with the ids of its online log directories (none before Kafka 3.7)."""
 
     epoch: int
     is_fenced: bool
+    directories: tuple[str, ...] = ()
 
 
 @dataclass(slots=True)
 class Cluster:
     """Everything as of the end of the log, and how partitions came to it. What was changed from offset `confirmed` on
-    is in one copy of the log only."""
+    is not known to be committed. `deleted` has the ids of deleted topics."""
 
     brokers: dict[int, BrokerRegistration] = field(default_factory=dict)
     topics: dict[str, str] = field(default_factory=dict)
     features: dict[str, int] = field(default_factory=dict)
-    configs: dict[tuple[int, str], dict[str, str]] = field(default_factory=dict)
+    configs: dict[tuple[int, str], dict[str, str]] = field(default_factory=dict, repr=False)  # may hold passwords
     history: dict[tuple[str, int], list[Change]] = field(default_factory=dict)
     broker_history: list[BrokerChange] = field(default_factory=list)
     confirmed: int = 0
+    voters: tuple[int, ...] = ()
+    deleted: set[str] = field(default_factory=set)
+    last_change: int = -1
+
+    def topic_settings(self, topic: str) -> dict[str, Setting]:
+        return self._settings(_TOPIC, topic)
+
+    def node_settings(self, node: int | None) -> dict[str, Setting]:
+        """The dynamic settings of a node, or the cluster defaults."""
+        return self._settings(_BROKER, "" if node is None else str(node))
+
+    def _settings(self, kind: int, resource: str) -> dict[str, Setting]:
+        return {name: Setting(name, text) for name, text in self.configs.get((kind, resource), {}).items()}
 
     def changes(self, topic: str, partition: int) -> tuple[Change, ...]:
         """The registrations of a partition, the oldest first."""
@@ -94,6 +118,8 @@ def replayed(entries: Iterable[Entry]) -> Cluster:
     cluster = Cluster()
     for entry in entries:
         _apply(cluster, entry, entry.record.fields)
+        if entry.record.kind is not Kind.NO_OP:
+            cluster.last_change = entry.offset
     return cluster
 
 
@@ -102,7 +128,10 @@ def _apply(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
         case Kind.TOPIC:
             cluster.topics[fields["name"]] = fields["topic_id"]
         case Kind.REMOVE_TOPIC:
-            cluster.topics = {name: topic for name, topic in cluster.topics.items() if topic != fields["topic_id"]}
+            cluster.deleted.add(fields["topic_id"])
+            for name in [name for name, topic in cluster.topics.items() if topic == fields["topic_id"]]:
+                del cluster.topics[name]
+                cluster.configs.pop((_TOPIC, name), None)
         case Kind.PARTITION:
             _register(cluster, entry, _registration(fields))
         case Kind.PARTITION_CHANGE:
@@ -135,11 +164,13 @@ def _registration(fields: Mapping[str, Any]) -> Registration:
         removing=fields["removing_replicas"] or (),
         adding=fields["adding_replicas"] or (),
         is_recovering=bool(fields.get("leader_recovery_state")),
+        directories=tuple(map(sys.intern, fields.get("directories") or ())),
     )
 
 
 _CHANGED: Final = {
     "isr": "isr",
+    "directories": "directories",
     "replicas": "replicas",
     "removing_replicas": "removing",
     "adding_replicas": "adding",
@@ -185,12 +216,13 @@ def _apply_to_broker(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) 
     known = cluster.brokers.get(broker)
     match entry.record.kind:
         case Kind.REGISTER_BROKER:
-            cluster.brokers[broker] = BrokerRegistration(epoch, fields["fenced"])
+            cluster.brokers[broker] = BrokerRegistration(epoch, fields["fenced"], fields.get("log_dirs") or ())
             what = "registered"
         case Kind.UNREGISTER_BROKER:
             cluster.brokers.pop(broker, None)
             what = "unregistered"
         case Kind.FENCE_BROKER | Kind.UNFENCE_BROKER | Kind.BROKER_REGISTRATION_CHANGE if known:
+            known.directories = fields.get("log_dirs") or known.directories
             fenced = {Kind.FENCE_BROKER: _FENCED, Kind.UNFENCE_BROKER: _UNFENCED}.get(entry.record.kind)
             change = fields.get("fenced", 0) if fenced is None else fenced
             if change not in (_FENCED, _UNFENCED):
@@ -199,4 +231,5 @@ def _apply_to_broker(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) 
             what = "fenced" if known.is_fenced else "unfenced"
         case _:
             return
-    cluster.broker_history.append(BrokerChange(entry.offset, entry.timestamp, broker, what))
+    if entry.timestamp != NO_TIME:
+        cluster.broker_history.append(BrokerChange(entry.offset, entry.timestamp, broker, what))

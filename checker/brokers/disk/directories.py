@@ -5,9 +5,11 @@ Source: Kafka's LogManager, LocalLog.parseTopicPartitionName.
 
 from __future__ import annotations
 
+import os
 import re
+import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final, TypeVar
 
@@ -24,10 +26,12 @@ from tidegauge.model.errors import TidegaugeError
 HIGH_WATERMARKS: Final = "replication-offset-checkpoint"
 RECOVERY_POINTS: Final = "recovery-point-offset-checkpoint"
 LOG_STARTS: Final = "log-start-offset-checkpoint"
+CLEANER_OFFSETS: Final = "cleaner-offset-checkpoint"
+_MAX_DEPTH: Final = 8
 _IDENTITY: Final = "meta.properties"
 _CLEAN_STOP: Final = ".kafka_cleanshutdown"
 
-_PARTITION: Final = re.compile(r"(?P<topic>.+)-(?P<partition>\d{1,9})")
+_PARTITION: Final = re.compile(r"(?P<topic>.+)-(?P<partition>[0-9]{1,9})")
 #: Folders that are no replicas: how their names end, and what they are.
 SET_ASIDE: Final = {
     "delete": "is being deleted",
@@ -71,33 +75,72 @@ class LogDirectory:
     set_aside: tuple[Path, ...]
     metadata: metadata_log.MetadataLog | None
     unreadable: tuple[Unreadable, ...]
+    cleaner_offsets: Mapping[str, int] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
+class _Folders(Mapping[str, Path]):
+    """Partition folders by name. Paths are made on demand: on a large cluster they would dominate memory."""
+
+    parent: Path
+    names: frozenset[str]
+
+    def __getitem__(self, name: str) -> Path:
+        if name not in self.names:
+            raise KeyError(name)
+        return self.parent / name
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(sorted(self.names))
+
+    def __len__(self) -> int:
+        return len(self.names)
 
 
 def all_directories(paths: Iterable[Path]) -> Iterator[Path]:
-    """The paths; instead of a folder that only has brokers' directories in it, these."""
+    """The log directories at or below the paths, each once. A path without any is passed on, to be refused."""
+    found: dict[str, Path] = {}
     for path in paths:
-        inside = sorted(path.glob(f"*/{_IDENTITY}"))
-        if inside and not (path / _IDENTITY).exists():
-            yield from (file.parent for file in inside)
-        else:
+        for each in list(_below(path, _MAX_DEPTH, set())) or [path]:
+            found.setdefault(os.path.realpath(each), each)
+    return iter(found.values())
+
+
+def _below(path: Path, depth: int, seen: set[str]) -> Iterator[Path]:
+    if os.path.realpath(path) in seen:
+        return
+    seen.add(os.path.realpath(path))
+    try:
+        if (path / _IDENTITY).exists() or (path / HIGH_WATERMARKS).exists():
+            yield path
+        elif depth:
+            for name in _folder_names(path):
+                yield from _below(path / name, depth - 1, seen)
+    except OSError:
+        if path.name != "lost+found":
             yield path
 
 
+def _folder_names(path: Path) -> list[str]:
+    with os.scandir(path) as entries:
+        return sorted(sys.intern(entry.name) for entry in entries if entry.is_dir())
+
+
 def open_directory(path: Path) -> LogDirectory:
-    """Read the small files of a directory. Raises `DirectoryError` if it is no broker's."""
-    if not path.exists():
-        raise DirectoryError(f"there is no directory {str(path)!r}")
+    """Read the small files of a directory. Raises `DirectoryError` if it is not a log directory."""
     try:
+        if not path.exists():
+            raise DirectoryError(f"there is no directory {str(path)!r}")
         node = identity(path / _IDENTITY)
-        folders = sorted(each for each in path.iterdir() if each.is_dir())
+        folders = _folder_names(path)
     except (OSError, Malformed) as error:
         raise DirectoryError(
-            f"{path} is no directory of a broker or cannot be read: {_IDENTITY}: {_why(error)}",
-            instead="Name directories of log.dirs, which have meta.properties in them, or a folder of such",
+            f"{path} is not a readable log directory: {_IDENTITY}: {_why(error)}",
+            instead="Pass the directories in log.dirs, a folder above them, or a tar archive",
         ) from error
     files = SmallFiles(path)
-    partitions = {each.name: each for each in folders if parsed(each.name)}
-    partitions.pop(metadata_log.FOLDER, None)
+    partitions = _Folders(path, frozenset(filter(parsed, folders)) - {metadata_log.FOLDER})
+    cleaner_offsets = files.read(CLEANER_OFFSETS, offsets_by_partition, {})
     return LogDirectory(
         path,
         node,
@@ -106,9 +149,10 @@ def open_directory(path: Path) -> LogDirectory:
         files.read(RECOVERY_POINTS, offsets_by_partition, {}),
         files.read(LOG_STARTS, offsets_by_partition, {}),
         partitions,
-        tuple(each for each in folders if each.name.rpartition("-")[2] in SET_ASIDE),
+        tuple(path / name for name in folders if name.rpartition("-")[2] in SET_ASIDE),
         files.read(metadata_log.FOLDER, lambda folder: metadata_log.open_log(folder, node.node), None),
         tuple(files.unreadable),
+        cleaner_offsets,
     )
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import enum
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
@@ -29,12 +29,13 @@ class Certainty(enum.Enum):
 
 @dataclass(frozen=True, slots=True)
 class Kind:
-    """A kind of judgement: its name in documents, its weight, its certainty, and its sentence."""
+    """A kind of judgement: its name in documents, its weight, its certainty, its sentence and its heading."""
 
     name: str
     weight: Weight
     certainty: Certainty
     sentence: Callable[[Judgement], str]
+    title: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,12 +64,18 @@ class Judgement:
 
 
 def offsets_text(first: int, end: int) -> str:
-    """`offset 3`, `offsets 3 to 4`; `end` is past the last one."""
-    return f"offset {first:,}" if end == first + 1 else f"offsets {first:,} to {end - 1:,}"
+    """`offset 3`, `offsets 3–4`; `end` is past the last one."""
+    return ranges_text([(first, end)])
+
+
+def ranges_text(ranges: Sequence[tuple[int, int]]) -> str:
+    """`offset 3`, `offsets 3–4 and 9`."""
+    parts = [f"{first:,}" if end == first + 1 else f"{first:,}–{end - 1:,}" for first, end in ranges]
+    return f"{'offset' if sum(end - first for first, end in ranges) == 1 else 'offsets'} {listed(parts)}"
 
 
 def with_verb(first: int, end: int, verb: str) -> str:
-    """`offset 3 is`, `offsets 3 to 4 are`; the verb is given in the plural."""
+    """`offset 3 is`, `offsets 3–4 are`; the verb is given in the plural."""
     return f"{offsets_text(first, end)} {agreeing(end - first, verb)}"
 
 
@@ -82,117 +89,163 @@ def sentence(text: str) -> str:
     return f"{text[:1].upper()}{text[1:]}."
 
 
-def _broker(found: Judgement) -> str:
-    return brokers_text(found.brokers)
+def doubt(text: str) -> Judgement:
+    """Something that could not be determined, as a sentence without its full stop."""
+    return Judgement(NOT_JUDGED, (), detail=text)
 
 
-def _epochs_there(found: Judgement) -> str:
-    held = [f"epoch {epoch} on {broker}" for epoch, broker in zip(found.epochs, found.brokers, strict=True)]
-    return listed(held)
+def _kind(name: str, weight: Weight, title: str, template: str, certainty: Certainty = Certainty.CERTAIN) -> Kind:
+    def text(found: Judgement) -> str:
+        held = [f"epoch {epoch} on {broker}" for epoch, broker in zip(found.epochs, found.brokers, strict=False)]
+        filled = template.format(
+            brokers=brokers_text(found.brokers),
+            offsets=offsets_text(found.first, found.end),
+            first=f"{found.first:,}",
+            end=f"{found.end:,}",
+            epochs=found.epochs,
+            held=listed(held),
+            file=found.files[0] if found.files else "",
+            detail=found.detail,
+        )
+        return f"{filled}." if template.startswith(("{file", "{detail")) else sentence(filled)
+
+    return Kind(name, weight, certainty, text, title)
 
 
-def _diverged_below(found: Judgement) -> str:
-    where = f"hold different records from offset {found.first:,} on"
-    return sentence(f"{_broker(found)} {where}, below both high watermarks ({_epochs_there(found)})")
-
-
-def _same_epoch(found: Judgement) -> str:
-    return sentence(
-        f"{_broker(found)} hold different records at offset {found.first:,} in one epoch, {found.epochs[0]}:"
-        " a log was changed after it was written, or two leaders had the same epoch"
-    )
-
-
-def _diverged(found: Judgement) -> str:
-    part = f"logs of {_broker(found)} part at offset {found.first:,} ({_epochs_there(found)})"
-    return sentence(f"the {part}; whoever follows will cut its log there")
-
-
-def _missing(found: Judgement) -> str:
-    were, are = with_verb(found.first, found.end, "were"), agreeing(found.end - found.first, "are")
-    checkpoint = f"its high watermark was {found.end:,}, and its log ends at {found.first:,}"
-    return sentence(f"{were} committed and {are} missing on {_broker(found)}: {checkpoint}")
-
-
-def _cache(found: Judgement) -> str:
-    return sentence(
-        f"the epoch cache of {_broker(found)} does not fit its log: epoch {found.epochs[0]} starts at offset"
-        f" {found.first:,} there, and {found.detail}"
-    )
-
-
-def _ahead(found: Judgement) -> str:
-    return sentence(
-        f"{_broker(found)} has records of epoch {found.epochs[0]} from offset {found.first:,} on, and the controller"
-        f" has come to epoch {found.epochs[1]} only"
-    )
-
-
-def _disorder(found: Judgement) -> str:
-    return sentence(
-        f"the log of {_broker(found)} is out of order at offset {found.first:,}: epoch {found.epochs[1]} follows epoch"
-        f" {found.epochs[0]}, or an offset comes twice"
-    )
-
-
-def _cut_log(found: Judgement) -> str:
-    return sentence(
-        f"the log of {_broker(found)} breaks off at offset {found.first:,} with {found.detail}, and has whole segments"
-        " behind that; recovery deletes them"
-    )
-
-
-def _tail(found: Judgement) -> str:
-    return sentence(
-        f"behind offset {found.end:,} the log of {_broker(found)} has {found.detail}, which recovery cuts off"
-    )
-
-
-def _behind(found: Judgement) -> str:
-    return sentence(
-        f"{_broker(found)} is in the ISR, and its log ends at offset {found.first:,}, below the high watermark,"
-        f" {found.end:,}"
-    )
-
-
-def _nowhere(found: Judgement) -> str:
-    return sentence(f"{with_verb(found.first, found.end, 'were')} acknowledged, and no log that was given goes so far")
-
-
-def _no_mark(found: Judgement) -> str:
-    return sentence(f"{_broker(found)} wrote down no high watermark, so nothing tells what was committed")
-
-
-def _either(found: Judgement) -> str:
-    were, brokers = with_verb(found.first, found.end, "were"), " or ".join(map(str, found.brokers))
-    return sentence(f"{were} committed, and nothing tells whether {brokers} has the right records there")
-
-
-def _unreadable(found: Judgement) -> str:
-    return f"{found.files[0].name} of {_broker(found)} cannot be used: {found.detail}."
-
-
-def _detail(found: Judgement) -> str:
-    return f"{found.detail}."
-
-
-DIVERGED_BELOW: Final = Kind("diverged-below-high-watermark", Weight.WORRY, Certainty.CERTAIN, _diverged_below)
-SAME_EPOCH: Final = Kind("different-records-in-one-epoch", Weight.WORRY, Certainty.CERTAIN, _same_epoch)
-DIVERGED: Final = Kind("diverged", Weight.WORRY, Certainty.CERTAIN, _diverged)
-MISSING: Final = Kind("committed-records-missing", Weight.WORRY, Certainty.CERTAIN, _missing)
-NOWHERE: Final = Kind("acknowledged-records-in-no-log", Weight.WORRY, Certainty.CERTAIN, _nowhere)
-CACHE: Final = Kind("epoch-cache-differs", Weight.WORRY, Certainty.CERTAIN, _cache)
-AHEAD: Final = Kind("epoch-ahead-of-controller", Weight.WORRY, Certainty.IF_COMPLETE, _ahead)
-DISORDER: Final = Kind("log-out-of-order", Weight.WORRY, Certainty.CERTAIN, _disorder)
-CUT_LOG: Final = Kind("log-breaks-off", Weight.WORRY, Certainty.CERTAIN, _cut_log)
-BEHIND: Final = Kind("isr-member-behind", Weight.WORRY, Certainty.LOWER_BOUND, _behind)
-TAIL: Final = Kind("torn-tail", Weight.REMARK, Certainty.CERTAIN, _tail)
-NO_MARK: Final = Kind("no-high-watermark", Weight.DOUBT, Certainty.CERTAIN, _no_mark)
-EITHER: Final = Kind("either-may-be-committed", Weight.DOUBT, Certainty.CERTAIN, _either)
-UNREADABLE: Final = Kind("unreadable-file", Weight.DOUBT, Certainty.CERTAIN, _unreadable)
-NOT_JUDGED: Final = Kind("not-judged", Weight.DOUBT, Certainty.CERTAIN, _detail)
-REMARK: Final = Kind("remark", Weight.REMARK, Certainty.CERTAIN, _detail)
+NO_FOLDER: Final = _kind(
+    "partition-missing",
+    Weight.WORRY,
+    "The partition is on no disk",
+    "the metadata assigns it to {brokers}, but no log directory has it; it will restart empty",
+)
+NOWHERE: Final = _kind(
+    "acknowledged-records-in-no-log",
+    Weight.WORRY,
+    "Acknowledged records are in no log",
+    "no given log has the acknowledged {offsets}",
+)
+DIVERGED_BELOW: Final = _kind(
+    "diverged-below-high-watermark",
+    Weight.WORRY,
+    "Logs diverge below the high watermark",
+    "{brokers} have different records from offset {first}, below both high watermarks ({held})",
+)
+SAME_EPOCH: Final = _kind(
+    "different-records-in-one-epoch",
+    Weight.WORRY,
+    "Different records in one epoch",
+    "{brokers} have different records at offset {first} in epoch {epochs[0]}; truncation does not detect this",
+)
+HOLE: Final = _kind(
+    "hole-in-log",
+    Weight.WORRY,
+    "A log has a hole, which replication does not fill",
+    "the log of {brokers} has a hole at {offsets}",
+)
+CORRUPT: Final = _kind(
+    "corrupt-segment",
+    Weight.WORRY,
+    "A segment is corrupt and will not be recovered",
+    "a segment of {brokers} has {detail}; no recovery runs after a clean shutdown or below the recovery point",
+)
+MISSING: Final = _kind(
+    "committed-records-missing",
+    Weight.WORRY,
+    "A replica has lost committed records",
+    "{brokers} has lost the committed {offsets}: its high watermark was {end} and its log ends at {first}",
+)
+BEHIND: Final = _kind(
+    "isr-member-behind",
+    Weight.WORRY,
+    "An ISR member lacks committed records",
+    "{brokers} is in the ISR, but its log ends at {first}, below the high watermark {end}",
+    Certainty.LOWER_BOUND,
+)
+CUT_LOG: Final = _kind(
+    "log-breaks-off",
+    Weight.WORRY,
+    "Recovery will delete segments",
+    "the log of {brokers} has {detail} at offset {first}; recovery deletes all later segments",
+)
+DIVERGED: Final = _kind(
+    "diverged",
+    Weight.WORRY,
+    "Logs diverge above a high watermark",
+    "the logs of {brokers} diverge at offset {first} ({held}); the follower will truncate there",
+)
+CACHE: Final = _kind(
+    "epoch-cache-differs",
+    Weight.WORRY,
+    "An epoch cache does not match its log",
+    "the log of {brokers} has epoch {epochs[0]} at offset {first}, but {detail}",
+)
+AHEAD: Final = _kind(
+    "epoch-ahead-of-controller",
+    Weight.WORRY,
+    "A log is ahead of the metadata",
+    "{brokers} has epoch {epochs[0]} from offset {first}, but the controller's leader epoch is {epochs[1]}",
+    Certainty.IF_COMPLETE,
+)
+DISORDER: Final = _kind(
+    "log-out-of-order",
+    Weight.WORRY,
+    "A log is out of order",
+    "in the log of {brokers}, the epoch or the offset decreases at offset {first}",
+)
+NOT_JUDGED: Final = _kind("not-judged", Weight.DOUBT, "Information is missing", "{detail}")
+UNREADABLE: Final = _kind(
+    "unreadable-file", Weight.DOUBT, "A file is unreadable", "{file} of {brokers} cannot be used: {detail}"
+)
+SETTING: Final = _kind(
+    "depends-on-setting",
+    Weight.DOUBT,
+    "A setting is unknown; pass the controller's server.properties with --config",
+    "{detail}",
+)
+NO_MARK: Final = _kind(
+    "no-high-watermark",
+    Weight.DOUBT,
+    "No high watermark is stored",
+    "no high watermark is stored on {brokers}, so it is unknown what was committed",
+)
+EITHER: Final = _kind(
+    "either-may-be-committed",
+    Weight.DOUBT,
+    "It is unknown which records were committed",
+    "records were committed at {offsets}, but they may not be those on {brokers}",
+)
+UNCONFIRMED: Final = _kind(
+    "may-be-acknowledged",
+    Weight.DOUBT,
+    "Records above the stored high watermark may have been acknowledged",
+    "{brokers} can be elected and lacks {offsets}, above the stored high watermark",
+)
+TAIL: Final = _kind(
+    "torn-tail",
+    Weight.REMARK,
+    "Recovery will truncate an incomplete tail",
+    "the log of {brokers} ends at offset {end} with {detail}, which recovery truncates",
+)
+EMPTY: Final = _kind(
+    "empty-replica",
+    Weight.REMARK,
+    "A replica will start empty",
+    "{brokers} has no copy of this partition and will start empty",
+)
+STRAY: Final = _kind(
+    "stray-replica", Weight.REMARK, "Stray replicas were ignored", "{file} on {brokers} is a stray: it {detail}"
+)
+PAST_ELECTION: Final = _kind(
+    "unclean-election",
+    Weight.REMARK,
+    "An earlier unclean election may have lost records",
+    "{brokers} was elected uncleanly at metadata offset {detail}, which may have lost records",
+)
+REMARK: Final = _kind("remark", Weight.REMARK, "Other notes", "{detail}")
+#: The worst first.
 KINDS: Final = (
-    *(DIVERGED_BELOW, SAME_EPOCH, DIVERGED, MISSING, NOWHERE, CACHE, AHEAD, DISORDER, CUT_LOG, BEHIND),
-    *(TAIL, NO_MARK, EITHER, UNREADABLE, NOT_JUDGED, REMARK),
+    *(NO_FOLDER, NOWHERE, DIVERGED_BELOW, SAME_EPOCH, HOLE, CORRUPT, MISSING),
+    *(BEHIND, CUT_LOG, DIVERGED, CACHE, AHEAD, DISORDER),
+    *(NOT_JUDGED, UNREADABLE, SETTING, NO_MARK, EITHER, UNCONFIRMED),
+    *(TAIL, EMPTY, STRAY, PAST_ELECTION, REMARK),
 )

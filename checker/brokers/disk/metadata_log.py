@@ -8,21 +8,25 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import takewhile
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from tidegauge.checker.brokers.disk.batches import Tail, batches, records, with_records
+from tidegauge.checker.brokers.disk.batches import Batch, Tail, records, with_records
 from tidegauge.checker.brokers.disk.encoding import Malformed
-from tidegauge.checker.brokers.disk.metadata_records import Kind, MetadataRecord, metadata_record
+from tidegauge.checker.brokers.disk.metadata_records import Kind, MetadataRecord, metadata_record, voters_record
 from tidegauge.checker.brokers.disk.text_files import QuorumState, quorum_state
 
 FOLDER: Final = "__cluster_metadata-0"
 _SEGMENT: Final = re.compile(r"(\d{20})\.log")
 _SNAPSHOT: Final = re.compile(r"(\d{20})-(\d{10})\.checkpoint")
+_VOTERS_KEY: Final = b"\0\0\0\6"  # version 0, control record type 6
+NO_TIME: Final = -1
 
 
 class Entry(NamedTuple):
-    """A record of the metadata log. `timestamp` is that of its batch, in milliseconds."""
+    """A record of the metadata log. `timestamp` is that of its batch, in milliseconds. A record from a snapshot
+    has `NO_TIME`, and the last offset that the snapshot covers."""
 
     offset: int
     timestamp: int
@@ -31,7 +35,8 @@ class Entry(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class MetadataLog:
-    """The copy of `node`: `snapshot` stands for what is before `start`; none if nothing is missing there."""
+    """The copy of `node`: `snapshot` stands for what is before `start`; none if nothing is missing there.
+    `epoch_ends` has the end offset of each epoch, and `voters` the controllers, if known."""
 
     node: int
     folder: Path
@@ -41,11 +46,14 @@ class MetadataLog:
     segments: tuple[Path, ...]
     snapshot: Path | None
     quorum: QuorumState | None
+    voters: tuple[int, ...] = ()
+    epoch_ends: tuple[tuple[int, int], ...] = ()
+    has_holes: bool = False
 
     @property
     def is_whole(self) -> bool:
         """Whether its state is known from the start."""
-        return self.start == 0 or self.snapshot is not None
+        return (self.start == 0 or self.snapshot is not None) and not self.has_holes
 
 
 def segments_of(folder: Path) -> tuple[tuple[int, Path], ...]:
@@ -59,20 +67,44 @@ def _numbered(folder: Path, pattern: re.Pattern[str]) -> tuple[tuple[int, Path],
 
 
 def open_log(folder: Path, node: int) -> MetadataLog:
-    """Look at the headers of a node's metadata log. Raises `OSError`."""
+    """Read the headers and control records of a node's metadata log. Raises `OSError`, `Malformed`."""
     segments = segments_of(folder)
-    start = segments[0][0] if segments else 0
-    end, last_epoch = start, -1
-    for base, file in segments:
-        end = max(end, base)
-        for batch in batches(file):
-            end, last_epoch = batch.end_offset, batch.epoch
-    snapshots = [(offset, file) for offset, file in _numbered(folder, _SNAPSHOT) if offset >= start]
-    offset, snapshot = snapshots[0] if snapshots and (start or not segments) else (end, None)
-    files = tuple(file for _, file in segments)
+    start = end = complete_from = segments[0][0] if segments else 0
+    epoch_ends: dict[int, int] = {}
+    voters: tuple[int, ...] = ()
+    for _, file in segments:
+        for batch, data in with_records(file):
+            if batch.base_offset != end:
+                complete_from = batch.base_offset
+            end = epoch_ends[batch.epoch] = batch.end_offset
+            voters = _voters(batch, data) or voters
+    usable = [(offset, file) for offset, file in _numbered(folder, _SNAPSHOT) if offset >= complete_from]
+    snapshot = usable[0][1] if usable and complete_from else None  # the oldest leaves the most history
+    if usable and usable[-1][0] >= end and (usable[-1][0] > end or not epoch_ends):
+        end, snapshot = usable[-1]
+        epoch_ends[int(snapshot.name[21:31])] = end
+    if usable and not voters:
+        head = takewhile(lambda each: each[0].is_control, with_records(usable[-1][1]))
+        voters = tuple(voter for batch, data in head for voter in _voters(batch, data))
+    quorum = _quorum(folder / "quorum-state")
     return MetadataLog(
-        node, folder, start, max(end, offset), last_epoch, files, snapshot, _quorum(folder / "quorum-state")
+        node,
+        folder,
+        start,
+        end,
+        max(epoch_ends, default=-1),
+        tuple(file for _, file in segments),
+        snapshot,
+        quorum,
+        voters or (quorum.voters if quorum else ()),
+        tuple(epoch_ends.items()),
+        has_holes=complete_from != start and snapshot is None,
     )
+
+
+def _voters(batch: Batch, data: bytes) -> tuple[int, ...]:
+    found = [each.value for each in records(batch, data) if each.key == _VOTERS_KEY] if batch.is_control else []
+    return voters_record(found[-1] or b"") if found else ()
 
 
 def _quorum(file: Path) -> QuorumState | None:
@@ -87,18 +119,38 @@ def longest(logs: Sequence[MetadataLog]) -> MetadataLog | None:
     return max(logs, key=lambda log: (log.is_whole, log.last_epoch, log.end), default=None)
 
 
+def voters_of(logs: Sequence[MetadataLog]) -> tuple[int, ...]:
+    """The controllers, according to the newest copy that names any."""
+    newest = longest([log for log in logs if log.voters])
+    return tuple(sorted(newest.voters)) if newest else ()
+
+
+def common_end(log: MetadataLog, other: MetadataLog) -> int:
+    """The offset up to which two copies are known to be equal."""
+    ends = dict(other.epoch_ends)
+    return max((min(end, ends[epoch]) for epoch, end in log.epoch_ends if epoch in ends), default=0)
+
+
 def confirmed_end(log: MetadataLog, others: Sequence[MetadataLog]) -> int:
-    """Up to where a log is known to be committed: to its end if there is only one voter, else as far as another node
-    has it too."""
-    if log.quorum and len(log.quorum.voters) == 1:
-        return log.end
-    return max((min(log.end, other.end) for other in others if other is not log), default=0)
+    """The offset up to which a majority of the voters has this log. Brokers are observers and do not count."""
+    voters = voters_of([log, *others])
+    ends = sorted({each.node: common_end(log, each) for each in (*others, log) if each.node in voters}.values())
+    majority = len(voters) // 2 + 1
+    in_snapshot = int(log.snapshot.name[:20]) if log.snapshot else 0
+    return max(in_snapshot, ends[-majority] if len(ends) >= majority else 0)
 
 
 def missing_voters(logs: Sequence[MetadataLog]) -> tuple[int, ...]:
-    """The controllers, if they are known and nobody's copy is one of theirs: the last changes may be missing then."""
-    voters = {voter for log in logs if log.quorum for voter in log.quorum.voters}
-    return () if voters & {log.node for log in logs} else tuple(sorted(voters))
+    """The controllers without a usable copy, if they are a majority and so could have committed further changes."""
+    voters, given = voters_of(logs), {log.node for log in logs if log.is_whole and log.end}
+    missing = tuple(voter for voter in voters if voter not in given)
+    return missing if 2 * len(missing) > len(voters) else ()
+
+
+def has_changes_from(log: MetadataLog, offset: int) -> bool:
+    """Whether anything but no-op records follows the offset. Raises `OSError`, `Malformed`."""
+    found = (entry for file in log.segments for entry in _entries_of(file, [], offset))
+    return log.end > offset and (log.start > offset or any(each.record.kind is not Kind.NO_OP for each in found))
 
 
 def entries(log: MetadataLog, tails: list[Tail]) -> Iterator[Entry]:
@@ -123,15 +175,15 @@ def entries(log: MetadataLog, tails: list[Tail]) -> Iterator[Entry]:
 def _all_entries(log: MetadataLog, tails: list[Tail]) -> Iterator[Entry]:
     start = 0
     if log.snapshot is not None:
-        yield from _entries_of(log.snapshot, tails, 0)
         start = int(log.snapshot.name[:20])
+        yield from (Entry(start - 1, NO_TIME, each.record) for each in _entries_of(log.snapshot, tails, 0))
     for file in log.segments:
         yield from _entries_of(file, tails, start)
 
 
 def _entries_of(file: Path, tails: list[Tail], start: int) -> Iterator[Entry]:
     for batch, data in with_records(file, tails):
-        if batch.is_control:
+        if batch.is_control or batch.end_offset <= start:
             continue
         for record in records(batch, data):
             found = metadata_record(record.value or b"")

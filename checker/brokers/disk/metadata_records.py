@@ -190,4 +190,14 @@ def metadata_record(value: bytes) -> MetadataRecord | None:
     return MetadataRecord(kind, version, fields)
 
 
+def voters_record(value: bytes) -> tuple[int, ...]:
+    """The node ids in the control record that lists a dynamic quorum (KIP-853). Raises `Malformed`."""
+    decoder = Decoder(value)
+    endpoints = _structures(Field("name", _text), Field("host", _text), Field("port", _number("H")))
+    versions = Field("kraft_versions", lambda each: (each.take(4), each.tagged()))
+    voters = _structures(Field("id", _int32), Field("directory", Decoder.uuid), Field("endpoints", endpoints), versions)
+    decoder.number("h")
+    return tuple(voter["id"] for voter in voters(decoder) or ())
+
+
 _KEYS: Final = {kind.value for kind in Kind}

@@ -12,7 +12,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import combinations, pairwise
 
-from tidegauge.checker.brokers.disk.replicas import Epochs, Log, Parting, Replica, loaded_epochs, parting
+from tidegauge.checker.brokers.disk.replicas import (
+    DELETE_ONLY,
+    Cleanup,
+    Epochs,
+    Parting,
+    Replica,
+    divergence,
+    epoch_at,
+    loaded_epochs,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +68,15 @@ class Partition:
     number: int
     replicas: Mapping[int, Replica]
     partings: Mapping[tuple[int, int], Parting]
+    cleanup: Cleanup = DELETE_ONLY
+
+    @property
+    def start(self) -> int:
+        """Offsets below this were deleted on purpose, or moved to remote storage."""
+        replicas = self.replicas.values()
+        if self.cleanup.tiered:
+            return max(replica.start for replica in replicas)
+        return max(replica.intended_start for replica in replicas)
 
     @property
     def name(self) -> str:
@@ -77,11 +95,12 @@ class Partition:
     def ranks(self) -> Ranks:
         """Every offset at which a log, an epoch, a high watermark or an agreement ends."""
         replicas = self.replicas.values()
-        starts = [entry for replica in replicas for entry in (*replica.log.epochs, *loaded_epochs(replica))]
+        starts = [entry for replica in replicas for entry in (*replica.epochs, *loaded_epochs(replica))]
         ends = [offset for replica in replicas for offset in (replica.start, replica.log.end, replica.vouched)]
         committed = [replica.high_watermark or 0 for replica in replicas]
         apart = [each.offset for each in self.partings.values()]
-        offsets = {0, *ends, *committed, *apart, *(start for _, start in starts)}
+        holes = [offset for replica in replicas for hole in replica.log.holes for offset in hole]
+        offsets = {0, self.start, *holes, *ends, *committed, *apart, *(start for _, start in starts)}
         return Ranks(tuple(sorted(offsets)), tuple(sorted({epoch for epoch, _ in starts})))
 
     def side(self, broker: int, ranks: Ranks) -> Side:
@@ -96,8 +115,9 @@ class Partition:
     def blocks(self, broker: int, ranks: Ranks) -> tuple[Block, ...]:
         """A broker's log in blocks."""
         replica = self.replicas[broker]
+        epochs = replica.epochs
         return tuple(
-            Block(start, end, _epoch_at(replica.log, end - 1), self._source(broker, end))
+            Block(start, end, epoch_at(epochs, end - 1), self._source(broker, end))
             for start, end in pairwise(ranks.offsets)
             if replica.start <= start and end <= replica.log.end
         )
@@ -106,14 +126,10 @@ class Partition:
         return min(other for other in self.replicas if other == broker or self.same_until(broker, other) >= end)
 
 
-def _epoch_at(log: Log, offset: int) -> int:
-    return max((epoch for epoch, start in log.epochs if start <= offset), default=-1)
-
-
-def compared(topic: str, number: int, replicas: Sequence[Replica]) -> Partition:
-    """The partition that these replicas are of. Reads their logs again, two at a time. Raises `OSError`."""
+def compared(topic: str, number: int, replicas: Sequence[Replica], cleanup: Cleanup = DELETE_ONLY) -> Partition:
+    """The partition that these replicas are of. Logs that differ are read again. Raises `OSError`."""
     by_broker = {replica.broker: replica for replica in sorted(replicas, key=lambda replica: replica.broker)}
     apart = {
-        (one, other): parting(by_broker[one].log, by_broker[other].log) for one, other in combinations(by_broker, 2)
+        (one, other): divergence(by_broker[one], by_broker[other], cleanup) for one, other in combinations(by_broker, 2)
     }
-    return Partition(topic, number, by_broker, {pair: found for pair, found in apart.items() if found})
+    return Partition(topic, number, by_broker, {pair: found for pair, found in apart.items() if found}, cleanup)

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Final
 
-from tidegauge.checker.brokers.disk.diagnosis import Diagnosis, Leading
+from tidegauge.checker.brokers.disk.findings import Diagnosis, Leading
 from tidegauge.checker.brokers.disk.partitions import Block, Partition, Ranks
 from tidegauge.checker.brokers.disk.wording import leading_text
 from tidegauge.checker.trace.frames import DrawnLane, Film, Frame
@@ -16,6 +16,7 @@ from tidegauge.model.language.drawing import Badge, CellText, Lane, Mark, Role
 PARTED: Final = "≠"
 ON_DISK: Final = "On disk."
 _DELETED: Final = CellText("deleted")
+_MISSING: Final = CellText("missing")
 
 
 def film_of(diagnosis: Diagnosis, partition: Partition, leaders: tuple[int, ...] = ()) -> Film:
@@ -47,7 +48,7 @@ class _Drawer:
     @cached_property
     def offsets(self) -> tuple[int, ...]:
         """Where blocks begin, from the first record on that any broker has."""
-        first = min(replica.start for replica in self.partition.replicas.values())
+        first = min(self.partition.start, *(replica.start for replica in self.partition.replicas.values()))
         return tuple(offset for offset in self._ranks.offsets if offset >= first)
 
     def _position(self, offset: int) -> int:
@@ -56,7 +57,7 @@ class _Drawer:
     def on_disk(self, broker: int) -> DrawnLane:
         """A broker's log, and what the controller had it for."""
         replica = self.partition.replicas[broker]
-        gone = (_DELETED,) * (self._position(replica.start) if replica.log.end > replica.start else 0)
+        gone = (_DELETED if at < self.partition.start else _MISSING for at in self.offsets if at < replica.start)
         cells = (*gone, *(self._cell(broker, block) for block in self.partition.blocks(broker, self._ranks)))
         return DrawnLane(Lane(str(broker), cells, self._marks(broker), tuple(self._badges(broker))))
 
@@ -64,9 +65,11 @@ class _Drawer:
         last = block.end - 1
         text = f"{block.start:,}" if block.start == last else f"{block.start:,}–{last:,}"
         replicas = self.partition.replicas
+        if not replicas[broker].holds(block.start, block.end):
+            return _MISSING
         holding = [other for other in replicas if other != broker and replicas[other].log.end >= block.end]
         is_apart = any(self.partition.same_until(broker, other) < block.end for other in holding)
-        mark, meaning = (PARTED, "not the same on all") if is_apart else ("", "")
+        mark, meaning = (PARTED, "differs between replicas") if is_apart else ("", "")
         return CellText(text, self._ranks.epoch(block.epoch), f"e{block.epoch}", mark, meaning)
 
     def _marks(self, broker: int) -> tuple[Mark, ...]:
@@ -80,8 +83,11 @@ class _Drawer:
                 yield Badge("leader", Role.LEADER)
             places = {"ISR": now.isr, "ELR": now.elr, "last known leader": now.last_known}
             yield from (Badge(name, Role.MEMBER) for name, members in places.items() if broker in members)
-        is_clean = self.partition.replicas[broker].clean_stop is not None
-        yield Badge("clean stop") if is_clean else Badge("unclean stop", Role.STALE)
+        replica = self.partition.replicas[broker]
+        if replica.is_absent or broker in self.diagnosis.offline:
+            yield Badge("empty" if replica.is_absent else "offline", Role.STALE)
+        is_clean = self.diagnosis.clean.get(broker, replica.clean_stop is not None)
+        yield Badge("clean shutdown") if is_clean else Badge("unclean shutdown", Role.STALE)
 
     def led_by(self, leading: Leading, broker: int) -> DrawnLane:
         """The same after the broker has started and cut its log to what `leading` has."""
@@ -90,5 +96,5 @@ class _Drawer:
         if broker == leading.leader:
             return DrawnLane(Lane(lane.name, cells, lane.marks, (Badge("leader", Role.LEADER),)))
         left = cells[: self._position(leading.cuts[broker])]
-        badge = Badge(f"cuts to {leading.cuts[broker]:,}" if len(left) < len(cells) else "cuts nothing")
+        badge = Badge(f"truncates to {leading.cuts[broker]:,}" if len(left) < len(cells) else "no truncation")
         return DrawnLane(Lane(lane.name, left, lane.marks, (badge,)), dropped=cells[len(left) :])

@@ -5,15 +5,17 @@ Source: Kafka's LogLoader, LogSegment.recover, LeaderEpochFileCache.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+import os
+import re
+from bisect import bisect_right
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
 from itertools import chain, pairwise
 from pathlib import Path
 from typing import Final
 
 from tidegauge.checker.brokers.disk.batches import Batch, Checksum, Tail, batches
 from tidegauge.checker.brokers.disk.directories import CleanStop, LogDirectory, SmallFiles, Unreadable
-from tidegauge.checker.brokers.disk.metadata_log import segments_of
 from tidegauge.checker.brokers.disk.text_files import epoch_starts, topic_id
 
 EPOCH_CACHE: Final = "leader-epoch-checkpoint"
@@ -21,6 +23,22 @@ TOPIC_ID: Final = "partition.metadata"
 
 #: Epochs and the offsets where they start.
 Epochs = tuple[tuple[int, int], ...]
+#: Ranges of offsets: the first of each, and the one past its last.
+Ranges = tuple[tuple[int, int], ...]
+
+_LOG_FILE: Final = re.compile(r"([0-9]{20})(\.log|\.log\.swap|\..*\.cleaned)")
+
+
+@dataclass(frozen=True, slots=True)
+class Cleanup:
+    """What may have removed records on purpose. Compaction has reached `cleaned` on some replica."""
+
+    compacted: bool = False
+    tiered: bool = False
+    cleaned: int = 0
+
+
+DELETE_ONLY: Final = Cleanup()
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,7 +54,10 @@ class Disorder:
 @dataclass(frozen=True, slots=True)
 class Log:
     """A log's headers, summed up: offsets `start` up to `end` in whole batches. `tail` is what follows them, `is_cut`
-    whether whole segments do, `has_gaps` whether offsets are missing in between, as after compaction."""
+    whether whole segments do, `has_gaps` whether offsets are missing in between, for whatever reason.
+
+    `holes` are the gaps that compaction cannot explain, and `suspect` those that only an unfinished compaction can.
+    `corrupt` is damage in segments that Kafka will not recover. Logs with equal batches have an equal `digest`."""
 
     segments: tuple[Path, ...]
     start: int
@@ -46,11 +67,16 @@ class Log:
     tail: Tail | None
     is_cut: bool
     has_gaps: bool
+    holes: Ranges = ()
+    suspect: Ranges = ()
+    corrupt: tuple[Tail, ...] = ()
+    digest: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class Replica:
-    """A broker's replica, as it is on disk. Checkpoints that have no entry are none."""
+    """A broker's replica, as it is on disk. Checkpoints that have no entry are none. One that `is_absent` has
+    no usable folder, and Kafka will create it empty."""
 
     broker: int
     folder: Path
@@ -63,6 +89,26 @@ class Replica:
     log_start: int | None
     clean_stop: CleanStop | None
     unreadable: tuple[Unreadable, ...]
+    is_absent: bool = False
+
+    @property
+    def epochs(self) -> Epochs:
+        """The epochs of the log. Where records are gone, the epoch cache still has the true start offsets."""
+        if not self.log.has_gaps:
+            return self.log.epochs
+        entries = (*self.log.epochs, *(entry for entry in self.epoch_cache if entry[1] < self.log.end))
+        return tuple(sorted(dict(sorted(entries, reverse=True)).items()))
+
+    @property
+    def intended_start(self) -> int:
+        """Offsets below this were deleted on purpose. Kafka trims the epoch cache whenever it moves the log start."""
+        trimmed = self.epoch_cache[0][1] if self.epoch_cache else 0 if self.log.epochs else self.log.start
+        return max(min(self.log.start, trimmed), self.log_start or 0)
+
+    def holds(self, start: int, end: int) -> bool:
+        """Whether the log covers these offsets."""
+        in_hole = any(first < end and start < last for first, last in self.log.holes)
+        return self.log.start <= start and end <= self.log.end and not in_hole
 
     @property
     def start(self) -> int:
@@ -75,15 +121,24 @@ class Replica:
         return min(self.high_watermark or 0, self.log.end)
 
 
-def read_replica(name: str, directory: LogDirectory, checksum: Checksum | None = None) -> Replica:
+def epoch_at(epochs: Epochs, offset: int) -> int:
+    """The epoch of an offset; -1 before the first."""
+    found = bisect_right(epochs, offset, key=lambda entry: entry[1])
+    return epochs[found - 1][0] if found else -1
+
+
+def read_replica(
+    name: str, directory: LogDirectory, checksum: Checksum | None = None, cleanup: Cleanup = DELETE_ONLY
+) -> Replica:
     """Read the replica called `topic-partition`, the headers of its log included. Raises `OSError`."""
     folder = directory.partitions[name]
     files = SmallFiles(folder)
+    recover_from = None if directory.clean_stop else directory.recovery_points.get(name, 0)
     return Replica(
         broker=directory.identity.node,
         folder=folder,
         directory=directory.path,
-        log=read_log(folder, checksum),
+        log=read_log(folder, checksum, recover_from, cleanup),
         epoch_cache=files.read(EPOCH_CACHE, epoch_starts, ()),
         topic_id=files.read(TOPIC_ID, topic_id, None),
         high_watermark=directory.high_watermarks.get(name),
@@ -94,45 +149,116 @@ def read_replica(name: str, directory: LogDirectory, checksum: Checksum | None =
     )
 
 
+def absent_replica(name: str, directory: LogDirectory, *, with_checkpoints: bool) -> Replica:
+    """The empty replica that Kafka creates in place of a missing folder."""
+    log = Log((), 0, 0, (), None, None, is_cut=False, has_gaps=False, digest=0)
+    node, path = directory.identity.node, directory.path
+    replica = Replica(node, path / name, path, log, (), None, None, None, None, directory.clean_stop, (), True)
+    if not with_checkpoints:
+        return replica
+    return replace(
+        replica,
+        high_watermark=directory.high_watermarks.get(name),
+        recovery_point=directory.recovery_points.get(name),
+        log_start=directory.log_starts.get(name),
+    )
+
+
 # The log
 
 
-def read_log(folder: Path, checksum: Checksum | None = None) -> Log:
-    """Go through a log's headers once. It ends where the first segment ends early: recovery deletes what follows."""
-    segments = segments_of(folder)
-    start = end = segments[0][0] if segments else 0
-    epochs: list[tuple[int, int]] = []
-    disorder, has_gaps = None, False
-    tails: list[Tail] = []
+def read_log(
+    folder: Path, checksum: Checksum | None = None, recover_from: int | None = 0, cleanup: Cleanup = DELETE_ONLY
+) -> Log:
+    """The log as Kafka will load it. Recovery starts at the segment with offset `recover_from` (none after a clean
+    shutdown), truncates at the first invalid batch and deletes all later segments. Damage elsewhere stays."""
+    segments = _loaded_segments(folder)
+    start = segments[0][0] if segments else 0
+    scan = _Scan(cleanup, start)
+    corrupt: list[Tail] = []
+    torn = None
     for number, (base, file) in enumerate(segments):
-        end = max(end, base)
+        following = segments[number + 1][0] if number + 1 < len(segments) else None
+        tail = scan.read(base, file, checksum)
+        if tail and recover_from is not None and (following is None or following > recover_from):
+            torn = tail
+            break
+        if tail:
+            corrupt.append(tail)
+    return Log(
+        segments=tuple(file for _, file in segments),
+        start=start,
+        end=scan.end,
+        epochs=tuple(scan.epochs),
+        disorder=scan.disorder,
+        tail=torn,
+        is_cut=torn is not None and torn.file != segments[-1][1],
+        has_gaps=scan.has_gaps,
+        holes=tuple(scan.holes),
+        suspect=tuple(scan.suspect),
+        corrupt=tuple(corrupt),
+        digest=scan.digest,
+    )
+
+
+@dataclass(slots=True)
+class _Scan:
+    cleanup: Cleanup
+    end: int
+    epochs: list[tuple[int, int]] = field(default_factory=list)
+    holes: list[tuple[int, int]] = field(default_factory=list)
+    suspect: list[tuple[int, int]] = field(default_factory=list)
+    disorder: Disorder | None = None
+    has_gaps: bool = False
+    after_damage: bool = False
+    digest: int = 0
+
+    def read(self, base: int, file: Path, checksum: Checksum | None) -> Tail | None:
+        """Add a segment, and return whatever follows its last valid batch."""
+        tails: list[Tail] = []
+        if self.cleanup.compacted and not self.after_damage and base > max(self.end, self.cleanup.cleaned):
+            self.suspect.append((self.end, base))
+        self._skip_to(base)
+        self.after_damage = False
         for batch in batches(file, tails, checksum):
-            last = epochs[-1][0] if epochs else -1
-            if batch.epoch != last or batch.base_offset != end:
-                if disorder is None and (batch.epoch < last or batch.base_offset < end):
-                    disorder = Disorder(file, batch.base_offset, batch.epoch, last)
-                has_gaps = has_gaps or (batch.base_offset > end and end > start)
+            last = self.epochs[-1][0] if self.epochs else -1
+            if batch.epoch != last or batch.base_offset != self.end:
+                if self.disorder is None and (batch.epoch < last or batch.base_offset < self.end):
+                    self.disorder = Disorder(file, batch.base_offset, batch.epoch, last)
+                self._skip_to(batch.base_offset)
                 if batch.epoch > last:
-                    epochs.append((batch.epoch, batch.base_offset))
-            end = batch.end_offset
-        if tails:
-            return Log(
-                _files(segments), start, end, tuple(epochs), disorder, tails[0], number + 1 < len(segments), has_gaps
-            )
-    return Log(_files(segments), start, end, tuple(epochs), disorder, None, False, has_gaps)
+                    self.epochs.append((batch.epoch, batch.base_offset))
+            self.end, self.digest = batch.end_offset, hash((self.digest, batch))
+        self.after_damage = bool(tails)
+        return tails[0] if tails else None
+
+    def _skip_to(self, offset: int) -> None:
+        if offset > self.end:
+            if self.after_damage or not (self.cleanup.compacted or offset <= self.cleanup.cleaned):
+                self.holes.append((self.end, offset))
+            self.end, self.has_gaps = offset, True
 
 
-def _files(segments: Sequence[tuple[int, Path]]) -> tuple[Path, ...]:
-    return tuple(file for _, file in segments)
+def _loaded_segments(folder: Path) -> list[tuple[int, Path]]:
+    """`.swap` files replace the segments that they cover, unless a `.cleaned` file shows that they are incomplete."""
+    names = os.listdir(folder)  # noqa: PTH208  # most files are indexes, and need no Path
+    found = [(int(match[1]), match[0]) for match in map(_LOG_FILE.fullmatch, names) if match]
+    segments = {base: folder / name for base, name in found if name.endswith(".log")}
+    cleaned = [base for base, name in found if name.endswith(".cleaned")]
+    swaps = {base: folder / name for base, name in found if name.endswith(".swap") and all(base < c for c in cleaned)}
+    if swaps:
+        end = max((batch.end_offset for batch in batches(swaps[max(swaps)])), default=max(swaps))
+        segments = {base: file for base, file in segments.items() if not min(swaps) <= base < end} | swaps
+    return sorted(segments.items())
 
 
 def log_batches(log: Log) -> Iterator[Batch]:
     """The batches of a log again, one after the other, up to its end."""
     every = chain.from_iterable(batches(file) for file in log.segments)
     for batch in every:
-        yield batch
-        if batch.end_offset >= log.end:
+        if batch.base_offset >= log.end:
             return
+        yield batch
 
 
 # Two logs
@@ -148,17 +274,38 @@ class Parting:
     clash: int | None
 
 
-def parting(one: Log, other: Log) -> Parting | None:
+def parting(one: Log, other: Log, cleanup: Cleanup = DELETE_ONLY) -> Parting | None:
     """Compare two logs where both have records; none if they agree there. Raises `OSError`."""
+    if one.digest is not None and one.digest == other.digest:
+        return None
     first: Parting | None = None
     for a, b in _side_by_side(log_batches(one), log_batches(other)):
-        if a == b:
+        if a == b or (a.epoch == b.epoch and _may_be_rewritten(a, b, cleanup)):
             continue
         clash = max(a.base_offset, b.base_offset) if a.epoch == b.epoch else None
         first = first or Parting(max(a.base_offset, b.base_offset), (a.epoch, b.epoch), None)
         if clash is not None:
             return Parting(first.offset, first.epochs, clash)
     return first
+
+
+def _may_be_rewritten(a: Batch, b: Batch, cleanup: Cleanup) -> bool:
+    return a.base_offset < cleanup.cleaned or (cleanup.compacted and not (a.is_original and b.is_original))
+
+
+def divergence(one: Replica, other: Replica, cleanup: Cleanup) -> Parting | None:
+    """As `parting`, but also across gaps, where only epochs can be compared. Raises `OSError`."""
+    found = parting(one.log, other.log, cleanup)
+    if not (one.log.has_gaps or other.log.has_gaps) or not (one.epoch_cache and other.epoch_cache):
+        return found
+    first = max(one.start, other.start, one.epoch_cache[0][1], other.epoch_cache[0][1])
+    end = found.offset if found else min(one.log.end, other.log.end)
+    ours, theirs = one.epochs, other.epochs
+    for offset in sorted({max(start, first) for _, start in (*ours, *theirs)}):
+        epochs = epoch_at(ours, offset), epoch_at(theirs, offset)
+        if offset < end and epochs[0] != epochs[1]:
+            return Parting(offset, epochs, found.clash if found else None)
+    return found
 
 
 def _side_by_side(one: Iterator[Batch], other: Iterator[Batch]) -> Iterator[tuple[Batch, Batch]]:

@@ -6,14 +6,20 @@ Source: Kafka's CheckpointFile, MetaProperties, PartitionMetadataFile, CleanShut
 from __future__ import annotations
 
 import json
+import sys
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from tidegauge.checker.brokers.configuration import parse_properties
 from tidegauge.checker.brokers.disk.encoding import Malformed
+from tidegauge.model.errors import UsageError
+from tidegauge.model.text_files import decode_text
 
 #: No such file has more; what has is something else.
 _LARGEST = 2**26
+_USUAL = 2**12  # read first, because a read allocates all that it asks for
+_IDENTITY_KEYS = ("node.id", "broker.id", "cluster.id", "directory.id")
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,14 +34,15 @@ class Identity:
 def text_of_file(file: Path) -> str:
     """The text of a small file. Raises `OSError`, `Malformed`."""
     with file.open("rb") as data:
-        content = data.read(_LARGEST + 1)
-    try:
-        text = content.decode()
-    except UnicodeDecodeError as error:
-        raise Malformed("it is not text") from error
+        content = data.read(_USUAL)
+        if len(content) == _USUAL:
+            content += data.read(_LARGEST)
     if len(content) > _LARGEST:
-        raise Malformed("it is too large")
-    return text
+        raise Malformed("it is larger than 64 MiB")
+    try:
+        return decode_text(content, file.name)
+    except UsageError as error:
+        raise Malformed("it is not text") from error
 
 
 def checkpoint(file: Path) -> tuple[tuple[str, ...], ...]:
@@ -54,7 +61,8 @@ def checkpoint(file: Path) -> tuple[tuple[str, ...], ...]:
 
 def offsets_by_partition(file: Path) -> dict[str, int]:
     """`topic partition offset` as offsets by `topic-partition`."""
-    return {f"{topic}-{partition}": offset for topic, partition, offset in _rows(file, 3, "topic partition offset")}
+    rows = _rows(file, 3, "topic partition offset")
+    return {sys.intern(f"{topic}-{partition}"): offset for topic, partition, offset in rows}
 
 
 def epoch_starts(file: Path) -> tuple[tuple[int, int], ...]:
@@ -77,10 +85,14 @@ def properties(file: Path) -> dict[str, str]:
 
 def identity(file: Path) -> Identity:
     """Reads `meta.properties`."""
-    found = properties(file)
+    try:
+        settings = parse_properties(text_of_file(file), file.name, _IDENTITY_KEYS)
+    except UsageError as error:
+        raise Malformed("it is not a properties file") from error
+    found = {name: setting.text.strip() for name, setting in settings.items()}
     node = found.get("node.id", found.get("broker.id"))
     if node is None:
-        raise Malformed("it does not say node.id")
+        raise Malformed("it has no node.id")
     return Identity(_number(node), found.get("cluster.id", ""), found.get("directory.id"))
 
 
@@ -89,7 +101,7 @@ def topic_id(file: Path) -> str:
     words = [line.partition(":") for line in text_of_file(file).splitlines()]
     ids = [value.strip() for name, _, value in words if name.strip() == "topic_id"]
     if not ids or not ids[0]:
-        raise Malformed("it does not say topic_id")
+        raise Malformed("it has no topic_id")
     return ids[0]
 
 
@@ -100,7 +112,7 @@ def broker_epoch_of_clean_stop(file: Path) -> int | None:
         return None
     epoch = _json(text).get("brokerEpoch")
     if not isinstance(epoch, int):
-        raise Malformed("it does not say brokerEpoch")
+        raise Malformed("it has no brokerEpoch")
     return epoch
 
 
@@ -118,7 +130,7 @@ def quorum_state(file: Path) -> QuorumState:
     found = _json(text_of_file(file))
     leader, epoch = found.get("leaderId"), found.get("leaderEpoch")
     if not isinstance(leader, int) or not isinstance(epoch, int):
-        raise Malformed("it does not say leaderId and leaderEpoch")
+        raise Malformed("it has no leaderId and leaderEpoch")
     voters = found.get("currentVoters")
     ids = [voter.get("voterId") for voter in voters if isinstance(voter, dict)] if isinstance(voters, list) else []
     return QuorumState(leader, epoch, tuple(each for each in ids if isinstance(each, int)))
@@ -130,11 +142,11 @@ def _json(text: str) -> dict[str, Any]:
     except (ValueError, RecursionError) as error:
         raise Malformed("it is not JSON") from error
     if not isinstance(found, dict):
-        raise Malformed("it is no JSON object")
+        raise Malformed("it is not a JSON object")
     return found
 
 
 def _number(text: str) -> int:
     if not (text.removeprefix("-").isdecimal() and text.isascii() and len(text) < 20):
-        raise Malformed(f"{text[:40]!r} is no number")
+        raise Malformed(f"{text[:40]!r} is not a number")
     return int(text)

@@ -1,113 +1,122 @@
-"""A diagnosis in sentences: what it comes to, who will lead, what that costs, and what to do first."""
+"""One partition's diagnosis in sentences."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
-from tidegauge.checker.brokers.disk.controller import Rules, Start
-from tidegauge.checker.brokers.disk.diagnosis import Diagnosis, Leading
-from tidegauge.checker.brokers.disk.judgements import Judgement, Weight, brokers_text, sentence, with_verb
-from tidegauge.checker.text import agreeing, listed
+from tidegauge.checker.brokers.configuration import MIN_ISR, UNCLEAN_ELECTION
+from tidegauge.checker.brokers.disk.controller import Start
+from tidegauge.checker.brokers.disk.elections import Rules
+from tidegauge.checker.brokers.disk.findings import Diagnosis, Leading, Loss, Plan
+from tidegauge.checker.brokers.disk.judgements import Judgement, Weight, brokers_text, ranges_text, sentence
+from tidegauge.checker.brokers.disk.plan import plan_for
+from tidegauge.checker.text import listed
 
 
 def headline(diagnosis: Diagnosis) -> str:
-    """What it comes to, after the partition's name."""
-    losing = diagnosis.losing_starts
-    if losing:
-        is_sure = len(losing) == len(diagnosis.starts) and all(len(start.elected) == 1 for start in losing)
+    """The verdict, to follow the partition's name."""
+    if diagnosis.losing_starts:
+        is_sure = all(each.loses for each in diagnosis.leaders(diagnosis.starts))
         return "COMMITTED RECORDS WILL BE LOST" if is_sure else "COMMITTED RECORDS MAY BE LOST"
-    if diagnosis.partition is None:
-        return "not judged"
-    unknown = "" if diagnosis.starts else ", and who will lead is unknown"
-    if diagnosis.weight is Weight.WORRY:
-        return f"the replicas do not agree{unknown}"
-    if diagnosis.weight is Weight.DOUBT or unknown:
-        return f"the logs agree{unknown or ', and something could not be judged'}"
-    return "nothing to worry about"
+    return {Weight.WORRY: "at risk", Weight.DOUBT: "inconclusive", Weight.REMARK: "no risk found"}[diagnosis.weight]
 
 
 def start_text(diagnosis: Diagnosis, start: Start) -> str:
-    """Who leads after these starts, and what it costs."""
-    started = f"once {_several(start.brokers)} started"
-    if start.last is not None:
-        started += f", {start.last} last"
+    """Who leads after these starts, and what that loses."""
+    started = f"after starting {brokers_text(start.brokers)}{'' if start.last is None else f' ({start.last} last)'}"
     if not start.elected:
-        return sentence(f"{started}, nobody leads")
-    ways: dict[int, list[str]] = {}
-    for each in start.elected:
-        ways.setdefault(each.leader, []).append(each.how.value)
-    leaders = [f"{who} leads, elected {' or '.join(how)}{_cost(diagnosis, who)}" for who, how in ways.items()]
-    return sentence(f"{started}, {'; or '.join(leaders)}")
+        return sentence(f"{started}, there is no leader")
+    texts = []
+    for leading in diagnosis.leaders([start]):
+        how = " or ".join(each.how.value for each in start.elected if each.leader == leading.leader)
+        loss = f" and loses {ranges_text(leading.lost)}" if leading.lost else ""
+        texts.append(f"{leading.leader} is elected {how}{loss}")
+    return sentence(f"{started}, {'; or '.join(texts)}")
 
 
-def rules_text(rules: Rules) -> str:
-    """By which rules a leader was looked for."""
-    elr = "with" if rules.elr else "without"
-    unclean = "on" if rules.unclean else "off"
-    return (
-        f"By the rules of Kafka 3.9 to 4.4 {elr} eligible leader replicas, min.insync.replicas {rules.min_isr},"
-        f" unclean.leader.election.enable {unclean}."
+def _settings(rules: Rules) -> list[str]:
+    """min.insync.replicas affects elections only through the ELR."""
+    return [*([f"{MIN_ISR}={rules.min_isr}"] if rules.elr else []), f"{UNCLEAN_ELECTION}={str(rules.unclean).lower()}"]
+
+
+def settings_text(rules: Rules, others: Sequence[Rules]) -> str:
+    """The settings in which these rules differ from the others."""
+    return listed([each for each in _settings(rules) if any(each not in _settings(other) for other in others)])
+
+
+def rules_text(rules: Rules, others: Sequence[Rules] = ()) -> str:
+    """The election rules. What differs from the `others` is marked as assumed."""
+    assumed = settings_text(rules, others)
+    settings = (f"{each} (assumed)" if each in assumed else each for each in _settings(rules))
+    return f"Rules: ELR {'on' if rules.elr else 'off'}, {', '.join(settings)}."
+
+
+def outcomes_text(diagnosis: Diagnosis) -> str:
+    """The outcome for each value of the unknown settings; empty if they all lose the same."""
+    outcomes: dict[frozenset[object], tuple[Rules, list[Leading]]] = {}
+    for rules, starts in ((diagnosis.rules, diagnosis.starts), *diagnosis.alternatives) if diagnosis.rules else ():
+        leaders = diagnosis.leaders(starts)
+        outcomes.setdefault(frozenset(each.lost for each in leaders) or frozenset([()]), (rules, leaders))
+    every = [rules for rules, _ in outcomes.values()]
+    texts = [f"With {settings_text(rules, every)}, {_outcome(leaders)}" for rules, leaders in outcomes.values()]
+    return ". ".join(texts) if len(texts) > 1 else ""
+
+
+def _outcome(leaders: Sequence[Leading]) -> str:
+    if not any(each.loses for each in leaders):
+        return "no committed record is lost"
+    orders = "every start order loses" if all(each.loses for each in leaders) else "some start orders lose"
+    return f"{orders} records: {lacks_text(leaders)}"
+
+
+def lacks_text(leaders: Sequence[Leading]) -> str:
+    """`brokers 2 and 3 lack offsets 7–9`."""
+    groups = {one.lost: tuple(each.leader for each in leaders if each.lost == one.lost) for one in leaders if one.lost}
+    return "; ".join(
+        f"{brokers_text(brokers)} {'lacks' if len(brokers) == 1 else 'lack'} {ranges_text(lost)}"
+        for lost, brokers in groups.items()
     )
-
-
-def _several(brokers: tuple[int, ...]) -> str:
-    return f"{brokers_text(brokers)} {agreeing(len(brokers), 'have')}"
-
-
-def _cost(diagnosis: Diagnosis, leader: int) -> str:
-    leading = next(each for each in diagnosis.leading if each.leader == leader)
-    return f", and {with_verb(leading.keeps, leading.committed, 'are')} lost" if leading.loses else ""
 
 
 def leading_text(leading: Leading) -> str:
     """What is lost if a broker leads."""
-    lost = with_verb(leading.keeps, leading.committed, "are") if leading.loses else "nothing known to be committed is"
-    return sentence(f"if {leading.leader} leads, {lost} lost")
+    if not leading.loses:
+        return f"Electing {leading.leader} loses no record known to be committed."
+    return f"Electing {leading.leader} loses {ranges_text(leading.lost or [(leading.keeps, leading.committed)])}."
 
 
 def cost_text(diagnosis: Diagnosis, leading: Leading) -> str:
-    """The same, and who has to cut."""
+    """The same, and who truncates."""
     replicas = diagnosis.partition.replicas if diagnosis.partition else {}
-    ends = {broker: replica.log.end for broker, replica in replicas.items()}
-    cuts = [
-        f"{broker} cuts its log from {ends[broker]:,} to {end:,}"
+    cuts = (
+        f"Broker {broker} truncates from {replicas[broker].log.end:,} to {end:,}."
         for broker, end in leading.cuts.items()
-        if end < ends[broker]
-    ]
-    return " ".join([leading_text(leading), *([f"{', '.join(cuts)}."] if cuts else [])])
+        if end < replicas[broker].log.end
+    )
+    return " ".join([leading_text(leading), *cuts])
 
 
 def basis_text(found: Judgement) -> str:
-    """How certain it is, and from which files: `Certain, from n1/replication-offset-checkpoint.`"""
-    files = f", from {listed([str(file) for file in found.files])}" if found.files else ""
-    return sentence(f"{found.kind.certainty.value}{files}")
+    """The files that a judgement rests on."""
+    return f"See {listed([str(file) for file in found.files])}." if found.files else ""
 
 
-def advice(diagnosis: Diagnosis) -> Iterator[str]:
-    """What to do, the most urgent first. Nothing if nothing can be lost."""
-    partition, whole = diagnosis.partition, diagnosis.whole
-    if partition is None or all(not each.loses for each in diagnosis.leading):
+def loss_text(loss: Loss) -> str:
+    """`offsets 7–9 of broker 2, if broker 1 or 3 is elected`."""
+    condition = "" if loss.is_certain else f", if broker {' or '.join(map(str, loss.leaders))} is elected"
+    source = f" of {brokers_text(loss.sources)}" if loss.sources else " (in no given log)"
+    return f"{ranges_text(loss.offsets)}{source}{condition}"
+
+
+def advice(diagnosis: Diagnosis, plan: Plan | None = None) -> Iterator[str]:
+    """This partition's part of the cluster's `plan`, or a plan for it alone."""
+    if diagnosis.weight is Weight.REMARK:
         return
-    if not whole:
-        yield "No log has everything that was committed. Back up all of them before anything is started."
-        return
-    best = max(whole, key=lambda broker: (partition.replicas[broker].log.end, -broker))
-    only = "the only log that has" if len(whole) == 1 else f"{listed([str(broker) for broker in whole])} have"
-    yield f"Back up {partition.replicas[best].folder} first: {only} everything that is known to be committed."
-    if diagnosis.losing_starts:
-        yield from _way_out(diagnosis, best)
-
-
-def _way_out(diagnosis: Diagnosis, best: int) -> Iterator[str]:
-    """A start that loses nothing if there is one, else an election by hand."""
-    safe = [start for start in diagnosis.starts if start.elected and start not in diagnosis.losing_starts]
-    if safe:
-        last = "" if safe[0].last is None else f", {safe[0].last} last"
-        yield f"Start {brokers_text(safe[0].brokers)}{last}, and the others when there is a leader."
-        return
-    topic, _, number = diagnosis.name.rpartition("-")
-    yield (
-        f"To keep them, start {brokers_text((best,))} alone, have it elected (kafka-leader-election"
-        f" --bootstrap-server … --election-type UNCLEAN --topic {topic} --partition {number}), and only"
-        " then start the others."
-    )
+    plan = plan or plan_for([diagnosis])
+    if diagnosis.backups:
+        yield f"Back up {listed([str(folder) for folder in diagnosis.backups])} first."
+    for step in plan.steps:
+        if step.broker in diagnosis.clean:
+            election = ", then request an unclean election" if diagnosis.name in step.elect else ""
+            yield f"Start broker {step.broker} and wait until it is unfenced{election}."
+    yield from (f"This still loses {loss_text(loss)}." for loss in plan.losses if loss.partition == diagnosis.name)

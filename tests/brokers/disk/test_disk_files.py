@@ -194,7 +194,7 @@ def test_a_log_whose_beginning_was_deleted_starts_with_a_snapshot(tmp_path: Path
     (tmp_path / f"{10:020}.log").write_bytes(kafka_files.batch(10, 3, values))
     log = open_log(tmp_path, 1)
     assert (log.start, log.end, log.is_whole) == (10, 18, True)
-    assert [(entry.offset, entry.record.fields["name"]) for entry in entries(log, [])] == [(0, "old"), (16, "new")]
+    assert [(entry.offset, entry.record.fields["name"]) for entry in entries(log, [])] == [(11, "old"), (16, "new")]
     (tmp_path / f"{12:020}-{3:010}.checkpoint").unlink()
     assert not open_log(tmp_path, 1).is_whole
 
@@ -214,7 +214,7 @@ def test_checkpoints_come_back(segment: Path, rows: list[tuple[str, int, int]]) 
         ("1\n0\n", "its first line should be 0, the version, and is '1'"),
         ("0\n2\nt 0 5\n", "it announces 2 entries and has 1"),
         ("0\n1\nt 5\n", "an entry is not of the form `topic partition offset`"),
-        ("0\n1\nt 0 x\n", "'x' is no number"),
+        ("0\n1\nt 0 x\n", "'x' is not a number"),
         ("0", "it announces 0 entries and has 0"),
     ],
 )

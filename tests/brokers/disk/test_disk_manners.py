@@ -63,7 +63,7 @@ def judged(folder: Path) -> tuple[float, int]:
     does, and the most bytes that were resident."""
     command = [sys.executable, "-c", MEASURED, str(folder)]
     ended = subprocess.run(command, env=ENVIRONMENT, capture_output=True, text=True, check=True)
-    assert "t-0: the logs agree, and who will lead is unknown." in ended.stdout
+    assert "t-0: inconclusive" in ended.stdout
     code, seconds, kibibytes = ended.stdout.splitlines()[-1].split()
     assert code == "3"  # there is no metadata log
     return float(seconds), int(kibibytes) * 1024

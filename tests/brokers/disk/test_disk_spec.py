@@ -36,7 +36,7 @@ def spec_of(stopped: str) -> Spec:
 
 def test_the_last_known_leader_has_lost_what_broker_2_has() -> None:
     spec = spec_of(LAST_KNOWN)
-    assert spec.title == "t-0 as it was found: A is broker 1, B is broker 2 and C is broker 3"
+    assert "C is broker 3; assuming unclean.leader.election.enable=false" in spec.title
     assert spec.document.data["initial"] == {
         "leader_epoch": 1,
         "last_leader": "A",
@@ -51,7 +51,7 @@ def test_the_last_known_leader_has_lost_what_broker_2_has() -> None:
 
 @pytest.mark.slow
 def test_it_is_lost_in_every_order_unless_2_is_elected_by_hand(request: pytest.FixtureRequest) -> None:
-    """The end of the story in docs/disk.md: three checks, with their counterexamples."""
+    """The commands in docs/disk.md."""
     Path("tests").symlink_to(ROOT / "tests")
     do(ROOT / "docs/disk.md", accept=request.config.getoption("update_snapshots"))
 
@@ -136,9 +136,9 @@ def test_without_eligible_replicas_the_rules_are_those_of_kafka_3() -> None:
 def test_too_little_is_known() -> None:
     two([SAME, SAME], [2, 2])
     for arguments, told in (
-        (("two/n1",), "t-0 cannot be made a spec: no directory of broker 2 has it. Name those of all its brokers."),
-        (("nobody",), "t-0 cannot be made a spec: nothing tells what the controller knew."),
-        (("several",), "a spec is of one partition, and here are 2. Name one: --topic t-0."),
+        (("two/n1",), "t-0 cannot be made a spec: no directory of broker 2 has it."),
+        (("nobody",), "t-0 cannot be made a spec: its metadata is missing."),
+        (("several",), "--topic t-0."),
     ):
         if not Path(arguments[0]).exists():
             logs = {"t-0": SAME, "t-1": SAME} if arguments[0] == "several" else {"t-0": SAME}

@@ -1,0 +1,192 @@
+"""One partition's diagnosis: what its logs say, who can be elected, and what each leader loses."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import pairwise
+
+from tidegauge.checker.brokers.disk import committed
+from tidegauge.checker.brokers.disk import judgements as kinds
+from tidegauge.checker.brokers.disk.batches import Ending
+from tidegauge.checker.brokers.disk.cluster import BrokerChange, Change, Registration
+from tidegauge.checker.brokers.disk.controller import start_orders
+from tidegauge.checker.brokers.disk.directories import parsed
+from tidegauge.checker.brokers.disk.elections import MAX_REPLICAS, NoSuchState, Rules
+from tidegauge.checker.brokers.disk.findings import Diagnosis, Leading, Question
+from tidegauge.checker.brokers.disk.inventory import Inventory, Located
+from tidegauge.checker.brokers.disk.judge import committed_end, judged
+from tidegauge.checker.brokers.disk.judgements import Judgement, Weight, brokers_text, doubt
+from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
+from tidegauge.checker.brokers.disk.partitions import Partition, compared
+from tidegauge.checker.brokers.disk.replicas import Cleanup, Replica
+from tidegauge.checker.brokers.disk.settings import TopicSettings, topic_settings
+from tidegauge.checker.brokers.disk.truncation import kept
+from tidegauge.checker.brokers.disk.wording import outcomes_text
+from tidegauge.model.errors import UsageError
+
+
+class Examiner:
+    """Diagnoses the partitions of one cluster."""
+
+    def __init__(self, inventory: Inventory, question: Question) -> None:
+        self._inventory, self._cluster, self._question = inventory, inventory.cluster, question
+        self._settings: dict[str, TopicSettings] = {}
+        self._broker_history: dict[frozenset[int], tuple[BrokerChange, ...]] = {}
+
+    def diagnosis(self, name: str) -> Diagnosis:
+        topic, number = parsed(name) or (name, 0)
+        history = self._cluster.changes(topic, number)
+        now = history[-1].registration if history else None
+        try:
+            settings = self._topic_settings(topic)
+            located, cleanup = self._read(name, now, settings)
+            partition = compared(topic, number, located.replicas, cleanup)
+        except OSError as error:
+            return self._undecided(name, history, f"{error.filename} cannot be read: {error.strerror}")
+        except UsageError as error:
+            return self._undecided(name, history, f"In the metadata log, {error.what}")
+        if why := _incomparable(located.replicas):
+            return self._undecided(name, history, why)
+        found = Diagnosis(name, (*_placement(located, now), *_past_elections(history)), history=history)
+        if not located.replicas:
+            return replace(found, backups=tuple(located.spare))
+        found = self._with_logs(found, partition, now)
+        if now:
+            found = self._with_elections(replace(found, offline=tuple(located.offline)), now, settings.rules)
+        if found.weight is Weight.REMARK:
+            return found
+        folders = (partition.replicas[broker].folder for broker in committed.backup_brokers(partition, found.spans))
+        return replace(found, backups=(*folders, *located.spare))
+
+    def _topic_settings(self, topic: str) -> TopicSettings:
+        if topic not in self._settings:
+            question = self._question
+            self._settings[topic] = topic_settings(self._cluster, topic, question.configs, question.min_insync)
+        return self._settings[topic]
+
+    def _read(self, name: str, now: Registration | None, settings: TopicSettings) -> tuple[Located, Cleanup]:
+        if now is None:  # inconclusive in any case, so gaps get the benefit of the doubt
+            cleanup = Cleanup(compacted=True, tiered=True)
+        else:
+            cleaned = self._inventory.cleaned(name)
+            cleanup = Cleanup(
+                cleaned > 0 if settings.compacted is None else settings.compacted, settings.tiered, cleaned
+            )
+        return self._inventory.locate(name, now, self._question.checksum, cleanup), cleanup
+
+    def _undecided(self, name: str, history: tuple[Change, ...], why: str) -> Diagnosis:
+        folders = tuple(each.partitions[name] for each in self._inventory.holding.get(name, ()))
+        return Diagnosis(name, (doubt(why),), history=history, backups=folders)
+
+    def _with_logs(self, found: Diagnosis, partition: Partition, now: Registration | None) -> Diagnosis:
+        acknowledged = self._question.acknowledged.get(found.name, ())
+        end = committed_end(partition, acknowledged)
+        spans = committed.spans_of(partition, end)
+        recent = [] if acknowledged else committed.unconfirmed(partition, spans, (*now.isr, *now.elr) if now else ())
+
+        def leading(broker: int) -> Leading:
+            lost = committed.lacking(spans, broker)
+            unconfirmed = committed.ranges_of(span for span in recent if broker not in span.holders)
+            cuts = kept(partition, broker, self._question.policy)
+            return Leading(broker, lost[0][0] if lost else end, end, cuts, lost, unconfirmed)
+
+        return replace(
+            found,
+            judgements=(*judged(partition, now, acknowledged, spans), *found.judgements),
+            partition=partition,
+            spans=spans,
+            leading=tuple(map(leading, partition.replicas)),
+        )
+
+    def _with_elections(self, found: Diagnosis, now: Registration, possible: Sequence[Rules]) -> Diagnosis:
+        cluster, brokers = self._cluster, frozenset(now.replicas)
+        if len(now.replicas) > MAX_REPLICAS:
+            kind = kinds.NOT_JUDGED if _leader_matters(found) else kinds.REMARK
+            text = f"Elections are not predicted for more than {MAX_REPLICAS} replicas"
+            return _adding(found, Judgement(kind, (), detail=text))
+        unfenced = tuple(
+            each for each in now.replicas if each in cluster.brokers and not cluster.brokers[each].is_fenced
+        )
+        clean = {each.leader: self._inventory.brokers[each.leader].is_clean for each in found.leading}
+        clean |= dict.fromkeys(found.offline, False)
+        try:
+            (rules, starts), *others = (
+                (each, start_orders(now, each, unfenced, clean, found.offline)) for each in possible
+            )
+        except NoSuchState:
+            return _adding(found, doubt("Its leader, ISR and ELR are inconsistent, so elections cannot be predicted"))
+        if brokers not in self._broker_history:
+            self._broker_history[brokers] = tuple(each for each in cluster.broker_history if each.broker in brokers)
+        found = replace(
+            found,
+            broker_history=self._broker_history[brokers],
+            starts=starts,
+            rules=rules,
+            unfenced=unfenced,
+            clean=clean,
+            alternatives=tuple(others),
+        )
+        return _adding(found, *self._election_doubts(found, now))
+
+    def _election_doubts(self, found: Diagnosis, now: Registration) -> Iterator[Judgement]:
+        if len(found.leading) == len(now.replicas) and not found.leaders(found.starts):
+            yield doubt("No replica can be elected without an unclean election")
+        if not _leader_matters(found):
+            return
+        if self._inventory.doubts or self._cluster.last_change >= self._cluster.confirmed:
+            yield doubt("Its replicas differ, and no majority of the controllers confirms the latest metadata")
+        if text := outcomes_text(found):
+            yield Judgement(kinds.SETTING, (), detail=text)
+        for each in found.leaders([*found.starts, *(start for _, starts in found.alternatives for start in starts)]):
+            for offsets in () if each.loses else each.unconfirmed:
+                yield Judgement(kinds.UNCONFIRMED, (each.leader,), offsets=offsets)
+
+
+def _leader_matters(found: Diagnosis) -> bool:
+    return any(each.loses or each.unconfirmed for each in found.leading)
+
+
+def _adding(found: Diagnosis, *judgements: Judgement) -> Diagnosis:
+    return replace(found, judgements=(*found.judgements, *judgements)) if judgements else found
+
+
+def _incomparable(replicas: Sequence[Replica]) -> str:
+    if len({replica.broker for replica in replicas}) != len(replicas):
+        return "It is in two directories of one broker"
+    if len({replica.topic_id for replica in replicas if replica.topic_id}) > 1:
+        return "Its folders have different topic ids, and the metadata has none of them"
+    tails = (tail for replica in replicas for tail in (replica.log.tail, *replica.log.corrupt) if tail)
+    is_old = any(tail.ending is Ending.OLD_FORMAT for tail in tails)
+    return "It has batches in a format from before Kafka 0.11, without epochs" if is_old else ""
+
+
+def _placement(located: Located, now: Registration | None) -> Iterator[Judgement]:
+    yield from located.judgements
+    if now is None:
+        if located.replicas:
+            yield doubt("There is no metadata for this partition")
+        return
+    if located.not_given:
+        yield doubt(f"Its log directory on {brokers_text(tuple(sorted(located.not_given)))} was not given")
+    for broker in located.offline:
+        yield doubt(f"Its log directory on broker {broker} is offline; that replica is assumed not to be elected")
+    if now.is_reassigned:
+        yield doubt("It is being reassigned, and the end of the reassignment is not predicted")
+    absent = {replica.broker for replica in located.replicas if replica.is_absent}
+    if absent == set(now.replicas):
+        yield Judgement(kinds.NO_FOLDER, now.replicas)
+    elif absent and absent >= {*now.isr, *now.elr, *now.last_known}:
+        yield doubt("Every in-sync replica is empty, so more may have been committed than the other logs show")
+
+
+def _past_elections(history: Sequence[Change]) -> Iterator[Judgement]:
+    for before, change in pairwise(history):
+        old, now = before.registration, change.registration
+        if not now.is_recovering or now.leader in (*old.isr, *old.elr, NO_LEADER):
+            continue
+        if now.leader in old.last_known:
+            text = f"Broker {now.leader} was elected earlier as the last known leader, after an unclean shutdown"
+            yield Judgement(kinds.REMARK, (now.leader,), detail=text)
+        else:
+            yield Judgement(kinds.PAST_ELECTION, (now.leader,), epochs=(now.leader_epoch,), detail=f"{change.offset:,}")

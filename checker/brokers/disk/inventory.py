@@ -1,0 +1,217 @@
+"""The given directories matched with the metadata: which replicas are present, empty, stray, offline or not given.
+
+Source: LogManager.isStrayKraftReplica and readBrokerEpochFromCleanShutdownFiles, DirectoryId.isOnline (3.9, read).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker.brokers.disk import judgements as kinds
+from tidegauge.checker.brokers.disk import metadata_log, text_files
+from tidegauge.checker.brokers.disk.batches import Checksum, Tail
+from tidegauge.checker.brokers.disk.cluster import BrokerRegistration, Cluster, Registration, replayed
+from tidegauge.checker.brokers.disk.directories import SET_ASIDE, LogDirectory, SmallFiles
+from tidegauge.checker.brokers.disk.encoding import Malformed
+from tidegauge.checker.brokers.disk.judgements import Judgement, doubt
+from tidegauge.checker.brokers.disk.replicas import TOPIC_ID, Cleanup, Replica, absent_replica, read_replica
+from tidegauge.checker.text import listed
+from tidegauge.model.errors import UsageError
+
+#: The directory ids MIGRATING and UNASSIGNED, which count as online.
+_ANY_DIRECTORY: Final = ("AAAAAAAAAAAAAAAAAAAAAA", "AAAAAAAAAAAAAAAAAAAAAQ")
+
+
+@dataclass(frozen=True, slots=True)
+class Broker:
+    """A broker's given log directories. `new` ones are not `registered`: they are taken to replace `missing` ones."""
+
+    directories: tuple[LogDirectory, ...]
+    registered: frozenset[str]
+    missing: frozenset[str]
+    new: tuple[LogDirectory, ...]
+    is_clean: bool
+
+    @property
+    def is_complete(self) -> bool:
+        return len(self.new) >= len(self.missing)
+
+
+@dataclass(slots=True)
+class Located:
+    """A partition's replicas. `spare` are stray folders that may hold records of the same topic."""
+
+    replicas: list[Replica] = field(default_factory=list)
+    judgements: list[Judgement] = field(default_factory=list)
+    offline: list[int] = field(default_factory=list)
+    not_given: list[int] = field(default_factory=list)
+    spare: list[Path] = field(default_factory=list)
+
+
+class Inventory:
+    """One cluster's directories. Without usable metadata, `cluster` is empty; `doubts` say what is wrong with it."""
+
+    def __init__(self, directories: Sequence[LogDirectory]) -> None:
+        _require_one_cluster(directories)
+        self.directories = tuple(directories)
+        cluster, self.doubts = _metadata(directories)
+        self.has_metadata, self.cluster = cluster is not None, cluster or Cluster()
+        self.holding: dict[str, list[LogDirectory]] = {}
+        by_node: dict[int, list[LogDirectory]] = {}
+        for directory in directories:
+            by_node.setdefault(directory.identity.node, []).append(directory)
+            for name in directory.partitions:
+                self.holding.setdefault(name, []).append(directory)
+        now = (changes[-1].registration for changes in self.cluster.history.values())
+        assigned = {each for registration in now for each in registration.directories}
+        brokers = {node: _broker(given, self.cluster.brokers.get(node), assigned) for node, given in by_node.items()}
+        self.brokers = {node: broker for node, broker in sorted(brokers.items()) if broker.directories}
+
+    def names(self) -> set[str]:
+        """Every partition that is on a disk or in the metadata."""
+        topics = {topic_id: name for name, topic_id in self.cluster.topics.items()}
+        return {*self.holding, *(f"{topics[each]}-{number}" for each, number in self.cluster.history if each in topics)}
+
+    def judgements(self) -> Iterator[Judgement]:
+        """The findings that concern the whole cluster."""
+        yield from self.doubts
+        for node, broker in self.brokers.items():
+            if not broker.is_complete:
+                yield doubt(f"A log directory of broker {node} was not given (id {', '.join(sorted(broker.missing))})")
+        for directory in self.directories:
+            brokers = (directory.identity.node,)
+            for each in directory.unreadable:
+                yield Judgement(kinds.UNREADABLE, brokers, (each.file,), detail=each.why)
+            for folder in directory.set_aside:
+                what = SET_ASIDE[folder.name.rpartition("-")[2]]
+                yield Judgement(kinds.REMARK, brokers, (folder,), detail=f"{folder} {what}, and was ignored")
+
+    def cleaned(self, name: str) -> int:
+        """How far any replica has been compacted. All count, as a follower copies what its leader has compacted."""
+        current = self.cluster.topics.get(name.rpartition("-")[0])
+        offsets = (
+            each.cleaner_offsets[name]
+            for each in self.holding.get(name, ())
+            if name in each.cleaner_offsets
+            and SmallFiles(each.partitions[name]).read(TOPIC_ID, text_files.topic_id, None) == current
+        )
+        return max(offsets, default=0)
+
+    def locate(self, name: str, now: Registration | None, checksum: Checksum | None, cleanup: Cleanup) -> Located:
+        """Read the replicas that the brokers will have when they start. Raises `OSError`."""
+        found, topic_id = Located(), self.cluster.topics.get(name.rpartition("-")[0])
+        outdated = set()
+        for directory in self.holding.get(name, ()):
+            replica = read_replica(name, directory, checksum, cleanup)
+            is_old = replica.topic_id not in (None, topic_id) if now else replica.topic_id in self.cluster.deleted
+            why = "belongs to a deleted topic" if is_old else _why_stray(replica, now)
+            if not why:
+                found.replicas.append(replica)
+                continue
+            found.judgements.append(Judgement(kinds.STRAY, (replica.broker,), (replica.folder,), detail=why))
+            if is_old:
+                outdated.add(directory.path)
+            elif replica.log.epochs:
+                found.spare.append(replica.folder)
+        if now:
+            assigned = dict(zip(now.replicas, now.directories, strict=False))
+            for node in now.replicas:
+                self._complete(found, name, node, assigned.get(node, _ANY_DIRECTORY[0]), outdated)
+        return found
+
+    def _complete(self, found: Located, name: str, node: int, assigned: str, outdated: set[Path]) -> None:
+        """Account for an assigned replica that has no folder, or has it in a failed directory."""
+        broker = self.brokers.get(node)
+        if broker is None:
+            found.not_given.append(node)
+            return
+        has_failed = bool(broker.registered) and assigned not in broker.registered and assigned not in _ANY_DIRECTORY
+        own = [each for each in broker.directories if each.identity.directory == assigned]
+        present = next((each for each in found.replicas if each.broker == node), None)
+        moved = [path for each in own for path in each.set_aside if path.name.endswith("-future")]
+        if future := [path for path in moved if path.name.rpartition(".")[0] == name]:
+            text = f"Broker {node} will replace its replica with {future[0]}, which was not read"
+            found.judgements.append(replace(doubt(text), files=tuple(future)))
+            found.spare += future
+        if present:
+            online = (each.path for each in broker.directories if each.identity.directory in broker.registered)
+            if has_failed and present.directory not in online:
+                found.offline.append(node)
+        elif has_failed and not broker.new:
+            found.offline.append(node)
+        elif own or broker.is_complete:
+            listing = [each for each in broker.directories if name in each.high_watermarks]
+            directory = (own or listing or broker.new or broker.directories)[0]
+            found.replicas.append(absent_replica(name, directory, with_checkpoints=directory.path not in outdated))
+        else:
+            found.not_given.append(node)
+
+
+def _why_stray(replica: Replica, now: Registration | None) -> str:
+    if now and replica.broker not in now.replicas:
+        return "is not assigned to that broker"
+    if now and replica.topic_id is None and not any(each.file.name == TOPIC_ID for each in replica.unreadable):
+        return f"has no {TOPIC_ID}"
+    return ""
+
+
+def _broker(given: Sequence[LogDirectory], registration: BrokerRegistration | None, assigned: set[str]) -> Broker:
+    registered = frozenset(registration.directories if registration else ())
+    # A separate metadata.log.dir is not a log directory, and never has a shutdown marker.
+    directories = tuple(
+        each
+        for each in given
+        if each.identity.directory in registered or each.partitions or each.high_watermarks or not each.metadata
+    )
+    ids = {each.identity.directory for each in directories}
+    missing = frozenset(each for each in registered if each not in ids)
+    unused = (each for each in directories if not each.partitions)
+    new = tuple(each for each in unused if each.identity.directory not in registered | assigned)
+    epochs = {each.clean_stop.broker_epoch if each.clean_stop else None for each in directories}
+    is_clean = registration is not None and epochs == {registration.epoch} and not missing
+    return Broker(directories, registered, missing, new, is_clean)
+
+
+def _require_one_cluster(directories: Sequence[LogDirectory]) -> None:
+    first, seen = directories[0], dict[tuple[int, str], Path]()
+    for other in directories:
+        identity = other.identity
+        if identity.cluster != first.identity.cluster:
+            raise UsageError(
+                f"{first.path} and {other.path} belong to different clusters, {first.identity.cluster} and"
+                f" {identity.cluster}",
+                instead="Pass the directories of one cluster",
+            )
+        if identity.directory and seen.setdefault((identity.node, identity.directory), other.path) != other.path:
+            twin = seen[identity.node, identity.directory]
+            raise UsageError(f"{twin} and {other.path} are copies of one directory", instead="Pass only one of them")
+
+
+def _metadata(directories: Sequence[LogDirectory]) -> tuple[Cluster | None, list[Judgement]]:
+    """The metadata from the newest copy on a controller or, failing that, on a broker."""
+    logs = [directory.metadata for directory in directories if directory.metadata]
+    voters, missing = metadata_log.voters_of(logs), metadata_log.missing_voters(logs)
+    usable = [log for log in logs if log.is_whole and log.end]
+    log = metadata_log.longest([log for log in usable if log.node in voters and not missing] or usable)
+    if log is None:
+        return None, [doubt("No directory has a complete metadata log, so elections cannot be predicted")]
+    tails: list[Tail] = []
+    newest = max(logs, key=lambda each: (each.last_epoch, each.end))
+    try:
+        cluster = replayed(metadata_log.entries(log, tails))
+        is_behind = newest is not log and metadata_log.has_changes_from(newest, metadata_log.common_end(log, newest))
+    except (OSError, Malformed) as error:
+        return None, [doubt(f"The metadata log in {log.folder} cannot be read: {error}")]
+    cluster.confirmed, cluster.voters = metadata_log.confirmed_end(log, logs), voters
+    doubts = []
+    if any(tail.file not in log.segments[-1:] for tail in tails):
+        doubts.append(doubt(f"The metadata log in {log.folder} is damaged in {tails[0].file.name}"))
+    if is_behind:
+        doubts.append(doubt(f"Node {newest.node} has metadata changes that node {log.node} lacks; they were ignored"))
+    if missing or not voters:
+        which = listed([f"controller {node}" for node in missing]) or "the controllers"
+        doubts.append(doubt(f"The latest metadata may be missing: no complete metadata log of {which} was given"))
+    return cluster, doubts

@@ -1,0 +1,99 @@
+"""The settings that apply to a topic, with every possible value where the disks do not have them.
+
+Elections follow the configuration of the active controller, not that of the brokers
+(ConfigurationControlManager.getTopicConfig, 3.9, read).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import product
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker.brokers import configuration
+from tidegauge.checker.brokers.configuration import (
+    CLEANUP_POLICY,
+    MIN_ISR,
+    REMOTE_STORAGE,
+    UNCLEAN_ELECTION,
+    Level,
+    Setting,
+    Settings,
+)
+from tidegauge.checker.brokers.disk.cluster import ELR_FEATURE, Cluster
+from tidegauge.checker.brokers.disk.elections import Rules
+from tidegauge.model.errors import SourceLocation, UsageError
+
+_ROLES: Final = "process.roles"
+_POLICIES: Final = ("compact", "delete")
+_RELEVANT: Final = configuration.node_names(MIN_ISR, UNCLEAN_ELECTION, CLEANUP_POLICY)
+#: A file with none of these, and no relevant setting, is no evidence that the defaults apply.
+_SIGNS: Final = (_ROLES, "node.id", "broker.id", "log.dirs", "log.dir", "listeners")
+
+
+@dataclass(frozen=True, slots=True)
+class StaticConfig:
+    """The relevant part of a `server.properties`. A file without `process.roles` counts as a controller's."""
+
+    settings: Settings
+    is_controller: bool = True
+
+
+def read_static(file: Path) -> StaticConfig:
+    """Raises `UsageError`, also for an invalid value that no topic uses."""
+    found = configuration.read_properties(file, (*_RELEVANT, *_SIGNS))
+    if not found:
+        raise UsageError(
+            "this file has no settings of a Kafka server",
+            where=SourceLocation(str(file), 0),
+            instead=f"Pass the controller's server.properties, or a file with the line {UNCLEAN_ELECTION}=false",
+        )
+    is_controller = _ROLES not in found or "controller" in found[_ROLES].choices(("broker", "controller"))
+    static = StaticConfig({name: found[name] for name in _RELEVANT if name in found}, is_controller)
+    topic_settings(Cluster(), "", [static], None)
+    return static
+
+
+@dataclass(frozen=True, slots=True)
+class TopicSettings:
+    """`rules` has every possibility, the likeliest first. `compacted` is none if nothing sets the cleanup policy."""
+
+    rules: tuple[Rules, ...]
+    compacted: bool | None
+    tiered: bool
+
+
+def topic_settings(cluster: Cluster, topic: str, files: Sequence[StaticConfig], min_isr: int | None) -> TopicSettings:
+    """`min_isr` replaces the static value only. Raises `UsageError` for an invalid value."""
+    controllers = [file for file in files if file.is_controller]
+    override = {} if min_isr is None else {MIN_ISR: Setting(MIN_ISR, str(min_isr))}
+    own, defaults = cluster.topic_settings(topic), cluster.node_settings(None)
+
+    def resolved(name: str, nodes: Sequence[int], among: Sequence[StaticConfig]) -> list[Setting | None]:
+        dynamic = [cluster.node_settings(node) for node in nodes] or [{}]
+        statics = [{**file.settings, **override} for file in among] or [override]
+        return [
+            configuration.resolve(name, topic=own, node=node, cluster=defaults, static=static)
+            for node, static in product(dynamic, statics)
+        ]
+
+    def is_unknown(found: Sequence[Setting | None]) -> bool:
+        return not controllers and any(each is None or each.level is Level.STATIC for each in found)
+
+    elr = cluster.features.get(ELR_FEATURE, 0) > 0
+    first = cluster.changes(topic, 0)
+    factor = max(len(first[-1].registration.replicas), 1) if first else 1
+    found = resolved(UNCLEAN_ELECTION, cluster.voters, controllers or files)
+    unclean = sorted((each is not None and each.boolean() for each in found), reverse=True)
+    unclean += [False, True] if is_unknown(found) else []
+    found = resolved(MIN_ISR, cluster.voters, controllers or files)
+    sizes = [configuration.effective_min_isr(each.integer() if each else 1, factor) for each in found]
+    sizes += range(1, factor + 1) if elr and not override and is_unknown(found) else []
+    policies = [each.choices(_POLICIES) for each in resolved(CLEANUP_POLICY, list(cluster.brokers), files) if each]
+    return TopicSettings(
+        tuple(dict.fromkeys(Rules(elr, *each) for each in product(unclean, sizes))),
+        compacted=any("compact" in each for each in policies) if policies else None,
+        tiered=REMOTE_STORAGE in own and own[REMOTE_STORAGE].boolean(),
+    )
