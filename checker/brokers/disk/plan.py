@@ -149,7 +149,8 @@ def _best_order(cases: Counter[_Case]) -> list[int]:
             costs = ([part * cases[case] for part in _choice(case, places).cost] for case in among)
             return tuple(map(sum, zip(*costs, strict=True)))
 
-        return list(min(orders, key=total))
+        chosen = min(orders, key=total)
+        return list(chosen)
 
     order = sorted(concerned)
     if len(order) <= EXHAUSTIVE_UP_TO:
