@@ -21,7 +21,7 @@ from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
 from tidegauge.checker.brokers.disk.partitions import Partition, compared
 from tidegauge.checker.brokers.disk.replicas import Cleanup, Replica
 from tidegauge.checker.brokers.disk.settings import TopicSettings, topic_settings
-from tidegauge.checker.brokers.disk.truncation import kept
+from tidegauge.checker.brokers.disk.truncation import kept_by_leader
 from tidegauge.checker.brokers.disk.wording import outcomes_text
 from tidegauge.model.errors import UsageError
 
@@ -84,12 +84,12 @@ class Examiner:
         end = committed_end(partition, acknowledged)
         spans = committed.spans_of(partition, end)
         recent = [] if acknowledged else committed.unconfirmed(partition, spans, (*now.isr, *now.elr) if now else ())
+        cuts = kept_by_leader(partition, self._question.policy)
 
         def leading(broker: int) -> Leading:
             lost = committed.lacking(spans, broker)
             unconfirmed = committed.ranges_of(span for span in recent if broker not in span.holders)
-            cuts = kept(partition, broker, self._question.policy)
-            return Leading(broker, lost[0][0] if lost else end, end, cuts, lost, unconfirmed)
+            return Leading(broker, lost[0][0] if lost else end, end, cuts[broker], lost, unconfirmed)
 
         return replace(
             found,

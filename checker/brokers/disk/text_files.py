@@ -6,6 +6,7 @@ Source: Kafka's CheckpointFile, MetaProperties, PartitionMetadataFile, CleanShut
 from __future__ import annotations
 
 import json
+import os
 import sys
 from dataclasses import dataclass
 from pathlib import Path
@@ -18,7 +19,7 @@ from tidegauge.model.text_files import decode_text
 
 #: No such file has more; what has is something else.
 _LARGEST = 2**26
-_USUAL = 2**12  # read first, because a read allocates all that it asks for
+_USUAL = 2**12
 _IDENTITY_KEYS = ("node.id", "broker.id", "cluster.id", "directory.id")
 
 
@@ -33,10 +34,12 @@ class Identity:
 
 def text_of_file(file: Path) -> str:
     """The text of a small file. Raises `OSError`, `Malformed`."""
-    with file.open("rb") as data:
-        content = data.read(_USUAL)
-        if len(content) == _USUAL:
-            content += data.read(_LARGEST)
+    descriptor, content = os.open(file, os.O_RDONLY), b""  # a file object costs more than reading such a file
+    try:
+        while len(content) <= _LARGEST and (piece := os.read(descriptor, _USUAL + len(content))):
+            content += piece
+    finally:
+        os.close(descriptor)
     if len(content) > _LARGEST:
         raise Malformed("it is larger than 64 MiB")
     try:

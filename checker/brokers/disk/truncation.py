@@ -12,7 +12,7 @@ from types import SimpleNamespace
 from typing import Any, Final, cast
 
 from tidegauge.checker.brokers.disk.partitions import Partition, Side
-from tidegauge.checker.brokers.disk.replicas import Epochs
+from tidegauge.checker.brokers.disk.replicas import Epochs, loaded_epochs
 from tidegauge.model.errors import ModelError, UsageError, nearest
 from tidegauge.model.kafka import epoch_cache
 from tidegauge.model.kafka.state import ReplicaState
@@ -24,7 +24,7 @@ from tidegauge.model.language.scalars import member
 from tidegauge.model.language.sources import Computed
 from tidegauge.model.user_code import definition
 
-__all__ = ["DEFAULT", "Policy", "cut", "kept", "policy_named"]
+__all__ = ["DEFAULT", "Policy", "cut", "kept", "kept_by_leader", "policy_named"]
 
 _APART: Final = 16
 _NONE: Final = -1
@@ -49,6 +49,16 @@ def kept(partition: Partition, leader: int, policy: Policy) -> dict[int, int]:
         for broker in partition.replicas
         if broker != leader
     }
+
+
+def kept_by_leader(partition: Partition, policy: Policy) -> dict[int, dict[int, int]]:
+    """`kept` for every leader. Kafka's own policy never truncates a log with the leader's end and epochs, which is the
+    case in nearly all partitions."""
+    brokers = partition.replicas
+    (end, epochs), *others = {(replica.log.end, loaded_epochs(replica)) for replica in brokers.values()}
+    if policy.name == DEFAULT and epochs and not others:
+        return {leader: {broker: end for broker in brokers if broker != leader} for leader in brokers}
+    return {leader: kept(partition, leader, policy) for leader in brokers}
 
 
 @cache

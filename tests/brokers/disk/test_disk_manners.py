@@ -29,7 +29,7 @@ def test_nothing_in_a_directory_is_written_locked_or_created(tmp_path: Path) -> 
     traced = ["strace", "-f", "-y", "-o", str(trace), "-e", f"trace=open,openat,creat,fcntl,{CHANGES}"]
     ended = subprocess.run([*traced, *COMMAND, str(stopped)], env=ENVIRONMENT, capture_output=True, text=True)
     if "ptrace" in ended.stderr:
-        pytest.skip("this machine lets nobody trace")
+        pytest.skip("privileges: ptrace is not permitted")
     assert ended.returncode == 1, ended.stderr
     calls = [line for line in trace.read_text(encoding="utf-8").splitlines() if str(stopped) in line]
     assert sum("t-0" in call for call in calls) > 5, "what was traced?"

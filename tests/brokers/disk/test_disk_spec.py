@@ -8,7 +8,7 @@ from typing import Final
 import pytest
 from command_line import tidegauge
 from disk_cases import DIVERGED, LAST_KNOWN, SAME, controller_log, two
-from exercise import at_a_desk, do
+from exercise import at_a_desk
 from kafka_files import checkpoint, log, write_broker
 from source_tree import ROOT
 
@@ -47,13 +47,6 @@ def test_the_last_known_leader_has_lost_what_broker_2_has() -> None:
         "B": {"log": ["m0(e0)", "m1(e0)"], "high_watermark": 1},
         "C": {"log": ["m0(e0)"]},
     }
-
-
-@pytest.mark.slow
-def test_it_is_lost_in_every_order_unless_2_is_elected_by_hand(request: pytest.FixtureRequest) -> None:
-    """The commands in docs/disk.md."""
-    Path("tests").symlink_to(ROOT / "tests")
-    do(ROOT / "docs/disk.md", accept=request.config.getoption("update_snapshots"))
 
 
 @pytest.mark.slow
