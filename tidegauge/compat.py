@@ -23,6 +23,7 @@ from typing import Any, Final
 #: of its names moved. An entry for a package covers its submodules. `tidegauge.` is left out on both sides.
 MOVED: Final[dict[str, str]] = {
     # checker.brokers
+    "checker.brokers.disk.diagnosis": "checker.brokers.disk.findings",
     # checker.cli
     # checker.compile
     # checker.explore
