@@ -135,7 +135,7 @@ class Outcome:
 def check(
     spec: Checkable,
     *,
-    bounds: Mapping[str, int] | None = None,
+    bounds: Mapping[str, int | str] | None = None,
     features: Mapping[str, str] | None = None,
     invariants: Sequence[str] = (),
     never: str | Sequence[str] = (),
@@ -147,6 +147,7 @@ def check(
     symmetry: bool = True,
     workers: int = 1,
     progress: bool = False,
+    reductions: bool = True,
 ) -> Outcome:
     """Explore a spec to the end: a shipped one by name, a file, or a protocol written in Python.
 
@@ -169,6 +170,7 @@ def check(
         memory_limit=memory_limit,
         symmetry="on" if symmetry else "off",
         workers=workers,
+        reductions=reductions,
     )
     with live_progress(quiet=not progress) as observer:
         return _outcome(subject, run_check(subject, options, observer))

@@ -1,0 +1,150 @@
+"""A search for any number of epochs or crashes. It runs in a finite window, whose unused part is given back."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import product
+from typing import TYPE_CHECKING, Final
+
+from tidegauge.checker.exercise import with_situations
+from tidegauge.checker.limits import reason_of
+from tidegauge.checker.observer import Clock
+from tidegauge.checker.options import Options
+from tidegauge.checker.prove.certificate import SymmetryCertificate
+from tidegauge.checker.prove.reductions.stage import Reduced, reduce_protocol
+from tidegauge.checker.reduced.probe import probe, settled_by
+from tidegauge.checker.reduced.search import PROVING, ReducedSearch, may_reduce, search_reduced
+from tidegauge.checker.search import symmetry_report
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.unbounded import proof_window
+from tidegauge.checker.trace import Trace, replay
+from tidegauge.checker.verdict import Stopped
+from tidegauge.model.errors import InternalError, UsageError
+from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
+from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+
+if TYPE_CHECKING:
+    from tidegauge.checker.explore.cluster.proxy import ClusterProxy
+
+#: States of the unreduced search for witnesses, and of the search that stands in when the window is not proved.
+_PROBE_STATES: Final = 100_000
+_UNPROVED_STATES: Final = 20_000_000
+
+
+def unbounded_search(
+    spec: Spec,
+    protocol: Protocol,
+    symmetry: SymmetryCertificate | None,
+    options: Options,
+    clock: Clock,
+    cluster: ClusterProxy | None,
+) -> ReducedSearch:
+    """`protocol` is the spec's window. The search is complete only if the renaming is proved and the window never
+    fills; counterexamples are real either way. Raises `UsageError` for what needs an unreduced search."""
+    if not may_reduce(protocol, options):
+        raise UsageError(
+            "an unbounded search needs reductions, and checks only invariants and witnesses",
+            instead="Give a number, or leave out liveness properties, --coverage, --no-reductions and symmetry options",
+        )
+    settled = settled_witnesses(spec, protocol, symmetry, options, clock)
+    with clock.phase(PROVING):
+        reduced = reduce_protocol(protocol, symmetry, settled=settled, unbounded=spec.unbounded, cache=options.kept())
+    if not reduced.budgets:
+        options = replace(options, max_states=options.max_states or _UNPROVED_STATES)
+    search = search_reduced(protocol, reduced, options, clock, cluster)
+    stopped = search.exploration.stopped
+    if not reduced.budgets:
+        stopped = Stopped.UNPROVED if stopped in (None, Stopped.MAX_STATES) else stopped
+    elif search.exploration.first[len(reduced.protocol.invariants) - 1] is not None:
+        stopped = Stopped.WINDOW_FULL
+    elif stopped is None:
+        stopped = _doubt_beyond_window(spec, reduced, settled, options, clock)
+    exploration = replace(search.exploration, stopped=stopped)
+    parts = protocol, search.packing, exploration, search.packed_representative, reduced, settled
+    return WindowSearch(*parts, spec.window()) if reduced.budgets else ReducedSearch(*parts)
+
+
+def settled_witnesses(
+    spec: Spec, protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock
+) -> Mapping[str, Trace]:
+    """The witnesses that a short unreduced search of the window reaches. Violations and queries are left to the
+    unbounded search, which may have a shorter trace."""
+    found = probe(protocol, symmetry, replace(options, reduce_above=_PROBE_STATES, fail_fast=False), clock)
+    return {name: trace for name, trace in settled_by(found).items() if trace.is_of_witness and name not in spec.sought}
+
+
+def _doubt_beyond_window(
+    spec: Spec, reduced: Reduced, settled: Mapping[str, Trace], options: Options, clock: Clock
+) -> Stopped | None:
+    """A proof sees a protocol only within its bounds. Custom code may treat larger numbers differently. And before it
+    is normalised, a state holds more epochs than the window, so the proofs are repeated where those fit."""
+    if spec.code or spec.queries:
+        return Stopped.CUSTOM_CODE
+    if "epochs" not in spec.unbounded:
+        return None
+    try:
+        with clock.phase("staging"):
+            wide = with_situations(spec.window().changed(proof_window(spec.protocol_source)).protocol())
+        report = symmetry_report(wide, options, clock)
+        with clock.phase(PROVING):
+            symmetry = report.certificate if report else None
+            again = reduce_protocol(wide, symmetry, settled=settled, unbounded=spec.unbounded, cache=options.kept())
+    except KeyboardInterrupt as interruption:
+        return reason_of(interruption)
+    used, proved = ([each for each in one.certificate.results if each.is_used] for one in (reduced, again))
+    return None if used == proved and reduced.certificate.group == again.certificate.group else Stopped.UNPROVED
+
+
+@dataclass(frozen=True, slots=True)
+class WindowSearch(ReducedSearch):
+    """Its traces are replayed on the unreduced protocol with as many epochs and crashes as each one takes."""
+
+    window: Spec
+
+    def trace_to_state(self, predicate: Predicate, index: int) -> Trace:
+        start, steps, used = self._walk([self.packing.unpack(words) for words, _ in self.exploration.path(index)])
+        renamed = {each.parameter for each in self.reduced.budgets}
+        for spare in (0, 1):  # some invariants apply only while another election is possible
+            bounds = {name: max(1, units + spare) for name, units in used.items()}
+            protocol = with_situations(self.window.changed(bounds).protocol())
+            for goal in (each for each in (*protocol.invariants, *protocol.witnesses) if each.name == predicate.name):
+                first = protocol.initial[start]
+                for run in _runs_like(protocol, first, steps, renamed):
+                    trace = replay(protocol, goal, first, run)
+                    if trace.is_counterexample != trace.is_of_witness:
+                        return replace(trace, bounds=tuple(bounds.items()))
+        raise InternalError(f"the unbounded search meets {predicate.name}, and the evaluator finds no such run")
+
+    def _walk(self, path: Sequence[State]) -> tuple[int, list[Step], dict[str, int]]:
+        """The initial state and steps of a stored path under constant names, and how much of each bound it uses."""
+        protocol, budgets = self.reduced.protocol, self.reduced.budgets
+        start = [self.representative(each) for each in protocol.initial].index(path[0])
+        state, steps = protocol.initial[start], []
+        used = {each.bound: each.left.high - evaluate(each.left, state) for each in budgets}
+        for stored in path[1:]:
+            for rewrite in protocol.rewrites:
+                state = apply(protocol, rewrite, state) if enabled(rewrite, state) else state
+            found = next((each for each in successors(protocol, state) if self.representative(each[1]) == stored), None)
+            if found is None:
+                raise InternalError("the search took a step that the evaluator does not know")
+            for each in budgets:
+                used[each.bound] += evaluate(each.left, state) - evaluate(each.left, found[1])
+            steps.append(found[0])
+            state = found[1]
+        return start, steps, used
+
+
+def _runs_like(protocol: Protocol, state: State, pattern: Sequence[Step], renamed: set[str]) -> Iterator[list[Step]]:
+    """Runs that differ from the pattern only in the `renamed` parameters, highest values first."""
+    if not pattern:
+        yield []
+        return
+    action = protocol.action_named[pattern[0].action]
+    pairs = zip(action.parameters, pattern[0].arguments, strict=True)
+    choices = (list(each.domain.codes())[::-1] if each.name in renamed else [code] for each, code in pairs)
+    for arguments in product(*choices):
+        number = protocol.step_numbers.get((action.name, arguments))
+        if number is not None and enabled(step := protocol.steps[number], state):
+            for rest in _runs_like(protocol, apply(protocol, step, state), pattern[1:], renamed):
+                yield [step, *rest]
