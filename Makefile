@@ -19,7 +19,7 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
-.PHONY: help install check gate test test-slow test-thorough test-cluster test-kafka layout lint format accept bench bench-larger mutants counterexamples clean
+.PHONY: help install check gate test test-slow test-thorough test-cluster test-kafka layout lint format accept docs bench bench-larger mutants counterexamples clean
 
 help: ## say what can be made
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -80,6 +80,9 @@ format: $(INSTALLED) ## let ruff lay the code out and mend what it can
 
 accept: $(INSTALLED) ## take today's output as the expected one; read the difference before you commit it
 	$(BIN)/python -m pytest -m "not slow and not thorough" --snapshot-update $(ARGS)
+
+docs: $(INSTALLED) ## regenerate the manual's tables
+	$(BIN)/python tests/support/doc_tables.py
 
 bench: $(INSTALLED) ## states a second, beside a peer on the same protocol
 	$(BIN)/python benchmarks/run.py $(ARGS)

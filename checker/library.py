@@ -3,7 +3,7 @@
     found = tidegauge.check("published/kip-279")
     found.holds, found.traces["WeakIsr"].steps[0].sentence
 
-Everything here is made of what the command line uses, and says the same. `docs/python.md` goes through it.
+Everything here is made of what the command line uses, and says the same. See `docs/reference.md`.
 """
 
 from __future__ import annotations

@@ -5,7 +5,7 @@
     found = tidegauge.check("published/kip-279")
     print(found.verdict, found.traces["WeakIsr"])
 
-`docs/python.md` goes on from here. What stands above is all that programs should need; it is loaded when it is asked
+See `docs/reference.md` for more. What stands above is all that programs should need; it is loaded when it is asked
 for.
 
 `tidegauge.model` says what a protocol is, `tidegauge.checker` does things with it. Both folders stand at the top of the

@@ -25,7 +25,7 @@ def _lock_service(clients, grants, writes, accepts):
         state.lease[client] = state.next_grant
         state.next_grant += 1
 
-    @action(tells=lambda before, after: f"The service takes {before.holder} for dead, and the lock back.")
+    @action(tells=lambda before, after: f"The service expires the lease of {before.holder}.")
     def expire(state):
         require(state.holder != none)
         state.holder = none

@@ -51,7 +51,7 @@ def two_phase_commit(managers=3):
         require(state.decision == "undecided", state.prepared_sent.has(manager))
         state.prepared_heard.add(manager)
 
-    @action(tells=lambda before, after: "The transaction manager has heard of everybody, and decides to commit.")
+    @action(tells=lambda before, after: "The transaction manager has every vote and decides to commit.")
     def decide_to_commit(state):
         require(state.decision == "undecided", state.prepared_heard.size == managers)
         state.decision = "commit"
@@ -68,7 +68,7 @@ def two_phase_commit(managers=3):
 
     @invariant
     def all_or_nothing(state):
-        """Nobody commits what somebody else aborts."""
+        """No resource manager commits while another aborts."""
         phases = [state.phase[manager] for manager in state.phase]
         return ~any_of((one == "committed") & (other == "aborted") for one in phases for other in phases)
 

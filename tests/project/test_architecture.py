@@ -16,10 +16,30 @@ import pytest
 from loaded_modules import HEAVY, newly_loaded
 from source_tree import ROOT, functions, imports, module_imports, modules, python_files
 
-# The picture in ARCHITECTURE.md is the list: lowest first, a line a layer. A room is a folder of `model` or `checker`,
-# or a module that stands beside them. A module may import from its own room and from layers below its own.
-PICTURE = (ROOT / "ARCHITECTURE.md").read_text(encoding="utf-8").partition("```text\n")[2].partition("```")[0]
-LAYERS = [line.split() for line in PICTURE.splitlines() if not line.startswith("-")]
+# One layer per line, lowest first. A module may import from its own package and from lower layers.
+PICTURE = """
+model/errors
+model/lint  model/text_files
+model/user_code  model/language
+model/kafka
+checker/changes  checker/files  checker/stopping  checker/text  checker/verdict
+checker/cache  checker/limits  checker/processes
+checker/observer
+checker/options
+checker/mutants  checker/prove  checker/skeleton
+checker/coverage  checker/spec  checker/start
+checker/compile  checker/trace
+checker/outcome  checker/explore  checker/export
+checker/exercise  checker/search
+checker/audit  checker/progress  checker/reduced  checker/simulate
+checker/run
+checker/certify
+checker/suite
+checker/analysis  checker/brokers  checker/pytest_plugin
+checker/report  checker/web
+checker/cli  checker/library
+"""
+LAYERS = [line.split() for line in PICTURE.strip().splitlines()]
 LAYER_OF = {room: number for number, layer in enumerate(LAYERS) for room in layer}
 
 # One door a foreign library, so that replacing one means rewriting one place.
@@ -119,7 +139,7 @@ def test_the_picture_has_every_room_once_and_no_other() -> None:
 def test_arrows_go_down_so_that_rooms_have_no_circle() -> None:
     ours = [found for found in imports() if found.target in modules() and has_layer(found.target)]
     upward = [str(found) for found in ours if not may_import(found.importer, found.target)]
-    assert not upward, "an import must point to a lower layer (the picture in ARCHITECTURE.md):\n" + "\n".join(upward)
+    assert not upward, "an import must point to a lower layer (see PICTURE):\n" + "\n".join(upward)
 
 
 def test_model_knows_the_standard_library_and_itself_only() -> None:
