@@ -255,12 +255,18 @@ def _outcome(spec: Spec, found: Found) -> Outcome:
         verdict=found.verdict,
         promises={each.name: each.verdict for each in found.invariants},
         reached=dict(found.witnesses),
-        traces={trace.predicate.name: _trace(StoredTrace(trace, spec, "")) for trace in traces},
+        traces={
+            trace.predicate.name: _trace(StoredTrace(trace, _replayed_on(spec, trace.bounds), "")) for trace in traces
+        },
         states=found.explored.distinct,
         depth=found.explored.depth,
         doubts=tuple(doubt.text for doubt in found.doubts),
         found=(spec, found),
     )
+
+
+def _replayed_on(spec: Spec, bounds: Sequence[tuple[str, int]]) -> Spec:
+    return spec.window().changed(dict(bounds)) if spec.unbounded else spec
 
 
 def _trace(stored: StoredTrace) -> Trace:
