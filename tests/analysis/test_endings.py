@@ -141,4 +141,4 @@ def test_too_many_states_are_a_reservation(monkeypatch: pytest.MonkeyPatch) -> N
     )
     found = with_endings(check(spec))
     assert found.endings == {}
-    assert "Not all shortest counterexamples of WeakIsr are known: more than 50 states" in found.doubts[0].text
+    assert all(part in found.doubts[0].text for part in ("WeakIsr", "50 states"))

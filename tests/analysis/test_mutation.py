@@ -24,6 +24,7 @@ from tidegauge.checker.report.mutate import mutate_report
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.checker.text import text_of
+from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import SpecError, UsageError
 from tidegauge.model.language import (
     Option,
@@ -129,7 +130,7 @@ def test_a_limit_decides_nothing() -> None:
     made = counter()
     found = run_mutants([spec_of(made)], options=Options(cache=False, max_states=6))
     assert {result.mutant.change: result.how for result in found.results} == {
-        Change.DROPPED: "the limit on stored states was reached",
+        Change.DROPPED: Stopped.MAX_STATES.text,
         Change.LOOSENED: "",
         Change.FORGOTTEN: "",
     }

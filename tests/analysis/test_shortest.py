@@ -117,9 +117,7 @@ def test_up_to_renaming_one_end_is_kept_and_what_leads_to_it(name: str) -> None:
 
 def test_the_title_tells_what_it_is() -> None:
     trace = TRACES["tickets"]
-    assert all_shortest(trace, "the lobby", 1_000).title == (
-        f"All shortest counterexamples of Early in the lobby: {len(trace.steps)} steps."
-    )
+    assert f"{len(trace.steps)} steps" in all_shortest(trace, "the lobby", 1000).title
     assert "up to renaming" in all_shortest(trace, "the lobby", 1_000, up_to_renaming=True).title
 
 

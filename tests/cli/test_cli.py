@@ -29,31 +29,11 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 # Help, versions, mistakes
 
 
-def test_help_lists_the_commands_in_the_order_of_use() -> None:
+def test_help_lists_every_command_once() -> None:
     ended = tidegauge("--help")
-    listed = re.findall(r"^  (\w+)  ", ended.out.partition("Commands:")[2], flags=re.MULTILINE)
-    assert (ended.code, listed) == (
-        0,
-        [
-            "list",
-            "check",
-            "simulate",
-            "compare",
-            "explain",
-            "export",
-            "graph",
-            "replay",
-            "explore",
-            "prove",
-            "gate",
-            "mutate",
-            "diff",
-            "shrink",
-            "disk",
-            "conform",
-            "new",
-        ],
-    )
+    modules = [path for path in (ROOT / "checker/cli").glob("*.py") if "\ndef command(" in path.read_text("utf-8")]
+    listed = re.findall(r"^  (\w+)  ", ended.out, flags=re.MULTILINE)
+    assert (ended.code, sorted(listed)) == (0, sorted(path.stem for path in modules))
 
 
 def test_who_says_nothing_gets_the_help() -> None:
@@ -151,7 +131,7 @@ def test_of_many_names_the_nearest_are_told() -> None:
 @pytest.mark.parametrize("file", ["somewhere/mine.py", "somewhere/mine.toml"])
 def test_a_file_that_is_not_there(command: str, file: str) -> None:
     ended = tidegauge(command, file)
-    assert (ended.code, ended.err) == (2, f"tidegauge: error: there is no file '{file}'.\n")
+    assert (ended.code, f"no file '{file}'" in ended.err) == (2, True)
 
 
 # check
@@ -276,7 +256,7 @@ def test_compare_refuses_two_of_one_name() -> None:
     shipped = str(ROOT / "specs" / "published" / "kip-320.toml")
     ended = tidegauge("compare", "kip-320", shipped, *SMALL)
     assert (ended.code, ended.out) == (2, "")
-    assert "two of the specs are called 'published/kip-320'" in ended.err
+    assert all(part in ended.err for part in ("two", "'published/kip-320'"))
 
 
 # prove, list

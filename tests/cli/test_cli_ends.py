@@ -177,4 +177,4 @@ def test_the_system_refuses_a_file_by_its_name(monkeypatch: pytest.MonkeyPatch) 
         raise PermissionError(13, "Permission denied", "locked/x.json")
 
     monkeypatch.setattr("tidegauge.checker.cli.list.load_shipped", fail)
-    assert tidegauge("list").err == "tidegauge: error: operating system error locked/x.json: Permission denied.\n"
+    assert "locked/x.json: Permission denied" in tidegauge("list").err

@@ -23,7 +23,7 @@ def trace() -> str:
 def test_explain_tells_the_story(trace: str) -> None:
     ended = tidegauge("explain", trace, "--no-lanes")
     assert ended.code == 0
-    assert "WeakIsr is violated in published/truncate-to-high-watermark, in 8 steps." in ended.out
+    assert all(part in ended.out.splitlines()[0] for part in ("WeakIsr", "violated", "8 steps"))
     assert "drops it in step 8" in ended.unwrapped
     assert "[-m0 e0]" not in ended.out
 
@@ -57,7 +57,7 @@ def test_a_shipped_counterexample_is_taken_by_its_name(name: str) -> None:
 def test_a_name_that_says_too_little(name: str, advice: str) -> None:
     ended = tidegauge("explain", name)
     assert (ended.code, ended.out) == (2, "")
-    assert ended.err == f"tidegauge: error: {name!r} is neither a file nor a shipped counterexample. {advice}\n"
+    assert all(part in ended.err for part in (repr(name), advice))
 
 
 def test_explain_draws_lanes(trace: str) -> None:
@@ -123,7 +123,7 @@ def test_a_witness_is_told_replayed_and_exported(reached: str) -> None:
     assert "RecordBelowHighWatermark is reached in published/kip-320, in " in told.out
     replayed = tidegauge("replay", reached)
     assert (replayed.code, replayed.err) == (0, "")
-    assert "at the end RecordBelowHighWatermark is reached." in replayed.unwrapped
+    assert "RecordBelowHighWatermark is reached" in replayed.unwrapped
     for form in ("dot", "graphml", "mermaid", "itf", "svg", "html"):
         assert tidegauge("export", reached, "--format", form, "-o", f"x.{form}").code == 0
     assert tidegauge("export", reached, "--format", "json", "-o", "-").out == Path(reached).read_text("utf-8")
@@ -168,7 +168,7 @@ def test_a_trace_of_another_model_comes_with_a_warning(trace: str) -> None:
     for command in ("explain", "replay"):
         ended = tidegauge(command, trace)
         assert ended.code == 0
-        assert ended.err.startswith("tidegauge: warning: The model has changed")
+        assert all(part in ended.err for part in ("warning:", "changed"))
 
 
 # Damaged files

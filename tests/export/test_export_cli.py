@@ -140,7 +140,7 @@ def test_a_trace_of_another_model_comes_with_a_warning() -> None:
     Path("old.json").write_text(json.dumps({**document, "model_hash": "0" * 32}), encoding="utf-8")
     ended = tidegauge("export", "old.json", "-o", "x.dot")
     assert ended.code == 0
-    assert ended.err.startswith("tidegauge: warning: The model has changed")
+    assert all(part in ended.err for part in ("warning:", "changed"))
 
 
 # The whole space

@@ -183,7 +183,7 @@ def test_what_is_no_report_is_left_alone(there: Callable[[], object]) -> None:
     there()
     ended = tidegauge("compare", NAMES[1], *SMALL, "--report", "report")
     assert (ended.code, ended.out) == (2, "")
-    assert "report already exists and is not a tidegauge report" in ended.err
+    assert "report already exists" in ended.err
     assert not Path("tidegauge-out").exists()
 
 

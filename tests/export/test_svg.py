@@ -37,7 +37,7 @@ def test_a_picture_has_every_state(steps: int) -> None:
 
 def test_a_picture_tells_what_happens() -> None:
     shown = texts(of(truncated()))
-    assert shown[0] == "WeakIsr is violated in some/spec, in 8 steps."
+    assert all(part in shown[0] for part in ("WeakIsr", "some/spec", "8 steps"))
     assert {"m0", "e0", "HW 1", "stale leader", "ISR", "Why WeakIsr fails here"} <= set(shown)
     assert "replicas[A].high_watermark = 1" in " ".join(shown)
     assert "False condition: replicas[B].log.length > 0, which would be 0 > 0." in shown

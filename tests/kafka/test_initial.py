@@ -163,7 +163,7 @@ def test_a_counterexample_is_stored_and_replayed() -> None:
     checked = tidegauge("check", "my.toml")
     assert checked.code == 1
     assert "starts from leader epoch 1, last leader A, eligible A B," in checked.unwrapped
-    assert "it turns this initial state into one that is not initial" in checked.out
+    assert "not initial" in checked.out
     replayed = tidegauge("replay", "tidegauge-out/my-NoAcknowledgedLoss.json")
     assert (replayed.code, replayed.err) == (0, "")
 

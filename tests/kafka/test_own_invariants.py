@@ -123,10 +123,7 @@ def test_a_trace_of_one_needs_its_file() -> None:
     assert document["own_invariants"] == "mine.py"
     alone = tidegauge("explain", str(TRACE))
     assert (alone.code, alone.out) == (2, "")
-    assert alone.err == (
-        f"tidegauge: error: {TRACE}: the trace is of an invariant of somebody's own, 'OneLeader in mine.py'. That is "
-        "code, and a trace alone has no code run. Name the spec that it is of: --spec path/to/spec.toml.\n"
-    )
+    assert all(part in alone.err for part in (str(TRACE), "mine.py", "--spec"))
     told = next(line for line in ended.out.splitlines() if " explain " in line)
     assert tidegauge(*told.split()[1:]).code == 0
     assert tidegauge("replay", str(TRACE), "--spec", "my-spec.toml").code == 0

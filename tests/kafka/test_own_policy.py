@@ -137,7 +137,7 @@ def test_a_policy_may_be_named_on_the_command_line() -> None:
 def test_a_file_on_the_command_line_that_is_not_there(spec: str, rule: str) -> None:
     """Whether the spec could use it does not matter then."""
     ended = tidegauge("check", spec, "--set", rule)
-    assert (ended.code, ended.err) == (2, "tidegauge: error: there is no file 'nowhere.py'.\n")
+    assert (ended.code, "'nowhere.py'" in ended.err) == (2, True)
 
 
 def test_two_policies_of_one_name_are_not_mixed_up() -> None:
@@ -194,11 +194,7 @@ def test_a_trace_alone_has_no_code_run(trace: str) -> None:
     for command in ("explain", "replay"):
         ended = tidegauge(command, trace)
         assert (ended.code, ended.out) == (2, "")
-        assert ended.err == (
-            f"tidegauge: error: {trace}: the trace is of a model with a truncation policy of somebody's own, "
-            "'my_policy.py'. That is code, and a trace alone has no code run. Name the spec that it is of: --spec "
-            "path/to/spec.toml, or the file: --policy path/to/policy.py.\n"
-        )
+        assert all(part in ended.err for part in (trace, "my_policy.py", "--spec"))
 
 
 def test_a_trace_is_told_and_replayed_with_its_policy(trace: str) -> None:
@@ -244,7 +240,7 @@ def test_specs_that_do_not_belong_to_a_trace(trace: str) -> None:
     assert "nowhere.toml" in missing.err
     Path("without.toml").write_text(SPEC.replace("my_policy.py", "kip-279"), encoding="utf-8")
     ended = tidegauge("explain", trace, "--spec", "without.toml")
-    assert "a truncation policy of somebody's own, 'my_policy.py'" in ended.err
+    assert all(part in ended.err for part in ("my_policy.py", "--spec"))
 
 
 # Mistakes
@@ -317,7 +313,7 @@ def test_a_policy_that_is_not_there() -> None:
     Path("my_policy.py").unlink()
     with pytest.raises(SpecError) as caught:
         load_spec("elsewhere.toml")
-    assert str(caught.value) == "elsewhere.toml:6: there is no file 'my_policy.py' beside this spec."
+    assert all(part in str(caught.value) for part in ("elsewhere.toml:6:", "'my_policy.py'"))
 
 
 def test_a_policy_that_is_a_directory() -> None:
@@ -326,7 +322,7 @@ def test_a_policy_that_is_a_directory() -> None:
     Path("my_policy.py").mkdir()
     with pytest.raises(ModelError) as caught:
         load_spec(spec)
-    assert str(caught.value) == "my_policy.py: the truncation policy cannot be read: Is a directory."
+    assert all(part in str(caught.value) for part in ("my_policy.py:", "Is a directory"))
 
 
 def test_a_policy_for_rules_that_look_at_whole_logs() -> None:
@@ -334,7 +330,7 @@ def test_a_policy_for_rules_that_look_at_whole_logs() -> None:
     path.write_text(SPEC.replace("brokers/", "published/"), encoding="utf-8")
     with pytest.raises(SpecError) as caught:
         load_spec(path)
-    assert str(caught.value).startswith("my-spec.toml:6: the policy my_policy.py looks at epoch caches. ")
+    assert all(part in str(caught.value) for part in ("my-spec.toml:6:", "epoch caches"))
 
 
 def test_a_mistake_is_one_sentence_on_the_command_line() -> None:

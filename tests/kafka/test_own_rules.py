@@ -178,5 +178,5 @@ def test_a_trace_is_read_with_its_rule() -> None:
     (trace,) = Path("tidegauge-out").glob("*-NoVisibleRollback.json")
     assert json.loads(trace.read_text(encoding="utf-8"))["features"] == {"commit_allowed": "rule.py:ours"}
     ended = tidegauge("replay", str(trace))
-    assert (ended.code, "Name the spec that it is of: --spec path/to/spec.toml" in ended.err) == (2, True)
+    assert (ended.code, "--spec" in ended.err) == (2, True)
     assert tidegauge("replay", str(trace), "--spec", "mine/mine.toml").code == 0

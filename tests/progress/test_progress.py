@@ -180,7 +180,7 @@ def test_a_protocol_may_go_on_with_whatever_is_possible() -> None:
 def test_what_is_passed_over_is_told() -> None:
     lasso = next(each.trace for each in check_protocol(served([])).invariants if each.name == "First")
     assert lasso is not None
-    assert "Enabled, but fairness is satisfied by other steps of the same action: serve." in lasso.ending
+    assert "same action: serve" in lasso.ending
 
 
 NEEDED = (

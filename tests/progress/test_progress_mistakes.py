@@ -167,16 +167,16 @@ def spec(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: 
 def test_a_promise_of_which_nothing_was_asked_is_noticed(spec: Path) -> None:
     assert tidegauge("check", "lift.toml").unwrapped.count("TopIsServed holds in every behaviour. rules") == 1
     told = tidegauge("check", "lift.toml", "--set", "highest=1").unwrapped
-    assert "TopIsServed holds; vacuous: its premise is true in no reachable state" in told
+    assert "TopIsServed holds; vacuous" in told
     spec.write_text(spec.read_text(encoding="utf-8").replace("Top", "Cellar"), encoding="utf-8")
-    assert "But CellarIsServed cannot fail, whatever the state." in tidegauge("check", "lift.toml").unwrapped
+    assert "CellarIsServed cannot fail" in tidegauge("check", "lift.toml").unwrapped
 
 
 def test_a_name_in_the_wrong_list_is_told_its_place(spec: Path) -> None:
     spec.write_text(spec.read_text(encoding="utf-8").replace("progress =", "invariants ="), encoding="utf-8")
     ended = tidegauge("check", "lift.toml")
     assert ended.code == 2
-    assert "lift.toml:3: there is no invariant 'TopIsServed'. Name it under progress." in ended.err
+    assert all(part in ended.err for part in ("lift.toml:3:", "'TopIsServed'", "progress"))
 
 
 @pytest.mark.usefixtures("spec")

@@ -332,7 +332,7 @@ def test_a_budget_of_almost_nothing_proves_nothing_and_says_so() -> None:
     assert report.certificate.group.is_trivial
     assert len(report.certificate.attempts) == 3
     assert not report.refutations
-    assert "Swapping A and B: not known for action fail, the budget is spent" in report.unknowns
+    assert any("action fail" in each and "budget" in each for each in report.unknowns)
 
 
 def test_an_unknown_rotation_is_replaced_by_swaps(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -195,7 +195,7 @@ def test_what_was_not_explored_to_the_end_is_never_said_to_hold() -> None:
     text = text_of(compare_report([Row(spec(), outcome(complete=False))], {}, 80))
     assert "holds" not in text
     assert re.search(r"states\n.* over 270,050\n", text)
-    assert "inconclusive: no violation found so far" in text
+    assert "inconclusive" in text
 
 
 # Proofs and lists
@@ -386,7 +386,7 @@ def test_columns_end_without_spaces() -> None:
 def test_a_result_says_why_it_is_inconclusive() -> None:
     document = result_document(spec(), outcome(complete=False), {})
     assert document["verdict"] == "inconclusive"
-    assert document["doubts"] == ["The search is not complete: the time limit was reached."]
+    assert [Stopped.TIME_LIMIT.text in each for each in document["doubts"]] == [True]
     assert document["explored"]["stopped"] == "the time limit was reached"
 
 

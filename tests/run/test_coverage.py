@@ -37,7 +37,7 @@ from tidegauge.checker.report.coverage import coverage_report, threats_report
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.text import text_of
-from tidegauge.checker.verdict import Verdict
+from tidegauge.checker.verdict import DoubtKind, Stopped, Verdict
 from tidegauge.model.language import Protocol, Range, action, invariant, protocol, require
 from tidegauge.model.language.evaluate import enabled, evaluate
 from tidegauge.model.language.expr import TRUE
@@ -219,7 +219,7 @@ def test_an_interrupted_count_is_inconclusive() -> None:
 
     found = covered(lift(), observer=Impatient())
     assert (found.explored.complete, found.verdict, found.was_interrupted) == (True, Verdict.INCONCLUSIVE, True)
-    assert tuple(map(str, found.doubts)) == ("Coverage was not counted to the end: it was interrupted.",)
+    assert [(each.kind, each.stopped) for each in found.doubts] == [(DoubtKind.REQUEST, Stopped.INTERRUPTED)]
 
 
 def test_without_the_option_nothing_is_counted() -> None:
@@ -305,7 +305,7 @@ def test_a_ctrl_c_while_mutants_are_searched_leaves_what_is_known() -> None:
         2,
     )
     assert found.was_interrupted
-    assert tuple(map(str, found.doubts)) == ("Whether a mutant violates SaysNothing is not known: it was interrupted.",)
+    assert [(each.kind, each.stopped) for each in found.doubts] == [(DoubtKind.REQUEST, Stopped.INTERRUPTED)]
 
 
 # What is said

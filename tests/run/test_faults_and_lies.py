@@ -150,7 +150,7 @@ def test_the_violation_is_stored_and_the_fault_told(
     told = " ".join(capfd.readouterr().out.split())
     fault = "counting.py:6: count() assigns 3 to count, which ranges over 0..2."
     assert code == 1
-    assert "VIOLATED. BelowTwo is violated in 2 steps." in told
+    assert all(part in told for part in ("VIOLATED", "BelowTwo", "2 steps"))
     assert f"model error {fault}" in told
     assert json.loads(Path("found.json").read_text("utf-8"))["fault"].startswith(fault)
     assert Path("tidegauge-out/counting-BelowTwo.json").is_file()

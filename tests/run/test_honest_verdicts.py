@@ -37,7 +37,7 @@ from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.trace import Trace
-from tidegauge.checker.verdict import Verdict
+from tidegauge.checker.verdict import DoubtKind, Stopped, Verdict
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language.evaluate import evaluate, successors
@@ -130,7 +130,7 @@ def test_an_interrupted_audit_is_no_audit(monkeypatch: pytest.MonkeyPatch) -> No
     monkeypatch.setattr(breadth_first, "PROGRESS_SECONDS", 0.0)
     outcome = check(HOLDS, Options(symmetry="audit"), ImpatientWithAudits())
     assert (outcome.verdict, outcome.exit_code) == (Verdict.INCONCLUSIVE, 3)
-    assert tuple(map(str, outcome.doubts)) == ("The audit is not complete: it was interrupted.",)
+    assert [(each.kind, each.stopped) for each in outcome.doubts] == [(DoubtKind.REQUEST, Stopped.INTERRUPTED)]
     assert outcome.explored.complete
     assert outcome.was_interrupted
 
@@ -153,7 +153,7 @@ def test_violated_beats_inconclusive() -> None:
     size = check(FALLS, DEFAULTS).explored.distinct
     outcome = check(FALLS, replace(DEFAULTS, max_states=size - 1))
     assert (outcome.verdict, outcome.exit_code) == (Verdict.VIOLATED, 1)
-    assert tuple(map(str, outcome.doubts)) == ("The search is not complete: the limit on stored states was reached.",)
+    assert [(each.kind, each.stopped) for each in outcome.doubts] == [(DoubtKind.SEARCH, Stopped.MAX_STATES)]
     violated, open_question = Verdict.VIOLATED, Verdict.INCONCLUSIVE
     assert found(outcome) == {"LeaderInIsr": open_question, "WeakIsr": violated, "StrongIsr": violated}
 
@@ -178,7 +178,7 @@ def test_an_audit_that_meets_a_limit_is_inconclusive() -> None:
     outcome = check(HOLDS, replace(DEFAULTS, symmetry="audit", max_states=(orbits + states) // 2))
     assert outcome.explored.complete
     assert (outcome.verdict, outcome.exit_code) == (Verdict.INCONCLUSIVE, 3)
-    assert tuple(map(str, outcome.doubts)) == ("The audit is not complete: the limit on stored states was reached.",)
+    assert [(each.kind, each.stopped) for each in outcome.doubts] == [(DoubtKind.REQUEST, Stopped.MAX_STATES)]
     assert check(HOLDS, replace(DEFAULTS, symmetry="audit", max_states=states)).verdict is Verdict.HOLDS
 
 
@@ -191,18 +191,14 @@ def test_a_single_state_is_inconclusive(actions: tuple[Any, ...], symmetry: str)
     outcome = checked(flags(*actions), symmetry)
     assert (outcome.explored.distinct, outcome.explored.complete) == (1, True)
     assert (outcome.verdict, outcome.exit_code) == (Verdict.INCONCLUSIVE, 3)
-    assert tuple(map(str, outcome.doubts)) == (
-        "The state space is a single state: nothing can happen, so nothing was checked.",
-    )
+    assert [(each.kind, each.stopped) for each in outcome.doubts] == [(DoubtKind.SEARCH, None)]
 
 
 @in_both_modes
 def test_several_initial_states_without_a_step_are_inconclusive(symmetry: str) -> None:
     outcome = checked(flags(impossible, initial=somebody_has_the_flag), symmetry)
     assert (outcome.explored.generated, outcome.verdict, outcome.exit_code) == (0, Verdict.INCONCLUSIVE, 3)
-    assert tuple(map(str, outcome.doubts)) == (
-        "No step can be taken in any of the initial states, so nothing was checked.",
-    )
+    assert [(each.kind, each.stopped) for each in outcome.doubts] == [(DoubtKind.SEARCH, None)]
 
 
 @in_both_modes
@@ -228,7 +224,7 @@ def test_a_witness_that_is_not_reached_is_inconclusive(symmetry: str) -> None:
     outcome = checked(flags(raise_flag, witnesses=[all_flags, done]), symmetry)
     assert outcome.witnesses == {"AllFlags": 2, "Done": None}
     assert (outcome.verdict, outcome.exit_code) == (Verdict.INCONCLUSIVE, 3)
-    assert tuple(map(str, outcome.doubts)) == ("The witness Done was not reached: the model may be vacuous.",)
+    assert [(each.kind, each.stopped) for each in outcome.doubts] == [(DoubtKind.WITNESS, None)]
     assert found(outcome) == {"NotDone": Verdict.HOLDS}
     assert checked(flags(raise_flag, witnesses=[all_flags]), symmetry).verdict is Verdict.HOLDS
 

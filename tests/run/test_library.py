@@ -16,6 +16,7 @@ from source_tree import ROOT
 
 import tidegauge
 from tidegauge.checker import library
+from tidegauge.checker.verdict import Stopped
 from tidegauge.model.language import Protocol, Range, action, invariant, protocol
 
 SMALL = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}
@@ -64,7 +65,7 @@ def test_questions_and_limits() -> None:
     assert (asked.verdict, list(asked.traces)) == (tidegauge.Verdict.VIOLATED, ["state.next_record == 1"])
     shallow = tidegauge.check("published/kip-320", bounds=SMALL, never="state.next_record > 1", depth=2)
     assert shallow.verdict is tidegauge.Verdict.INCONCLUSIVE
-    assert shallow.doubts == ("The search is not complete: the depth limit was reached.",)
+    assert [Stopped.DEPTH.text in each for each in shallow.doubts] == [True]
     with pytest.raises(tidegauge.TidegaugeError, match="Did you mean 'published/kip-320'"):
         tidegauge.check("published/kip-302")
 

@@ -127,7 +127,7 @@ def test_a_proof_gets_a_share_and_is_then_no_proof() -> None:
         report = symmetry_report(protocol, options, options.clock(SILENT))
     assert report is not None
     assert report.certificate.group.is_trivial
-    assert report.unknowns == ("Symmetry is not proved: its share of the time limit was spent.",)
+    assert ["time limit" in each for each in report.unknowns] == [True]
 
 
 def test_while_searching() -> None:
@@ -218,8 +218,8 @@ def test_an_endless_spec_hides_no_other() -> None:
     Path(quick).write_text(Path(quick).read_text(encoding="utf-8").replace("quick.py", "missing.py"), encoding="utf-8")
     ended = tidegauge("gate", "endless.toml", "quick.toml", "--time-limit", "2s")
     assert ended.code == 2
-    assert "is not decided: the time limit was reached while the spec was read, at endless.py:" in ended.unwrapped
-    assert "there is no file 'missing.py' beside this spec" in ended.unwrapped
+    assert all(part in ended.unwrapped for part in (Stopped.TIME_LIMIT.text, "endless.py:"))
+    assert "'missing.py'" in ended.unwrapped
 
 
 @pytest.mark.parametrize(("command", "folder"), [("gate", "."), ("check", "."), ("check", "z3")])

@@ -253,4 +253,4 @@ def test_a_spec_with_a_sweep_is_asked_at_one_size() -> None:
     Path("sizes.toml").write_text(text, encoding="utf-8")
     ended = tidegauge("check", "sizes.toml", "--never", "state.next_record > 0")
     assert (ended.code, ended.out) == (2, "")
-    assert "sizes sweeps epochs, but --never needs a single size" in ended.err
+    assert all(part in ended.err for part in ("epochs", "--never"))

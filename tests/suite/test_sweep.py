@@ -161,7 +161,7 @@ def test_whoever_looks_at_one_size_says_so(command: list[str]) -> None:
     written(SPEC.replace('["OneLeader", "VotesCount"]', '["OneLeader"]'))
     ended = tidegauge(*command)
     assert ended.code == 0
-    assert "my-spec sweeps nodes and spare; this command uses only 3 nodes, spare 0." in ended.unwrapped + ended.err
+    assert all(part in ended.unwrapped + ended.err for part in ("sweeps", "only 3 nodes, spare 0"))
 
 
 def test_limits_leave_it_inconclusive() -> None:
@@ -221,7 +221,7 @@ def test_a_size_that_is_too_large_is_told_before_any_search() -> None:
     written(SPEC.replace("[1, 2, 3]", "[1, 9]"))
     ended = tidegauge("check", "my-spec.toml")
     assert (ended.code, ended.out) == (2, "")
-    assert "is too large to be checked exhaustively: 9 members of Node (at most 8)" in ended.err
+    assert all(part in ended.err for part in ("9 members", "at most 8"))
 
 
 def test_the_schema_knows_sweeps() -> None:
