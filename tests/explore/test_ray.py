@@ -245,14 +245,18 @@ def running() -> set[int]:
 
 
 @pytest.fixture(name="machines", scope="module")
-def _machines() -> Iterator[Any]:
+def _machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
     """A cluster of four machines with a core each, as Ray makes them for tests: each has its own raylet and store, and
     what goes from one to another is sent. One more has no core, and is there to talk to."""
     from ray.cluster_utils import Cluster
 
+    from tidegauge.checker.explore.cluster.ray_actors import private_home
+
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("RAY_AUTH_TOKEN", PASSWORD)
         patch.setenv("RAY_worker_niceness", "0")
+        for name, value in private_home(tmp_path_factory.mktemp("home")).items():
+            patch.setenv(name, value)
         made = Cluster(initialize_head=True, head_node_args={"num_cpus": 0, "include_dashboard": False})
         try:
             for _ in range(4):

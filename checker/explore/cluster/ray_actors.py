@@ -15,6 +15,7 @@ import tempfile
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from multiprocessing.connection import Connection
+from pathlib import Path
 from typing import Any, Final
 
 import numpy as np
@@ -22,6 +23,7 @@ import ray
 from ray.exceptions import RayError, RayTaskError
 from ray.util.scheduling_strategies import NodeAffinitySchedulingStrategy
 
+from tidegauge.checker.cache import DIRECTORY_VARIABLE, user_cache
 from tidegauge.checker.explore.cluster.coordinator import MemberLostError, Parcels
 from tidegauge.checker.explore.cluster.member import Member
 from tidegauge.checker.explore.cluster.member_config import MemberConfig
@@ -205,12 +207,21 @@ def _connect(where: str, own: int) -> None:
         ours["_temp_dir"] = os.environ.get(SOCKETS_VARIABLE) or tempfile.gettempdir()
         os.environ["RAY_AUTH_TOKEN"] = secrets.token_hex(32)  # else Ray makes one, and leaves it in the user's home
         os.environ.setdefault("RAY_worker_niceness", "0")  # else whatever else runs here comes first
+        os.environ.update(private_home(Path(tempfile.mkdtemp())))
     try:
         _require_listener(where)
         ray.init(address="local" if own else where, **ours)
     except (ConnectionError, OSError, RuntimeError, ValueError, RayError) as error:
         what = "Ray cannot be started here" if own else f"the Ray cluster {where} cannot be used"
         raise MissingError(f"{what}: {_first_line(error)}") from error
+
+
+def private_home(folder: Path) -> dict[str, str]:
+    """The environment for a local head node. Even with usage statistics off, Ray 2.61 queries the cloud providers'
+    metadata addresses unless it finds this file in its home directory."""
+    (folder / "ray_bootstrap_config.yaml").write_text("{}\n", encoding="utf-8")
+    cache = user_cache().directory or folder
+    return {"HOME": str(folder), DIRECTORY_VARIABLE: str(cache), "RAY_USAGE_STATS_ENABLED": "0"}
 
 
 def _require_listener(where: str) -> None:
