@@ -85,6 +85,7 @@ docs: $(INSTALLED) ## regenerate the manual's tables
 	$(BIN)/python tests/support/doc_tables.py
 
 bench: $(INSTALLED) ## states a second, beside a peer on the same protocol
+	$(BIN)/python benchmarks/reductions.py
 	$(BIN)/python benchmarks/run.py $(ARGS)
 
 bench-larger: $(INSTALLED) ## one worker, two, and a disk, at 64.7 million states

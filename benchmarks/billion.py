@@ -102,7 +102,7 @@ def main() -> int:
     base += [part for pair in zip(OPTIONS, arguments.bounds.split(","), strict=True) for part in pair]
     base += ["--output", str(arguments.folder / "traces")]
     base += ["--memory-limit", arguments.memory_limit] if arguments.memory_limit else []
-    base += [] if arguments.symmetry else ["--no-symmetry"]
+    base += ["--no-reductions"] if arguments.symmetry else ["--no-symmetry"]
     arguments.folder.mkdir(parents=True, exist_ok=True)
     whole, halves = arguments.folder / "whole", arguments.folder / "halves"
     undisturbed = run([*base, "--checkpoint", str(whole)], whole)

@@ -61,13 +61,13 @@ def measure(epochs: int, symmetry: str, workers: int, members: int) -> Measured:
 
     bounds = {"replicas": 3, "log_size": 3, "records": 3, "epochs": epochs}
     protocol = load_spec(SPEC).changed(bounds=bounds).protocol()
-    options = Options(symmetry=symmetry, workers=workers, cluster=str(members) if members else None)
+    options = Options(symmetry=symmetry, reductions=False, workers=workers, cluster=str(members) if members else None)
     report = symmetry_report(protocol, options, Clock(SILENT))
     certificate = report.certificate if report else None
     with ExitStack() as stack:
         cluster = stack.enter_context(gathered(options, Clock(SILENT)))
         # The first search loads everything.
-        few = Options(symmetry=symmetry, workers=workers, max_states=2**20 + 2**18)
+        few = Options(symmetry=symmetry, reductions=False, workers=workers, max_states=2**20 + 2**18)
         searched(protocol, certificate, few, Clock(SILENT), cluster)
         begun, before = time.perf_counter(), processor_seconds()
         search = searched(protocol, certificate, options, Clock(SILENT), cluster)
