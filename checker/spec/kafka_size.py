@@ -12,7 +12,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from math import prod
 
-from tidegauge.checker.spec.protocol_source import MOST_BITS, MOST_INDIVIDUALS, beyond_limits
+from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, beyond_limits, most_bits
 from tidegauge.checker.spec.user_mechanisms import UserMechanisms
 from tidegauge.model.kafka import Bounds, Variant
 from tidegauge.model.kafka.protocol import assemble
@@ -37,7 +37,7 @@ class Estimate:
         return beyond_limits(
             (
                 (self.replicas, MOST_INDIVIDUALS, "replicas"),
-                (self.bits, MOST_BITS, "bits a state"),
+                (self.bits, most_bits(), "bits a state"),
                 (self.steps, STEP_LIMIT, "steps"),
             )
         )
