@@ -1,24 +1,28 @@
 """A Python file of the user's own: looked at before it is run, and run for what it defines.
 
 Whoever names a file on the command line or in a spec has its code run; nothing else has. A file may import the language
-and what computes, and no second file, which would have to be found again. That keeps honest files honest; it is no
-sandbox.
+and what computes. A protocol may also import files beside it, which obey the same rules and count in cache keys. These
+rules keep results reproducible; they are no sandbox.
 """
 
 from __future__ import annotations
 
 import ast
+import builtins
 import importlib
 import inspect
 import warnings
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
+from functools import lru_cache
 from pathlib import Path
-from types import TracebackType
+from types import ModuleType, TracebackType
 from typing import Any, Final, NoReturn
 
 from tidegauge import compat
-from tidegauge.model.errors import ModelError, SourceLocation, nearest, reason_of
+from tidegauge.model.advice import advice_on, explained
+from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.lint import want_no_slip
 from tidegauge.model.text_files import decode_text, encoding_of
 
@@ -45,6 +49,7 @@ class Kind:
     importable: Callable[[str], tuple[str, ...] | None]
     listed: tuple[str, ...]
     standard: tuple[str, ...] = STANDARD
+    imports_files: bool = False
 
 
 _LANGUAGE: Final = "tidegauge.model.language"
@@ -93,7 +98,28 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
 
 def run(path: Path, kind: Kind, tree: ast.Module) -> dict[str, Any]:
     """Run the file and return what it defines. Raises `ModelError`, with the file's line, for whatever goes wrong."""
+    return _run(path, kind, tree, {path.resolve(): None})
+
+
+def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType | None]) -> dict[str, Any]:
+    """`loaded` has the files of this run, with None for those still running. `sys.modules` never sees them."""
+
+    def load(name: str, scope: Any = None, local: Any = None, names: Any = (), level: int = 0) -> ModuleType:
+        file = _local_file(path, kind, name, level)
+        if file is None:
+            return __import__(name, scope, local, names, level)
+        key = file.resolve()
+        if key not in loaded:
+            loaded[key], made = None, ModuleType(name)
+            vars(made).update(_run(file, kind, parsed(file, kind), loaded))
+            loaded[key] = made
+        if (module := loaded[key]) is None:
+            raise ModelError(f"the import of {name} is circular", instead="Move the shared definitions to another file")
+        return module
+
     namespace: dict[str, Any] = {"__name__": path.stem, "__file__": str(path)}
+    if kind.imports_files:
+        namespace["__builtins__"] = {**vars(builtins), "__import__": load}
     try:
         exec(compile(tree, str(path), "exec", dont_inherit=True), namespace)
     except ModelError as error:  # of a protocol that is staged while the file is loaded
@@ -102,11 +128,39 @@ def run(path: Path, kind: Kind, tree: ast.Module) -> dict[str, Any]:
     except KeyboardInterrupt:  # not of the file's making
         raise
     except BaseException as error:
-        raise ModelError(
-            f"the {kind.name} raised {type(error).__name__} while it was loaded: {reason_of(error)}",
-            where=line_in(str(path), error.__traceback__) or SourceLocation(str(path), 0),
-        ) from error
+        where = line_in(str(path), error.__traceback__) or SourceLocation(str(path), 0)
+        raise explained(error, f"the {kind.name}", " while it was loaded", where) from error
     return namespace
+
+
+def sources(path: Path, kind: Kind) -> dict[Path, bytes]:
+    """The content of a file and of all files that it imports, directly or not. Nothing is run."""
+    found, seen, waiting = {}, set(), [path]
+    while waiting:
+        file = waiting.pop()
+        if file.resolve() not in seen:
+            seen.add(file.resolve())
+            found[file] = b""
+            with suppress(ModelError):  # reported when the file is run
+                found[file] = content(file, kind)
+                waiting += filter(None, (_local_file(file, kind, *each) for each in _imports(file, kind, found[file])))
+    return found
+
+
+@lru_cache(maxsize=100)
+def _imports(path: Path, kind: Kind, text: bytes) -> tuple[tuple[str, int], ...]:
+    nodes = list(ast.walk(_tree(path, kind, text)))
+    plain = [(alias.name, 0) for node in nodes if isinstance(node, ast.Import) for alias in node.names]
+    return (*plain, *((node.module or "", node.level) for node in nodes if isinstance(node, ast.ImportFrom)))
+
+
+def _local_file(path: Path, kind: Kind, module: str, level: int = 0) -> Path | None:
+    """The user's file that an import in `path` names, relative to the directory of `path`."""
+    is_ours = not level and (
+        module in kind.standard or module.startswith(("tidegauge.", "model.language", "model.kafka"))
+    )
+    file = path.parent.joinpath(*[".."] * (level - 1), module.replace(".", "/") + SUFFIX)
+    return file if kind.imports_files and not is_ours and file.is_file() else None
 
 
 def definition(function: Callable[..., Any]) -> SourceLocation | None:
@@ -200,8 +254,10 @@ def _want_harmless(path: Path, kind: Kind, node: ast.AST) -> None:
     match node:
         case ast.Import(names=aliases):
             for alias in aliases:
-                if alias.name not in kind.standard:
+                if alias.name not in kind.standard and ("." in alias.name or not _local_file(path, kind, alias.name)):
                     _refuse_module(path, kind, node, alias.name)
+        case ast.ImportFrom(level=level, module=str(module)) if _local_file(path, kind, module, level):
+            pass
         case ast.ImportFrom(level=0, module=str(module), names=aliases):
             _want_names(path, kind, node, module, [alias.name for alias in aliases])
         case ast.ImportFrom(level=level, module=module, names=aliases):
@@ -222,7 +278,7 @@ def _want_names(path: Path, kind: Kind, node: ast.ImportFrom, module: str, names
                 f"a {kind.name} cannot import {name!r} from {module}",
                 where=SourceLocation(str(path), node.lineno),
                 why="There is no such name" if _is_lacking(module, name) else kind.purpose,
-                instead=nearest(name, known),
+                instead=advice_on(name) or nearest(name, known),
             )
 
 
@@ -231,10 +287,12 @@ def _is_lacking(module: str, name: str) -> bool:
 
 
 def _refuse_module(path: Path, kind: Kind, node: ast.Import | ast.ImportFrom, module: str) -> NoReturn:
-    in_full = f"Write from {module} import …, with the names you need" if kind.importable(module) else ""
+    is_there = kind.importable(module) or (module[0] != "." and _local_file(path, kind, module))
+    files = ["files beside it"] if kind.imports_files else []
+    in_full = f"Write from {module} import …, with the names you need" if is_there else ""
     raise ModelError(
         f"a {kind.name} cannot import {module}",
         where=SourceLocation(str(path), node.lineno),
         why="" if in_full else kind.purpose,
-        instead=in_full or f"What it may import from: {', '.join((*kind.listed, *kind.standard))}",
+        instead=in_full or f"What it may import from: {', '.join((*files, *kind.listed, *kind.standard))}",
     )

@@ -53,7 +53,7 @@ class Findings:
     def outcome(self, promise: ProgressPromise) -> InvariantOutcome:
         """Whether a promise holds, else how it is broken. Raises `InternalError` if the evaluator does not agree."""
         try:
-            return self._of_runs(promise) if promise.wants_fairness else self._of_ways(promise)
+            return self._of_conjuncts(promise) if promise.wants_fairness else self._of_ways(promise)
         except StaleTraceError as error:
             what = f"the search says that {promise.name} is violated, and the evaluator does not agree: {error}"
             raise InternalError(what) from error
@@ -74,6 +74,15 @@ class Findings:
             return _holds(promise)
         nearest = int(lost[0])
         return _broken(self.search.trace_to_state(promise, nearest), trap_size(self._graph, lost, nearest))
+
+    def _of_conjuncts(self, promise: ProgressPromise) -> InvariantOutcome:
+        """The first violation of a conjunct. A remark is kept only if it is true of all of them."""
+        remarks = set()
+        for found in map(self._of_runs, promise.conjuncts):
+            if found.verdict is not Verdict.HOLDS:
+                return found
+            remarks.add(found.remark)
+        return _holds(promise, remarks.pop() if len(remarks) == 1 else "")
 
     def _of_runs(self, promise: ProgressPromise) -> InvariantOutcome:
         """Whether every fair run keeps the promise, else one that goes round without ever doing so."""

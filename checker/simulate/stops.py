@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.model.language.asking import moves
-from tidegauge.model.language.expr import TRUE, conjunction, disjunction, negate
+from tidegauge.model.language.expr import TRUE, Expr, conjunction, disjunction, negate
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import PREDICATE_LIMIT, Predicate, ProgressPromise, Protocol
 
@@ -31,10 +31,14 @@ def as_run(trace: Trace, protocol: Protocol, promise: ProgressPromise) -> Trace:
 
 def _kept_at_stops(protocol: Protocol, promise: ProgressPromise) -> Predicate:
     """What is owed is taken from the last state alone, so that some violations are not seen."""
+    is_owed = disjunction(_owed_at_stop(protocol, each) for each in promise.conjuncts)
+    return Predicate(promise.name, Formula(Shape.ATOM, negate(is_owed)), promise.place, promise.summary)
+
+
+def _owed_at_stop(protocol: Protocol, promise: ProgressPromise) -> Expr:
     waits = promise.wants_fairness and (promise.undisturbed or not protocol.goes_on)
     fair = [step for some in protocol.awaited for step in some]
     steps = fair if waits else [replace(step, fair_where=TRUE) for step in protocol.steps]
     goes_on = disjunction(moves(step, protocol.cells) for step in steps)
     premise = TRUE if promise.premise is None else promise.premise.expr
-    is_owed = conjunction((negate(goes_on), premise, negate(promise.expr)))
-    return Predicate(promise.name, Formula(Shape.ATOM, negate(is_owed)), promise.place, promise.summary)
+    return conjunction((negate(goes_on), premise, negate(promise.expr)))

@@ -128,9 +128,10 @@ def lassos(trace: Trace) -> Iterator[Trace]:
     it did since it was in that state before, or if it stops there; or as nothing can change any more."""
     protocol, steps, states = trace.protocol, trace.steps, trace.states
     loops = [number for number, state in enumerate(states) if state == states[-1]]
-    for promise in (each for each in protocol.progress if not evaluate(each.expr, states[-1])):
+    for promise in protocol.progress:
+        unmet = [each for each in promise.conjuncts if not evaluate(each.expr, states[-1])]
         ways = loops if promise.wants_fairness else [None] * _is_over(protocol, states[-1])
-        for loop in [way for way in ways if refutes(protocol, promise, steps, states, way)][:1]:
+        for loop in [way for way in ways if any(refutes(protocol, each, steps, states, way) for each in unmet)][:1]:
             yield replay(protocol, promise, states[0], steps, loop)
 
 
@@ -139,6 +140,10 @@ def _is_over(protocol: Protocol, state: State) -> bool:
 
 
 def _awaited(trace: Trace, promise: ProgressPromise) -> Standing:
+    if promise.further:
+        waits = [_awaited(trace, each).since for each in promise.conjuncts]
+        longest = min((since for since in waits if since is not None), default=None)
+        return Standing(promise, longest is None, longest)
     since = None
     for number, state in enumerate(trace.states):
         if evaluate(promise.expr, state):

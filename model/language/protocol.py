@@ -157,10 +157,15 @@ class Protocol:
         """What guards, updates and promises consist of."""
         for step in (*self.steps, *self.rewrites):
             yield from step.expressions()
-        yield from (predicate.expr for predicate in (*self.invariants, *self.witnesses, *self.progress))
-        yield from (promise.premise.expr for promise in self.progress if promise.premise)
+        yield from (predicate.expr for predicate in (*self.invariants, *self.witnesses, *self.progress_conjuncts))
+        yield from (promise.premise.expr for promise in self.progress_conjuncts if promise.premise)
         if self.wants_fairness:
             yield from (step.fair_where for step in self.steps)
+
+    @property
+    def progress_conjuncts(self) -> tuple[ProgressPromise, ...]:
+        """The conjuncts of all liveness properties."""
+        return tuple(each for promise in self.progress for each in promise.conjuncts)
 
     @property
     def wants_fairness(self) -> bool:
@@ -314,7 +319,7 @@ class Protocol:
             yield f"step {step.action}{step.arguments} {guard} {updates}"
         yield from (f"invariant {p.name} {index[p.expr]}" for p in self.invariants)
         yield from (f"witness {p.name} {index[p.expr]}" for p in self.witnesses)
-        for promise in self.progress:
+        for promise in self.progress_conjuncts:
             premise = index[promise.premise.expr] if promise.premise else None
             yield f"progress {promise.name} {promise.course} {premise} {index[promise.expr]} {promise.undisturbed}"
         if self.wants_fairness:

@@ -9,9 +9,12 @@ names and values of its loop variables, so that a violated invariant can say for
 from __future__ import annotations
 
 import inspect
+import operator
 from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+from functools import reduce
 from types import GeneratorType
-from typing import Any
+from typing import Any, cast
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
@@ -20,13 +23,14 @@ from tidegauge.model.language.containers import view
 from tidegauge.model.language.domains import INT, Bool, Option, Range, Scalar
 from tidegauge.model.language.draft import note_choice
 from tidegauge.model.language.formula import Binding, Formula, Shape
+from tidegauge.model.language.runs import Claim
 from tidegauge.model.language.scalars import Choice, Number, Scalarlike, Truth, as_truth, lift, none, number, wrap
 from tidegauge.model.language.source_location import here
 from tidegauge.model.language.sources import Computed
 
 
 def all_of(*conditions: Any) -> Truth:
-    """Whether every condition holds (true of none)."""
+    """Whether every condition holds (true of none). Of temporal formulas, it gives their conjunction."""
     return _junction(Shape.ALL, conditions)
 
 
@@ -113,6 +117,9 @@ def _extreme(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, ...
 def _junction(shape: Shape, conditions: tuple[Any, ...]) -> Truth:
     place = here()
     items = list(_items(conditions))
+    if shape is Shape.ALL and items and all(isinstance(each, Claim) for each, _ in items):
+        claims = (replace(each, goal=_bound(each.goal, names)) for claim, names in items for each in claim.conjuncts)
+        return cast(Truth, reduce(operator.and_, claims))  # a union would burden every caller that has conditions
     truths = [as_truth(condition) for condition, _ in items]
     parts = tuple(_bound(truth.formula, bindings) for truth, (_, bindings) in zip(truths, items, strict=True))
     combine = ex.conjunction if shape is Shape.ALL else ex.disjunction
@@ -131,7 +138,7 @@ def _items(conditions: tuple[Any, ...]) -> Iterator[tuple[Any, tuple[Binding, ..
         generator = conditions[0]
         for condition in generator:
             yield condition, _bindings(generator)
-    elif len(conditions) == 1 and not isinstance(conditions[0], Scalarlike | bool):
+    elif len(conditions) == 1 and not isinstance(conditions[0], Scalarlike | bool | Claim):
         yield from ((condition, ()) for condition in conditions[0])
     else:
         yield from ((condition, ()) for condition in conditions)

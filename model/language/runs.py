@@ -15,13 +15,15 @@ some moment take only what the system takes by itself.
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
+from tidegauge.model.errors import ModelError
 from tidegauge.model.language.formula import Formula
 from tidegauge.model.language.lacking import NoCondition, lacks
 from tidegauge.model.language.protocol import Course
 from tidegauge.model.language.scalars import as_truth
+from tidegauge.model.language.source_location import here
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,12 +34,25 @@ class Claim(NoCondition):
     goal: Formula
     premise: Formula | None = None
     undisturbed: bool = False
+    further: tuple[Claim, ...] = ()
 
-    instead: ClassVar[str] = "Promise it by itself; that q follows p some day is leads_to(p, q)"
+    instead: ClassVar[str] = "Temporal operators combine only with & and all_of. For p ~> q, write leads_to(p, q)"
 
-    __and__ = __rand__ = __or__ = __ror__ = __invert__ = __bool__ = lacks(
-        "way to combine what is promised of runs", "Promise each by itself"
+    __or__ = __ror__ = __invert__ = __bool__ = lacks(
+        "|, ~, and, or, not of temporal formulas", "Combine them with & or all_of(...)"
     )
+
+    @property
+    def conjuncts(self) -> tuple[Claim, ...]:
+        return (replace(self, further=()), *self.further)
+
+    def __and__(self, other: object) -> Claim:
+        if not isinstance(other, Claim):
+            what = "a temporal formula cannot be combined with a state condition"
+            raise ModelError(what, where=here(), instead="Make the condition an @invariant of its own")
+        return replace(self, further=(*self.further, *other.conjuncts))
+
+    __rand__ = __and__
 
     def __repr__(self) -> str:
         return f"{self.course.name.lower()}(…)"

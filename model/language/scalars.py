@@ -83,7 +83,7 @@ class Scalarlike:
             where=here(),
             why="Python's if, and, or, not and in cannot look at every state at once",
             instead="Restrict a step with require(...), choose with where(condition, a, b), combine conditions with "
-            "&, |, ~, all_of(...) and any_of(...)",
+            "&, |, ~, all_of(...) and any_of(...); for min and max, write minimum(...) and maximum(...)",
         )
 
     def _fixed_with(self, other: object) -> bool:

@@ -13,7 +13,7 @@ from functools import lru_cache
 from typing import cast
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.language.domains import Scalar
+from tidegauge.model.language.domains import Map, Record, Scalar, Sequence, Set
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.protocol import Parameter
 from tidegauge.model.language.scalars import member
@@ -46,11 +46,29 @@ def parameters_of(function: Function, domains: Mapping[str, Scalar]) -> tuple[Pa
     return tuple(Parameter(p.name, _domain(function, p, domains)) for p in positional[1:])
 
 
+def want_no_parameters(function: Function) -> None:
+    """A property takes the state, and keyword-only mechanisms."""
+    for each in list(inspect.signature(function).parameters.values())[1:]:
+        if each.kind is each.POSITIONAL_OR_KEYWORD and each.default is each.empty:
+            raise ModelError(
+                f"{function.__name__} has the parameter {each.name!r}, but a property takes only the state",
+                where=definition(function),
+                instead=f"Quantify inside it: return all_of(... for {each.name} in Domain)",
+            )
+
+
 def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[str, Scalar]) -> Scalar:
     annotation = parameter.annotation
     found = _named(annotation, function, domains) if isinstance(annotation, str) else annotation
     if isinstance(found, Scalar):
         return found
+    if isinstance(found, Map | Record | Sequence | Set):
+        raise ModelError(
+            f"the parameter {parameter.name!r} of {function.__name__} is a {type(found).__name__}, not a scalar",
+            where=definition(function),
+            instead="Take a parameter for each part. For any subset of 3 nodes, take k: Range(0, 7) and use "
+            "subsets(Node)[k]",
+        )
     shown = "nothing" if annotation is inspect.Parameter.empty else repr(annotation)
     raise ModelError(
         f"the parameter {parameter.name!r} of {function.__name__} is annotated with {shown}, which names no domain",

@@ -16,16 +16,17 @@ from dataclasses import dataclass, replace
 from functools import cache, cached_property, partial
 from typing import Any, TypeVar
 
-from tidegauge.model.errors import ModelError, reason_of
+from tidegauge.model.advice import explained
+from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.asking import Staged
 from tidegauge.model.language.containers import view
-from tidegauge.model.language.domains import INT, Domain, Leaf, Record, Scalar, leaf_count, shown_outside
-from tidegauge.model.language.draft import Draft, Impossible, Reliance, being_staged
+from tidegauge.model.language.domains import Domain, Record, Scalar, leaf_count
+from tidegauge.model.language.draft import Draft, Impossible, being_staged
 from tidegauge.model.language.drawing import Drawer
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula
-from tidegauge.model.language.gaps import gap_below, lowest
+from tidegauge.model.language.gaps import lowest
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role, SituationFunction
 from tidegauge.model.language.parts import Situation
 from tidegauge.model.language.protocol import (
@@ -38,17 +39,17 @@ from tidegauge.model.language.protocol import (
     Protocol,
     State,
     Step,
-    Update,
     cells_of,
 )
-from tidegauge.model.language.ranges import Known, facts, span
+from tidegauge.model.language.ranges import facts
 from tidegauge.model.language.reductions import Declared, Reduction, Stager
 from tidegauge.model.language.runs import Claim
 from tidegauge.model.language.scalars import Truth, as_truth
 from tidegauge.model.language.shapes import leaves_of
 from tidegauge.model.language.show import want_tellable
-from tidegauge.model.language.signature import as_given, every_choice, mechanisms_for, parameters_of
+from tidegauge.model.language.signature import as_given, every_choice, mechanisms_for, parameters_of, want_no_parameters
 from tidegauge.model.language.source_location import definition, here, raised_at, returned_at
+from tidegauge.model.language.updates import check_reliances, step_of, want_no_gap
 
 Marked = TypeVar("Marked")
 
@@ -191,7 +192,7 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
     for arguments in every_choice(parameters):
         draft = stage.draft()
         if _runs(stage, draft, function.function, parameters, arguments):
-            made = _step(stage, draft, name, arguments)
+            made = step_of(stage.record, draft, name, arguments)
             steps.append(replace(made, fair_where=_fair_where(stage, function, parameters, arguments)))
         if draft.reads:
             _check_reads(stage, stage.draft(shows_gaps=True), function.function, parameters, arguments)
@@ -222,69 +223,15 @@ def _fair_where(
     return _condition(stage, function, as_given(parameters, arguments)).expr
 
 
-def _step(stage: _Stage, draft: Draft, name: str, arguments: tuple[int, ...]) -> Step:
-    known = facts(condition.expr for condition in draft.guard)
-    _check_reliances(draft, known)
-    leaves = leaves_of(stage.record)
-    changed = sorted(n for n in draft.assigned if not _unchanged(draft.cells[n], n) or draft.errors(n, known))
-    updates = tuple(_update(draft, number, leaves[number], known) for number in changed)
-    return Step(0, name, arguments, tuple(draft.guard), updates, choices=tuple(dict.fromkeys(draft.choices)))
-
-
-def _update(draft: Draft, number: int, leaf: Leaf, known: Known) -> Update:
-    value, place = draft.cells[number], draft.assigned[number]
-    if errors := draft.errors(number, known):
-        outside = ex.constant(leaf.domain.low - 1, value.sort)
-        value = ex.choose(ex.disjunction(occurs for occurs, _ in errors), outside, value)
-        return Update(number, value, place, proved=False, errors=errors)
-    if leaf.domain.covers(value.low, value.high):
-        return Update(number, value, place, proved=True)
-    low, high = span(value, known)
-    if low <= high and (high < leaf.domain.low or leaf.domain.high < low):
-        shown = shown_outside(leaf.domain, low) if low == high else f"{low}..{high}"
-        raise ModelError(f"{shown} is assigned to {leaf.path}, which ranges over {leaf.domain}", where=place)
-    return Update(number, value, place, leaf.domain.covers(low, high))
-
-
-def _check_reliances(draft: Draft, known: Known) -> None:
-    for relied in draft.reliances:
-        _want_inside(relied, known)
-
-
-def _want_inside(relied: Reliance, known: Known) -> None:
-    if relied.is_met(known):
-        return
-    low, high = span(relied.value, known)
-    outside = low if low < relied.domain.low else high
-    verb = "is" if relied.value.is_constant else "may be"
-    first = "Require first that it is inside" if relied.domain.sort == INT else "Require is_some of it first"
-    raise ModelError(
-        f"{relied.what} {verb} {shown_outside(relied.domain, outside)}, which is outside {relied.domain}",
-        where=relied.place,
-        instead=relied.instead or first,
-    )
-
-
 def _check_reads(
     stage: _Stage, draft: Draft, function: Function, parameters: tuple[Parameter, ...], arguments: tuple[int, ...]
 ) -> None:
     """Run an action on a draft that shows gaps. Raises `ModelError` if its guard or what it assigns depends on one."""
     if _runs(stage, draft, function, parameters, arguments):
         guard = [condition.expr for condition in draft.guard]
-        _want_no_gap(draft, [ex.conjunction(guard)], {})
+        want_no_gap(draft, [ex.conjunction(guard)], {})
         relied = [reliance.value for reliance in draft.reliances]
-        _want_no_gap(draft, [*relied, *(draft.cells[number] for number in draft.assigned)], facts(guard))
-
-
-def _want_no_gap(draft: Draft, values: Iterable[Expr], known: Known) -> None:
-    found = gap_below(values, known, lambda number, facts: draft.reads[number - 1].is_met(facts))
-    if found is not None:
-        number, known_there = found
-        _want_inside(draft.reads[number - 1], known_there)
-
-
-def _unchanged(value: Expr, number: int) -> bool:
-    return value.op is ex.Op.READ and value.value == number
+        want_no_gap(draft, [*relied, *(draft.cells[number] for number in draft.assigned)], facts(guard))
 
 
 def _runs(
@@ -325,8 +272,8 @@ def _located(function: Function) -> Iterator[None]:
         raise
     except BaseException as error:
         name = getattr(function, "__name__", "a function")
-        what = f"{name} raised {type(error).__name__} while it was staged: {reason_of(error)}"
-        raise ModelError(what, where=raised_at(error.__traceback__) or definition(function)) from error
+        where = raised_at(error.__traceback__) or definition(function)
+        raise explained(error, name, " while it was staged", where) from error
 
 
 def _stage_predicates(stage: _Stage, functions: Iterable[PredicateFunction], mark: str) -> tuple[Predicate, ...]:
@@ -371,7 +318,8 @@ def _stage_progress(
     stage: _Stage, functions: Iterable[PredicateFunction], goes_on: bool
 ) -> tuple[ProgressPromise, ...]:
     promises = tuple(_stage_promise(stage, _marked(function, PredicateFunction, "@progress")) for function in functions)
-    hopeful = next((each for each in promises if each.wants_fairness and (each.undisturbed or not goes_on)), None)
+    conjuncts = (each for promise in promises for each in promise.conjuncts)
+    hopeful = next((each for each in conjuncts if each.wants_fairness and (each.undisturbed or not goes_on)), None)
     if hopeful and all(action.fairness is None for action in stage.staged.actions):
         raise ModelError(
             f"{hopeful.name} promises that something happens, and no action has to",
@@ -392,7 +340,11 @@ def _stage_promise(stage: _Stage, marked: PredicateFunction) -> ProgressPromise:
         what = f"{function.__name__} is marked with {marked.role.value}, and stands among the promises of progress"
         raise ModelError(what, where=definition(function), instead="Mark it with @progress or @always_reachable")
     told = (definition(function), inspect.getdoc(function) or "")
-    return ProgressPromise(marked.name, claim.goal, *told, claim.course, claim.premise, claim.undisturbed)
+    first, *further = (
+        ProgressPromise(marked.name, each.goal, *told, each.course, each.premise, each.undisturbed)
+        for each in claim.conjuncts
+    )
+    return replace(first, further=tuple(further))
 
 
 def _claim(stage: _Stage, function: Function, shows_gaps: bool = False) -> Claim:
@@ -405,7 +357,7 @@ def _claim(stage: _Stage, function: Function, shows_gaps: bool = False) -> Claim
             instead="End it with `return leads_to(…)`, `always_eventually(…)` or `eventually_always(…)`",
         )
     if shows_gaps:
-        _want_no_gap(draft, [formula.expr for formula in (claim.premise, claim.goal) if formula], {})
+        want_no_gap(draft, [part.expr for each in claim.conjuncts for part in (each.premise, each.goal) if part], {})
     elif draft.reads:
         _claim(stage, function, shows_gaps=True)
     return claim
@@ -420,6 +372,8 @@ def _kind(value: object) -> str:
 def _said(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[object]) -> object:
     """What a function returns that only looks at the state."""
     result = None
+    if not chosen:
+        want_no_parameters(function)
     with suppress(Impossible):
         result = _call(stage, draft, function, chosen)
     if draft.assigned or draft.guard or draft.is_ruled_out:
@@ -448,7 +402,7 @@ def _condition(stage: _Stage, function: Function, chosen: Iterable[object] = (),
         place = returned_at(function, lambda: _call(stage, stage.draft(), function, chosen))
         formula = replace(formula, place=place)
     if shows_gaps:
-        _want_no_gap(draft, [formula.expr], {})
+        want_no_gap(draft, [formula.expr], {})
     elif draft.reads:
         _condition(stage, function, chosen, shows_gaps=True)
     return formula
@@ -474,7 +428,7 @@ def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...
 
 
 def _initial_state(stage: _Stage, draft: Draft) -> State:
-    _check_reliances(draft, {})
+    check_reliances(draft, {})
     for number, leaf in enumerate(leaves_of(stage.record)):
         for _, what in draft.errors(number, {}):
             raise ModelError(f"the initial state {what} {leaf.path}", where=draft.assigned[number])
