@@ -18,7 +18,7 @@ from tidegauge.model.kafka.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_
 from tidegauge.model.kafka.state import domains
 from tidegauge.model.language import Map, Option, Range, Record, Sequence, Set
 from tidegauge.model.language.domains import Domain, Scalar
-from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction
+from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
 from tidegauge.model.language.reductions import Late, Reduction
 from tidegauge.model.user_code import definition
 
@@ -40,6 +40,7 @@ class Model:
         self.hooks: dict[str, list[Function]] = {hook: [] for hook in HOOKS}
         self.rules: dict[str, Any] = {**dataclasses.asdict(bounds), "initial": initial, "hooks": self.hooks}
         self.deferred: list[Callable[[], None]] = []  # run once every mechanism is installed
+        self._taken: set[tuple[object, str]] = set()
         self.usage = Usage()
         self.has_custom_updates = False
         view = {"leader_epoch": Option(self.epoch), "leader": Option(self.replica), "isr": Set(self.replica)}
@@ -89,7 +90,7 @@ class Model:
     def replace(self, old: str | Part, *new: Part) -> None:
         """Put any number of actions or properties in the place of one."""
         place = self.parts.index(self.get(old))
-        del self.parts[place]
+        self._taken.discard(_key(self.parts.pop(place)))
         self._insert(place, new)
 
     def before(self, action: str | Part, handler: Function) -> None:
@@ -112,9 +113,9 @@ class Model:
             if not isinstance(part, Part):
                 what = f"{getattr(part, '__name__', repr(part))} is not an action, property, lemma or reduction"
                 raise ModelError(what, instead="Write @action, @invariant or another mark above a function")
-            key = _key(part)
-            if not isinstance(part, Late) and any(_key(each) == key for each in self.parts):
+            if not isinstance(part, Late) and _key(part) in self._taken:
                 raise ModelError(f"the model already has {name_of(part)}", instead="Rename it, or use model.replace")
+            self._taken.add(_key(part))
             self.parts.insert(at, part)
 
     def _extend(self, action: Part, handler: Function, *, is_first: bool) -> None:
@@ -192,7 +193,8 @@ def name_of(part: Part) -> str:
 
 
 def _key(part: Part) -> tuple[object, str]:
-    return (part.role if isinstance(part, PredicateFunction) else type(part), part.function.__name__)
+    is_lemma = isinstance(part, PredicateFunction) and part.role is Role.LEMMA
+    return (Role.LEMMA if is_lemma else type(part), name_of(part))
 
 
 def _declare(known: dict[str, Domain], declared: Mapping[str, Any], reserved: tuple[str, ...] = ()) -> None:

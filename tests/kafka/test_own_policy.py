@@ -346,12 +346,12 @@ def test_a_mistake_is_one_sentence_on_the_command_line() -> None:
 OUTSIDE = {
     "below zero": (
         "where(answer.end_offset == UNDEFINED, high_watermark, answer.end_offset - 1)",
-        "my_policy.py:4: the truncation policy cuts the log of A at offset -1. It happens after ",
-        "Ask first whether it is UNDEFINED.",
+        "my_policy.py:4: the truncation policy truncates the log of A at offset -1. It happens after ",
+        "Check for UNDEFINED first.",
     ),
     "beyond the end": (
         "where(answer.end_offset == UNDEFINED, high_watermark, answer.end_offset)",
-        "my_policy.py:4: the truncation policy cuts the log of B at offset 2, beyond its end. It happens after ",
+        "my_policy.py:4: the truncation policy truncates the log of B at offset 2, beyond its end. It happens after ",
         "Write minimum(offset, log_end) where that is meant.",
     ),
 }
