@@ -16,7 +16,7 @@ from tidegauge.checker.brokers.disk.truncation import DEFAULT, policy_named
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import PATH, document_options
 from tidegauge.checker.files import require_replaceable, write_folder, write_text
-from tidegauge.checker.report.console import live_progress
+from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.checker.report.disk import disk_lines
 from tidegauge.checker.report.disk_document import disk_document
 from tidegauge.checker.report.disk_pages import SIGN, disk_pages
@@ -78,6 +78,8 @@ def command(
         configs=[read_static(file) for file in configs],
         details=any(each is not None for each in (topic, if_leads, json_file)),
     )
+    if acknowledged and not question.acknowledged:
+        warn(f"{acknowledged} lists no acknowledged records.")
     with live_progress(quiet) as progress:
         findings = diagnose(directories, question, progress)
     if if_leads is not None:

@@ -151,7 +151,7 @@ def _plan(findings: Findings, full: bool) -> Iterator[Section]:
     items = items or [Item(f"No record known to be committed{', with these reservations:' if undecided else '.'}")]
     items += _rows([(each.name, _open_text(each)) for each in findings.partitions if each.name in undecided], full)
     if any(not loss.is_certain for loss in plan.losses):
-        items.append(Item("To know who is elected, run this command again after step 1, with --config."))
+        items.append(Item("Run this command again after step 1, with --config: it may find a better plan."))
     if not is_complete:
         items.append(Item("The input is incomplete, so other losses cannot be ruled out."))
     weight = Weight.WORRY if plan.losses else Weight.DOUBT if items[1:] else Weight.REMARK
@@ -167,7 +167,8 @@ def _steps(plan: Plan, full: bool) -> Iterator[Item]:
     first = "Start only the controllers, and wait until every broker is fenced."
     if plan.combined:
         nodes = listed([str(node) for node in plan.combined])
-        first += f" Run each combined node ({nodes}) with process.roles=controller until its turn below."
+        first += f" Run each combined node ({nodes}) with process.roles=controller"
+        first += " and only its controller listener until its turn."
     yield Item(first)
     waiting: list[str] = []
     for step in plan.steps:

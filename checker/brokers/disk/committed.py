@@ -106,7 +106,7 @@ def unconfirmed(partition: Partition, spans: Sequence[Span], in_sync: Iterable[i
     replica that shut down cleanly has all of those."""
     replicas = partition.replicas
     intact = {broker for broker, replica in replicas.items() if replica.clean_stop and not replica.is_absent}
-    if len(intact) == len(replicas):
+    if all(broker in intact and replica.high_watermark is not None for broker, replica in replicas.items()):
         return []
     needed = intact.intersection(in_sync)
     found = (span for span in spans if not span.is_committed and needed <= span.holders)

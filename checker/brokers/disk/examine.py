@@ -83,7 +83,7 @@ class Examiner:
         acknowledged = self._question.acknowledged.get(found.name, ())
         end = committed_end(partition, acknowledged)
         spans = committed.spans_of(partition, end)
-        recent = [] if acknowledged else committed.unconfirmed(partition, spans, (*now.isr, *now.elr) if now else ())
+        recent = committed.unconfirmed(partition, spans, (*now.isr, *now.elr) if now else ())
         cuts = kept_by_leader(partition, self._question.policy)
 
         def leading(broker: int) -> Leading:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import cached_property
 from pathlib import Path
 
 from tidegauge.checker.brokers.disk.batches import Checksum
@@ -123,7 +124,7 @@ class Loss:
     sources: tuple[int, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Plan:
     """How to restart the cluster. `rebuild` has replicas that replication will not repair, with their brokers.
     `undecided` partitions may lose more than `losses` says. `combined` nodes are both controller and broker, and
@@ -136,6 +137,18 @@ class Plan:
     undecided: tuple[str, ...] = ()
     combined: tuple[int, ...] = ()
     not_given: tuple[int, ...] = ()
+
+    @cached_property
+    def elect_after(self) -> dict[str, int]:
+        """By partition, the broker after whose start to request its election."""
+        return {name: step.broker for step in self.steps for name in step.elect}
+
+    @cached_property
+    def losses_by_partition(self) -> dict[str, list[Loss]]:
+        found: dict[str, list[Loss]] = {}
+        for loss in self.losses:
+            found.setdefault(loss.partition, []).append(loss)
+        return found
 
 
 @dataclass(frozen=True, slots=True)

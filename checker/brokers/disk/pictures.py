@@ -8,6 +8,7 @@ from functools import cached_property
 from typing import Final
 
 from tidegauge.checker.brokers.disk.findings import Diagnosis, Leading
+from tidegauge.checker.brokers.disk.judgements import brokers_text
 from tidegauge.checker.brokers.disk.partitions import Block, Partition, Ranks
 from tidegauge.checker.brokers.disk.wording import leading_text
 from tidegauge.checker.trace.frames import DrawnLane, Film, Frame
@@ -32,7 +33,7 @@ def film_of(diagnosis: Diagnosis, partition: Partition, leaders: tuple[int, ...]
             for number, each in enumerate(led, start=1)
         ),
     )
-    heading = f"{diagnosis.name} on brokers {', '.join(map(str, partition.replicas))}"
+    heading = f"{diagnosis.name} on {brokers_text(tuple(partition.replicas))}"
     return Film(heading, diagnosis.name, frames, "", "", None, drawer.offsets)
 
 

@@ -50,7 +50,7 @@ def text_of_file(file: Path) -> str:
 
 def checkpoint(file: Path) -> tuple[tuple[str, ...], ...]:
     """The entries of a checkpoint, a tuple of words each. None if the file is empty: it was made, and never written."""
-    lines = text_of_file(file).splitlines()
+    lines = [line.strip() for line in text_of_file(file).splitlines()]
     if not lines:
         return ()
     if lines[0] != "0":

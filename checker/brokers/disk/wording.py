@@ -115,8 +115,12 @@ def advice(diagnosis: Diagnosis, plan: Plan | None = None) -> Iterator[str]:
     plan = plan or plan_for([diagnosis])
     if diagnosis.backups:
         yield f"Back up {listed([str(folder) for folder in diagnosis.backups])} first."
+    if diagnosis.clean:
+        yield "Start only the controllers, and wait until every broker is fenced."
     for step in plan.steps:
         if step.broker in diagnosis.clean:
-            election = ", then request an unclean election" if diagnosis.name in step.elect else ""
+            election = (
+                ", then request an unclean election" if plan.elect_after.get(diagnosis.name) == step.broker else ""
+            )
             yield f"Start broker {step.broker} and wait until it is unfenced{election}."
-    yield from (f"This still loses {loss_text(loss)}." for loss in plan.losses if loss.partition == diagnosis.name)
+    yield from (f"This still loses {loss_text(loss)}." for loss in plan.losses_by_partition.get(diagnosis.name, ()))
