@@ -28,7 +28,7 @@ def certify(
     Raises `ModelError` for a lemma that is not well formed and for a number with too many values to encode."""
     if options.symmetry == "audit":
         raise UsageError("--symmetry=audit compares two searches", instead="Use --no-symmetry to check every step")
-    if getattr(spec, "unbounded", ()):
+    if spec.unbounded:
         what = f"an inductive proof needs a number for {' and '.join(spec.unbounded)}"
         raise UsageError(what, instead="Give one, or use `tidegauge check` for an unbounded search")
     clock = options.clock(observer)

@@ -12,10 +12,11 @@ from tidegauge.model.kafka.assembly import Model
 from tidegauge.model.kafka.fairness import is_down, nobody_leads
 from tidegauge.model.kafka.features import Feature
 from tidegauge.model.kafka.hooks import fire
+from tidegauge.model.kafka.lemmas.terms import Broker, Rules, each_broker
 from tidegauge.model.kafka.mechanisms import Brokers, Membership, always, nothing
 from tidegauge.model.kafka.phrases import decision_note, isr_text
-from tidegauge.model.kafka.state import Replica, State, enter_epoch
-from tidegauge.model.language import SetValue, Truth, action, none, require, where
+from tidegauge.model.kafka.state import Replica, State, enter_epoch, is_true_leader
+from tidegauge.model.language import SetValue, Truth, action, all_of, declares, implies, lemma, none, require, where
 from tidegauge.model.language.sequence_diagram import Drawn
 from tidegauge.model.language.show import Snapshot
 
@@ -142,6 +143,22 @@ FEATURES: Final = (
 )
 
 
+@lemma
+def leader_knows_the_isr(state: State, *, rules: Rules) -> Truth:
+    """Under ZooKeeper the current leader is sent the controller's ISR, and has it unless a change is in flight."""
+    quorum = state.quorum
+
+    def is_settled(broker: Broker) -> Truth | bool:
+        return broker.own.proposal.isr.is_empty if declares(broker.own, "proposal") else True
+
+    return all_of(
+        implies(is_true_leader(state, replica) & is_settled(broker), broker.own.isr == quorum.isr)
+        & implies(broker.may_start(epoch) & (quorum.leader_epoch == epoch), state.requests[epoch].isr == quorum.isr)
+        for replica, broker in each_broker(state, rules)
+        for epoch in state.requests
+    )
+
+
 def install(model: Model) -> None:
     model.provide(
         membership=Membership(store_isr, last_stays=True, admits=always, stands=as_it_was),
@@ -157,3 +174,5 @@ def install(model: Model) -> None:
     )
     if model.features.controller == "zookeeper":
         model.add(controller_shrinks_isr, *ELECTIONS[model.features.election])
+        if model.features.uses_epoch_caches:
+            model.add(leader_knows_the_isr)

@@ -2,7 +2,8 @@
 
 Read the modules in this order: `epochs`, `logs`, `fetches`, `elections`, `commits`. The first two steps imply
 NoDivergenceBelowHighWatermark, even with unclean elections; all five imply NoAcknowledgedLoss. No lemma is trusted:
-`tidegauge certify` proves them for each variant and size, and drops those that fail.
+`tidegauge certify` proves them for each variant and size, and drops those that fail. An optional mechanism adds the
+lemmas about its own variables in its own module.
 """
 
 from __future__ import annotations
@@ -16,35 +17,6 @@ from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language.marks import PredicateFunction
 
 
-def lemmas_of(variant: Features) -> tuple[PredicateFunction, ...]:
-    """The lemmas that can be stated of a variant, in the order of the argument. The published models have none."""
-    if not variant.uses_epoch_caches:
-        return ()
-    is_kraft = variant.controller == "kraft"
-    applies = {
-        epochs.leaders_register_first: variant.crash != "none" and variant.request_fencing == "registration",
-        logs.flushed_offset_is_in_the_log: variant.flush != "never",
-        fetches.responses_are_awaited: variant.fetch_answers == "may-be-late",
-        elections.leader_is_not_fenced: is_kraft,
-        elections.isr_is_active: is_kraft,
-        elections.leaderless_isr_is_minimal: is_kraft,
-        elections.leader_knows_the_isr: not is_kraft,
-        elections.valid_proposals_are_current: variant.isr_change == "in-flight",
-        elections.eligible_replicas_fill_a_gap: variant.has_eligible_replicas,
-        elections.last_leader_needs_no_leader: variant.has_last_leader,
-        elections.only_restarts_cost_candidates: (
-            variant.crash != "none" and variant.has_eligible_replicas and variant.election != "eligible"
-        ),
-        elections.clean_brokers_are_down: variant.restart == "as-stopped",
-        elections.removed_replicas_are_no_candidates: variant.reassignment != "none",
-        elections.deleted_replicas_never_lead: variant.reassignment != "none",
-        commits.producers_wait_for_their_record: variant.acknowledges != "with-commit",
-    }
-    steps = (epochs, logs, fetches, elections, *((commits,) if variant.acks != "unobserved" else ()))
-    found = (each for step in steps for each in vars(step).values() if isinstance(each, PredicateFunction))
-    return tuple(each for each in found if applies.get(each, True))
-
-
 def rules_of(variant: Features, bounds: Bounds, policy: Policy) -> Rules:
     """What the lemmas ask for as `rules`."""
     flushes_first = variant.flush == "before-it-counts"
@@ -54,6 +26,9 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy) -> Rules:
 
 
 def install(model: Model) -> None:
-    if model.features.uses_epoch_caches:
-        model.provide(rules=rules_of(model.features, model.bounds, model.rule("truncation_policy")))
-        model.add(*lemmas_of(model.features))
+    features = model.features
+    if not features.uses_epoch_caches:  # the published models lack the variables that the argument is about
+        return
+    model.provide(rules=rules_of(features, model.bounds, model.rule("truncation_policy")))
+    for step in (epochs, logs, fetches, elections, *((commits,) if features.acks != "unobserved" else ())):
+        model.add(*(each for each in vars(step).values() if isinstance(each, PredicateFunction)))

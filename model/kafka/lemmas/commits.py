@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.lemmas.terms import Broker, Rules, brokers
+from tidegauge.model.kafka.lemmas.terms import Broker, Rules, each_broker
 from tidegauge.model.kafka.state import Epoch, Replica, State, is_true_leader
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
 
@@ -18,22 +18,11 @@ def acknowledged_means_committed(state: State) -> Truth:
 
 
 @lemma
-def producers_wait_for_their_record(state: State, *, rules: Rules) -> Truth:
-    """A producer waits only at a leader that has its record at the offset it waits for."""
-    return all_of(
-        implies(broker.own.waiting[record] == offset, broker.leads & entry.is_record(record))
-        for replica, broker in brokers(state, rules)
-        for record in state.acknowledged
-        for offset, entry in enumerate(broker.log)
-    )
-
-
-@lemma
 def high_watermarks_cover_commits(state: State, *, rules: Rules) -> Truth:
     """Every record below a high watermark, or below one that a response is bringing, is committed."""
     return all_of(
         implies(entry.exists & (offset < holder.high_watermark), entry.id == state.visible[offset])
-        for replica, broker in brokers(state, rules)
+        for replica, broker in each_broker(state, rules)
         for holder in (broker.own, *broker.responses)
         for offset, entry in enumerate(broker.log)
     )
@@ -42,7 +31,7 @@ def high_watermarks_cover_commits(state: State, *, rules: Rules) -> Truth:
 @lemma
 def candidates_keep_commits(state: State, *, rules: Rules) -> Truth:
     """Every intact candidate has each committed record, as has every leader that it may still truncate to."""
-    everyone = brokers(state, rules)
+    everyone = each_broker(state, rules)
     return all_of(
         implies(broker.intact & broker.is_candidate, keeps)
         for offset in range(len(list(state.visible)))
@@ -74,7 +63,7 @@ def joining_takes_every_commit(state: State, *, rules: Rules) -> Truth:
             is_true_leader(state, replica) & state.visible[offset].is_some,
             (offset < broker.own.high_watermark) | (offset < broker.own.epoch_start),
         )
-        for replica, broker in brokers(state, rules)
+        for replica, broker in each_broker(state, rules)
         for offset in state.visible
     )
 
@@ -108,14 +97,14 @@ def commits_never_conflict(state: State, *, rules: Rules) -> Truth:
     """A leader that can still commit at an offset has the record that is already committed there, if any."""
     return all_of(
         implies(possible & state.visible[offset].is_some, ahead.log[offset].is_record(state.visible[offset]))
-        for leader, ahead, offset, possible in _possible_commits(brokers(state, rules))
+        for leader, ahead, offset, possible in _possible_commits(each_broker(state, rules))
     )
 
 
 @lemma
 def counted_followers_keep_records(state: State, *, rules: Rules) -> Truth:
     """While a leader can still commit a record, the intact followers that it has counted keep it."""
-    everyone = brokers(state, rules)
+    everyone = each_broker(state, rules)
     return all_of(
         implies(
             possible & behind.intact & (ahead.own.positions[follower] > offset),
@@ -130,7 +119,7 @@ def counted_followers_keep_records(state: State, *, rules: Rules) -> Truth:
 @lemma
 def successors_get_every_commit(state: State, *, rules: Rules) -> Truth:
     """A leader that can still commit a record waits for each possible successor, or that has moved on with it."""
-    everyone = brokers(state, rules)
+    everyone = each_broker(state, rules)
     return all_of(
         implies(
             possible & behind.may_succeed(ahead.epoch),
@@ -157,7 +146,7 @@ def _could_commit(state: State, everyone: list[tuple[Replica, Broker]], epoch: E
 @lemma
 def late_leaders_wait_for_successors(state: State, *, rules: Rules) -> Truth:
     """A leader that has yet to start its epoch, and could commit in it, will wait for each possible successor."""
-    everyone = brokers(state, rules)
+    everyone = each_broker(state, rules)
     return all_of(
         implies(
             any_of([broker.may_start(epoch) for _, broker in everyone]) & _could_commit(state, everyone, epoch, rules),
@@ -173,7 +162,7 @@ def late_leaders_wait_for_successors(state: State, *, rules: Rules) -> Truth:
 @lemma
 def late_leaders_keep_commits(state: State, *, rules: Rules) -> Truth:
     """A leader that has yet to start its epoch, and could commit in it, keeps every committed record."""
-    everyone = brokers(state, rules)
+    everyone = each_broker(state, rules)
     could = [(epoch, _could_commit(state, everyone, epoch, rules)) for epoch in state.requests]
     late = {broker: any_of([broker.may_start(epoch) & commits for epoch, commits in could]) for _, broker in everyone}
     return all_of(

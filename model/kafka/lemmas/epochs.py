@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.lemmas.terms import Rules, brokers
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker
 from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, none, where
 
@@ -23,7 +23,7 @@ def current_epoch_is_the_latest(state: State) -> Truth:
 @lemma
 def brokers_trail_the_controller(state: State, *, rules: Rules) -> Truth:
     """No broker has reached an epoch that the controller has not started."""
-    return all_of(broker.floor <= state.quorum.leader_epoch for replica, broker in brokers(state, rules))
+    return all_of(broker.floor <= state.quorum.leader_epoch for replica, broker in each_broker(state, rules))
 
 
 @lemma
@@ -32,7 +32,7 @@ def brokers_know_their_leader(state: State, *, rules: Rules) -> Truth:
     return all_of(
         (broker.epoch.is_some == broker.own.leader.is_some)
         & implies(broker.epoch == epoch, broker.own.leader == state.requests[epoch].leader)
-        for replica, broker in brokers(state, rules)
+        for replica, broker in each_broker(state, rules)
         for epoch in state.requests
     )
 
@@ -42,20 +42,7 @@ def epochs_end_with_the_process(state: State, *, rules: Rules) -> Truth:
     """A broker that is in an epoch is running, and has not registered again since."""
     return all_of(
         implies(broker.epoch.is_some, broker.up & (broker.floor == broker.epoch))
-        for replica, broker in brokers(state, rules)
-    )
-
-
-@lemma
-def leaders_register_first(state: State) -> Truth:
-    """No broker registers during an epoch that it was elected for."""
-    return all_of(
-        implies(
-            state.replicas[replica].up & (state.replicas[replica].registration == epoch),
-            state.requests[epoch].leader != replica,
-        )
-        for replica in state.replicas
-        for epoch in state.requests
+        for replica, broker in each_broker(state, rules)
     )
 
 
@@ -64,7 +51,7 @@ def records_trail_their_broker(state: State, *, rules: Rules) -> Truth:
     """No log has a record of an epoch that its broker has not reached."""
     return all_of(
         implies(entry.exists, entry.epoch <= broker.floor)
-        for replica, broker in brokers(state, rules)
+        for replica, broker in each_broker(state, rules)
         for offset, entry in enumerate(broker.log)
     )
 
@@ -72,7 +59,7 @@ def records_trail_their_broker(state: State, *, rules: Rules) -> Truth:
 @lemma
 def unstarted_epochs_are_empty(state: State, *, rules: Rules) -> Truth:
     """Until its leader starts an epoch, no record has that epoch and only empty logs count as truncated for it."""
-    everyone = brokers(state, rules)
+    everyone = each_broker(state, rules)
     return all_of(
         implies(
             any_of([broker.may_start(epoch) for _, broker in everyone]),

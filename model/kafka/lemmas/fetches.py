@@ -1,9 +1,9 @@
-"""Step 3: what fetches tell leaders, and what responses tell followers, stays true for the rest of the epoch."""
+"""Step 3: what a fetch tells the leader about a follower stays true for the rest of the epoch."""
 
 from __future__ import annotations
 
-from tidegauge.model.kafka.lemmas.terms import Broker, Rules, brokers, pairs
-from tidegauge.model.kafka.state import Replica, State
+from tidegauge.model.kafka.lemmas.terms import Rules, pairs
+from tidegauge.model.kafka.state import State
 from tidegauge.model.language import Truth, all_of, implies, lemma
 
 
@@ -38,31 +38,4 @@ def positions_describe_followers(state: State, *, rules: Rules) -> Truth:
         )
         for leader, ahead, follower, behind in pairs(state, rules)
         for offset, entry in enumerate(behind.log)
-    )
-
-
-@lemma
-def responses_are_awaited(state: State, *, rules: Rules) -> Truth:
-    """A response in flight is from the follower's leader, for its log end, with a record or a divergence, not both."""
-    return all_of(
-        _is_awaited(broker, replica, leader) for replica, broker in brokers(state, rules) for leader in state.replicas
-    )
-
-
-def _is_awaited(broker: Broker, replica: Replica, leader: Replica) -> Truth:
-    own, response = broker.own, broker.own.answers[leader]
-    is_blank = all_of(
-        response.fetched_from.is_none,
-        response.record.is_none,
-        response.epoch.is_none,
-        response.diverges_at.is_none,
-        response.high_watermark == 0,
-    )
-    return is_blank | all_of(
-        replica != leader,
-        own.leader == leader,
-        response.fetched_from == own.log.length,
-        own.truncating == response.diverges_at.is_some,
-        implies(response.diverges_at.is_some, response.record.is_none & (response.high_watermark == 0)),
-        implies(response.record.is_some, response.epoch.is_some & ~own.log.is_full),
     )

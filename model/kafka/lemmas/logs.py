@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import pairwise
 
 from tidegauge.model.kafka.epoch_cache import of_log
-from tidegauge.model.kafka.lemmas.terms import Broker, Rules, brokers, pairs
+from tidegauge.model.kafka.lemmas.terms import Broker, Rules, each_broker, pairs
 from tidegauge.model.kafka.state import Epoch, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
 
@@ -15,7 +15,7 @@ def log_epochs_never_decrease(state: State, *, rules: Rules) -> Truth:
     """Epochs never decrease along a log."""
     return all_of(
         implies(later.exists, earlier.epoch <= later.epoch)
-        for replica, broker in brokers(state, rules)
+        for replica, broker in each_broker(state, rules)
         for earlier, later in pairwise(broker.log)
     )
 
@@ -23,7 +23,7 @@ def log_epochs_never_decrease(state: State, *, rules: Rules) -> Truth:
 @lemma
 def high_watermark_is_in_the_log(state: State, *, rules: Rules) -> Truth:
     """A high watermark is at most the log end offset."""
-    return all_of(broker.own.high_watermark <= broker.own.log.length for replica, broker in brokers(state, rules))
+    return all_of(broker.own.high_watermark <= broker.own.log.length for replica, broker in each_broker(state, rules))
 
 
 @lemma
@@ -35,7 +35,7 @@ def epoch_start_splits_the_log(state: State, *, rules: Rules) -> Truth:
             (broker.own.epoch_start <= broker.own.log.length)
             & implies(entry.exists, (entry.epoch == broker.epoch) == (broker.own.epoch_start <= offset)),
         )
-        for replica, broker in brokers(state, rules)
+        for replica, broker in each_broker(state, rules)
         for offset, entry in enumerate(broker.log)
     )
 
@@ -43,7 +43,7 @@ def epoch_start_splits_the_log(state: State, *, rules: Rules) -> Truth:
 @lemma
 def epoch_cache_indexes_the_log(state: State, *, rules: Rules) -> Truth:
     """The epoch cache has the first offset of each epoch in the log, and of the epoch that the broker leads."""
-    return all_of(_cache_is_right(broker) for replica, broker in brokers(state, rules))
+    return all_of(_cache_is_right(broker) for replica, broker in each_broker(state, rules))
 
 
 def _cache_is_right(broker: Broker) -> Truth:
@@ -111,7 +111,7 @@ def logs_hold_produced_records(state: State, *, rules: Rules) -> Truth:
     """Every record in a log has been produced."""
     return all_of(
         implies(entry.exists, entry.id < state.next_record)
-        for replica, broker in brokers(state, rules)
+        for replica, broker in each_broker(state, rules)
         for offset, entry in enumerate(broker.log)
     )
 
@@ -124,9 +124,3 @@ def records_keep_their_epoch(state: State, *, rules: Rules) -> Truth:
         for one, left, other, right in pairs(state, rules)
         for offset, entry in enumerate(left.log)
     )
-
-
-@lemma
-def flushed_offset_is_in_the_log(state: State, *, rules: Rules) -> Truth:
-    """The flushed offset is at most the log end offset."""
-    return all_of(broker.own.flushed <= broker.own.log.length for replica, broker in brokers(state, rules))

@@ -164,14 +164,14 @@ class Broker:
         return self.leads & is_enough_for(self._state, self._name, self.own.isr, self._rules.smallest_isr)
 
 
-def brokers(state: State, rules: Rules) -> list[tuple[Replica, Broker]]:
+def each_broker(state: State, rules: Rules) -> list[tuple[Replica, Broker]]:
     """Each replica with its name, which reports show for the case that fails."""
     return [(name, Broker(state, name, rules)) for name in state.replicas]
 
 
 def pairs(state: State, rules: Rules) -> list[tuple[Replica, Broker, Replica, Broker]]:
     """Every two different replicas, in both orders."""
-    return [(*one, *other) for one, other in permutations(brokers(state, rules), 2)]
+    return [(*one, *other) for one, other in permutations(each_broker(state, rules), 2)]
 
 
 def electable(state: State) -> SetValue:

@@ -9,11 +9,24 @@ from tidegauge.model.kafka.assembly import Model
 from tidegauge.model.kafka.controller import as_it_was
 from tidegauge.model.kafka.features import Feature
 from tidegauge.model.kafka.leader import may_join, may_leave
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker
 from tidegauge.model.kafka.mechanisms import CaughtUp, IsrExpansion, Membership, Positions
 from tidegauge.model.kafka.mechanisms.positions import forget_request
 from tidegauge.model.kafka.phrases import CONTROLLER, isr_text, set_text
 from tidegauge.model.kafka.state import Replica, State, is_true_leader, is_up_to_date, presumes_leadership
-from tidegauge.model.language import Bool, Record, Set, SetValue, Truth, action, all_of, implies, invariant, require
+from tidegauge.model.language import (
+    Bool,
+    Record,
+    Set,
+    SetValue,
+    Truth,
+    action,
+    all_of,
+    implies,
+    invariant,
+    lemma,
+    require,
+)
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
@@ -169,6 +182,20 @@ FEATURES: Final = (
 )
 
 
+@lemma
+def valid_proposals_are_current(state: State, *, rules: Rules) -> Truth:
+    """An AlterPartition request that can still be applied is the current leader's, for the current ISR."""
+    return all_of(
+        implies(
+            broker.own.proposal.stands,
+            all_of(
+                is_true_leader(state, replica), broker.own.isr == state.quorum.isr, broker.own.proposal.isr.has(replica)
+            ),
+        )
+        for replica, broker in each_broker(state, rules)
+    )
+
+
 def install(model: Model) -> None:
     features = model.features
     if features.isr_change == "instant":
@@ -183,3 +210,4 @@ def install(model: Model) -> None:
         model.replace("leader_expands_isr", propose_shrink, propose_expansion, controller_alters_isr, leader_learns_isr)
     if features.has_registrations:
         model.add(requests_stand_for_now)
+    model.add(valid_proposals_are_current)

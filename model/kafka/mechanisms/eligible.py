@@ -8,8 +8,22 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.lemmas.terms import electable
 from tidegauge.model.kafka.state import Epoch, Replica, State, is_enough
-from tidegauge.model.language import Option, Set, SetValue, Truth, all_of, declares, implies, invariant, none, where
+from tidegauge.model.language import (
+    Option,
+    Set,
+    SetValue,
+    Truth,
+    all_of,
+    count,
+    declares,
+    implies,
+    invariant,
+    lemma,
+    none,
+    where,
+)
 
 
 def eligible_at(min_insync: int) -> Callable[[State, SetValue], None]:
@@ -80,6 +94,30 @@ def leader_candidates(state: State) -> SetValue:
     return quorum.isr.union(quorum.eligible) if declares(quorum, "eligible") else quorum.isr
 
 
+@lemma
+def eligible_replicas_fill_a_gap(state: State, *, min_insync: int) -> Truth:
+    """Replicas are eligible only while the ISR is too small, and at most one if one replica is enough."""
+    quorum = state.quorum
+    return implies(is_enough(state, quorum.isr, min_insync), quorum.eligible.is_empty) & implies(
+        min_insync == 1, quorum.eligible.size <= 1
+    )
+
+
+@lemma
+def last_leader_needs_no_leader(state: State) -> Truth:
+    """There is a last known leader only while there is no leader."""
+    return state.quorum.leader.is_none | state.quorum.last_leader.is_none
+
+
+@lemma
+def only_restarts_cost_candidates(state: State, *, crashes: int, min_insync: int) -> Truth:
+    """The ISR and the eligible replicas fall short of min.insync.replicas by at most one for each unclean restart."""
+    replicas = [state.replicas[replica] for replica in state.replicas]
+    crashed = count(~own.up & ~own.clean if declares(own, "clean") else ~own.up for own in replicas)
+    restarts = crashes - state.crashes_left - crashed
+    return (restarts >= 0) & (electable(state).size + restarts >= min(min_insync, len(replicas)))
+
+
 def install(model: Model) -> None:
     features = model.features
     if not features.has_eligible_replicas:
@@ -93,9 +131,13 @@ def install(model: Model) -> None:
         model.controller_variables(last_leader=Option(model.replica))
         model.on("leaderless", note_last_leader)
         model.on("elect", forget_last_leader)
+        model.add(last_leader_needs_no_leader)
     if features.has_registrations:
         model.add(eligible_if_needed)
         if features.reassignment == "none":
             model.add(enough_may_lead)
         if features.has_last_leader:
             model.add(last_leader_is_known)
+    model.add(eligible_replicas_fill_a_gap)
+    if features.crash != "none" and features.election != "eligible":
+        model.add(only_restarts_cost_candidates)

@@ -38,6 +38,7 @@ from tidegauge.model.language import (
     declares,
     implies,
     invariant,
+    lemma,
     none,
     reachable,
     require,
@@ -303,6 +304,19 @@ FEATURES: Final = (
 )
 
 
+@lemma
+def isr_is_active(state: State) -> Truth:
+    """While there is a leader, no member of the ISR is fenced, shutting down or removed."""
+    return implies(state.quorum.leader.is_some, state.quorum.isr.all(lambda member: is_active(state, member)))
+
+
+@lemma
+def leaderless_isr_is_minimal(state: State) -> Truth:
+    """Without a leader, KRaft's ISR is empty, or keeps one member where there are no eligible leader replicas."""
+    quorum = state.quorum
+    return implies(quorum.leader == none, quorum.isr.size == (0 if declares(quorum, "eligible") else 1))
+
+
 def install(model: Model) -> None:
     features = model.features
     if features.controller != "kraft":
@@ -318,3 +332,4 @@ def install(model: Model) -> None:
     model.add(*BY_HAND[features.election_by_hand], leader_at_work)
     if features.has_registrations:
         model.add(last_epoch_is_in_force, led_if_possible)
+    model.add(isr_is_active, leaderless_isr_is_minimal)

@@ -16,6 +16,7 @@ from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochEnd
 from tidegauge.model.kafka.features import Feature
 from tidegauge.model.kafka.follower import truncate_log
 from tidegauge.model.kafka.hooks import fire
+from tidegauge.model.kafka.lemmas.terms import Broker, Rules, each_broker
 from tidegauge.model.kafka.mechanisms import EpochCache, FetchFencing, Positions
 from tidegauge.model.kafka.mechanisms.on_fetch import fetch_unanswered, fetches_diverging, fetches_matching
 from tidegauge.model.kafka.phrases import cut, truncation_note, watermark
@@ -28,9 +29,11 @@ from tidegauge.model.language import (
     Record,
     Truth,
     action,
+    all_of,
     any_of,
     implies,
     invariant,
+    lemma,
     minimum,
     none,
     reachable,
@@ -268,6 +271,35 @@ FEATURES: Final = (
 )
 
 
+@lemma
+def responses_are_awaited(state: State, *, rules: Rules) -> Truth:
+    """A response in flight is from the follower's leader, for its log end, with a record or a divergence, not both."""
+    return all_of(
+        _is_well_formed(broker, replica, leader)
+        for replica, broker in each_broker(state, rules)
+        for leader in state.replicas
+    )
+
+
+def _is_well_formed(broker: Broker, replica: Replica, leader: Replica) -> Truth:
+    own, response = broker.own, broker.own.answers[leader]
+    is_blank = all_of(
+        response.fetched_from.is_none,
+        response.record.is_none,
+        response.epoch.is_none,
+        response.diverges_at.is_none,
+        response.high_watermark == 0,
+    )
+    return is_blank | all_of(
+        replica != leader,
+        own.leader == leader,
+        response.fetched_from == own.log.length,
+        own.truncating == response.diverges_at.is_some,
+        implies(response.diverges_at.is_some, response.record.is_none & (response.high_watermark == 0)),
+        implies(response.record.is_some, response.epoch.is_some & ~own.log.is_full),
+    )
+
+
 def install(model: Model) -> None:
     if model.features.fetch_answers != "may-be-late":
         return
@@ -287,4 +319,4 @@ def install(model: Model) -> None:
     if model.features.answer_fencing == "leader-epoch":
         model.wrap("brokers.adopted", forgetting)
     model.on("forget", forget_answers)
-    model.add(answered_in_this_epoch, answers_are_whole, record_replaced)
+    model.add(answered_in_this_epoch, answers_are_whole, record_replaced, responses_are_awaited)

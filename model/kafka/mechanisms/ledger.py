@@ -15,6 +15,7 @@ from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.assembly import Model
 from tidegauge.model.kafka.custom_rule import RuleKind
 from tidegauge.model.kafka.features import CACHES, Feature
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker
 from tidegauge.model.kafka.mechanisms import Commitment, Producer, always, nothing
 from tidegauge.model.kafka.state import Replica, ReplicaState, State, is_enough, is_enough_for, presumes_leadership
 from tidegauge.model.language import (
@@ -24,8 +25,11 @@ from tidegauge.model.language import (
     Range,
     Truth,
     action,
+    all_of,
     any_of,
     declares,
+    implies,
+    lemma,
     none,
     reachable,
     require,
@@ -134,6 +138,17 @@ FEATURES: Final = (
 )
 
 
+@lemma
+def producers_wait_for_their_record(state: State, *, rules: Rules) -> Truth:
+    """A producer waits only at a leader that has its record at the offset it waits for."""
+    return all_of(
+        implies(broker.own.waiting[record] == offset, broker.leads & entry.is_record(record))
+        for replica, broker in each_broker(state, rules)
+        for record in state.acknowledged
+        for offset, entry in enumerate(broker.log)
+    )
+
+
 def install(model: Model) -> None:
     features, slot = model.features, Range(0, model.bounds.log_size - 1)
     model.provide(
@@ -154,4 +169,4 @@ def install(model: Model) -> None:
     model.override("producer.committed", see)
     model.on("produce", delay_response)
     model.on("forget", wait_no_more)
-    model.add(acknowledge_by_offset)
+    model.add(acknowledge_by_offset, producers_wait_for_their_record)

@@ -8,13 +8,14 @@ from typing import Final
 from tidegauge.model.kafka.assembly import Model
 from tidegauge.model.kafka.features import KRAFT, Feature
 from tidegauge.model.kafka.follower import truncate_log
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker, electable
 from tidegauge.model.kafka.mechanisms import Brokers, LateDeletion, Membership, Succession, nothing
 from tidegauge.model.kafka.mechanisms.crashes import forget_view
 from tidegauge.model.kafka.mechanisms.eligible import leader_candidates, leave_eligible
 from tidegauge.model.kafka.mechanisms.kraft import elect, has_successor
 from tidegauge.model.kafka.phrases import CONTROLLER, decision_note, isr_text, leader_text, why_it_matters
 from tidegauge.model.kafka.state import Epoch, Replica, State, enter_epoch
-from tidegauge.model.language import Set, Truth, action, all_of, declares, implies, invariant, none, require
+from tidegauge.model.language import Set, Truth, action, all_of, declares, implies, invariant, lemma, none, require
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
@@ -189,6 +190,25 @@ FEATURES: Final = (
 )
 
 
+@lemma
+def removed_replicas_are_no_candidates(state: State) -> Truth:
+    """Only a removed replica deletes its log, and a removed replica is neither in the ISR nor eligible."""
+    quorum = state.quorum
+    return quorum.deleting.minus(quorum.removed).is_empty & quorum.removed.all(
+        lambda replica: ~electable(state).has(replica)
+    )
+
+
+@lemma
+def deleted_replicas_never_lead(state: State, *, rules: Rules) -> Truth:
+    """A replica that has deleted its log leads no epoch that it was elected for earlier."""
+    return all_of(
+        implies(may, broker.intact)
+        for replica, broker in each_broker(state, rules)
+        for epoch, may in broker.leaderships
+    )
+
+
 def install(model: Model) -> None:
     features = model.features
     model.provide(removed=REMOVALS[features.removal], late_deletion=LATE_DELETIONS[features.reassignment])
@@ -201,3 +221,4 @@ def install(model: Model) -> None:
         model.add(assign_replica_and_elect)
     if features.has_registrations:
         model.add(nothing_left_behind)
+    model.add(removed_replicas_are_no_candidates, deleted_replicas_never_lead)

@@ -12,6 +12,7 @@ from tidegauge.model.kafka.controller import decide
 from tidegauge.model.kafka.custom_rule import ACTION, RuleKind
 from tidegauge.model.kafka.features import CRASHING, ZOOKEEPER, Feature, is_user_rule
 from tidegauge.model.kafka.hooks import fire
+from tidegauge.model.kafka.lemmas.terms import Rules, each_broker
 from tidegauge.model.kafka.mechanisms import Brokers, Membership, Succession
 from tidegauge.model.kafka.mechanisms.kraft import elect, has_successor
 from tidegauge.model.kafka.phrases import CONTROLLER, decision_note, leader_text
@@ -25,6 +26,7 @@ from tidegauge.model.language import (
     declares,
     implies,
     invariant,
+    lemma,
     none,
     require,
     where,
@@ -258,6 +260,25 @@ FEATURES: Final = (
 )
 
 
+@lemma
+def leaders_register_first(state: State) -> Truth:
+    """No broker registers during an epoch that it was elected for."""
+    return all_of(
+        implies(
+            state.replicas[replica].up & (state.replicas[replica].registration == epoch),
+            state.requests[epoch].leader != replica,
+        )
+        for replica in state.replicas
+        for epoch in state.requests
+    )
+
+
+@lemma
+def clean_brokers_are_down(state: State, *, rules: Rules) -> Truth:
+    """The mark of a clean shutdown is gone once the broker runs again."""
+    return all_of(implies(broker.own.clean, ~broker.up) for replica, broker in each_broker(state, rules))
+
+
 def install(model: Model) -> None:
     features = model.features
     if features.admission == "this-life":
@@ -268,10 +289,12 @@ def install(model: Model) -> None:
         model.replica_variables(registration=Option(model.epoch))
         model.override("brokers.accepts", of_this_life)
         model.on("restart", note_registration)
+        model.add(leaders_register_first)
     if features.restart == "as-stopped":
         model.replica_variables(clean=Bool())
         model.on("stop", mark_clean)
         model.on("restart", unmark_clean)
+        model.add(clean_brokers_are_down)
     if features.controller == "zookeeper" or is_user_rule(features.restart):
         model.provide(restart=model.chosen(_RESTART))
         model.add(model.rule("restart"))
