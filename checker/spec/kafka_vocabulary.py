@@ -5,7 +5,6 @@ They are read off the protocol itself, staged at the smallest bounds, so that th
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import cache
 from typing import Final
 
@@ -32,7 +31,7 @@ def kafka_vocabulary(variant: Variant) -> Vocabulary:
     time: what they say may change.
     """
     is_own = variant.truncation.endswith(SUFFIX)
-    asked = replace(variant, truncation=DEFAULT) if is_own else variant
+    asked = variant.changed({"truncation": DEFAULT}) if is_own else variant
     return _vocabulary(asked) if asked.is_shipped else vocabulary_of(kafka(asked, SMALLEST))
 
 

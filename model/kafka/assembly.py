@@ -43,7 +43,11 @@ class Model:
         self._taken: set[tuple[object, str]] = set()
         self.usage = Usage()
         self.has_custom_updates = False
-        view = {"leader_epoch": Option(self.epoch), "leader": Option(self.replica), "isr": Set(self.replica)}
+        view: dict[str, Domain] = {
+            "leader_epoch": Option(self.epoch),
+            "leader": Option(self.replica),
+            "isr": Set(self.replica),
+        }
         log = Sequence(Record(id=self.record, epoch=self.epoch).written("{id}(e{epoch})"), bounds.log_size)
         self._controller: dict[str, Domain] = {**view}
         self._replica: dict[str, Domain] = {"log": log, "high_watermark": self.offset, **view}
