@@ -179,7 +179,7 @@ def nearest(name: str, known: Iterable[str]) -> str:
         return f"Did you mean {_by_likeness(name, names)[0]!r}?"
     if len(names) > MOST_NAMED:
         return f"The nearest of {len(names)} names: {', '.join(_by_likeness(name, names)[:NEAREST_NAMED])}."
-    return f"Known: {', '.join(names)}." if names else "There is none to choose from."
+    return f"Known: {', '.join(names)}." if names else "None is defined."
 
 
 def is_slip(name: str, known: Iterable[str]) -> bool:

@@ -88,7 +88,7 @@ def _unused(tree: ast.Module, functions: list[_Function]) -> Iterator[Slip]:
         return
     for function in functions:
         if (mark := _mark(function)) and function.name not in read:
-            what = f"{function.name} is marked with @{mark}, and nothing uses it"
+            what = f"{function.name} is marked with @{mark} but never used"
             yield Slip(function, what, "Give it to protocol(...), or remove its mark")
 
 
@@ -103,14 +103,14 @@ def _never_read(function: _Function) -> Iterator[Slip]:
         )
         for target in targets:
             if isinstance(target, ast.Name) and target.id not in read | declared and not target.id.startswith("_"):
-                what = f"{target.id} is a variable of this function alone, and nothing reads it"
+                what = f"{target.id} is a local variable that is never read"
                 yield Slip(node, what, f"Write {_STATE}.{target.id} = … to change the state, or remove the line")
 
 
 def _thrown_away(function: _Function) -> Iterator[Slip]:
     for node in ast.walk(function):
         if isinstance(node, ast.Expr) and _only_computes(node.value):
-            what = "this is computed and thrown away"
+            what = "the value of this expression is unused"
             yield Slip(node, what, "Write require(...) for a condition, and = to change the state")
 
 
@@ -132,7 +132,7 @@ def _miscompared(function: _Function) -> Iterator[Slip]:
         if not isinstance(node, ast.Compare) or not _read(node) & symbolic:
             continue
         if any(isinstance(relation, ast.Is | ast.IsNot) for relation in node.ops):
-            what = "`is` compares Python's objects, not the values that they stand for"
+            what = "`is` compares Python objects, not symbolic values"
             yield Slip(node, what, "Write == and !=, with none for nothing, or .is_none and .is_some")
         elif (junction := _swallowed(node)) is not None:
             sign = "&" if isinstance(junction.op, ast.BitAnd) else "|"

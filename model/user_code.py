@@ -245,8 +245,8 @@ def _refuse_call(path: Path, kind: Kind, node: ast.Name) -> NoReturn:
     raise ModelError(
         f"a {kind.name} cannot use {node.id}",
         where=SourceLocation(str(path), node.lineno),
-        why=f"{kind.purpose}, and nothing else may decide what it is",
-        instead="Write into the file what it is to know",
+        why=f"{kind.purpose}, so it cannot depend on external input",
+        instead="Put the data in the file itself",
     )
 
 
@@ -294,5 +294,5 @@ def _refuse_module(path: Path, kind: Kind, node: ast.Import | ast.ImportFrom, mo
         f"a {kind.name} cannot import {module}",
         where=SourceLocation(str(path), node.lineno),
         why="" if in_full else kind.purpose,
-        instead=in_full or f"What it may import from: {', '.join((*files, *kind.listed, *kind.standard))}",
+        instead=in_full or f"Allowed imports: {', '.join((*files, *kind.listed, *kind.standard))}",
     )

@@ -60,7 +60,7 @@ def enabled(action: ActionFunction | str, /, *unnamed: object, **parameters: Any
     asked = _asked("enabled()")
     name = action.function.__name__ if isinstance(action, ActionFunction) else action
     if not isinstance(name, str):
-        raise ModelError(f"enabled() asks about an action, not about {name!r}", where=here())
+        raise ModelError(f"enabled() takes an action, not {name!r}", where=here())
     found = next((each for each in asked.actions if each.name == name), None)
     if found is None:
         _refuse_unknown(name, asked)
@@ -68,12 +68,12 @@ def enabled(action: ActionFunction | str, /, *unnamed: object, **parameters: Any
     if unnamed:
         names = ", ".join((name, *(f"{parameter}=…" for parameter in known)))
         raise ModelError(
-            "enabled() is given parameters without their names", where=here(), instead=f"Write enabled({names})"
+            "enabled() takes the action's parameters by name", where=here(), instead=f"Write enabled({names})"
         )
     for given in parameters:
         if given not in known:
             what = f"{name} has no parameter {given!r}"
-            raise ModelError(what, where=here(), instead=nearest(given, known) if known else "It has none at all")
+            raise ModelError(what, where=here(), instead=nearest(given, known) if known else "It has no parameters")
     steps = [step for step in asked.steps if step.action == name]
     return _about_steps(ex.disjunction(_enabled_with(step, found.parameters, parameters) for step in steps))
 
@@ -93,13 +93,13 @@ def quiet() -> Truth:
     """Whether nothing that the system does by itself would change anything: no action marked as fair."""
     asked = _asked("quiet()")
     if not asked.complete:
-        what = "quiet() speaks of all actions, so no action can ask it"
-        raise ModelError(what, where=here(), instead="Ask about one: ~enabled(other)")
+        what = "quiet() depends on all actions, so an action cannot call it"
+        raise ModelError(what, where=here(), instead="Test a single action: ~enabled(other)")
     if all(action.fairness is None for action in asked.actions):
         raise ModelError(
-            "quiet() asks for actions that the system takes by itself, and none is marked as one",
+            "quiet() needs at least one fair action",
             where=here(),
-            instead='Write @action(fair="weak") above those that sooner or later happen if they can',
+            instead='Write @action(fair="weak") above each action that must eventually be taken if it stays enabled',
         )
     return _about_steps(asked.quiet)
 
@@ -112,10 +112,12 @@ def _asked(what: str) -> Staged:
     draft = draft_of(what)
     staged = draft.staged
     if not isinstance(staged, Staged):
-        raise ModelError(f"{what} cannot be asked of an initial state", where=here(), instead="Ask it in an invariant")
+        raise ModelError(
+            f"{what} cannot be used to define an initial state", where=here(), instead="Call it in an invariant"
+        )
     if draft.assigned:
-        why = "What can be taken is known of the state before the step only"
-        raise ModelError(f"{what} is asked after an assignment", where=here(), why=why, instead="Ask first")
+        why = "It is evaluated in the state before the step"
+        raise ModelError(f"{what} is called after an assignment", where=here(), why=why, instead="Ask first")
     return staged
 
 
@@ -125,8 +127,8 @@ def _refuse_unknown(name: str, asked: Staged) -> NoReturn:
             f"there is no action {name!r}", where=here(), instead=nearest(name, [each.name for each in asked.actions])
         )
     raise ModelError(
-        f"{name} is not staged yet, so nobody can ask whether it is enabled",
+        f"{name} is not staged yet, so enabled() cannot refer to it",
         where=here(),
-        why="An action may ask about those that stand before it in actions=[…], and never two about each other",
-        instead=f"Let {name} stand before the action that asks",
+        why="An action can refer only to actions listed before it in actions=[…]",
+        instead=f"List {name} first",
     )

@@ -63,9 +63,9 @@ class Composite:
 
     def __bool__(self) -> bool:
         raise ModelError(
-            f"a symbolic {type(self).__name__.removesuffix('Value').lower()} has no single truth",
+            f"a symbolic {type(self).__name__.removesuffix('Value').lower()} cannot be used as a Python bool",
             where=here(),
-            instead="Ask for what you mean: is_empty, has(...), length",
+            instead="Use is_empty, has(...) or length",
         )
 
     def __repr__(self) -> str:
@@ -73,7 +73,7 @@ class Composite:
 
     def _assign(self, domain: Domain, offset: int, value: object) -> None:
         if isinstance(domain, Option) and isinstance(value, int) and looks_like_none(value, domain):
-            self._source.rely_on(lift(value, domain), domain.inner, "what is assigned here")
+            self._source.rely_on(lift(value, domain), domain.inner, "the assigned value")
         for leaf, (expr, clashes) in enumerate(converted(value, domain)):
             self._source.store(self._base + offset + leaf, expr)
             for clash in clashes:

@@ -164,7 +164,7 @@ class SequenceValue(Composite, Generic[Element]):
 
     def __iter__(self) -> Iterator[Element]:
         raise ModelError(
-            "a symbolic sequence cannot be listed while the protocol is staged",
+            "a symbolic sequence cannot be iterated",
             where=here(),
             instead="Write s.contains(x), s.all(lambda x: ...), or all_of(implies(s.has(i), ...) for i in s.offsets)",
         )
@@ -187,7 +187,7 @@ class SequenceValue(Composite, Generic[Element]):
         leaves = zip(converted(element, self._domain.element), leaves_of(self._domain.element), stored, strict=True)
         for (expr, _), declared, slot in leaves:
             if declared.domain != slot.domain:  # only an unused place may name no individual
-                self._source.rely_on(expr, declared.domain, "what is appended here")
+                self._source.rely_on(expr, declared.domain, "the appended value")
         Composite(self._domain.element, source, base)._assign(self._domain.element, 0, element)
         self._source.store(self._base, (length + 1).expr)
 
@@ -275,7 +275,7 @@ class SequenceValue(Composite, Generic[Element]):
         return _one_of(self._source, places, otherwise)
 
 
-_GIVE_A_DEFAULT: Final = "Rule that out first, or say what is to be read then: .get(key, default)"
+_GIVE_A_DEFAULT: Final = "Rule that out first, or give a default: .get(key, default)"
 
 
 def _nothing(domain: Domain, key: Expr, keys: Scalar, what: str, instead: str) -> Callable[[int], Expr]:

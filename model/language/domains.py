@@ -142,7 +142,7 @@ class Range(Scalar):
     def __post_init__(self) -> None:
         _require_nonempty(self)
         if "{}" not in self.label:
-            raise ModelError(f"the label {self.label!r} names every value alike", instead="Write {} for the number")
+            raise ModelError(f"the label {self.label!r} is the same for every value", instead="Write {} for the number")
 
     @property
     def sort(self) -> str:
@@ -457,7 +457,7 @@ def leaves(domain: Domain, path: Path = Path()) -> Iterator[Leaf]:
         case Scalar():
             yield Leaf(path, domain)
         case _:
-            raise ModelError(f"{path or 'a part'} is declared as {domain!r}, which is no domain", instead=_KINDS)
+            raise ModelError(f"{path or 'a part'} is declared as {domain!r}, which is not a domain", instead=_KINDS)
 
 
 def leaf_count(domain: Domain) -> int:

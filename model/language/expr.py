@@ -282,7 +282,7 @@ def cells_read(expr: Expr) -> tuple[int, ...]:
 def _want(sort: str, *args: Expr) -> None:
     for arg in args:
         if arg.sort != sort:
-            raise ModelError(f"a value of type {arg.sort} stands where {sort} is needed")
+            raise ModelError(f"a value of type {arg.sort} is used where {sort} is needed")
 
 
 def _same_sort(left: Expr, right: Expr) -> None:

@@ -21,7 +21,7 @@ Function: TypeAlias = Callable[..., Any]
 class ActionFunction(NoCondition):
     """A function marked with `@action`."""
 
-    instead: ClassVar[str] = "Whether an action is possible is asked with enabled(…)"
+    instead: ClassVar[str] = "To test whether an action is enabled, write enabled(…)"
 
     function: Function
     tells: Teller | None = None
@@ -132,11 +132,11 @@ def _parameters_in(names: object, function: Function) -> tuple[str, ...]:
     declared = inspect.signature(function).parameters.values()
     known = [each.name for each in declared if each.kind is not inspect.Parameter.KEYWORD_ONLY][1:]  # bounds and rules
     if isinstance(names, str) or not isinstance(names, Sequence):
-        raise ModelError(f"fair_each={names!r} is no list", where=here(), instead='Write fair_each=["…"]')
+        raise ModelError(f"fair_each={names!r} is not a list", where=here(), instead='Write fair_each=["…"]')
     for name in names:
         if name not in known:
             what = f"{function.__name__} has no parameter {name!r}"
-            raise ModelError(what, where=here(), instead=nearest(str(name), known) if known else "It has none at all")
+            raise ModelError(what, where=here(), instead=nearest(str(name), known) if known else "It has no parameters")
     return tuple(names)
 
 
@@ -144,12 +144,12 @@ def _fairness(fair: object, **further: object) -> Fairness | None:
     known = [each.value for each in Fairness]
     if fair is None:
         for name in (name for name, value in further.items() if value is not None):
-            what = f"{name} says more about the fairness of an action, and nothing says that it is fair"
+            what = f"{name} applies only to a fair action"
             raise ModelError(what, where=here(), instead='Write fair="weak" beside it')
         return None
     if fair not in known:
         instead = nearest(fair, known) if isinstance(fair, str) else 'Write fair="weak" or fair="strong"'
-        raise ModelError(f"no action can be fair={fair!r}", where=here(), instead=instead)
+        raise ModelError(f"unknown fairness: fair={fair!r}", where=here(), instead=instead)
     return Fairness(fair)
 
 

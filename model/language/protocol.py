@@ -182,7 +182,7 @@ class Protocol:
         possible = disjunction((*(step.enabled for step in self.steps), *(each.expr for each in self.terminal)))
         where = " that is not terminal" if self.terminal else ""
         return Predicate(
-            NO_DEADLOCK, Formula(Shape.STEPS, possible), None, f"In every state{where}, some step is possible."
+            NO_DEADLOCK, Formula(Shape.STEPS, possible), None, f"In every state{where}, some action is enabled."
         )
 
     @property
@@ -279,12 +279,14 @@ class Protocol:
             if node.op is Op.READ and node not in known:
                 raise ModelError(
                     f"{self.name} reads cell {node.value}, of type {node.sort}, which it does not have",
-                    instead="Keep no symbolic value of one protocol for use in another",
+                    instead="Do not reuse a symbolic value in another protocol",
                 )
 
     def _check_initial(self) -> None:
         if not self.initial:
-            raise ModelError(f"{self.name} has no initial state", instead="Let initial(...) leave one possible")
+            raise ModelError(
+                f"{self.name} has no initial state", instead="Weaken the require(...) conditions of initial(...)"
+            )
         for state in self.initial:
             for cell, code in zip(self.cells, state, strict=True):
                 if code not in cell.domain.codes():

@@ -107,7 +107,7 @@ def _extreme(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, ...
     only_one = len(values) == 1 and not isinstance(values[0], Scalarlike | int)
     items = list(values[0]) if only_one else list(values)
     if not items:
-        raise ModelError("the smallest or largest of nothing is not defined", where=here(), instead="Give one value")
+        raise ModelError("minimum() and maximum() need at least one value", where=here(), instead="Give one value")
     result = lift(items[0], Range(0, 0))
     for item in items[1:]:
         result = pick(result, lift(item, Range(0, 0)))

@@ -39,7 +39,7 @@ class Claim(NoCondition):
     instead: ClassVar[str] = "Temporal operators combine only with & and all_of. For p ~> q, write leads_to(p, q)"
 
     __or__ = __ror__ = __invert__ = __bool__ = lacks(
-        "|, ~, and, or, not of temporal formulas", "Combine them with & or all_of(...)"
+        "such operator for temporal formulas", "Combine them with & or all_of(...)"
     )
 
     @property

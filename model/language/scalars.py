@@ -61,7 +61,7 @@ class Scalarlike:
 
     def __hash__(self) -> int:
         raise ModelError(
-            "a symbolic value cannot stand in a Python set or be the key of a dictionary",
+            "a symbolic value cannot be a member of a Python set or a dictionary key",
             where=here(),
             why="Whether two of them are equal differs from state to state",
             instead="Write empty_set(domain).including(x)",
@@ -79,7 +79,7 @@ class Scalarlike:
 
     def __bool__(self) -> bool:
         raise ModelError(
-            "a symbolic value has no single truth while the protocol is staged",
+            "a symbolic value cannot be used as a Python bool",
             where=here(),
             why="Python's if, and, or, not and in cannot look at every state at once",
             instead="Restrict a step with require(...), choose with where(condition, a, b), combine conditions with "
@@ -216,7 +216,7 @@ class Number(Scalarlike):
         """A parameter's value, for Python's own use (`range(epoch)`)."""
         if not self.expr.is_constant:
             raise ModelError(
-                "a symbolic number has no single value while the protocol is staged",
+                "a symbolic number cannot be used as a Python int",
                 where=here(),
                 instead="Index the state with it, or quantify over every value with all_of or any_of",
             )
@@ -374,7 +374,7 @@ def want_same_none(one: Scalar, other: Scalar) -> None:
         raise ModelError(
             f"{one} cannot be compared with, or assigned to, {other}",
             where=here(),
-            why="None lies just below the numbers, so it differs between the two",
+            why="none is stored as the number below the range, which differs between the two",
             instead="Let both ranges begin with the same number",
         )
 

@@ -36,7 +36,7 @@ class SetValue(Composite):
 
     def __iter__(self) -> Iterator[Value]:
         raise ModelError(
-            "a symbolic set cannot be listed while the protocol is staged",
+            "a symbolic set cannot be iterated",
             where=here(),
             instead="Write all_of(implies(s.has(x), ...) for x in s.members()), or s.all(lambda x: ...)",
         )
@@ -53,7 +53,7 @@ class SetValue(Composite):
         element = self._domain.element
         index = lift_key(item, element)
         if _never_in(index, element):
-            read = Reliance(index, element, "what is looked for here", here(), "Look for what can be a member")
+            read = Reliance(index, element, "the argument of has()", here(), "Pass a value of the set's domain")
             return Truth(Formula(Shape.ATOM, read_nothing(read, Bool()), place=here()))
         hits = (ex.conjunction((self._is(index, code), flag)) for code, flag in self._flags())
         return Truth(Formula(Shape.ATOM, ex.disjunction(hits), place=here()))
@@ -107,7 +107,7 @@ class SetValue(Composite):
 
     def add(self, item: object) -> None:
         element = self._domain.element
-        self._source.rely_on(lift_key(item, element), element, "what is added here")
+        self._source.rely_on(lift_key(item, element), element, "the added member")
         self._assign(self._domain, 0, self.including(item))
 
     def remove(self, item: object) -> None:

@@ -71,7 +71,7 @@ def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[s
         )
     shown = "nothing" if annotation is inspect.Parameter.empty else repr(annotation)
     raise ModelError(
-        f"the parameter {parameter.name!r} of {function.__name__} is annotated with {shown}, which names no domain",
+        f"the parameter {parameter.name!r} of {function.__name__} is annotated with {shown}, which is not a domain",
         where=definition(function),
         instead=nearest(str(annotation), domains) if domains else _NAME_A_DOMAIN,
     )

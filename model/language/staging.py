@@ -143,7 +143,7 @@ def _want_listable(variables: Mapping[str, Domain]) -> None:
     for name, domain in variables.items():
         if (count := leaf_count(domain)) > MOST_LEAVES:
             what = f"the variable {name} consists of {count:,} values; a state can hold {MOST_LEAVES:,}"
-            raise ModelError(what, where=here(), instead="Use smaller domains for its keys, members or places")
+            raise ModelError(what, where=here(), instead="Use smaller domains for its keys, members or elements")
 
 
 def adding(
@@ -199,7 +199,7 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
         possible = possible or not draft.impossible
         assigns = assigns or bool(draft.assigned)
     if function.fairness is not None and steps and not assigns:
-        what = f"{name} is marked as fair, and never changes anything, so that nobody can wait for it"
+        what = f"{name} is marked as fair but never changes the state"
         raise ModelError(what, where=definition(function.function), instead="Leave out fair=…")
     summary = inspect.getdoc(function.function) or ""
     marks = (function.tells, function.draws, function.fairness, function.fair_each)
@@ -245,7 +245,7 @@ def _runs(
         return False
     if result is not None:
         raise ModelError(
-            f"{function.__name__} returns {type(result).__name__}, which nothing looks at",
+            f"{function.__name__} returns {type(result).__name__}, but an action must not return a value",
             where=returned_at(function, lambda: _call(stage, stage.draft(), function, chosen)),
             instead="Write require(...) for a condition, and = to change the state",
         )
@@ -301,7 +301,7 @@ def _reductions(stage: _Stage, declared: Sequence[Reduction | PredicateFunction]
 
 def _stage_predicate(stage: _Stage, marked: PredicateFunction) -> Predicate:
     if marked.role.is_about_runs:
-        what = f"{marked.name} is marked with {marked.role.value}, and stands among conditions of single states"
+        what = f"{marked.name} is marked with {marked.role.value} but listed as a state predicate"
         raise ModelError(what, where=definition(marked.function), instead="Give it to protocol(progress=[…])")
     formula = _condition(stage, marked.function)
     summary = inspect.getdoc(marked.function) or ""
@@ -322,10 +322,10 @@ def _stage_progress(
     hopeful = next((each for each in conjuncts if each.wants_fairness and (each.undisturbed or not goes_on)), None)
     if hopeful and all(action.fairness is None for action in stage.staged.actions):
         raise ModelError(
-            f"{hopeful.name} promises that something happens, and no action has to",
+            f"{hopeful.name} is a liveness property, but no action is fair",
             where=hopeful.place,
-            why="None is marked as fair, so the system may stop anywhere",
-            instead='Write @action(fair="weak") above those that sooner or later happen if they can',
+            why="Without fairness, a behaviour may stutter forever in any state",
+            instead='Write @action(fair="weak") above each action that must eventually be taken if it stays enabled',
         )
     return promises
 
@@ -337,7 +337,7 @@ def _stage_promise(stage: _Stage, marked: PredicateFunction) -> ProgressPromise:
     elif marked.role is Role.PROGRESS:
         claim = _claim(stage, function)
     else:
-        what = f"{function.__name__} is marked with {marked.role.value}, and stands among the promises of progress"
+        what = f"{function.__name__} is marked with {marked.role.value} but listed as a liveness property"
         raise ModelError(what, where=definition(function), instead="Mark it with @progress or @always_reachable")
     told = (definition(function), inspect.getdoc(function) or "")
     first, *further = (
@@ -352,7 +352,7 @@ def _claim(stage: _Stage, function: Function, shows_gaps: bool = False) -> Claim
     claim = _said(stage, draft, function, ())
     if not isinstance(claim, Claim):
         raise ModelError(
-            f"{function.__name__} returns {_kind(claim)}, which promises nothing of runs",
+            f"{function.__name__} returns {_kind(claim)}, not a temporal formula",
             where=definition(function),
             instead="End it with `return leads_to(…)`, `always_eventually(…)` or `eventually_always(…)`",
         )
@@ -389,7 +389,7 @@ def _condition(stage: _Stage, function: Function, chosen: Iterable[object] = (),
     draft = stage.draft(shows_gaps)
     result = _said(stage, draft, function, chosen)
     if isinstance(result, Claim):
-        what = f"{function.__name__} speaks of runs, not of single states"
+        what = f"{function.__name__} returns a temporal formula, not a state predicate"
         raise ModelError(what, where=definition(function), instead="Write @progress above it")
     if not isinstance(result, Truth | bool):
         raise ModelError(
@@ -414,7 +414,7 @@ def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...
     parameters = parameters_of(function, stage.domains)
     choices = math.prod(parameter.domain.size for parameter in parameters)
     if choices > MOST_INITIAL:
-        what = f"{function.__name__} has {choices:,} choices of parameters, and at most {MOST_INITIAL:,} can start"
+        what = f"{function.__name__} has {choices:,} choices of parameters; the limit is {MOST_INITIAL:,}"
         raise ModelError(what, where=definition(function), instead="Use smaller domains, or reach them by an action")
     states: dict[State, None] = {}
     for arguments in every_choice(parameters):

@@ -77,7 +77,7 @@ def anything(said: object) -> object:
 
 def text(said: object) -> str:
     if not isinstance(said, str):
-        raise TypeError(f"gives {said!r}, which is no text")
+        raise TypeError(f"gives {said!r}, which is not a string")
     return said
 
 
@@ -86,13 +86,13 @@ def lanes(drawn: Any) -> tuple[Lane, ...]:
 
 
 def steps_drawn(drawn: Any) -> tuple[Drawn, ...]:
-    return _all_of(drawn, _is_drawable, "messages and notes between participants named by texts")
+    return _all_of(drawn, _is_drawable, "messages and notes between participants named by strings")
 
 
 def _all_of(drawn: Any, fits: Callable[[Any], bool], wanted: str) -> tuple[Any, ...]:
     listed = tuple(drawn) if hasattr(drawn, "__iter__") else (None,)
     if not all(fits(one) for one in listed):
-        raise TypeError(f"gives {drawn!r}, which is no list of {wanted}")
+        raise TypeError(f"gives {drawn!r}, which is not a list of {wanted}")
     return listed
 
 

@@ -53,7 +53,7 @@ def _want_inside(relied: Reliance, known: Known) -> None:
     low, high = span(relied.value, known)
     outside = low if low < relied.domain.low else high
     verb = "is" if relied.value.is_constant else "may be"
-    first = "Require first that it is inside" if relied.domain.sort == INT else "Require is_some of it first"
+    first = "First require that it is in range" if relied.domain.sort == INT else "First require(value.is_some)"
     raise ModelError(
         f"{relied.what} {verb} {shown_outside(relied.domain, outside)}, which is outside {relied.domain}",
         where=relied.place,

@@ -219,7 +219,7 @@ class TestOneMachine(WithRay):
         os.kill(raylet, signal.SIGKILL)
         out, err = process.communicate(timeout=60)
         assert (process.returncode, out) == (3, "")
-        assert "the cluster is gone: Ray's own processes have died on this machine" in err
+        assert "lost the cluster: Ray's processes on this machine exited" in err
         assert not [*Path(tempfile.gettempdir()).glob("tidegauge-*/session_*")]
 
 

@@ -224,7 +224,7 @@ class TestSets:
             state.members.add(state.holder)
 
         assert after(guarded, holder="B") == {"members": ["B"]}
-        with pytest.raises(ModelError, match="what is added here may be none, which is outside Client"):
+        with pytest.raises(ModelError, match="the added member may be none, which is outside Client"):
             stage(unguarded)
 
     def test_unions_and_differences(self) -> None:
@@ -330,7 +330,7 @@ class TestSequences:
 
         queue = list(self.TWO)
         assert after(move_known, queue=queue, number=1) == {"spare": [queue[1]]}
-        with pytest.raises(ModelError, match="what is appended here may be none, which is outside Client"):
+        with pytest.raises(ModelError, match="the appended value may be none, which is outside Client"):
             stage(move)
 
     def test_a_part_of_an_element_cannot_be_assigned(self) -> None:

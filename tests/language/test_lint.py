@@ -31,15 +31,15 @@ def checked(text: str) -> None:
 
 
 SLIPS = {
-    "acknowledged = True": "acknowledged is a variable of this function alone, and nothing reads it",
-    "acknowledged: bool = client": "acknowledged is a variable of this function alone",
-    "require(state.holder is not None)": "`is` compares Python's objects",
-    "holder = state.holder; require(holder is none)": "`is` compares Python's objects",
-    "require(all_of(holder is none for holder in state.holders))": "`is` compares Python's objects",
-    "state.holder == client": "this is computed and thrown away",
-    "state.ready": "this is computed and thrown away",
-    "state.members.including(client)": "this is computed and thrown away",
-    "any_of(state.ready, state.done)": "this is computed and thrown away",
+    "acknowledged = True": "acknowledged is a local variable that is never read",
+    "acknowledged: bool = client": "acknowledged is a local variable",
+    "require(state.holder is not None)": "`is` compares",
+    "holder = state.holder; require(holder is none)": "`is` compares",
+    "require(all_of(holder is none for holder in state.holders))": "`is` compares",
+    "state.holder == client": "the value of this expression is unused",
+    "state.ready": "the value of this expression is unused",
+    "state.members.including(client)": "the value of this expression is unused",
+    "any_of(state.ready, state.done)": "the value of this expression is unused",
     "require(state.ready & state.done == state.open)": "so this compares state.ready & state.done",
     "require(state.open == state.ready | state.done)": "so this compares state.ready | state.done",
     "require(state.a == state.b & state.c == state.d)": "so this compares state.b & state.c",
@@ -88,7 +88,7 @@ def alone(state):
 @pytest.mark.parametrize("mark", ["action", "action(tells=None)", "invariant", "reachable", "language.invariant"])
 def test_a_marked_function_that_nothing_uses(mark: str) -> None:
     file = FILE.format("pass", "pass", "pass")
-    with pytest.raises(ModelError, match=r"mine\.py:17: alone is marked with @\w+, and nothing uses it"):
+    with pytest.raises(ModelError, match=r"mine\.py:17: alone is marked with @\w+ but never used"):
         checked(file + MARKED.format(mark))
     checked(file + MARKED.format(mark) + "\nprotocol(invariants=[alone])")
     checked(MARKED.format(mark))  # a file of invariants: all of them are used

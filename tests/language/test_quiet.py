@@ -172,33 +172,33 @@ MISTAKES: dict[str, tuple[Callable[[], object], str]] = {
     ),
     "a fair action that does nothing": (
         lambda: staged(lambda _: True, actions=[action(fair="weak")(_does_nothing)]),
-        "never changes anything, so that nobody can wait for it",
+        "never changes",
     ),
     "quiet where nothing is fair": (
         lambda: staged(lambda _: quiet(), actions=[open_door]),
-        "none is marked as one",
+        "fair action",
     ),
     "an action that does not exist": (lambda: staged(lambda _: enabled("relaese")), "Did you mean 'release'?"),
     "a parameter that does not exist": (
         lambda: staged(lambda _: enabled(release, cleint="A")),
         "release has no parameter 'cleint'. Did you mean 'client'?",
     ),
-    "no action at all": (lambda: staged(lambda _: enabled(3)), "not about 3"),  # type: ignore[arg-type]
+    "no action at all": (lambda: staged(lambda _: enabled(3)), "not 3"),  # type: ignore[arg-type]
     "a question after an assignment": (
         lambda: staged(lambda _: True, actions=[release, action(_asks_too_late)]),
-        "enabled() is asked after an assignment",
+        "enabled() is called after an assignment",
     ),
     "a question about a later action": (
         lambda: staged(lambda _: True, actions=[action(_asks_ahead), release]),
-        "Let release stand before the action that asks",
+        "List release first",
     ),
     "a question of an action about all": (
         lambda: staged(lambda _: True, actions=[release, action(_asks_everybody)]),
-        "quiet() speaks of all actions",
+        "quiet() depends on all actions",
     ),
     "a question of an initial state": (
         lambda: staged(lambda _: True, initial=_asks_ahead),
-        "enabled() cannot be asked of an initial state",
+        "enabled() cannot be used to define an initial state",
     ),
     "a question outside a protocol": (lambda: enabled(release), "works only inside a function that is being staged"),
 }

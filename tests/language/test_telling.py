@@ -87,7 +87,7 @@ def test_a_drawing_of_the_wrong_form_is_a_note_with_the_slip(answer: Any) -> Non
     [note] = drawn_step(*first_step(taking(draws=lambda before, after, client: answer)))
     assert isinstance(note, Note)
     assert note.text.startswith("take(client=A) (test_telling.py:")
-    assert "which is no list of messages and notes" in note.text
+    assert "list of messages and notes" in note.text
 
 
 def test_a_picture_that_fails_shows_the_variables_and_the_slip() -> None:
@@ -96,7 +96,7 @@ def test_a_picture_that_fails_shows_the_variables_and_the_slip() -> None:
     _, _, _, after = first_step(made)
     assert [lane.name for lane in drawn(made, after)] == ["owner"]
     last = drawn(made, [after for _, after in successors(made, after)][-1])[-1]
-    assert "which is no list of lanes" in last.facts[0].text
+    assert "list of lanes" in last.facts[0].text
 
 
 # The whole command

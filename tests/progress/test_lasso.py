@@ -66,7 +66,7 @@ def test_a_forgotten_mark_is_noticed() -> None:
 
 
 def test_a_promise_is_refused_where_nothing_is_fair() -> None:
-    assert "AdaHasIt promises that something happens, and no action has to" in told_with(take="", put_back="")
+    assert "AdaHasIt is a liveness property, but no action is fair" in told_with(take="", put_back="")
 
 
 def test_strong_fairness_that_nobody_needs_is_noticed() -> None:

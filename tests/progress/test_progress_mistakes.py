@@ -43,19 +43,19 @@ def lift(promise: Callable[[Any], Any], **further: Any) -> Protocol:
 MISTAKES: dict[str, tuple[Callable[[], object], str]] = {
     "one within another": (
         lambda: lift(lambda state: always_eventually(eventually_always(state.at == 2))),
-        "eventually_always(…) is not a condition. Promise it by itself",
+        "eventually_always(…) is not a condition",
     ),
     "one behind an implication": (
         lambda: lift(lambda state: implies(state.at == 1, always_eventually(state.at == 2))),
-        "that q follows p some day is leads_to(p, q)",
+        "leads_to(p, q)",
     ),
-    "two with &": (
-        lambda: lift(lambda state: always_eventually(state.at == 1) & always_eventually(state.at == 2)),
-        "no way to combine what is promised of runs. Promise each by itself",
+    "two with |": (
+        lambda: lift(lambda state: always_eventually(state.at == 1) | always_eventually(state.at == 2)),
+        "all_of",
     ),
     "two with Python's and": (  # which would forget the first
         lambda: lift(lambda state: always_eventually(state.at == 1) and always_eventually(state.at == 2)),
-        "no way to combine what is promised of runs. Promise each by itself",
+        "all_of",
     ),
     "a function for a condition": (
         lambda: lift(lambda _state: always_eventually(quiet)),
@@ -67,16 +67,16 @@ MISTAKES: dict[str, tuple[Callable[[], object], str]] = {
     ),
     "an action for a condition": (
         lambda: lift(lambda _state: always_eventually(move)),
-        "the action move is not a condition. Whether an action is possible is asked with enabled(…)",
+        "the action move is not a condition. To test whether an action is enabled, write enabled(…)",
     ),
     "a condition alone": (
         lambda: lift(lambda state: state.at == 2),
-        "returns a condition, which promises nothing of runs. End it with `return leads_to(…)`",
+        "returns a condition, not a temporal formula. End it with `return leads_to(…)`",
     ),
-    "no return": (lambda: lift(lambda _state: None), "returns nothing, which promises nothing of runs"),
+    "no return": (lambda: lift(lambda _state: None), "returns nothing, not a temporal formula"),
     "among the invariants": (
         lambda: lift(progress(lambda state: always_eventually(state.at == 2)), invariants=[progress(lambda _: True)]),
-        "stands among conditions of single states. Give it to protocol(progress=[…])",
+        "protocol(progress=[…])",
     ),
     "marked as an invariant": (
         lambda: lift(invariant(lambda state: always_eventually(state.at == 2))),
@@ -84,13 +84,13 @@ MISTAKES: dict[str, tuple[Callable[[], object], str]] = {
     ),
     "parameters without names": (
         lambda: lift(lambda state: leads_to(enabled(move, 2), state.at == 2)),
-        "enabled() is given parameters without their names. Write enabled(move, to=…)",
+        "enabled() takes the action's parameters by name. Write enabled(move, to=…)",
     ),
     "a fairness without its name": (lambda: action("weak"), 'Write @action(fair="weak")'),  # type: ignore[call-overload]
     "each without a fairness": (lambda: action(fair_each=[]), 'Write fair="weak" beside it'),
     "each that is no list": (
         lambda: action(fair="weak", fair_each="to")(move.function),
-        "fair_each='to' is no list. Write fair_each=[\"…\"]",
+        "fair_each='to' is not a list. Write fair_each=[\"…\"]",
     ),
     "each of a bound": (
         lambda: action(fair="weak", fair_each=["limit"])(lambda _state, *, limit: limit),

@@ -204,8 +204,8 @@ class ClusterStore:
     def _lost(self, why: MemberLostError) -> None:
         self._losses += 1
         if self._losses > MOST_LOSSES:
-            what = f"the cluster has lost members {MOST_LOSSES} times without coming any further"
-            raise MissingError(what, why=f"The last time: {why}" if str(why) else "")
+            what = f"the cluster has lost members {MOST_LOSSES} times without making progress"
+            raise MissingError(what, why=f"Last error: {why}" if str(why) else "")
         self._cluster.mend()
 
     # What a search asks for

@@ -49,7 +49,7 @@ class MemberConfig:
         that this one has left, if they are here. Raises `UsageError` as `Checkpoint` does, and if tidegauge differs
         here."""
         if self.release != source_hash():
-            what = "there is a machine in the cluster with another version of tidegauge"
+            what = "a node of the cluster has another version of tidegauge"
             raise UsageError(what, instead="Install the same one everywhere")
         cache = user_cache() if self.cached else NO_CACHE
         native = self.protocol.compile(cache)

@@ -108,7 +108,7 @@ class ClusterProxy:
         try:
             value, error = self._connection.recv()
         except (EOFError, ConnectionError) as gone:
-            what = "the cluster is gone: Ray's own processes have died on this machine"
+            what = "lost the cluster: Ray's processes on this machine exited"
             raise MissingError(what, instead="If the search had --checkpoint, continue it with --resume") from gone
         if error is None:
             return value

@@ -94,8 +94,8 @@ class RayCluster:
     def join(self) -> None:
         """See `Engine`. An actor that dies of it is lost, and who asks it for something will hear that."""
         if ray.wait(self._joining, num_returns=len(self._joining), timeout=SECONDS_TO_JOIN)[1]:
-            what = f"the cluster has had no room for a search for {SECONDS_TO_JOIN:.0f} seconds"
-            raise MissingError(what, instead="See with `ray status` what it is doing")
+            what = f"the cluster had no free resources for {SECONDS_TO_JOIN:.0f} seconds"
+            raise MissingError(what, instead="Check it with `ray status`")
         with contextlib.suppress(MemberLostError):
             self.barrier(self._joining)
 
@@ -235,7 +235,7 @@ def _places(own: int) -> tuple[list[_Place], int]:
     """Where members go, always in the same order, and how many threads each of them has."""
     nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
     if not nodes:
-        raise MissingError("no machine of the cluster has a core to search with")
+        raise MissingError("no node of the cluster has a CPU")
     nodes.sort(key=lambda node: (node["NodeManagerAddress"], node["NodeManagerPort"]))
     places = [_Place(node["NodeID"], node["NodeManagerAddress"]) for node in nodes]
     return (places * own, 1) if own else (places, min(int(node["Resources"]["CPU"]) for node in nodes))
