@@ -19,7 +19,7 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
-.PHONY: help install check gate test test-slow test-thorough test-cluster test-kafka layout lint format accept docs bench bench-larger mutants counterexamples clean
+.PHONY: help install check check-all gate test test-slow test-thorough test-cluster test-kafka layout lint format accept docs bench bench-larger mutants counterexamples clean
 
 help: ## say what can be made
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -40,7 +40,10 @@ $(INSTALLED): pyproject.toml constraints.txt
 	    || { echo "$(NO_PACKAGES)" >&2; exit 1; }
 	@touch $@
 
-check: $(INSTALLED) ## the main job, tidegauge compare (every truncation rule against every promise)
+check: $(INSTALLED) ## both invariants under each truncation policy and for current Kafka, on one screen
+	@$(BIN)/tidegauge overview
+
+check-all: $(INSTALLED) ## every shipped spec except slow/, as tables
 	$(BIN)/tidegauge compare
 
 gate: $(INSTALLED) ## check the shipped specs against their expectations, starting from an empty cache

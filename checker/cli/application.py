@@ -28,6 +28,7 @@ COMPLETION_VARIABLE = "_TIDEGAUGE_COMPLETE"  # the name that click's scripts for
 #: The commands by job, each with its line in the help. Each is `command` in a module of `cli/`, loaded on first use.
 GROUPS = {
     "Check a model": {
+        "overview": "Compare the truncation policies and check current Kafka.",
         "list": "List the shipped specs.",
         "check": "Check every reachable state of a spec.",
         "compare": "Check several specs and print a table of results.",

@@ -84,7 +84,8 @@ def standing_specs(names: tuple[str, ...], model: ModelChoice, options: Options 
 
 
 def _stands(spec: Spec) -> bool:
-    return bool(spec.expect) and all(expected.steps is None for expected in spec.expect.values())
+    """Mutants are searched without reductions, so the unreduced size must be known."""
+    return bool(spec.expect and spec.counts) and all(expected.steps is None for expected in spec.expect.values())
 
 
 def _size(spec: Spec) -> float:

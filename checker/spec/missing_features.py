@@ -14,7 +14,7 @@ from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import Variant
 
 #: A spec, with the features and bounds that were asked of it.
-Request: TypeAlias = tuple[Spec, Mapping[str, str], Mapping[str, int]]
+Request: TypeAlias = tuple[Spec, Mapping[str, str], Mapping[str, int | str]]
 
 MOST_TRIED: Final = 5_000
 

@@ -22,11 +22,11 @@ from tidegauge.model.kafka import NAMED_VARIANTS
 from tidegauge.model.language import expr as ex
 
 SPECS = {name: load_spec(name) for name in shipped_specs()}
-SHIPPED = list(SPECS)
+SHIPPED = [name for name, spec in SPECS.items() if spec.counts]  # test_presets.py has the others
 SLOW = [name for name in SHIPPED if name.startswith("slow/")]
 BROKERS = [name for name in SHIPPED if name.startswith(("kraft/", "brokers/"))]
 
-#: More states than this are only searched with symmetry, and more orbits by `make check` and the slow tests.
+#: More states than this are only searched with symmetry, and more orbits by `make check-all` and the slow tests.
 MOST_STATES = 300_000
 MOST_ORBITS = 700_000
 
@@ -92,6 +92,8 @@ def assert_as_expected(spec: Spec, outcome: Outcome) -> None:
     assert tuple(outcome.witnesses) == spec.reachable
     assert None not in outcome.witnesses.values()
     assert outcome.never_enabled == ()
+    if spec.all_bounds().get("records", 0) > 1 and not falls(spec):
+        assert [found.name for found in outcome.invariants if found.unexercised] == []
     assert {outcome.explored.steps_taken[action] for action in spec.never_enabled} <= {0}
 
 
