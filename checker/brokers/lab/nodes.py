@@ -1,0 +1,150 @@
+"""The JVMs of the controller and the brokers, and their files."""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import os
+import shutil
+import socket
+import subprocess
+import sys
+import zipfile
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker.brokers.conform.jars import kafka_jars
+from tidegauge.checker.brokers.lab.settings import CONTROLLER, HOST, Settings, node_name
+from tidegauge.checker.brokers.lab.workspace import Workspace
+from tidegauge.checker.files import replace_file
+from tidegauge.model.errors import ExitCode, MissingError, TidegaugeError
+
+#: Without performance data, a killed JVM leaves nothing in /tmp/hsperfdata_*.
+_JVM: Final = ("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xms64m", "-Xmx256m")
+_SOURCES: Final = tuple(Path(__file__).with_name(name) for name in ("Node.java", "StaticLoggerBinder.java"))
+_CLUSTER_ID: Final = "dGlkZWdhdWdlLWxhYi0wMQ"
+_ARCHIVE_SECONDS: Final = 120
+
+
+class LabError(TidegaugeError):
+    """The cluster could not be driven. This says nothing about the trace."""
+
+    exit_code = ExitCode.INCONCLUSIVE
+
+
+def find_jdk() -> tuple[str, str]:
+    """The paths of java and javac. Raises `MissingError`."""
+    java, javac = shutil.which("java"), shutil.which("javac")
+    if java is None or javac is None:
+        raise MissingError("lab needs a Java JDK, version 17 or later, on the PATH")
+    return java, javac
+
+
+class Nodes:
+    """Starts and kills nodes, whose files are in `folder`. `ports` are the ports they listen on."""
+
+    def __init__(self, settings: Settings, brokers: Iterable[int], space: Workspace, folder: Path) -> None:
+        self.folder, self._settings, self._space = folder, settings, space
+        self._java, javac = find_jdk()
+        jars = kafka_jars(settings.version).resolve()
+        launcher = _launcher(javac, jars, space)
+        self._classpath = os.pathsep.join(map(str, (launcher, *sorted(jars.glob("*.jar")))))
+        self._archive = launcher.with_suffix(".jsa")
+        self._processes: dict[int, subprocess.Popen[bytes]] = {}
+        self._reserved = {node: _reserve_port() for node in (CONTROLLER, *brokers)}
+        self.ports: dict[int, int] = {node: each.getsockname()[1] for node, each in self._reserved.items()}
+
+    def directory(self, node: int) -> Path:
+        return self.folder / node_name(node)
+
+    def is_up(self, node: int) -> bool:
+        return node in self._processes
+
+    def start(self, node: int, advertised: Mapping[int, int]) -> None:
+        """Launch the node, formatting its directory the first time. Does not wait for it."""
+        directory = self.directory(node)
+        properties = directory.with_suffix(".properties")
+        properties.write_text(self._settings.properties(node, self.ports[node], advertised), encoding="ascii")
+        sharing = f"-XX:SharedArchiveFile={self._archive}"
+        if not self._archive.exists() and node == 1 and _has_base_archive(self._java):
+            sharing = f"-XX:ArchiveClassesAtExit={self._space.folder / self._archive.name}"
+        command = [self._java, *_JVM, sharing, "-Xlog:disable", f"-Djava.io.tmpdir={self._space.folder}"]
+        command += ["-cp", self._classpath, "tidegauge.Node", properties.name]
+        if not directory.exists():
+            command += ["format", "-t", _CLUSTER_ID, "-c", properties.name, *self._settings.format_arguments]
+        if sys.platform != "linux":  # only Linux lets the node bind a port that is still reserved
+            self._reserved[node].close()
+        with directory.with_suffix(".log").open("ab") as log:
+            self._processes[node] = subprocess.Popen(
+                command,
+                cwd=self.folder,
+                stdin=subprocess.PIPE,
+                stdout=log,
+                stderr=log,
+                pass_fds=[self._space.lease],
+                start_new_session=True,
+            )
+
+    def kill(self, node: int) -> None:
+        with self._processes[node] as process:
+            process.kill()
+        del self._processes[node]
+
+    def require_alive(self) -> None:
+        """Raise `LabError` if a node has exited by itself."""
+        for node, process in self._processes.items():
+            if process.poll() is not None:
+                lines = self.directory(node).with_suffix(".log").read_text("utf-8", "replace").splitlines()
+                reason = next((line for line in reversed(lines) if "Exception" in line or "Error" in line), "")
+                raise LabError(f"{node_name(node)} exited with status {process.returncode}", why=reason[:300])
+
+    def save_class_archive(self) -> None:
+        """Stop the cluster, and cache the classes that broker 1 has loaded so that later JVMs start faster."""
+        for node in self._processes.keys() - {1}:
+            self.kill(node)
+        with contextlib.suppress(OSError, subprocess.TimeoutExpired):
+            self._processes[1].communicate(timeout=_ARCHIVE_SECONDS)
+            if self._processes[1].returncode == 0:
+                replace_file(self._archive, (self._space.folder / self._archive.name).read_bytes())
+
+    def close(self) -> None:
+        for node in list(self._processes):
+            self.kill(node)
+        for each in self._reserved.values():
+            each.close()
+
+
+def _reserve_port() -> socket.socket:
+    """A bound socket that does not listen keeps the port from being handed out while its node is down."""
+    reserved = socket.socket()
+    reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    reserved.bind((HOST, 0))
+    return reserved
+
+
+def _has_base_archive(java: str) -> bool:
+    """Without the JDK's own class archive, a JVM that is asked to extend it refuses to start."""
+    return (Path(java).resolve().parent.parent / "lib" / "server" / "classes.jsa").exists()
+
+
+def _launcher(javac: str, jars: Path, space: Workspace) -> Path:
+    """The jar of this package's Java classes, cached for each JDK and Kafka version."""
+    jdk = f"{Path(javac).resolve()} {Path(javac).stat().st_mtime_ns}"
+    key = hashlib.sha256(b"".join([os.fsencode(jdk), *(each.read_bytes() for each in _SOURCES)])).hexdigest()[:12]
+    launcher = jars.with_name(f"{jars.name}-lab-{key}.jar")
+    if launcher.exists():
+        return launcher
+    classes, built = space.folder / "classes", space.folder / launcher.name
+    command = [javac, *(f"-J{option}" for option in _JVM), "-proc:none", "-d", str(classes), "-cp", f"{jars}/*"]
+    compiled = subprocess.run(
+        [*command, *_SOURCES], capture_output=True, text=True, check=False, pass_fds=[space.lease]
+    )
+    if compiled.returncode:
+        why = compiled.stderr.partition("\n")[0]
+        raise MissingError(f"javac cannot compile against Kafka {jars.name}", why=why, instead="Use JDK 17 or later")
+    with zipfile.ZipFile(built, "w") as jar:
+        for file in sorted(classes.rglob("*.class")):
+            jar.write(file, file.relative_to(classes))
+    replace_file(launcher, built.read_bytes())
+    return launcher

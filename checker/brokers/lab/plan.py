@@ -1,0 +1,264 @@
+"""Translates a trace into operations on a cluster, or names the steps that cannot be forced. Starts nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any, Final, TypeAlias
+
+from tidegauge.checker.brokers.lab.driver import Driver
+from tidegauge.checker.brokers.lab.predictions import ModelState, values_in
+from tidegauge.checker.brokers.lab.settings import NAMES, Settings, broker_id, settings_for
+from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.trace.trace_file import StoredTrace, parameters_of
+from tidegauge.model.errors import UsageError
+from tidegauge.model.language.show import to_json
+
+Operation: TypeAlias = Callable[[Driver], None]
+
+_NO_OPERATION: Final = "the lab has no operation for this action"
+_MOST_NAMED: Final = 5
+
+
+@dataclass(frozen=True, slots=True)
+class Move:
+    """A step of the trace, the operations that force it, and the model's state after it."""
+
+    action: str
+    text: str
+    operations: tuple[Operation, ...]
+    state: ModelState
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """`setup` starts the cluster and brings it to the state `start`."""
+
+    name: str
+    settings: Settings
+    start: ModelState
+    setup: tuple[Operation, ...]
+    moves: tuple[Move, ...]
+
+    @property
+    def brokers(self) -> list[int]:
+        return [broker_id(name) for name in self.start["replicas"]]
+
+
+class _CannotForce(Exception):
+    """The message says why."""
+
+
+def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> Plan:
+    """Raises `UsageError` for a trace that cannot be run."""
+    trace, source = stored.trace, _kraft_source(stored)
+    states = [to_json(trace.protocol, state) for state in trace.states]
+    steps = [(step.action, parameters_of(trace.protocol, step)) for step in trace.steps]
+    replaced = _replaced(states[0], steps)
+    setup = tuple(_setup(states[0], replaced, source.size.min_insync))
+    moves, refused = [], []
+    for number, (action, given) in enumerate(steps, start=1):
+        text = f"{action}({', '.join(map(str, given.values()))})"
+        try:
+            if replaced and number == 1:
+                operations = _complete_replacement(states[0], replaced)
+            else:
+                operations = _operations(action, given, states[:number])
+            moves.append(Move(action, text, tuple(operations), states[number]))
+        except _CannotForce as reason:
+            refused.append(f"Step {number}, {text}: {reason}")
+    if refused:
+        more = f". {len(refused) - _MOST_NAMED} more follow" if len(refused) > _MOST_NAMED else ""
+        raise UsageError("this trace cannot be forced on a cluster", why=". ".join(refused[:_MOST_NAMED]) + more)
+    shrinks = any(move.action == "propose_shrink" for move in moves)
+    settings = settings_for(source.rules, source.size.min_insync, version, controls, shrinks)
+    return Plan(stored.spec.name, settings, states[0], setup, tuple(moves))
+
+
+def _kraft_source(stored: StoredTrace) -> KafkaSource:
+    source = stored.spec.protocol_source
+    if not isinstance(source, KafkaSource) or source.rules.controller != "kraft":
+        what = f"{stored.spec.name} does not model a KRaft cluster"
+        raise UsageError(what, instead="Use a trace of a spec under kraft/ or releases/, or one from assess")
+    if source.size.replicas > len(NAMES):
+        raise UsageError(f"the trace has {source.size.replicas} replicas, and lab starts at most {len(NAMES)} brokers")
+    if stored.trace.is_about_runs:
+        raise UsageError("a finite run cannot confirm a liveness violation", instead="Use a trace of an invariant")
+    return source
+
+
+# The initial state
+
+
+def _replaced(start: ModelState, steps: Sequence[tuple[str, Mapping[str, Any]]]) -> str | None:
+    """The replica that the first step removes in favour of one that is being added."""
+    quorum = start["quorum"]
+    if len(quorum.get("adding", ())) != 1 or not steps or steps[0][0] != "remove_replica":
+        return None
+    leaving: str = steps[0][1]["replica"]
+    return leaving if leaving not in quorum["adding"] and {leaving, *quorum["adding"]} <= set(quorum["isr"]) else None
+
+
+def _first_leader(start: ModelState, replaced: str | None) -> int:
+    quorum = start["quorum"]
+    return broker_id(replaced if replaced and quorum["leader"] in quorum["adding"] else quorum["leader"])
+
+
+def _is_constructible(start: ModelState, replaced: str | None, min_isr: int) -> bool:
+    quorum, replicas = start["quorum"], start["replicas"]
+    if quorum["leader"] is None or quorum["leader_epoch"] or quorum.get("removed") or quorum.get("eligible"):
+        return False
+    log = values_in(start, quorum["leader"])
+    return (
+        bool(replaced or not quorum.get("adding"))
+        and set(quorum["isr"]) == replicas.keys() - quorum["fenced"]
+        and (not quorum["fenced"] or len(quorum["isr"]) >= min_isr)
+        and all(values_in(start, name) == log and not own.get("clean") for name, own in replicas.items())
+        and all(start["acknowledged"][value] is not None for value in log)
+    )
+
+
+def _setup(start: ModelState, replaced: str | None, min_isr: int) -> Iterator[Operation]:
+    if not _is_constructible(start, replaced, min_isr):
+        raise UsageError(
+            "the initial state of this trace cannot be forced on a cluster",
+            why="It needs a leader in epoch 0, equal committed logs, every unfenced replica in the ISR, an empty ELR, "
+            "and no reassignment except a replacement that the first step completes",
+        )
+    quorum, leader = start["quorum"], _first_leader(start, replaced)
+    log = values_in(start, quorum["leader"])
+    assigned = [broker_id(name) for name in start["replicas"] if name not in quorum.get("adding", ())]
+    followers = [each for each in assigned if each != leader]
+
+    def catch_up(follower: int) -> list[Operation]:
+        return [partial(Driver.fetch, follower=follower, leader=leader)] * (len(log) + 1)
+
+    yield partial(Driver.boot, replicas=[leader, *followers])
+    yield from (partial(Driver.write, leader=leader, value=value) for value in log)
+    for follower in followers if log else ():
+        yield from catch_up(follower)
+    for name, own in start["replicas"].items():
+        if not own.get("up", True):
+            yield partial(Driver.crash, broker=broker_id(name))
+    yield from (partial(Driver.fence, broker=broker_id(name)) for name in quorum["fenced"])
+    if replaced:
+        new = broker_id(quorum["adding"][0])
+        yield partial(Driver.reassign, add=new, remove=broker_id(replaced))
+        yield partial(Driver.prefer, broker=broker_id(quorum["leader"]))
+        yield from (partial(Driver.deliver_metadata, broker=each) for each in (leader, new))
+        yield from catch_up(new)
+
+
+def _complete_replacement(start: ModelState, replaced: str) -> list[Operation]:
+    """Kafka admits the new replica to the ISR and removes the old one in a single change."""
+    return [partial(Driver.apply_isr_request, leader=_first_leader(start, replaced))]
+
+
+# Steps. `history` has the states from the initial one to the one before the step.
+
+
+def _operations(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
+    if "follower" in given and "leader" in given:
+        return _between_replicas(action, given, history)
+    if "leader" in given:
+        return _of_leader(action, given, history)
+    if action in ("remove_replica", "assign_replica", "assign_replica_and_elect", "delete_log"):
+        return _of_reassignment(action, given["replica"], history[-1])
+    if "replica" in given:
+        return _of_broker(action, given)
+    raise _CannotForce(_NO_OPERATION)
+
+
+def _of_broker(action: str, given: Mapping[str, Any]) -> list[Operation]:
+    broker = broker_id(given["replica"])
+    match action:
+        case "crash" | "lose_power":
+            return [partial(Driver.crash, broker=broker, kept=given.get("kept"))]
+        case "flush":  # it only limits what a later power loss removes
+            return []
+        case "fence" | "fence_leader":
+            return [partial(Driver.fence, broker=broker)]
+        case "fence_leader_and_elect":
+            return [partial(Driver.prefer, broker=broker_id(given["successor"])), partial(Driver.fence, broker=broker)]
+        case "unfence" | "unfence_and_elect":
+            return [partial(Driver.unfence, broker=broker)]
+        case "register" | "register_uncleanly" | "register_uncleanly_and_elect":
+            return [partial(Driver.restart, broker=broker)]
+        case "elect_preferred" | "elect_by_hand":
+            return [partial(Driver.prefer, broker=broker), partial(Driver.elect, unclean=action == "elect_by_hand")]
+    raise _CannotForce(_NO_OPERATION)
+
+
+def _of_leader(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
+    leader = broker_id(given["leader"])
+    match action:
+        case "write":
+            return [partial(Driver.write, leader=leader, value=f"m{history[-1]['next_record']}")]
+        case "advance_high_watermark" | "acknowledge_by_offset":  # Kafka does so as soon as it can
+            return []
+        case "become_leader":
+            return [partial(Driver.deliver_metadata, broker=leader, step=_steps_in(given["epoch"], history)[0])]
+        case "leader_replays_partition":
+            return [partial(Driver.deliver_metadata, broker=leader)]
+        case "controller_alters_isr":
+            return [partial(Driver.apply_isr_request, leader=leader)]
+    raise _CannotForce(_NO_OPERATION)
+
+
+def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
+    follower, leader, state = broker_id(given["follower"]), broker_id(given["leader"]), history[-1]
+    unanswered = partial(Driver.fetch, follower=follower, leader=leader, answered=False)
+    proposed = partial(Driver.await_isr_request, leader=leader)
+    match action:
+        case "follow":
+            step = _steps_in(given["epoch"], history)[-1]
+            if given["follower"] in history[step]["quorum"].get("removed", ()):
+                raise _CannotForce("a broker that learns of this epoch also deletes its replica")
+            return [partial(Driver.deliver_metadata, broker=follower, step=step)]
+        case "fetch_record_if_matching" | "fetch_nothing_if_matching" | "fetch_diverging":
+            return [partial(Driver.fetch, follower=follower, leader=leader)]
+        case "fetch_unanswered":
+            return [unanswered]
+        case "propose_expansion":  # Kafka decides this while it handles a fetch
+            return [*_refresh(state, given["leader"]), unanswered, proposed]
+        case "propose_shrink":
+            others = _keep_in_sync(state, given["leader"], given["follower"])
+            return [*others, *_refresh(state, given["leader"]), proposed]
+    raise _CannotForce(_NO_OPERATION)
+
+
+def _of_reassignment(action: str, name: str, state: ModelState) -> list[Operation]:
+    broker, quorum = broker_id(name), state["quorum"]
+    if action == "delete_log":
+        if name not in quorum["removed"]:
+            raise _CannotForce("the replica has been assigned again, and KRaft has no deletion request to delay")
+        return [partial(Driver.deliver_metadata, broker=broker)]
+    if action == "remove_replica":
+        if state["replicas"].keys() - {name, *quorum["removed"], *quorum["isr"]}:
+            raise _CannotForce("Kafka completes a plain removal only when all remaining replicas are in sync")
+        return [partial(Driver.reassign, remove=broker)]
+    return [partial(Driver.reassign, add=broker), *_refresh(state, quorum["leader"])]
+
+
+def _steps_in(epoch: int, history: Sequence[ModelState]) -> list[int]:
+    return [number for number, state in enumerate(history) if state["quorum"]["leader_epoch"] == epoch]
+
+
+def _refresh(state: ModelState, leader: str | None) -> list[Operation]:
+    """In the model, a leader that knows the current epoch and ISR also knows the assignment and who is fenced."""
+    if leader is None or any(state["replicas"][leader][key] != state["quorum"][key] for key in ("leader_epoch", "isr")):
+        return []
+    return [partial(Driver.deliver_metadata, broker=broker_id(leader))]
+
+
+def _keep_in_sync(state: ModelState, leader: str, leaving: str) -> Iterator[Operation]:
+    """A leader drops all lagging followers at once, so the others must be seen at its log end."""
+    own = state["replicas"][leader]
+    for name in own["isr"]:
+        other = state["replicas"][name]
+        if name in (leader, leaving) or own["positions"][name] == len(own["log"]):
+            continue
+        if other["log"] != own["log"] or other["leader_epoch"] != own["leader_epoch"]:
+            raise _CannotForce(f"{name} lags too, and Kafka would remove both followers at once")
+        yield partial(Driver.fetch, follower=broker_id(name), leader=broker_id(leader))

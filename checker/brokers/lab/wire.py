@@ -1,0 +1,160 @@
+"""Single Kafka requests to one node, encoded by kafka-python.
+
+A full client would find the current leader and retry. A trace addresses one broker, whatever that broker believes.
+"""
+
+from __future__ import annotations
+
+import select
+import socket
+import struct
+import time
+import warnings
+from collections.abc import Mapping, Sequence
+from typing import Any, Final
+
+from tidegauge.checker.brokers.lab.nodes import LabError
+from tidegauge.checker.brokers.lab.settings import HOST, NEVER, TOPIC
+
+with warnings.catch_warnings():  # it loads its schemas with functions that Python 3.11 and 3.12 deprecate
+    warnings.filterwarnings("ignore", "(read|open)_text is deprecated", DeprecationWarning)
+    from kafka import errors
+    from kafka.protocol import admin, consumer, producer
+    from kafka.record import MemoryRecords, MemoryRecordsBuilder
+
+_SECONDS: Final = 120
+_MEGABYTE: Final = 2**20
+_ERRORS: Final = {6: "NOT_LEADER_OR_FOLLOWER"}  # kafka-python has the former name
+
+
+def send_frame(connection: socket.socket, frame: bytes) -> None:
+    connection.sendall(len(frame).to_bytes(4) + frame)
+
+
+def receive_frame(connection: socket.socket) -> bytes:
+    """Raises `ConnectionError` when the peer has closed the connection."""
+    return _receive(connection, int.from_bytes(_receive(connection, 4)))
+
+
+def _receive(connection: socket.socket, size: int) -> bytes:
+    data = b""
+    while len(data) < size:
+        piece = connection.recv(min(size - len(data), _MEGABYTE))
+        if not piece:
+            raise ConnectionError("the connection was closed")
+        data += piece
+    return data
+
+
+def connect(port: int) -> socket.socket:
+    return socket.create_connection((HOST, port), timeout=_SECONDS)
+
+
+def _encoded(request: Any) -> bytes:
+    request.with_header(client_id="tidegauge")
+    return bytes(request.encode(header=True))
+
+
+def _call(port: int, request: Any, response: Any) -> Any:
+    with connect(port) as connection:
+        send_frame(connection, _encoded(request))
+        return response.decode(receive_frame(connection), version=request.API_VERSION, header=True)
+
+
+def _error_name(code: int) -> str:
+    return _ERRORS.get(code) or str(errors.for_code(code).message)
+
+
+def _require_success(result: Any, what: str) -> None:
+    if result.error_code:
+        raise LabError(f"Kafka refused to {what}: {_error_name(result.error_code)}", why=result.error_message or "")
+
+
+def create_topic(port: int, replicas: Sequence[int], configs: Mapping[str, str]) -> None:
+    topic = (TOPIC, -1, -1, [(0, list(replicas))], list(configs.items()))
+    request = admin.CreateTopicsRequest[4](topics=[topic], timeout_ms=NEVER)
+    _require_success(_call(port, request, admin.CreateTopicsResponse).topics[0], "create the topic")
+
+
+def reassign(port: int, replicas: Sequence[int]) -> None:
+    request = admin.AlterPartitionReassignmentsRequest[0](timeout_ms=NEVER, topics=[(TOPIC, [(0, list(replicas))])])
+    response = _call(port, request, admin.AlterPartitionReassignmentsResponse)
+    _require_success(response, "reassign the partition")
+    _require_success(response.responses[0].partitions[0], "reassign the partition")
+
+
+def elect(port: int, *, unclean: bool) -> None:
+    """A refused election is no error: the comparison of leaders reports it."""
+    request = admin.ElectLeadersRequest[1](
+        election_type=int(unclean), topic_partitions=[(TOPIC, [0])], timeout_ms=NEVER
+    )
+    _call(port, request, admin.ElectLeadersResponse)
+
+
+def epoch_end(port: int, current_epoch: int, epoch: int) -> tuple[int, int] | str:
+    """OffsetsForLeaderEpoch: an epoch and its end offset, or the name of an error."""
+    request = consumer.OffsetForLeaderEpochRequest[3](replica_id=-1, topics=[(TOPIC, [(0, current_epoch, epoch)])])
+    found = _call(port, request, consumer.OffsetForLeaderEpochResponse).topics[0].partitions[0]
+    return _error_name(found.error_code) if found.error_code else (found.leader_epoch, found.end_offset)
+
+
+def consume(port: int) -> tuple[str, ...] | None:
+    """The values that a consumer reads from offset 0, or None if the broker returns an error."""
+    request = consumer.FetchRequest[4](replica_id=-1, max_bytes=_MEGABYTE, topics=[(TOPIC, [(0, 0, _MEGABYTE)])])
+    found = _call(port, request, consumer.FetchResponse).responses[0].partitions[0]
+    if found.error_code:
+        return None
+    return tuple(record.value.decode() for batch in MemoryRecords(bytes(found.records or b"")) for record in batch)
+
+
+class Write:
+    """A produce request for one record. It is sent once and may stay unanswered."""
+
+    def __init__(self, port: int, value: str, acks: str) -> None:
+        batch = MemoryRecordsBuilder(magic=2, compression_type=0, batch_size=_MEGABYTE)
+        batch.append(int(time.time() * 1000), None, value.encode())
+        batch.close()
+        data = [(TOPIC, [(0, bytes(batch.buffer()))])]
+        request = producer.ProduceRequest[7](
+            transactional_id=None, acks=-1 if acks == "all" else 1, timeout_ms=NEVER, topic_data=data
+        )
+        self._acknowledged: bool | None = None
+        self._connection = connect(port)
+        send_frame(self._connection, _encoded(request))
+
+    def acknowledged(self) -> bool | None:
+        """None while the producer is waiting."""
+        if self._acknowledged is None and select.select([self._connection], [], [], 0)[0]:
+            try:
+                response = producer.ProduceResponse.decode(receive_frame(self._connection), version=7, header=True)
+                self._acknowledged = not response.responses[0].partition_responses[0].error_code
+            except ConnectionError:
+                self._acknowledged = False
+        return self._acknowledged
+
+    def close(self) -> None:
+        self._connection.close()
+
+
+def fetch_succeeded(frame: bytes, version: int) -> bool:
+    """Whether a fetch response has records, no records or a diverging epoch, rather than an error."""
+    response = consumer.FetchResponse.decode(frame, version=version, header=True)
+    return any(not partition.error_code for topic in response.responses for partition in topic.partitions)
+
+
+def shorten_fetch(frame: bytes, version: int, limit: int) -> bytes:
+    """A fetch response without the batches from offset `limit` on. It has none at all until everything below `limit` is
+    committed, so that the broker applies those batches together."""
+    response = consumer.FetchResponse.decode(frame, version=version, header=True)
+    for topic in response.responses:
+        for partition in topic.partitions:
+            data, end = bytes(partition.records or b""), 0
+            while end + 12 <= len(data) and partition.high_watermark >= limit:
+                offset, length = struct.unpack_from(">qi", data, end)
+                if offset >= limit:
+                    break
+                end += 12 + length
+            if end < len(data):
+                partition.records = data[:end]
+                return bytes(response.encode(header=True))
+    return frame

@@ -1,0 +1,66 @@
+"""`tidegauge lab`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import click
+
+from tidegauge.checker.brokers.conform.jars import DEFAULT
+from tidegauge.checker.brokers.lab.plan import plan_for
+from tidegauge.checker.brokers.lab.run import run_plan
+from tidegauge.checker.brokers.lab.settings import parse_controls
+from tidegauge.checker.cli.emit import emit, require_writable
+from tidegauge.checker.cli.options import PATH, document_options, trace_argument
+from tidegauge.checker.report.console import live_progress, warn
+from tidegauge.checker.report.lab import lab_document, lab_lines
+from tidegauge.checker.spec import Known
+from tidegauge.checker.trace.trace_file import load
+from tidegauge.model.errors import ExitCode
+
+
+@click.group()
+def command() -> None:
+    """Run counterexamples on a temporary Kafka cluster on this machine."""
+
+
+@command.command("run")
+@trace_argument
+@click.option("--kafka", "version", default=DEFAULT, show_default=True, metavar="VERSION", help="The release to run.")
+@click.option(
+    "--control",
+    "controls",
+    multiple=True,
+    metavar="NAME=VALUE",
+    help="Apply the same faults with a protective Kafka setting, such as acks=all; repeatable.",
+)
+@click.option("--keep", type=PATH, metavar="DIR", help="Keep the nodes' data and logs in this new or empty directory.")
+@document_options
+def run(
+    trace: Path,
+    known: Known,
+    version: str,
+    controls: tuple[str, ...],
+    keep: Path | None,
+    json_file: str | None,
+    quiet: bool,
+) -> ExitCode:
+    """Force TRACE step by step on a real KRaft controller and one broker per replica, and print what the model
+    predicts beside what Kafka does. TRACE is a file, or the name of a shipped counterexample such as
+    unclean-leader-NoAcknowledgedLoss.
+
+    Needs JDK 17 or later, and Maven to download Kafka once. Everything listens on loopback.
+
+    Exit codes: 0 as predicted (with --control: nothing lost), 1 otherwise, 2 the trace cannot be forced, 3 Java, Maven
+    or Kafka is missing, or the run did not finish.
+    """
+    require_writable(None, json_file)
+    changed = parse_controls(controls)
+    stored = load(trace, known)
+    if stored.warning:
+        warn(stored.warning)
+    plan = plan_for(stored, version, changed)
+    with live_progress(quiet) as observer:
+        result = run_plan(plan, keep, observer)
+    emit(lambda width: lab_lines(result, keep, width), lab_document(result), json_file, quiet)
+    return ExitCode.AS_WISHED if result.passed else ExitCode.NOT_AS_WISHED

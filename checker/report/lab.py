@@ -1,0 +1,129 @@
+"""The report of `tidegauge lab run`: predicted beside observed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker.brokers.lab.predictions import EpochAnswer, View
+from tidegauge.checker.brokers.lab.run import LabResult, Records
+from tidegauge.checker.brokers.lab.settings import ELR
+from tidegauge.checker.text import BLANK, Line, Piece, Style, count_text, faint, grid, line, listed, plain, wrapped
+
+SCHEMA: Final = "tidegauge/lab/1"
+
+
+def lab_document(result: LabResult) -> dict[str, Any]:
+    return {
+        "schema": SCHEMA,
+        "spec": result.name,
+        "kafka": result.settings.version,
+        "brokers": result.brokers,
+        "settings": dict(result.settings.values),
+        "controls": dict(result.settings.controls),
+        "passed": result.passed,
+        "as_predicted": result.as_predicted,
+        "first_difference": result.first_difference,
+        "steps": [asdict(step) for step in result.steps],
+        "predicted": _records_document(result.predicted) if result.predicted else None,
+        "observed": _records_document(result.observed),
+        "offsets_for_leader_epoch": [asdict(query) for query in result.queries],
+    }
+
+
+def _records_document(records: Records) -> dict[str, Any]:
+    return {**asdict(records), "lost": records.lost}
+
+
+def lab_lines(result: LabResult, keep: Path | None, width: int) -> Iterator[Line]:
+    settings = result.settings
+    title = f"{result.name} on Kafka {settings.version}, {count_text(result.brokers, 'brokers')}"
+    yield from wrapped(title, width, Style.HEADING)
+    yield from wrapped(", ".join(map("=".join, settings.values.items())), width, Style.FAINT)
+    yield BLANK
+    entries = [[plain(""), faint("predicted"), faint("observed")], *_steps(result), *_ending(result)]
+    rows = iter(grid([entry for entry in entries if isinstance(entry, list)], margin="      "))
+    yield from (next(rows) if isinstance(entry, list) else entry for entry in entries)
+    yield BLANK
+    for note in _tolerances(result):
+        yield from wrapped(note, width, Style.FAINT)
+    yield from wrapped(_verdict(result), width, Style.GOOD if result.passed else Style.BAD)
+    if keep is not None:
+        yield line(f"The nodes' data and logs are in {keep}")
+
+
+def _row(label: str, predicted: str, observed: str, differs: bool) -> list[Piece]:
+    return [faint(label), plain(predicted), (f"{observed} !", Style.BAD) if differs else plain(observed)]
+
+
+def _steps(result: LabResult) -> Iterator[Line | list[Piece]]:
+    """Under each step, the values that it changed on either side."""
+    shown: dict[str, tuple[str, str]] = {}
+    for number, step in enumerate(result.steps, start=1):
+        yield line(f"{number:>3} {step.step}")
+        for (label, fields, ours), (_, _, theirs) in zip(_cells(step.predicted), _cells(step.observed), strict=True):
+            if shown.get(label, ("none", "none")) != (ours, theirs):
+                shown[label] = ours, theirs
+                yield _row(label, ours, theirs, ours != theirs and not fields.isdisjoint(step.differences))
+
+
+def _cells(view: View) -> Iterator[tuple[str, set[str], str]]:
+    yield "leader", {"leader", "leader_epoch"}, f"{view.leader or 'none'}, epoch {view.leader_epoch}"
+    yield "ISR", {"isr"}, _names(view.isr)
+    yield "ELR", {"elr"}, _names(view.elr)
+    for name, log in view.logs.items():
+        yield f"log of {name}", {"logs"}, _names(log)
+    yield "acknowledged", {"acknowledged"}, _names(view.acknowledged)
+
+
+def _ending(result: LabResult) -> Iterator[Line | list[Piece]]:
+    yield BLANK
+    yield line("After recovery, with every replica in sync")
+    for field in ("acknowledged", "read_back", "lost"):
+        ours = _names(getattr(result.predicted, field)) if result.predicted else "no prediction"
+        theirs = _names(getattr(result.observed, field))
+        is_compared = result.predicted is not None and field != "acknowledged"
+        yield _row(field.replace("_", " "), ours, theirs, is_compared and ours != theirs)
+    if not result.queries:
+        yield line("OffsetsForLeaderEpoch not compared: the trace does not predict this state.")
+        return
+    yield line("OffsetsForLeaderEpoch (broker, current leader epoch, requested epoch)")
+    for query in result.queries:
+        label = f"{query.replica}, {query.current_leader_epoch}, {query.leader_epoch}"
+        yield _row(label, _answer(query.predicted), _answer(query.observed), query.predicted != query.observed)
+
+
+def _tolerances(result: LabResult) -> Iterator[str]:
+    """Explains the unequal values that do not count as differences."""
+    agreeing = [step for step in result.steps if not step.differences]
+    if any(step.predicted.acknowledged != step.observed.acknowledged for step in agreeing):
+        yield "Kafka acknowledges as soon as it can; the model takes a separate step."
+    if names := sorted({name for step in agreeing for name in set(step.predicted.elr) ^ set(step.observed.elr)}):
+        why = (
+            "it results from setting up the initial state" if ELR in result.settings.values else "this Kafka has no ELR"
+        )
+        yield f"The ELR membership of {listed(names)} is not compared: {why}."
+
+
+def _names(names: Sequence[str]) -> str:
+    return ", ".join(names) or "none"
+
+
+def _answer(answer: EpochAnswer) -> str:
+    if isinstance(answer, str):
+        return answer
+    return "undefined" if answer == (-1, -1) else f"epoch {answer[0]} ends at {answer[1]}"
+
+
+def _verdict(result: LabResult) -> str:
+    lost = result.observed.lost
+    noun = "record" if len(lost) == 1 else "records"
+    loss = f"Kafka lost the acknowledged {noun} {listed(lost)}" if lost else "no acknowledged record was lost"
+    where = f"at step {result.first_difference}" if result.first_difference else "after recovery"
+    departure = "" if result.as_predicted else f" The cluster first differs from the trace {where} (marked !)."
+    if result.settings.controls:
+        changed = listed([*map("=".join, result.settings.controls.items())])
+        return f"Control run with {changed}: {loss}.{departure}"
+    return f"{'As' if result.as_predicted else 'Not as'} predicted: {loss}.{departure}"

@@ -1,0 +1,190 @@
+"""`tidegauge lab` without Java: plans, refusals, predictions and verdicts."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+import time
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from lab_traces import ACKS_1, LAST_KNOWN, LAST_STANDING, REPLACED, STALE_OFFSETS, UNCLEAN, shipped, walk
+
+from tidegauge.checker.brokers.lab.plan import plan_for
+from tidegauge.checker.brokers.lab.predictions import differences, epoch_answers, surviving_records, view_of
+from tidegauge.checker.brokers.lab.run import EpochQuery, LabResult, Records, StepResult
+from tidegauge.checker.brokers.lab.settings import parse_controls
+from tidegauge.checker.report.lab import lab_document, lab_lines
+from tidegauge.checker.text import text_of
+from tidegauge.model.errors import UsageError
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+
+def planned(name):
+    return plan_for(shipped(name), "4.3", {})
+
+
+def calls(operations):
+    return [(each.func.__name__, *each.keywords.values()) for each in operations]
+
+
+@pytest.mark.parametrize(
+    ("name", "values"),
+    [
+        (ACKS_1, ["1", "2", "false", "1"]),
+        (UNCLEAN, ["all", "1", "true", "0"]),
+        (LAST_STANDING, ["all", "2", "false", "0"]),
+        (LAST_KNOWN, ["all", "2", "false", "1"]),
+    ],
+)
+def test_the_rules_give_acks_min_isr_unclean_election_and_elr(name, values):
+    settings = planned(name).settings
+    assert (settings.version, list(settings.values.values())) == ("4.3.1", values)
+
+
+def test_a_broker_receives_metadata_only_up_to_the_epoch_it_adopts():
+    steps = "elect_preferred(replica=B)", "fence(replica=A)", "elect_preferred(replica=C)"
+    adopt = "become_leader(leader=B, epoch=1)", "follow(follower=A, leader=B, epoch=1)"
+    moves = plan_for(walk(STALE_OFFSETS, *steps, *adopt), "4.3", {}).moves
+    assert calls(moves[3].operations + moves[4].operations) == [("deliver_metadata", 2, 1), ("deliver_metadata", 1, 2)]
+
+
+def test_a_replacement_is_set_up_by_a_real_reassignment():
+    setup = calls(planned(REPLACED).setup)
+    assert setup[:2] == [("boot", [1, 2]), ("write", 1, "m0")]
+    assert setup[4:7] == [("crash", 2), ("fence", 2), ("reassign", 3, 1)]
+
+
+def test_one_of_two_lagging_followers_cannot_be_removed():
+    with pytest.raises(UsageError, match=r"Step 2, propose_shrink\(A, B\): C lags"):
+        plan_for(walk(STALE_OFFSETS, "write(leader=A)", "propose_shrink(leader=A, follower=B)"), "4.3", {})
+
+
+def test_an_initial_state_that_cannot_be_built_is_refused():
+    with pytest.raises(UsageError, match="initial state"):
+        plan_for(walk(REPLACED, "fence(replica=A)"), "4.3", {})
+
+
+@pytest.mark.parametrize(
+    ("arguments", "named"),
+    [
+        (["late-deletion-broken-NoAcknowledgedLoss"], "delete_log("),
+        (["late-answers-truncate-broken-NoAcknowledgedLoss"], "send_"),
+        (["published-kip-279-WeakIsr"], "KRaft"),
+        (["never-back-in-sync-broken-ReplicasRejoin"], "liveness"),
+        ([ACKS_1, "--kafka", "2.8"], "2.8"),
+        ([ACKS_1, "--control", "ack=all"], "'acks'"),
+        ([ACKS_1, "--control", "acks"], "all or 1"),
+        ([ACKS_1, "--control", "acks=1"], "already"),
+        ([ACKS_1, "--control", "acks=1", "--control", "acks=all"], "two values"),
+        ([ACKS_1, "--kafka", "3.9", "--control", "eligible.leader.replicas.version=1"], "4.0"),
+        ([ACKS_1, "--keep", "."], "not empty"),
+        ([ACKS_1, "--keep", "notes"], "notes"),
+    ],
+)
+def test_refusals_come_before_java_is_needed(arguments, named, monkeypatch):
+    monkeypatch.setenv("PATH", "")
+    Path("notes").touch()
+    ended = tidegauge("lab", "run", *arguments)
+    assert (ended.code, ended.out) == (2, "")
+    assert named in ended.err
+
+
+def test_controls_are_read_as_kafka_reads_them():
+    assert list(parse_controls(["acks = -1", "unclean.leader.election.enable=False"]).values()) == ["all", "false"]
+
+
+def test_without_java_one_sentence_and_no_files(monkeypatch, tmp_path):
+    monkeypatch.setenv("PATH", "")
+    monkeypatch.setenv("TMPDIR", str(tmp_path))
+    ended = tidegauge("lab", "run", ACKS_1, "--keep", "kept")
+    assert (ended.code, ended.out, ended.err.count("\n"), ended.err.count(".")) == (3, "", 1, 1)
+    assert "Java" in ended.err
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_the_workspace_is_removed_after_sigkill_once_its_last_user_exits(tmp_path):
+    code = """
+import subprocess
+from tidegauge.checker.brokers.lab.workspace import workspace
+with workspace() as space:
+    subprocess.run("echo ready; read _; touch late && echo done", shell=True, cwd=space.folder, pass_fds=[space.lease])
+"""
+    pipe, environment = subprocess.PIPE, {**os.environ, "TMPDIR": str(tmp_path)}
+    with subprocess.Popen([sys.executable, "-c", code], stdin=pipe, stdout=pipe, env=environment) as tool:
+        assert tool.stdout.readline() == b"ready\n"
+        tool.kill()
+        tool.wait()
+        assert len(list(tmp_path.iterdir())) == 1
+        assert tool.communicate(b"\n")[0] == b"done\n"
+    deadline = time.monotonic() + 120
+    while any(tmp_path.iterdir()):
+        assert time.monotonic() < deadline
+        time.sleep(0.05)
+
+
+@pytest.mark.parametrize("step", [-1, -3], ids=["leading", "elected"])
+def test_epoch_answers_are_those_recorded_from_kafka_4_3_1(step):
+    assert list(epoch_answers(planned(STALE_OFFSETS).moves[step].state)) == [
+        ("A", 2, 0, (0, 1)),
+        ("A", 2, 1, (0, 1)),
+        ("A", 2, 2, (2, 1)),
+        ("A", 2, 3, (-1, -1)),
+        ("A", 1, 1, "FENCED_LEADER_EPOCH"),
+        ("A", 3, 2, "UNKNOWN_LEADER_EPOCH"),
+        ("B", 2, 2, "NOT_LEADER_OR_FOLLOWER"),
+        ("C", 2, 2, "NOT_LEADER_OR_FOLLOWER"),
+    ]
+
+
+def test_only_a_running_leader_gives_a_prediction():
+    steps = "write(leader=A)", "lose_power(replica=A, kept=1)", "fence(replica=B)", "fence_leader(replica=A)"
+    moves = plan_for(walk(LAST_STANDING, *steps), "4.3", {}).moves
+    assert [surviving_records(move.state) for move in moves] == [("m0",), None, None, None]
+
+
+def result_with(**observed):
+    plan = planned(ACKS_1)
+    predicted = view_of(plan.moves[-1].state)
+    seen = replace(predicted, **observed)
+    step = StepResult(plan.moves[-1].text, predicted, seen, differences(predicted, seen))
+    return LabResult(plan.name, plan.settings, 2, (step,), Records(("m0",), ()), Records(("m0",), ()), ())
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"leader": None},
+        {"leader_epoch": 2},
+        {"isr": ()},
+        {"elr": ()},
+        {"acknowledged": ()},
+        {"logs": {"A": (), "B": ()}},
+    ],
+)
+def test_each_observed_field_can_fail_a_run(change):
+    result = result_with(**change)
+    document = json.loads(json.dumps(lab_document(result)))
+    assert (document["passed"], document["first_difference"]) == (False, 1)
+    assert document["steps"][0]["differences"] == list(change)
+    assert text_of(lab_lines(result, None, 80)).count(" !\n") == 1
+
+
+def test_the_ending_can_fail_a_run():
+    result = result_with()
+    assert result.passed
+    assert not replace(result, observed=Records(("m0",), ("m0",))).passed
+    assert not replace(result, observed=Records(("m0", "m1"), ())).passed
+    assert not replace(result, queries=(EpochQuery("B", 1, 0, (0, 0), (0, 1)),)).passed
+
+
+def test_a_control_run_passes_only_without_loss():
+    result = result_with(leader=None)
+    control = replace(result, settings=replace(result.settings, controls={"acks": "all"}))
+    assert not control.passed
+    assert replace(control, observed=Records(("m0",), ("m0",))).passed
