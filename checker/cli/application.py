@@ -52,6 +52,7 @@ GROUPS = {
     },
     "Work with real Kafka": {
         "disk": "Inspect stopped brokers' logs for divergence and data loss.",
+        "lab": "Run a counterexample on a temporary Kafka cluster.",
         "conform": "Compare Kafka's own classes with the model.",
     },
 }

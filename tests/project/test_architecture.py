@@ -46,6 +46,7 @@ LAYER_OF = {room: number for number, layer in enumerate(LAYERS) for room in laye
 DOORS: dict[str, tuple[str, ...]] = {
     "click": ("checker.cli.*",),
     "javaproperties": ("checker.brokers.configuration",),
+    "kafka": ("checker.brokers.lab.wire",),
     "jinja2": ("checker.export.template",),
     "crc32c": ("checker.brokers.disk.checksums",),
     "llvmlite": ("checker.compile.*", "checker.explore.core.numba_frontend", "checker.explore.core.intrinsics"),
