@@ -86,7 +86,7 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
     """The file as Python, with nothing in it run. Raises `ModelError`, with the line, for what it may not import or
     call, and for what would do nothing."""
     tree = _tree(path, kind, content(path, kind) if text is None else text)
-    tree = ast.fix_missing_locations(_CurrentImports(path).visit(tree))
+    ast.fix_missing_locations(_CurrentImports(path).visit(tree))
     own_names = _defined_names(tree)
     for node in ast.walk(tree):
         _want_harmless(path, kind, node)
