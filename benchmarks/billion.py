@@ -95,7 +95,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--folder", type=Path, required=True, metavar="DIR")
     parser.add_argument("--bounds", default="3,2,5,5", help="replicas, log size, records, epochs (default: 3,2,5,5)")
-    parser.add_argument("--symmetry", action="store_true", help="search orbits instead of states")
+    parser.add_argument("--symmetry", action="store_true", help="search with symmetry reduction")
     parser.add_argument("--memory-limit", help="half of what there is, if nothing is said")
     arguments = parser.parse_args()
     base = [sys.executable, "-m", "tidegauge.checker.cli", "check", "published/kip-320"]

@@ -89,7 +89,7 @@ def asked(search: Search, promise: ProgressPromise) -> float:
     findings.outcome(promise)
     again = Findings(findings.search, findings.cache)
     seconds, outcome = timed(lambda: again.outcome(promise))
-    assert outcome.verdict is Verdict.HOLDS, f"{promise.name} is broken, so that the time means little"
+    assert outcome.verdict is Verdict.HOLDS, f"{promise.name} is violated, so the timing is not representative"
     return seconds
 
 

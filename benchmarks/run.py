@@ -95,7 +95,7 @@ def commands(bounds: Bounds, symmetry: str, distinct: int, repeat: int) -> dict[
 
 
 def show_searches(rows: Sequence[Searches]) -> None:
-    title("The search alone: distinct states (or orbits) a second of processor time, in millions, best and median")
+    title("Search only: millions of stored states per CPU second, best and median")
     line("bounds   sym.", "states", "tidegauge", "Rumur", "times as fast", f"wanted: {TIMES_THE_PEERS_RATE}")
     for row in rows:
         ours = _rates([(each.distinct, each.search) for each in row.ours])

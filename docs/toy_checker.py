@@ -1,11 +1,11 @@
 """A complete model checker in a hundred lines: read this first.
 
-It walks every state of a protocol, level by level, and tells the shortest story in which a promise is broken:
+It visits every state of a protocol breadth-first and prints a shortest counterexample for each invariant:
 
     python docs/toy_checker.py
 
 Whatever tidegauge does beyond this, it does to be faster (states packed into machine words, steps compiled to machine
-code), to visit less (symmetry, once it is proved) or to be read more easily. The answers are the same.
+code), to visit less (symmetry, once it is proved) or to be read more easily. The results are the same.
 """
 
 from __future__ import annotations
@@ -34,20 +34,20 @@ class Result:
 
 
 def explore(protocol: Protocol) -> Result:
-    """Breadth-first search to the end. The first state found to break a promise is one of the nearest that do."""
+    """Breadth-first search to the end. The first state found to violate an invariant is one of the nearest that do."""
     parents: Parents = dict.fromkeys(protocol.initial)
     broken: dict[str, State] = {}
     level, depth = list(protocol.initial), 0
     while level:
         depth += 1
         for state in level:
-            for name in promises_broken(protocol, state):
+            for name in violated_invariants(protocol, state):
                 broken.setdefault(name, state)
         level = list(next_level(protocol, level, parents))
     return Result(len(parents), depth, broken, parents)
 
 
-def promises_broken(protocol: Protocol, state: State) -> Iterator[str]:
+def violated_invariants(protocol: Protocol, state: State) -> Iterator[str]:
     """The invariants that are false in a state."""
     for invariant in protocol.invariants:
         if not evaluate(invariant.expr, state):
@@ -55,7 +55,7 @@ def promises_broken(protocol: Protocol, state: State) -> Iterator[str]:
 
 
 def next_level(protocol: Protocol, level: list[State], parents: Parents) -> Iterator[State]:
-    """The states one step further on that nobody has seen yet."""
+    """The unvisited successors of a level."""
     for state in level:
         for step, after in successors(protocol, state):
             if after not in parents:
@@ -73,7 +73,7 @@ def path_to(state: State, parents: Parents) -> list[tuple[Step, State, State]]:
     return path[::-1]
 
 
-def story(protocol: Protocol, name: str, result: Result) -> Iterator[str]:
+def counterexample(protocol: Protocol, name: str, result: Result) -> Iterator[str]:
     """The shortest counterexample of one invariant, a line a step, and the state in which it ends."""
     state = result.broken[name]
     path = path_to(state, result.parents)
@@ -91,7 +91,7 @@ def report(protocol: Protocol) -> Iterator[str]:
     yield f"{result.distinct} states, {result.depth} levels."
     for name in protocol.invariant_names:
         if name in result.broken:
-            yield from story(protocol, name, result)
+            yield from counterexample(protocol, name, result)
         else:
             yield f"{name} holds."
 

@@ -91,7 +91,9 @@ class _Text:
             with warnings.catch_warnings(action="ignore"):  # Python has its own about what is refused here or harmless
                 compute = self._compiled()
         except RecursionError:
-            self._refuse(1, "this is nested too deeply", instead="Write it in a function of a file of your own")
+            self._refuse(
+                1, "this is nested too deeply", instead="Move it into a function in a file named by own_invariants"
+            )
 
         def the_condition(state: Any) -> Any:
             result = compute(state)
@@ -140,7 +142,7 @@ class _Text:
             column = error.offset or len(self.text) + 1
             is_assigned = self.text[column - 1 : column] == "="
             instead = "Write == to compare" if is_assigned else "" if self.text else "Write a condition of the state"
-            self._refuse(column, f"this is no expression of Python: {error.msg}", instead=instead)
+            self._refuse(column, f"this is not a Python expression: {error.msg}", instead=instead)
         except (ValueError, RecursionError, MemoryError):  # NUL bytes, or nested far too deep
             self._refuse(1, "this cannot be parsed as Python")
 
@@ -169,18 +171,18 @@ class _Text:
             case ast.BoolOp(op=operator, values=values):
                 word, sign = ("and", "&") if isinstance(operator, ast.And) else ("or", "|")
                 instead = f"Write {f' {sign} '.join(map(_in_parentheses, values))}"
-                self._refuse_node(node, f"`{word}` cannot look at every state at once", instead)
+                self._refuse_node(node, f"`{word}` does not work on symbolic values", instead)
             case ast.UnaryOp(op=ast.Not(), operand=operand):
                 instead = f"Write ~{_in_parentheses(operand)}"
-                self._refuse_node(node, "`not` cannot look at every state at once", instead)
+                self._refuse_node(node, "`not` does not work on symbolic values", instead)
             case ast.IfExp(test=test, body=then, orelse=otherwise):
                 instead = f"Write where({', '.join(map(ast.unparse, (test, then, otherwise)))})"
-                self._refuse_node(node, "`if` cannot look at every state at once", instead)
+                self._refuse_node(node, "`if` does not work on symbolic values", instead)
             case ast.Compare(left=left, ops=[_, _, *_], comparators=others):
                 pairs = zip((left, *others), node.ops, others, strict=False)
                 parts = [ast.unparse(ast.Compare(one, [relation], [other])) for one, relation, other in pairs]
                 instead = f"Write {' & '.join(f'({part})' for part in parts)}"
-                self._refuse_node(node, "a chain of comparisons cannot look at every state at once", instead)
+                self._refuse_node(node, "a chained comparison does not work on symbolic values", instead)
             case _:
                 pass
 
@@ -188,8 +190,8 @@ class _Text:
         match node:
             case ast.Name(id=name) if name not in self.scope and name not in bound and name != STATE:
                 if name in (*_OF_RUNS, *(promise.name for promise in self.protocol.progress)):
-                    instead = "Promise it in the protocol, marked with @progress"
-                    self._refuse_node(node, f"{name} speaks of whole runs, and this asks about single states", instead)
+                    instead = "Declare it in the protocol with @progress"
+                    self._refuse_node(node, f"{name} is a temporal operator, but a query is a state predicate", instead)
                 is_variable = name in self.protocol.variables
                 known = [STATE, "True", "False", *self.scope]
                 instead = f"Write {STATE}.{name}" if is_variable else nearest(name, known)
@@ -202,7 +204,7 @@ class _Text:
                 sign, instead = _ENDLESS[type(operator)]
                 self._refuse_node(node, f"the language has no {sign}", instead)
             case _ if not isinstance(node, _ALLOWED):
-                what = f"{ast.unparse(node)} cannot stand in a condition"
+                what = f"{ast.unparse(node)} is not allowed in a query"
                 self._refuse_node(node, what, "Write it with comparisons, &, |, ~, exists(...) and for_all(...)")
 
     @cached_property

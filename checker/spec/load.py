@@ -107,7 +107,7 @@ def _want_in_place(top: Table, vocabulary: Vocabulary) -> None:
     """Refuse a name that belongs into another of the lists."""
     lists = {
         INVARIANTS: ("invariant", vocabulary.invariants),
-        PROGRESS: ("promise of progress", vocabulary.progress),
+        PROGRESS: ("liveness property", vocabulary.progress),
         "reachable": ("witness", vocabulary.witnesses),
         "never_enabled": ("action", tuple(vocabulary.actions)),
     }
@@ -123,7 +123,7 @@ def _promises(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
     """What a spec has checked: the invariants that it lists, what it lists of progress, and that there is no deadlock,
     if it asks for that."""
     no_deadlock = (NO_DEADLOCK,) if top.flag(DEADLOCK) else ()
-    progress = top.names(PROGRESS, vocabulary.progress, "promise of progress", [])
+    progress = top.names(PROGRESS, vocabulary.progress, "liveness property", [])
     invariants = top.names(INVARIANTS, vocabulary.invariants, "invariant", [] if progress or no_deadlock else None)
     return tuple(dict.fromkeys((*invariants, *no_deadlock, *progress, *_expected_beyond_base(top, vocabulary))))
 
@@ -204,12 +204,12 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
         _want_same_variant(document, known.spec)
     source = _protocol_source_of(document, spec, known)
     if known.policy is not None and source.policy is None:
-        what = "the trace is of a model without a truncation policy of somebody's own"
+        what = "the trace does not use a custom truncation policy"
         raise UsageError(what, instead="Leave out --policy")
     promises = user_invariants_of(document, _invariants_file(document, spec, known), source)
     bounds = document.get("bounds")
     if not isinstance(bounds, dict):
-        raise TraceError("bounds is no table of names and values")
+        raise TraceError("bounds must be a table of names and values")
     top = Table(Document(name), (), dict(document))
     begun, queries = _begun(source.with_bounds(bounds, name), top), queries_of(document)
     blank = Spec(name, begun, promises, queries=queries, document=top.document)
@@ -223,8 +223,8 @@ def _want_same_variant(document: Mapping[str, Any], spec: Spec) -> None:
     """A spec may have been renamed or changed since; of another variant it tells nothing of the trace."""
     variant, known = document.get(VARIANT), spec.model_document().get(VARIANT)
     if None not in (variant, known) and variant != known:
-        what = f"the trace is of the variant {variant}, and the spec named beside it of {known}"
-        raise TraceError(what, instead="Name the spec that it is of")
+        what = f"the trace is of the variant {variant}, but --spec is of {known}"
+        raise TraceError(what, instead="Pass the spec that produced the trace")
 
 
 def _invariants_file(document: Mapping[str, Any], spec: Spec | None, known: Known) -> UserInvariants | None:
@@ -244,5 +244,5 @@ def _protocol_source_of(document: Mapping[str, Any], spec: Spec | None, known: K
         return user_source_of(document, spec.protocol_source if spec else None)
     if spec is not None and PROTOCOL in spec.model_document():
         what = f"the trace is of the Kafka protocol, and {spec.name} of another"
-        raise TraceError(what, instead="Name the spec that it is of")
+        raise TraceError(what, instead="Pass the spec that produced the trace")
     return kafka_source_of(document, spec.protocol_source.code if spec else (), known.policy)

@@ -83,9 +83,9 @@ def vocabulary_of(protocol: Protocol) -> Vocabulary:
 def unknown_code(what: str, name: str, further: str = "") -> TraceError:
     """The error for a trace of code that no spec was named for."""
     return TraceError(
-        f"the trace is of {what} of somebody's own, {shown(name)}",
-        why="That is code, and a trace alone has no code run",
-        instead=f"Name the spec that it is of: --spec path/to/spec.toml{further}",
+        f"the trace needs {what} from your code, {shown(name)}",
+        why="A trace never loads code by itself",
+        instead=f"Pass --spec path/to/spec.toml{further}",
     )
 
 
@@ -172,7 +172,7 @@ def require_use_for(bounds: Iterable[str], source: ProtocolSource, owner: str) -
     unused = [option_of(name) for name in bounds if name not in used]
     if unused:
         raise UsageError(
-            f"{owner} has no use for {' and '.join(unused)}",
-            why="Its rules do not look at that bound",
-            instead=f"What it has: {', '.join(map(option_of, used))}",
+            f"{owner} does not use {' and '.join(unused)}",
+            why="None of its rules depends on that bound",
+            instead=f"Its bounds are {', '.join(map(option_of, used))}",
         )

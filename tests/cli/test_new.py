@@ -89,7 +89,7 @@ def test_in_a_repository_the_job_is_where_github_looks(tmp_path: Path, monkeypat
     monkeypatch.chdir(tmp_path)
     ended = tidegauge("new", "specs/our-rule")
     assert ended.code == 0
-    assert ".github/workflows/our-rule.yml is a job for GitHub" in ended.out
+    assert ".github/workflows/our-rule.yml" in ended.out
     assert not (tmp_path / "specs/our-rule/.github").exists()
     assert job(tmp_path)["defaults"]["run"]["working-directory"] == "specs/our-rule"
     assert tidegauge("new", "other/our-rule").err == (

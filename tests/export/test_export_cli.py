@@ -166,7 +166,7 @@ def test_the_graph_has_as_many_states_and_steps_as_the_check_finds() -> None:
         (("graph", "published/kip-320", "-o", "x.dot"), "more than 5,000 states at these bounds"),
         ((*SPACE, "-o", "x.dot", "--max-size", "9"), "Choose smaller bounds, or allow more with --max-size"),
         ((*SPACE, "-o", "x.svg"), "add --format"),
-        ((*SPACE, "-o", "x.dot", "--crashes", "1"), "has no use for --crashes"),
+        ((*SPACE, "-o", "x.dot", "--crashes", "1"), "does not use --crashes"),
     ],
 )
 def test_a_graph_that_cannot_be_written_is_refused(arguments: tuple[str, ...], told: str) -> None:

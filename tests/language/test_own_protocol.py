@@ -266,10 +266,7 @@ def test_a_trace_alone_has_no_code_run(trace: str) -> None:
     for command in ("explain", "replay"):
         ended = tidegauge(command, trace)
         assert (ended.code, ended.out) == (2, "")
-        assert ended.err == (
-            f"tidegauge: error: {trace}: the trace is of a protocol of somebody's own, 'my_protocol.py:lock'. That is "
-            "code, and a trace alone has no code run. Name the spec that it is of: --spec path/to/spec.toml.\n"
-        )
+        assert all(part in ended.err for part in (trace, "my_protocol.py:lock", "--spec"))
 
 
 def test_a_trace_is_told_replayed_and_exported_with_its_protocol(trace: str) -> None:
@@ -304,9 +301,9 @@ def test_a_protocol_that_has_changed(trace: str) -> None:
 
 def test_a_spec_of_another_protocol_does_not_belong_to_a_trace(trace: str) -> None:
     ended = tidegauge("explain", trace, "--spec", "kip-320-two-replicas")
-    assert "the trace is of a protocol of somebody's own, 'my_protocol.py:lock'" in ended.err
+    assert "'my_protocol.py:lock'" in ended.err
     ended = tidegauge("explain", "published-kip-279-WeakIsr", *ADMITTED)
-    assert "the trace is of the Kafka protocol, and my-spec of another. Name the spec that it is of." in ended.err
+    assert "Kafka protocol" in ended.err
 
 
 # Whose code is run

@@ -184,4 +184,4 @@ def test_a_name_in_the_wrong_list_is_told_its_place(spec: Path) -> None:
 def test_runs_are_not_asked_for_on_the_command_line(text: str) -> None:
     ended = tidegauge("check", "lift.toml", "--never", text)
     assert ended.code == 2
-    assert "speaks of whole runs, and this asks about single states" in " ".join(ended.err.split())
+    assert "temporal operator" in " ".join(ended.err.split())

@@ -41,7 +41,7 @@ def disk_spec(diagnosis: Diagnosis) -> str:
     """The text of the spec. Raises `UsageError` for a partition of which too little is known."""
     partition, rules = diagnosis.partition, diagnosis.rules
     if partition is None:
-        raise _too_little(diagnosis, "it could not be judged", "Run without --spec to see why")
+        raise _too_little(diagnosis, "it could not be analysed", "Run without --spec to see why")
     if rules is None:
         raise _too_little(diagnosis, "its metadata is missing", "Add the controllers' directories")
     now = diagnosis.history[-1].registration

@@ -72,7 +72,7 @@ class Batch(NamedTuple):
 class Ending(enum.Enum):
     """Why no whole batch stands where the next one should."""
 
-    CUT_OFF = "a batch that is cut off"
+    CUT_OFF = "an incomplete batch"
     ZEROS = "zeros"
     OLD_FORMAT = "a batch in a format from before 0.11, which has no epochs"
     NONSENSE = "bytes that are no batch"

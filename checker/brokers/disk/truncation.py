@@ -84,7 +84,7 @@ def cut(policy: Policy, follower: Side, leader: Side) -> int:
     raise ModelError(
         "the truncation policy never comes to an end that the leader serves",
         where=definition(policy.cut),
-        instead="Cut where the leader's answer says, so that its epoch and offset agree with the follower's",
+        instead="Truncate to an offset from the leader's response or from the follower's own log",
     )
 
 
@@ -130,7 +130,7 @@ def _rank(policy: Policy, found: Cut, log_end: int) -> int:
     rank, rest = divmod(_value(found.offset), _APART)
     if rest or not 0 <= rank <= log_end:
         raise ModelError(
-            "the truncation policy cuts at an offset that is neither the leader's answer nor one of the follower's own",
+            "the policy truncates to an offset that comes from neither the leader's response nor the follower",
             where=definition(policy.cut),
             instead="Choose among the offsets that it is given, up to log_end; real logs are compared by their order",
         )

@@ -79,7 +79,10 @@ def _defined_in(module: str) -> Iterator[str]:
 
 
 _POLICY: Final = Kind(
-    "truncation policy", "A policy is one file that computes where to cut", _importable, (*_OURS, f"{_POLICIES}.*")
+    "truncation policy",
+    "A policy is a single file that computes a truncation offset",
+    _importable,
+    (*_OURS, f"{_POLICIES}.*"),
 )
 
 
