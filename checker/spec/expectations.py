@@ -53,7 +53,9 @@ def expectations(top: Table, checked: Sequence[str], known: Sequence[str]) -> di
         return {}
     if not table.values:
         raise table.error(
-            "[expect] is empty", why="A spec that expects nothing cannot fail", instead="Fill it or drop it"
+            "[expect] is empty",
+            why="A spec that expects nothing cannot fail",
+            instead="Add an expectation or remove the table",
         )
     names = [name for name in table.values if name != COUNTS]
     for name in names:
@@ -72,7 +74,7 @@ def _expectation(table: Table, name: str) -> Expectation:
     if type(steps) is int and steps > 0:
         return Expectation(steps)
     given = shown(value) if steps is None else f"violated in {shown(steps)} steps"
-    instead = f'Write "{HOLDS}", or {{ {VIOLATED} = n }} if the shortest violation has n steps (at least 1)'
+    instead = f'Write "{HOLDS}", or {{ {VIOLATED} = n }} if the shortest counterexample has n steps (at least 1)'
     raise table.error(f"the expectation of {name} is {given}", name, instead=instead)
 
 
@@ -84,7 +86,7 @@ def expected_counts(top: Table) -> ExpectedCounts | None:
         return None
     table.want_only(LEAST_COUNT)
     if not table.values:
-        raise table.error("[expect.counts] is empty", instead=f"Give some of {', '.join(LEAST_COUNT)}, or drop it")
+        raise table.error("[expect.counts] is empty", instead=f"Give some of {', '.join(LEAST_COUNT)}, or remove it")
     return ExpectedCounts(**{name: table.count(name, least) for name, least in LEAST_COUNT.items()})
 
 
@@ -96,5 +98,5 @@ def wants_exact_counts(top: Table) -> bool:
     table.want_only([COUNTS])
     if table.values.get(COUNTS, EXACT) != EXACT:
         what = f"{COUNTS} is {shown(table.values[COUNTS])}"
-        raise table.error(what, COUNTS, instead=f'Write {COUNTS} = "{EXACT}", or drop it')
+        raise table.error(what, COUNTS, instead=f'Write {COUNTS} = "{EXACT}", or remove it')
     return COUNTS in table.values

@@ -37,7 +37,7 @@ class Estimate:
         return beyond_limits(
             (
                 (self.replicas, MOST_INDIVIDUALS, "replicas"),
-                (self.bits, most_bits(), "bits a state"),
+                (self.bits, most_bits(), "bits per state"),
                 (self.steps, STEP_LIMIT, "steps"),
             )
         )

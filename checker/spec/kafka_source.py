@@ -164,7 +164,7 @@ class KafkaSource:
             with blaming(table.place(name)):
                 size = replace(size, **{name: table.bound(name)})
         for name in _useless(size, self.rules):
-            raise table.error(f"the rules of this spec do not look at the bound {name}", name, instead="Take it out")
+            raise table.error(f"this spec does not use the bound {name}", name, instead="Remove it")
         return replace(self, size=size)
 
     def with_initial(self, table: Table) -> KafkaSource:
@@ -270,10 +270,10 @@ def kafka_source_of(document: Mapping[str, Any], code: Sequence[Path], policy: P
     needs, `UsageError` for names that today's model lacks."""
     name = document.get(VARIANT)
     if not isinstance(name, str):
-        raise TraceError("spec and variant are not both names")
+        raise TraceError("spec and variant must be strings")
     features = document.get(FEATURES)
     if not isinstance(features, dict):
-        raise TraceError("features is no table of names and values")
+        raise TraceError("features must be a JSON object")
     blank = KafkaSource(name, named_variant(name), mechanisms=user_mechanisms_of(document, code))
     return blank.with_features(_with_files(features, code, policy))
 
@@ -285,13 +285,11 @@ def _with_files(features: dict[str, str], code: Sequence[Path], policy: Path | N
         if feature == TRUNCATION and _is_own(rule):
             file = policy or file_among(code, rule)
             if file is None:
-                raise unknown_code(
-                    "a model with a truncation policy", rule, ", or the file: --policy path/to/policy.py"
-                )
+                raise unknown_code("a custom truncation policy", rule, ", or the file: --policy path/to/policy.py")
             given[feature] = str(file)
         elif _is_own(rule):
             file, function = file_among(code, user_file(rule)), rule.rpartition(":")[2]
             if file is None:
-                raise unknown_code("a model with a rule", rule)
+                raise unknown_code("a custom rule", rule)
             given[feature] = f"{file}:{function}"
     return given

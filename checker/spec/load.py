@@ -116,7 +116,7 @@ def _want_in_place(top: Table, vocabulary: Vocabulary) -> None:
         for place, name in enumerate(values if isinstance(values, list) else ()):
             belongs = next((other for other, (_, names) in lists.items() if name in names), key)
             if name not in known and belongs != key:
-                raise top.error(f"there is no {kind} {name!r}", key, place, instead=f"Name it under {belongs}")
+                raise top.error(f"there is no {kind} {name!r}", key, place, instead=f"List it under {belongs}")
 
 
 def _promises(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
@@ -198,7 +198,7 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     """
     name = document.get("spec")
     if not isinstance(name, str):
-        raise TraceError("spec and variant are not both names")
+        raise TraceError("spec and variant must be strings")
     spec = load_spec(name) if known.spec is None and name in shipped_specs() else known.spec
     if known.spec is not None:
         _want_same_variant(document, known.spec)
@@ -223,7 +223,7 @@ def _want_same_variant(document: Mapping[str, Any], spec: Spec) -> None:
     """A spec may have been renamed or changed since; of another variant it tells nothing of the trace."""
     variant, known = document.get(VARIANT), spec.model_document().get(VARIANT)
     if None not in (variant, known) and variant != known:
-        what = f"the trace is of the variant {variant}, but --spec is of {known}"
+        what = f"the trace uses the variant {variant}, but the spec uses {known}"
         raise TraceError(what, instead="Pass the spec that produced the trace")
 
 
@@ -238,11 +238,11 @@ def _invariants_file(document: Mapping[str, Any], spec: Spec | None, known: Know
 def _protocol_source_of(document: Mapping[str, Any], spec: Spec | None, known: Known) -> ProtocolSource:
     if known.protocol is not None:
         if PROTOCOL not in document:
-            raise UsageError("the trace is of the Kafka protocol", instead="Leave out --protocol")
+            raise UsageError("the trace uses the Kafka protocol", instead="Leave out --protocol")
         return user_source_of(document, named_source(known.protocol))
     if PROTOCOL in document:
         return user_source_of(document, spec.protocol_source if spec else None)
     if spec is not None and PROTOCOL in spec.model_document():
-        what = f"the trace is of the Kafka protocol, and {spec.name} of another"
+        what = f"the trace uses the Kafka protocol, but {spec.name} uses a custom one"
         raise TraceError(what, instead="Pass the spec that produced the trace")
     return kafka_source_of(document, spec.protocol_source.code if spec else (), known.policy)

@@ -72,7 +72,7 @@ def queries_of(document: Mapping[str, Any]) -> tuple[Query, ...]:
     """The query that a stored trace answers, if it does. Raises `TraceError`."""
     text = document.get(QUERY)
     if text is not None and not isinstance(text, str):
-        raise TraceError(f"{QUERY} is no text")
+        raise TraceError(f"{QUERY} must be a string")
     return () if text is None else (Query(REACH if "witness" in document else NEVER, text),)
 
 

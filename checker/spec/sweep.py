@@ -22,7 +22,7 @@ def swept_bounds(top: Table, source: ProtocolSource, name: str) -> dict[str, tup
     if table is None:
         return {}
     if not table.values:
-        raise table.error("[sweep] is empty", instead="Give a bound several values: epochs = [2, 3], or drop it")
+        raise table.error("[sweep] is empty", instead="Give a bound several values: epochs = [2, 3], or remove it")
     return {bound: _values(table, bound, source, name) for bound in table.values}
 
 
@@ -32,7 +32,7 @@ def _values(table: Table, bound: str, source: ProtocolSource, name: str) -> tupl
         raise table.error(f"{bound} is {shown(values)}", bound, instead=f"Give a list of numbers: {bound} = [2, 3]")
     for index, value in enumerate(values):
         if value in values[:index]:
-            raise table.error(f"{bound} has {shown(value)} twice", bound, index, instead="Take one of the two out")
+            raise table.error(f"{bound} has {shown(value)} twice", bound, index, instead="Remove the duplicate")
         with blaming(table.place(bound, index)):
             source.with_bounds({bound: value}, name)
     return tuple(values)

@@ -164,7 +164,7 @@ def test_mistakes_are_told_with_their_line(mistake: str, snapshot: SnapshotAsser
     ("old", "new", "expected"),
     [
         ("mine.py", "mine.toml", "my-spec.toml:3: own_invariants is 'mine.toml'. Name a Python file."),
-        ("mine.py", "../mine.py", "my-spec.toml:3: own_invariants leads out of the spec's folder: '../mine.py'. "),
+        ("mine.py", "../mine.py", "my-spec.toml:3: own_invariants points outside the spec's folder: '../mine.py'. "),
         ("mine.py", "other.py", "my-spec.toml:3: there is no file 'other.py' beside this spec."),
         (
             '"OneLeader"]',

@@ -142,8 +142,8 @@ def test_expectations_quick_bounds_and_an_extending_spec() -> None:
     ("old", "new", "expected"),
     [
         ("my_protocol.py:lock", "my_protocol.py", 'my-spec.toml:2: protocol is \'my_protocol.py\'. Write "my_pro'),
-        ("my_protocol.py:lock", "../my_protocol.py:lock", "my-spec.toml:2: protocol leads out of the spec's folder: "),
-        ("my_protocol.py:lock", "/my_protocol.py:lock", "my-spec.toml:2: protocol leads out of the spec's folder: "),
+        ("my_protocol.py:lock", "../my_protocol.py:lock", "my-spec.toml:2: protocol points outside the spec's folder: "),
+        ("my_protocol.py:lock", "/my_protocol.py:lock", "my-spec.toml:2: protocol points outside the spec's folder: "),
         ("my_protocol.py:lock", "sub/../my_protocol.py:lock", "my-spec.toml:2: protocol leads out of the spec's "),
         ("my_protocol.py:lock", "mine.py:lock", "my-spec.toml:2: there is no file 'mine.py' beside this spec."),
         ("clients = 2", "client = 2", "my-spec.toml:6: [bounds] has no key 'client'. Did you mean 'clients'?"),
@@ -152,7 +152,7 @@ def test_expectations_quick_bounds_and_an_extending_spec() -> None:
         ("clients = 2", "clients = 9", "my-spec.toml:5: lock (clients 9, breaks 0) is too large to be checked exh"),
         ("OneInside", "OneOutside", "my-spec.toml:3: there is no invariant 'OneOutside'. Did you mean 'OneInside'?"),
         ("[bounds]", 'variant = "published/kip-320"\n[bounds]', "my-spec.toml:5: a spec with a protocol of its own h"),
-        ("[bounds]", "[features]\n[bounds]", "my-spec.toml:5: a spec with a protocol of its own has features as well"),
+        ("[bounds]", "[features]\n[bounds]", "my-spec.toml:5: a spec with a custom protocol"),
     ],
 )  # fmt: skip
 def test_mistakes_in_the_spec(old: str, new: str, expected: str) -> None:

@@ -186,7 +186,7 @@ def test_expectations_are_inherited_for_the_same_model_only() -> None:
     base = load_spec("kip-279")
     retold = load_spec(written('extends = "kip-279"\ntitle = "retold"\nbounds.epochs = 3\n'))
     assert (retold.expect, retold.counts) == (base.expect, base.counts)
-    assert str(retold.place_of("WeakIsr")).endswith("kip-279.toml:21")
+    assert retold.place_of("WeakIsr") == base.place_of("WeakIsr")
     assert load_spec("kip-966-repaired").notes
     told = load_spec(written('extends = "brokers/kip-966-repaired"\ntitle = "retold"\n'))
     assert (told.title, told.notes) == ("retold", "")  # notes are about the rules of one spec

@@ -206,7 +206,7 @@ def test_bounds_of_the_kafka_protocol() -> None:
         ("[0, 1]", "1", "my-spec.toml:10: spare is 1. Give a list of numbers: spare = [2, 3]."),
         ("[0, 1]", "[]", "my-spec.toml:10: spare is a list. Give a list of numbers: spare = [2, 3]."),
         ("[0, 1]", '[0, "1"]', "my-spec.toml:10: the bound spare is '1'. Give a whole number."),
-        ("[0, 1]", "[0, 0]", "my-spec.toml:10: spare has 0 twice. Take one of the two out."),
+        ("[0, 1]", "[0, 0]", "my-spec.toml:10: spare has 0 twice. Remove the duplicate."),
         ("[0, 1]", "[0, -1]", "my-spec.toml:10: the bound spare is -1. Give a number from 0 to 1000."),
         ("spare = [", "spares = [", "my-spec.toml:10: my-spec has no bound 'spares'. Did you mean 'spare'?"),
     ],
