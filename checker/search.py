@@ -307,7 +307,7 @@ def states_folder(options: Options) -> Path | None:
     return next((folder for folder in places.values() if folder is not None), None)
 
 
-def _identity(protocol: Protocol, certificate: SymmetryCertificate | None) -> Mapping[str, str]:
+def _identity(protocol: Protocol, certificate: SymmetryCertificate | ReductionCertificate | None) -> Mapping[str, str]:
     """What a checkpoint depends on."""
     from tidegauge.checker.compile.packing import Packing
     from tidegauge.checker.explore.disk.marks import FORMAT

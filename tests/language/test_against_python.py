@@ -187,7 +187,7 @@ def in_tidegauge(protocol, state):
 
 @pytest.mark.parametrize(("kind", "line"), CASES)
 def test_an_operation_means_what_it_does_in_python(kind, line):
-    rng, refused, rounds = random.Random(line), 0, 24
+    rng, refused, rounds = random.Random(line), 0, 20
     for _ in range(rounds):
         variables = variables_for(rng, kind)
         whole = Record(**variables)

@@ -18,9 +18,6 @@ class Store(Protocol):
     """Distinct states, numbered in the order in which a single thread would find them. That order makes counts and
     counterexamples the same for every implementation."""
 
-    predicates: int
-    faulty_step: int
-
     # Searching
 
     def advance(self, end: int) -> Yielded:
@@ -33,7 +30,15 @@ class Store(Protocol):
     def cursor(self) -> int:
         """The number of the next state to expand."""
 
+    @property
+    def faulty_step(self) -> int:
+        """After FAULT: the step that leaves a domain in the state at the cursor."""
+
     # Results
+
+    @property
+    def predicates(self) -> int:
+        """The number of invariants and witnesses."""
 
     def __len__(self) -> int:
         """The number of states found."""
