@@ -56,7 +56,8 @@ def checked(elsewhere):  # noqa: ARG001
 )
 def test_replay_claims_only_what_it_knows(edits, code):
     for old, new in edits:
-        Path("p.py").write_text(Path("p.py").read_text().replace(old, new))
+        for path in Path().glob("*.py"):
+            path.write_text(path.read_text().replace(old, new))
     ended = tidegauge("replay", "s-Early.json", "--protocol", "p.py:make", "--invariants", "i.py")
     assert ended.code == code, ended
     assert ("no longer a counterexample" in ended.unwrapped) == (code == 1)
