@@ -98,7 +98,7 @@ _FIRST_RELEASE: Final = {
     "checker.data": "checker.spec.shipped",
     "checker.diff": "checker.analysis.diff",
     "checker.equivalents": "checker.analysis.equivalents",
-    "checker.estimate": "checker.spec.kafka_size",
+    "checker.estimate": "checker.spec.kafka_size checker.spec.protocol_source",
     "checker.explore.front_end": "checker.explore.numba_frontend",
     "checker.export.frames": "checker.trace.frames",
     "checker.export.lines": "checker.export.jsonl",
@@ -137,7 +137,7 @@ _FIRST_RELEASE: Final = {
     "model.language.composites": "model.language model.language.containers model.language.shapes",
     "model.language.places": "model.language.source_location",
     "model.language.show": "model.language.lanes",
-    "model.language.staging": "model.language",
+    "model.language.staging": "model.language model.language.draft",
     "model.own_file": "model.user_code",
 }
 

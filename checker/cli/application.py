@@ -206,7 +206,8 @@ def _usage(error: click.ClickException) -> int:
 
 def _mistake(error: TidegaugeError) -> int:
     if isinstance(error, UsageError) and error.command:
-        return _told(f"error: {error}\nWith the features that it needs:\n  {error.command}", error.exit_code)
+        _told(f"error: {error}", error.exit_code)
+        return _shown(f"With the features that it needs:\n  {one_line(error.command)}", error.exit_code)
     return _internal(str(error)) if isinstance(error, InternalError) else _told(f"error: {error}", error.exit_code)
 
 

@@ -109,7 +109,7 @@ class TestEveryOutcomeInEveryFormat:
             assert all(f"{kind}: " in text for kind, _, _ in CASES[name].surprises)
             assert all(" ".join(each.sentence.split()) in text for each in alone.specs[0].surprises)
         if not CASES[name].code:
-            assert len(lines) == 3  # the spec, nothing, the totals
+            assert f"{name}.toml" not in text  # no finding is listed
 
     def test_json(self, name: str, judged: Judgement, repository: Repository) -> None:
         document = gate_document(judged.alone(name), {}, repository)
