@@ -51,6 +51,7 @@ GROUPS = {
         "mutate": "Mutate the model and report which specs catch it.",
     },
     "Work with real Kafka": {
+        "assess": "Find out from a cluster's settings whether it can lose data.",
         "disk": "Inspect stopped brokers' logs for divergence and data loss.",
         "lab": "Run a counterexample on a temporary Kafka cluster.",
         "conform": "Compare Kafka's own classes with the model.",

@@ -1,0 +1,157 @@
+"""Resolve each topic's settings as Kafka does, and group the topics whose settings are equal."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cache, partial
+from typing import Final
+
+from tidegauge.checker.brokers.assess.inputs import Inputs, Topic, Values
+from tidegauge.checker.brokers.assess.settings import (
+    ACKS,
+    DEFAULT_REPLICATION,
+    ELR,
+    FLUSH,
+    REPLICATION,
+    TOPIC_SETTINGS,
+    Durability,
+)
+from tidegauge.checker.brokers.configuration import (
+    MIN_ISR,
+    UNCLEAN_ELECTION,
+    Setting,
+    effective_min_isr,
+    node_names,
+    resolve,
+)
+from tidegauge.model.errors import UsageError, nearest
+from tidegauge.model.kafka.bounds import LARGEST_BOUND
+from tidegauge.model.kafka.releases import Release
+
+_DEFAULTS: Final = {REPLICATION: "1", MIN_ISR: "1", ACKS: "all", UNCLEAN_ELECTION: "false", FLUSH: "unlimited"}
+_ALIASES: Final = {DEFAULT_REPLICATION: REPLICATION, **dict.fromkeys(node_names(FLUSH), FLUSH)}
+
+
+@dataclass(slots=True)
+class Group:
+    """Topics with equal settings; none stands for a topic created with the defaults. `assumed` are the defaults of
+    Kafka that were used for any of them."""
+
+    settings: Durability
+    topics: list[str] = field(default_factory=list)
+    assumed: dict[str, str] = field(default_factory=dict)
+    notes: set[str] = field(default_factory=set)
+
+
+def overrides_of(texts: Iterable[str]) -> Values:
+    """The settings of `--set`. Raises `UsageError`, which never quotes a value."""
+    found: Values = {}
+    for text in texts:
+        given, equals, value = (part.strip() for part in text.partition("="))
+        if not equals:
+            raise UsageError("--set takes NAME=VALUE", instead=f"Write --set {MIN_ISR}=2")
+        name, known = _ALIASES.get(given, given), [*_DEFAULTS, ELR]
+        if name not in known:
+            raise UsageError(f"assess does not model the setting {given!r}", instead=nearest(given, known))
+        setting = Setting(name, value)
+        if _parsed(found.setdefault(name, setting)) != _parsed(setting):
+            raise UsageError(f"--set gives {name} two values", instead="Leave out one of them")
+    return found
+
+
+def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) -> list[Group]:
+    """The largest group first. Raises `UsageError` where the inputs disagree on a value that matters."""
+    defaults = {**_DEFAULTS, ELR: str(int(release.elr_by_default))}
+    inherited = cache(partial(_inherited, inputs))
+    groups: dict[Durability, Group] = {}
+    for name, topic in sorted(inputs.topics.items()) or [("", Topic())]:
+        found = {
+            key: overrides.get(key) or _stated(topic.descriptions, key) or inherited(key)
+            for key in (*TOPIC_SETTINGS, ACKS, ELR)
+        }
+        factors = [overrides[REPLICATION]] if REPLICATION in overrides else list(topic.factors.values())
+        for factor in factors or (inherited(DEFAULT_REPLICATION),):
+            chosen = {REPLICATION: factor, **found}
+            values = {key: _parsed(setting) if setting else defaults[key] for key, setting in chosen.items()}
+            settings = _durability(values)
+            if factor and settings.replicas > LARGEST_BOUND:
+                raise UsageError(f"the replication factor is above {LARGEST_BOUND:,}", where=factor.where)
+            if settings.elr and not release.supports_elr:
+                what, feature = f"Kafka {release.version} has no eligible leader replicas", found[ELR]
+                raise UsageError(what, where=feature.where if feature else None, instead="They need 4.0 or later")
+            group = groups.setdefault(settings, Group(settings))
+            group.topics += [name] if name else []
+            group.assumed |= {key: defaults[key] for key, setting in chosen.items() if setting is None}
+            group.notes.update(_notes(values, factor_is_guessed=bool(name) and not factors))
+            if settings.elr and found[ELR] is None:
+                group.notes.add(f"An upgraded cluster may have {ELR}=0: add the output of kafka-features describe.")
+    return sorted(groups.values(), key=lambda group: -len(group.topics))
+
+
+def _durability(values: Mapping[str, str]) -> Durability:
+    replicas = int(values[REPLICATION])
+    return Durability(
+        replicas,
+        effective_min_isr(int(values[MIN_ISR]), replicas),
+        values[ACKS],
+        unclean=values[UNCLEAN_ELECTION] == "true",
+        flushes=values[FLUSH] == "1",
+        elr=values[ELR] == "1",
+    )
+
+
+def _notes(values: Mapping[str, str], factor_is_guessed: bool) -> Iterable[str]:
+    if int(values[MIN_ISR]) > int(values[REPLICATION]):
+        yield f"{MIN_ISR}={values[MIN_ISR]} is capped at {REPLICATION}={values[REPLICATION]}, as in Kafka."
+    if values[ACKS] == "0":
+        yield "acks=0 acknowledges nothing. It loses at least what acks=1 loses, which is shown."
+    if factor_is_guessed:
+        yield f"Topics without kafka-topics output are taken to have the {DEFAULT_REPLICATION}."
+
+
+def _parsed(setting: Setting) -> str:
+    """The value in one spelling. Flushing after several messages guarantees no more than never flushing."""
+    name = _ALIASES.get(setting.name, setting.name)
+    if name == ACKS:
+        return setting.choice(("all", "-1", "1", "0")).replace("-1", "all")
+    if name in (UNCLEAN_ELECTION, ELR):
+        return setting.choice(("0", "1") if name == ELR else ("true", "false"))
+    return _DEFAULTS[FLUSH] if name == FLUSH and setting.integer() > 1 else str(setting.integer())
+
+
+def _inherited(inputs: Inputs, name: str) -> Setting | None:
+    """The value for a topic that sets none. Every node, or every producer, must arrive at the same one."""
+    if name == ELR:
+        return _stated(inputs.features, name)
+    cluster, shared = (
+        {key: setting for key in node_names(name) if (setting := _stated(sections, key))}
+        for sections in (inputs.cluster, inputs.fragments)
+    )
+    files = [shared | each for each in (inputs.producers if name == ACKS else inputs.static)]
+    files += [shared] if shared or not files else []
+    return _agreed(
+        [resolve(name, node=node, cluster=cluster, static=file) for node in inputs.nodes or [{}] for file in files]
+    )
+
+
+def _stated(sections: Sequence[Values], name: str) -> Setting | None:
+    return _agreed([section[name] for section in sections if name in section])
+
+
+def _agreed(candidates: Sequence[Setting | None]) -> Setting | None:
+    """The one value of all candidates; a missing one stands for Kafka's default."""
+    first = next(filter(None, candidates), None)
+    if first is None:
+        return None
+    name = _ALIASES.get(first.name, first.name)
+    for other in candidates:
+        if (value := _parsed(other) if other else _DEFAULTS[name]) != _parsed(first):
+            there = f"at {other.where}" if other else "by default for another node or producer"
+            raise UsageError(
+                f"{first.name} is {_parsed(first)} here, but {value} {there}",
+                key=name,
+                where=first.where,
+                instead=f"Assess the files separately, or choose with --set {name}=VALUE",
+            )
+    return first

@@ -1,0 +1,94 @@
+"""What `assess` concludes, and the files that it writes."""
+
+import json
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+
+from tidegauge.checker.brokers.assess import decide
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+SERVER = "node.id: 1\r\ndefault.replication.factor: 3\r\nmin.insync.replicas = \\\r\n  2\r\n"
+
+
+def assessed(arguments, server=SERVER):
+    Path("server.properties").write_bytes(server.encode())
+    ended = tidegauge("assess", "server.properties", *arguments.split(), "--workers", "1", "--json", "out.json")
+    document = json.loads(Path("out.json").read_text())
+    schema("result").validate(document)
+    return ended, document["groups"][0]
+
+
+def losses(group):
+    assert all(cell["verdict"] != "inconclusive" for cell in group["scenarios"].values())
+    return {name: cell["fix"]["changes"] for name, cell in group["scenarios"].items() if cell["trace"]}
+
+
+def test_a_single_replica_with_every_output():
+    server = "ssl.key.password=hunter2\nbroker.rack=hunter2\nlog.flush.interval.messages=1\n"
+    ended, group = assessed("--kafka 4.3 --quick --report pages --spec next.toml", server)
+    assert ended.code == 0
+    assert [name for name, cell in group["scenarios"].items() if cell["verdict"] != "holds"] == ["replaced-disk"]
+    written = [path for path in Path().rglob("*.*") if path.suffix != ".properties"]
+    assert not any("hunter2" in text for text in (ended.out, ended.err, *map(Path.read_text, written)))
+    assert "broker.rack" in ended.out
+    assert len(list(Path("pages").glob("*.html"))) == 2
+    assert tidegauge("explain", group["scenarios"]["replaced-disk"]["trace"]).code == 0
+    assert tidegauge("check", "next.toml").code == 1
+
+
+@pytest.mark.parametrize(
+    ("arguments", "code"),
+    [
+        ("--require elections", 0),
+        ("--require elections --require power-loss", 1),
+        ("--require elections --set acks=0", 3),
+        ("--require elections --time-limit 0.001s", 3),
+        ("--require elections --set replication.factor=9", 3),
+    ],
+)
+def test_the_gate(arguments, code):
+    assert assessed(f"--kafka 3.9 --quick {arguments}", "node.id=1")[0].code == code
+
+
+def test_ctrl_c_ends_all_further_work(monkeypatch):
+    calls = []
+
+    def interrupted(*arguments):
+        calls.append(arguments)
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(decide, "check", interrupted)
+    assert (assessed("--kafka 4.3", "node.id=1")[0].code, len(calls)) == (3, 1)
+
+
+@pytest.mark.parametrize("arguments", ["--kafka 2.8", "--kafka 4.3 --spec server.properties", "--kafka 4.3 missing"])
+def test_usage_errors_leave_the_input_alone(arguments):
+    Path("server.properties").write_text("node.id=1")
+    assert tidegauge("assess", "server.properties", *arguments.split()).code == 2
+    assert Path("server.properties").read_text() == "node.id=1"
+
+
+@pytest.mark.slow
+def test_on_4_3_a_loss_takes_a_second_stop_or_a_known_bug():
+    ended, group = assessed("--kafka 4.3 --require power-loss")
+    assert ended.code == 0
+    assert losses(group) == {"power-loss-and-stop": {"flush.messages": "1"}}
+    bug = group["known_bugs"]["re-election"]["scenarios"]["elections"]
+    assert (bug["steps"], bug["fix"]) == (12, {"changes": {}, "conclusive": True, "evidence": None})
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("arguments", "more"),
+    [
+        ("--kafka 3.9 --require power-loss", ""),
+        ("--kafka 4.3 --require elections --set acks=1", ""),
+        ("--kafka 4.3 --require elections", "unclean.leader.election.enable : True"),
+        ("--kafka 3.9 --require elections", "unclean.leader.election.enable : TRUE"),
+    ],
+)
+def test_settings_that_lose_data(arguments, more):
+    assert assessed(f"{arguments} --quick", SERVER + more)[0].code == 1

@@ -1,0 +1,112 @@
+"""`assess` reads operators' files as Kafka does, refuses ambiguous ones, and keeps no other value."""
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from tidegauge.checker.brokers.assess.groups import grouped, overrides_of
+from tidegauge.checker.brokers.assess.inputs import read_inputs
+from tidegauge.checker.brokers.assess.settings import Durability
+from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka.releases import release
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+SECRET = "hunter2"
+USUAL = Durability(3, 2, "all", unclean=False, flushes=False, elr=True)
+SERVER = f"node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\nssl.key.password={SECRET}\n"
+FEATURE = "Feature: eligible.leader.replicas.version\tSupportedMaxVersion: 1\tFinalizedVersionLevel: {}\tEpoch: 9\n"
+
+
+def groups(*texts, kafka="4.3", overrides=()):
+    files = [Path(f"file{number}") for number in range(len(texts))]
+    for file, text in zip(files, texts, strict=True):
+        file.write_bytes(text if isinstance(text, bytes) else text.encode())
+    return grouped(read_inputs(files), overrides_of(overrides), release(kafka))
+
+
+def topic(name, configs="", replicas="1,2,3", more=""):
+    return (
+        f"Topic: {name}\tTopicId: x-Y\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: {configs}\n"
+        f"\tTopic: {name}\tPartition: 0\tLeader: none\tReplicas: {replicas}\tIsr: {more}\tElr: \tLastKnownElr: \n"
+    )
+
+
+def section(head, entry):
+    return f"{head} are:\n  {entry} sensitive=false synonyms={{DEFAULT_CONFIG:min.insync.replicas=1}}\n"
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "latin-1"])
+@pytest.mark.parametrize("newline", ["\n", "\r\n", "\r"])
+def test_files_as_people_save_them(encoding, newline):
+    server = "! café\nmin.insync.replicas=1\nmin.insync.\\\n  replicas : \\\n  2 \nunclean.leader.election.enable TrUe"
+    texts = (server, "bootstrap.servers: a:1\nacks: ALL\n", topic("orders", "cleanup.policy=compact,delete"))
+    (group,) = groups(*(text.replace("\n", newline).encode(encoding) for text in texts))
+    assert (group.topics, group.settings) == (["orders"], replace(USUAL, unclean=True))
+    assert set(group.assumed) == {"flush.messages", "eligible.leader.replicas.version"}
+
+
+def test_each_level_overrides_the_one_before():
+    heads = ("Default configs for brokers in the cluster", "Dynamic configs for broker 1", "All configs for topic t")
+    texts = [SERVER, *(section(head, f"min.insync.replicas={value}") for value, head in enumerate(heads, start=3))]
+    found = [groups(*texts[:count], overrides=["replication.factor=6"])[0].settings.min_isr for count in range(5)]
+    assert found == [1, 2, 3, 4, 5]
+    assert groups(*texts)[0].settings.min_isr == 3, "capped at the replication factor"
+    assert groups(*texts, overrides=["min.insync.replicas=1"])[0].settings.min_isr == 1
+
+
+@pytest.mark.parametrize(
+    ("text", "kafka", "changes"),
+    [
+        ("acks=-1", "4.0", {"elr": False}),
+        (FEATURE.format(1), "4.0", {}),
+        (FEATURE.format(0), "4.3", {"elr": False}),
+        ("log.flush.interval.messages=1", "4.3", {"flushes": True}),
+        (topic("t", "flush.messages=2"), "4.3", {}),
+        (topic("t", replicas="1,2,3,4", more="\tAdding Replicas: 4\tRemoving Replicas: 1"), "4.3", {}),
+    ],
+)
+def test_settings_beside_a_server(text, kafka, changes):
+    assert [group.settings for group in groups(SERVER, text, kafka=kafka)] == [replace(USUAL, **changes)]
+
+
+def test_a_partition_with_fewer_replicas_is_assessed_too():
+    assert {group.settings.replicas for group in groups(topic("t", replicas="2"))} == {1, 3}
+
+
+def test_ten_thousand_topics_make_three_groups():
+    kinds = ("min.insync.replicas=2", "min.insync.replicas=1", "unclean.leader.election.enable=true", "")
+    found = groups(SERVER, "".join(topic(f"t{n}", f"retention.ms={n},{kinds[n % 4]}") for n in range(10_000)))
+    assert [len(group.topics) for group in found] == [5_000, 2_500, 2_500]
+
+
+@pytest.mark.parametrize(
+    ("texts", "place"),
+    [
+        ([SERVER, SERVER.replace("replicas=2", "replicas=3")], "file0:3"),
+        ([SERVER, "node.id=2\ndefault.replication.factor=3"], "file0:3"),
+        (["acks=1", "acks=all"], "file0:1"),
+        ([SERVER + "acks=all"], "file0:5"),
+        (["bootstrap.servers=a:1\nmin.insync.replicas=2"], "file0:2"),
+        ([SERVER + "zookeeper.connect=a:1"], "file0:5"),
+        ([f"min.insync.replicas=2\\\npassword={SECRET}"], "file0:1"),
+        ([topic("t") + f"password={SECRET}"], "file0:3"),
+        ([topic("t").split("\n")[1]], "file0:1"),
+        ([topic("t", "min.insync.replicas=1"), topic("t", "min.insync.replicas=2")], "file0:1"),
+        ([SERVER, f'{{"password": "{SECRET}"}}'], "file1:1"),
+        ([FEATURE.format(1)], "file0:1"),
+    ],
+)
+def test_bad_or_ambiguous_input_is_refused_with_its_place(texts, place):
+    with pytest.raises(UsageError) as raised:
+        groups(*texts, kafka="3.9")
+    assert str(raised.value.where) == place
+    assert SECRET not in str(raised.value)
+
+
+@pytest.mark.parametrize("text", [SECRET, f"password={SECRET}", f"acks={SECRET}", "min.insync.replicas=0"])
+def test_a_bad_override_is_refused_without_its_value(text):
+    with pytest.raises(UsageError) as raised:
+        overrides_of([text])
+    assert SECRET not in str(raised.value)
