@@ -46,8 +46,10 @@ def run(
     quiet: bool,
 ) -> ExitCode:
     """Force TRACE step by step on a real KRaft controller and one broker per replica, and print what the model
-    predicts beside what Kafka does. TRACE is a file, or the name of a shipped counterexample such as
-    unclean-leader-NoAcknowledgedLoss.
+    predicts beside what Kafka does. TRACE is a file, or the name of a shipped counterexample.
+
+    \b
+    Example: tidegauge lab run unclean-leader-NoAcknowledgedLoss
 
     Needs JDK 17 or later, and Maven to download Kafka once. Everything listens on loopback.
 

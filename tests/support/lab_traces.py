@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import json
-
 from tidegauge.checker.trace import WALK, replay
 from tidegauge.checker.trace.trace_file import StoredTrace, load, trace_path
 from tidegauge.model.language.evaluate import step_text
@@ -13,6 +11,7 @@ UNCLEAN = "unclean-leader-NoAcknowledgedLoss"
 LAST_STANDING = "last-replica-standing-broken-NoAcknowledgedLoss"
 LAST_KNOWN = "last-known-leader-broken-NoAcknowledgedLoss"
 REPLACED = "replaced-replica-leads-broken-NoAcknowledgedLoss"
+RE_ELECTION = "kafka-4.3-NoAcknowledgedLoss"
 STALE_OFFSETS = "elected-again-broken-StrongIsr"
 
 
@@ -22,14 +21,7 @@ def shipped(name):
 
 def walk(like, *texts, features=None, **bounds):
     """These steps, in the model of a shipped counterexample."""
-    spec = shipped(like).spec.changed(bounds, features or {})
+    spec = shipped(like).spec.changed(bounds, features or {}, ["NoAcknowledgedLoss"])
     protocol = spec.full_protocol()
     steps = {step_text(protocol, step): step for step in protocol.steps}
     return StoredTrace(replay(protocol, WALK, protocol.initial[0], [steps[text] for text in texts]), spec, "")
-
-
-def re_election_loss():
-    """The shipped counterexample, continued until the follower without the record leads."""
-    steps = json.loads(trace_path(STALE_OFFSETS).read_text())["steps"]
-    ending = "fence_leader_and_elect(replica=A, successor=B)", "become_leader(leader=B, epoch=3)"
-    return walk(STALE_OFFSETS, *steps, *ending, epochs=4)

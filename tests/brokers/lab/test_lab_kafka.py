@@ -15,10 +15,10 @@ from lab_traces import (
     ACKS_1,
     LAST_KNOWN,
     LAST_STANDING,
+    RE_ELECTION,
     REPLACED,
     STALE_OFFSETS,
     UNCLEAN,
-    re_election_loss,
     shipped,
     walk,
 )
@@ -32,8 +32,6 @@ from tidegauge.checker.text import text_of
 from tidegauge.model.errors import MissingError
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka]
-
-RE_ELECTION = "re-election"
 
 
 @pytest.fixture(autouse=True)
@@ -95,7 +93,7 @@ def test_a_run_that_is_cut_short_leaves_nothing(victim, number, code, tmp_path):
 
 def run(trace, version="4.3.1", *controls):
     if isinstance(trace, str):
-        trace = re_election_loss() if trace == RE_ELECTION else shipped(trace)
+        trace = shipped(trace)
     result = run_plan(plan_for(trace, version, parse_controls(controls)))
     print(text_of(lab_lines(result, None, 80)))  # noqa: T201  # pytest shows it on failure
     return result
@@ -150,6 +148,7 @@ def test_isr_changes_reassignment_and_a_manual_election():
     ("name", "version", "times"),
     [
         (LAST_STANDING, "3.9.2", 1),
+        ("kafka-3.9-NoAcknowledgedLoss", "3.9.2", 1),
         (REPLACED, "4.4.0", 1),
         *((RE_ELECTION, version, 1) for version in ("3.9.2", "4.0.2", "4.1.2", "4.2.2", "4.4.0")),
         *((name, "4.3.1", 3) for name in (ACKS_1, UNCLEAN, LAST_STANDING, LAST_KNOWN, REPLACED, RE_ELECTION)),
