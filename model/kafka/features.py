@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Final
 
 from tidegauge.model.errors import ModelError, UsageError, nearest
-from tidegauge.model.kafka.custom_rule import RuleKind
+from tidegauge.model.kafka.custom_rule import CONDITION, RuleKind
 from tidegauge.model.kafka.truncation import is_user_policy
 from tidegauge.model.user_code import SUFFIX
 
@@ -57,6 +57,20 @@ class Feature:
 
     def _is_custom(self, choice: str) -> bool:
         return is_user_policy(choice) if self.name == "truncation" else self.custom is not None and is_user_rule(choice)
+
+
+def rule_feature(
+    name: str,
+    doc: str,
+    needs: Sequence[str],
+    rules: Mapping[str, Any],
+    takes: str,
+    gives: tuple[tuple[type, ...], str] = CONDITION,
+) -> Feature:
+    """A feature whose choices are functions of the parameters in `takes`, and which accepts a custom one."""
+    return Feature(
+        name, tuple(rules), doc, needs, custom=RuleKind(rules, next(iter(rules)), tuple(takes.split()), gives)
+    )
 
 
 def _is_met(need: str, chosen: Mapping[str, Any]) -> bool:
