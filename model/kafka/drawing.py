@@ -149,6 +149,11 @@ def _set(names: list[str]) -> str:
 # Variables of further mechanisms
 
 
+def without(state: Snapshot, *variables: str) -> Snapshot:
+    """The state without global variables that a mechanism draws itself."""
+    return SimpleNamespace(**{name: value for name, value in vars(state).items() if name not in variables})
+
+
 def _others(record: Snapshot, drawn: str) -> list[Fact]:
     known = drawn.split()
     return [Fact(name.replace("_", " "), _text(value)) for name, value in vars(record).items() if name not in known]
