@@ -95,13 +95,19 @@ class Symbolic:
             if node in memo:
                 continue
             if parent and not self._reads[node] & self._changed:
-                memo[node] = parent._lowered(node)
+                memo[node] = parent._last_to_change(self._reads[node])._lowered(node)
             elif missing := [arg for arg in node.args if arg not in memo]:
                 stack.append(node)
                 stack.extend(reversed(missing))
             else:
                 memo[node] = self._operation(node, [memo[arg] for arg in node.args])
         return memo[root]
+
+    def _last_to_change(self, cells: int) -> Symbolic:
+        state = self
+        while state._parent and not state._changed & cells:
+            state = state._parent
+        return state
 
     def _note_reads(self, root: Expr) -> None:
         """Record for each node below `root` the cells that it reads, one bit a cell."""

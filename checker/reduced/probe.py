@@ -38,6 +38,8 @@ def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Opt
             return _restored(protocol, json.loads(stored))
     scratch = None if options.cluster else options.scratch
     local = replace(options, max_states=options.reduce_above, scratch=scratch, checkpoint=None, resume=None)
+    if options.checkpoint or options.resume:  # there a memory limit moves states to disk, and ends nothing
+        local = replace(local, memory_limit=None)
     search = searched(protocol, symmetry, local, clock)
     if search.exploration.stopped is not Stopped.MAX_STATES:
         return search
@@ -46,6 +48,12 @@ def probe(protocol: Protocol, symmetry: SymmetryCertificate | None, options: Opt
     paths = {name: [trace.states[0], [step.number for step in trace.steps]] for name, trace in settled.items()}
     options.kept().store(_CACHE_KIND, key, json.dumps(paths).encode())
     return Large(settled)
+
+
+def interruption_of(found: Search | Large) -> Stopped | None:
+    """Ctrl-C or the time limit, if one of them ended the probe: then no further work may start."""
+    stopped = None if isinstance(found, Large) else found.exploration.stopped
+    return stopped if stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT) else None
 
 
 def settled_by(found: Search | Large) -> Mapping[str, Trace]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker.exercise import was_begun_as
@@ -12,7 +12,7 @@ from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove.certificate import SymmetryCertificate
 from tidegauge.checker.prove.reductions.stage import Reduced, reduce_protocol
-from tidegauge.checker.reduced.probe import probe
+from tidegauge.checker.reduced.probe import interruption_of, probe, settled_by
 from tidegauge.checker.search import Ends, Search, confirmed, searched, states_folder
 from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import Stopped
@@ -36,7 +36,10 @@ class ReducedSearch(Search):
             return self.settled[predicate.name]
         names = (*self.reduced.protocol.invariant_names, *self.reduced.protocol.witness_names)
         seen = self.exploration.first[names.index(predicate.name)]
-        return None if seen is None else confirmed(self.trace_to_state(predicate, seen.index))
+        return None if seen is None else self._trace_at(predicate, seen.index)
+
+    def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
+        return confirmed(self.trace_to_state(predicate, index))
 
 
 class CutShort(LimitReached):
@@ -66,18 +69,21 @@ def best_search(
         return searched(protocol, symmetry, options, clock, cluster)
 
     stays_small = options.max_states is not None and options.max_states <= options.reduce_above
-    if not may_reduce(protocol, options) or stays_small or (options.resume and was_begun_as(protocol, options.resume)):
+    if not may_reduce(protocol, options) or (was_begun_as(protocol, options.resume) if options.resume else stays_small):
         return unreduced()
     states_folder(options)  # refuses conflicting options before any work
-    found = probe(protocol, symmetry, options, clock)
+    # A resumed search must arrive at the reductions it began with, whatever its limits are now.
+    begun = replace(options, depth=None, fail_fast=False) if options.resume else options
+    found = probe(protocol, symmetry, begun, clock)
     if isinstance(found, Search):
         if not (options.checkpoint or options.resume or cluster):
             return found
-        if (stopped := found.exploration.stopped) in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
-            raise CutShort(stopped, {})
+        if stopped := interruption_of(found):
+            with clock.phase("replaying", to_the_end=True):
+                raise CutShort(stopped, settled_by(found))
         del found  # its memory
         return unreduced()
-    if _ends_in_this_level(protocol, found.settled, options):
+    if _ends_in_this_level(protocol, found.settled, begun):
         return unreduced()
     try:
         with clock.phase(PROVING):

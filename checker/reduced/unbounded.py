@@ -8,12 +8,12 @@ from itertools import product
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker.exercise import with_situations
-from tidegauge.checker.limits import reason_of
+from tidegauge.checker.limits import LimitReached, reason_of
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove.certificate import SymmetryCertificate
 from tidegauge.checker.prove.reductions.stage import Reduced, reduce_protocol
-from tidegauge.checker.reduced.probe import probe, settled_by
+from tidegauge.checker.reduced.probe import interruption_of, probe, settled_by
 from tidegauge.checker.reduced.search import PROVING, ReducedSearch, may_reduce, search_reduced
 from tidegauge.checker.search import symmetry_report
 from tidegauge.checker.spec import Spec
@@ -41,7 +41,7 @@ def unbounded_search(
     cluster: ClusterProxy | None,
 ) -> ReducedSearch:
     """`protocol` is the spec's window. The search is complete only if the renaming is proved and the window never
-    fills; counterexamples are real either way. Raises `UsageError` for what needs an unreduced search."""
+    fills. Raises `UsageError` for what needs an unreduced search."""
     if not may_reduce(protocol, options):
         raise UsageError(
             "an unbounded search needs reductions, and checks only invariants and witnesses",
@@ -62,7 +62,7 @@ def unbounded_search(
         stopped = _doubt_beyond_window(spec, reduced, settled, options, clock)
     exploration = replace(search.exploration, stopped=stopped)
     parts = protocol, search.packing, exploration, search.packed_representative, reduced, settled
-    return WindowSearch(*parts, spec.window()) if reduced.budgets else ReducedSearch(*parts)
+    return WindowSearch(*parts, spec)
 
 
 def settled_witnesses(
@@ -71,6 +71,8 @@ def settled_witnesses(
     """The witnesses that a short unreduced search of the window reaches. Violations and queries are left to the
     unbounded search, which may have a shorter trace."""
     found = probe(protocol, symmetry, replace(options, reduce_above=_PROBE_STATES, fail_fast=False), clock)
+    if stopped := interruption_of(found):
+        raise LimitReached(stopped, "searching")
     return {name: trace for name, trace in settled_by(found).items() if trace.is_of_witness and name not in spec.sought}
 
 
@@ -100,21 +102,30 @@ def _doubt_beyond_window(
 class WindowSearch(ReducedSearch):
     """Its traces are replayed on the unreduced protocol with as many epochs and crashes as each one takes."""
 
-    window: Spec
+    spec: Spec
 
-    def trace_to_state(self, predicate: Predicate, index: int) -> Trace:
+    def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
+        """None for a violation that exists only because of the window's size; such a search is never complete."""
         start, steps, used = self._walk([self.packing.unpack(words) for words, _ in self.exploration.path(index)])
-        renamed = {each.parameter for each in self.reduced.budgets}
+        if not self.reduced.budgets or self.spec.code or self.spec.queries:
+            window = self.spec.all_bounds()
+            larger = {name: max(window[name], used.get(name, 0)) + 1 for name in self.spec.unbounded}
+            return self._replayed(predicate.name, start, steps, larger)
         for spare in (0, 1):  # some invariants apply only while another election is possible
             bounds = {name: max(1, units + spare) for name, units in used.items()}
-            protocol = with_situations(self.window.changed(bounds).protocol())
-            for goal in (each for each in (*protocol.invariants, *protocol.witnesses) if each.name == predicate.name):
-                first = protocol.initial[start]
-                for run in _runs_like(protocol, first, steps, renamed):
-                    trace = replay(protocol, goal, first, run)
-                    if trace.is_counterexample != trace.is_of_witness:
-                        return replace(trace, bounds=tuple(bounds.items()))
+            if trace := self._replayed(predicate.name, start, steps, bounds):
+                return trace
         raise InternalError(f"the unbounded search meets {predicate.name}, and the evaluator finds no such run")
+
+    def _replayed(self, name: str, start: int, steps: Sequence[Step], bounds: Mapping[str, int]) -> Trace | None:
+        protocol = with_situations(self.spec.window().changed(bounds).protocol())
+        first, renamed = protocol.initial[start], {each.parameter for each in self.reduced.budgets}
+        for goal in (each for each in (*protocol.invariants, *protocol.witnesses) if each.name == name):
+            for run in _runs_like(protocol, first, steps, renamed):
+                trace = replay(protocol, goal, first, run)
+                if trace.is_counterexample != trace.is_of_witness:
+                    return replace(trace, bounds=tuple(bounds.items()))
+        return None
 
     def _walk(self, path: Sequence[State]) -> tuple[int, list[Step], dict[str, int]]:
         """The initial state and steps of a stored path under constant names, and how much of each bound it uses."""

@@ -12,6 +12,7 @@ from tidegauge.checker.prove.reductions.stage import reduce_protocol
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.search import prepare
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.suite.result_cache import content_of
 from tidegauge.model.errors import InternalError, ModelError, ModelFault
 from tidegauge.model.language import (
     Bool,
@@ -26,6 +27,7 @@ from tidegauge.model.language import (
     protocol,
     require,
     reset,
+    where,
 )
 from tidegauge.model.language.staging import adding
 
@@ -116,6 +118,25 @@ def test_an_undecided_reduction_is_dropped():
         {Finding.UNKNOWN},
         (),
     )
+
+
+def test_a_normaliser_with_many_passes():
+    @normaliser
+    def often(state, turn: Range(0, 1200)):
+        state.count = where(turn > 0, 2 - state.count, 0)
+
+    assert findings(reduce_protocol(clock(often), None).certificate.results) == {"often": Finding.PROVED}
+
+
+def test_a_reduced_checkpoint_resumes_under_other_limits(tmp_path):
+    options = Options(reduce_above=8)
+    check_protocol(clock(forget), replace(options, checkpoint=tmp_path / "saved"))
+    resumed = check_protocol(clock(forget), replace(options, resume=tmp_path / "saved", max_states=7, fail_fast=True))
+    assert (resumed.is_reduced, resumed.invariants[0].steps) == (True, 4)
+
+
+def test_the_result_cache_notices_a_changed_normaliser():
+    assert content_of(clock(forget)) != content_of(clock(normaliser(lambda state: reset(state, "count"))))
 
 
 def test_pruning_needs_a_certificate_from_the_prover():

@@ -10,6 +10,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.prove.certificate import Finding
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec.query import Query
 from tidegauge.checker.verdict import Stopped, Verdict
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -63,6 +64,18 @@ def test_a_rule_that_singles_out_epoch_zero_never_holds():
 def test_a_query_about_epochs_beyond_the_window_never_holds():
     size = ("--replicas", "2", "--log-size", "1", "--records", "1", "--epochs", "unbounded")
     assert tidegauge("check", "published/kip-320", *size, "--never", "state.next_epoch > 50").code == 3
+
+
+def test_a_violation_that_is_due_to_the_window_is_not_reported():
+    size = ("--replicas", "2", "--log-size", "1", "--records", "1", "--epochs", "unbounded")
+    assert tidegauge("check", "published/kip-320", *size, "--never", "state.next_epoch == epochs").code == 3
+
+
+def test_running_out_of_crashes_is_no_deadlock():
+    bounds = {**SMALL, "replicas": 1, "min_insync": 1, "epochs": 12, "crashes": "unbounded"}
+    counts_crashes = Query("never", "(state.crashes_left == 1) & (state.next_epoch == 11)")
+    outcome = check(load_spec("brokers/kip-966-repaired").changed(bounds).asking([counts_crashes], ["NoDeadlock"]))
+    assert (outcome.explored.stopped, outcome.invariants[0].verdict) == (Stopped.UNPROVED, Verdict.INCONCLUSIVE)
 
 
 @pytest.mark.parametrize(

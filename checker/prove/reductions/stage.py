@@ -77,6 +77,11 @@ def reduce_protocol(
     return Reduced(reduced, ReductionCertificate(reduced.content_hash, group, results, _ISSUER), budgets)
 
 
+def declarations_key(protocol: Protocol) -> str:
+    """A digest of the declared reductions, which the protocol's content hash leaves out."""
+    return key_of(*_content(protocol, _declared(protocol, ()))) if protocol.reductions else ""
+
+
 def _declared(protocol: Protocol, unbounded: Collection[str]) -> Declared:
     declared = protocol.reductions() if protocol.reductions else Declared()
     budgets = tuple(each for each in declared.budgets if each.bound in unbounded)
