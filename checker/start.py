@@ -18,6 +18,7 @@ from typing import Final
 from tidegauge.checker import skeleton
 from tidegauge.checker.files import work_tree, write_folder, write_text
 from tidegauge.model.errors import OutputError, UsageError, nearest
+from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.rules import MECHANISMS, rule_text
 
 #: What becomes of each text.
@@ -93,7 +94,22 @@ def start_mechanism(folder: Path) -> Started:
 _OF_ZOOKEEPER: Final = ("truncation_fencing", "crash", "recovery", "restart")
 
 
+#: For the rules of a mechanism that is off by default: the feature that turns it on, its spec, and the invariants.
+_OPTIONAL: Final = {
+    "retention": ("lifecycle/retention", "NoAcknowledgedLoss", "LogStartInRange"),
+    "batches": ("lifecycle/batches", "NoAcknowledgedLoss", "QuietReplicasAgree"),
+    "compaction": ("lifecycle/compaction", "NoAcknowledgedLoss", "ReplayMatchesCommits"),
+    "tiering": ("lifecycle/tiered-storage", "NoAcknowledgedLoss", "LogIsReadable", "SegmentsCanExpire"),
+}
+
+
 def _rule_spec(feature: str) -> str:
+    needed = "".join(SHIPPED_FEATURES[feature].needs).partition("=")[0]
+    if needed in _OPTIONAL:
+        base, *names = _OPTIONAL[needed]
+        expect = "\n".join(f'{name} = "holds"' for name in names)
+        words = {"FEATURE": feature, "BASE": base, "INVARIANTS": json.dumps(names), "EXPECT": expect}
+        return _text("rule-of-mechanism.toml.txt", words)
     base = "brokers/kip-966-repaired" if feature in _OF_ZOOKEEPER else "kraft/kip-966"
     return _text("rule.toml.txt", {"FEATURE": feature, "BASE": base})
 

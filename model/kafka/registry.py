@@ -39,6 +39,10 @@ _NAMES: Final = (
     "lemmas",
     "reductions",
     "mechanisms.reads",
+    "mechanisms.log_start",
+    "mechanisms.batches",
+    "mechanisms.compaction",
+    "mechanisms.tiered_storage",
 )
 MODULES: Final = tuple(import_module(f"tidegauge.model.kafka.{name}") for name in _NAMES)
 

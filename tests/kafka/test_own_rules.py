@@ -18,6 +18,7 @@ from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.kafka import Variant
 from tidegauge.model.kafka.custom_rule import ACTION
+from tidegauge.model.kafka.order import FEATURE_ORDER
 from tidegauge.model.kafka.rules import MECHANISMS
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -139,7 +140,8 @@ def test_a_wrong_rule_is_caught(feature: str) -> None:
 
 
 def test_every_mechanism_has_a_wrong_rule() -> None:
-    assert set(MECHANISMS) - set(WRONG) == {"checkpoint"}
+    """Optional mechanisms ship their wrong rules as specs."""
+    assert set(MECHANISMS).intersection(FEATURE_ORDER.split()) - set(WRONG) == {"checkpoint"}
 
 
 MISTAKES = {

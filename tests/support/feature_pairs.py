@@ -21,6 +21,7 @@ from tidegauge.checker.run import check_protocol
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
 from tidegauge.model.kafka.deprecated import invariants
+from tidegauge.model.kafka.order import FEATURE_ORDER
 
 Change: TypeAlias = tuple[str, str]
 Names: TypeAlias = tuple[str, str, str]
@@ -102,7 +103,9 @@ class Pair:
 def pairs() -> Iterator[Pair]:
     """Every change alone, then every two of different features."""
     for base, variant in EVERYTHING.items():
-        choices = [(rule.name, choice) for rule in fields(Variant) for choice in rule.metadata["choices"]]
+        # Optional mechanisms need larger bounds than these, and have tests of their own.
+        core = [rule for rule in fields(Variant) if rule.name in FEATURE_ORDER.split()]
+        choices = [(rule.name, choice) for rule in core for choice in rule.metadata["choices"]]
         changes = [(name, choice) for name, choice in choices if choice != getattr(variant, name)]
         yield from (Pair(base, (change,)) for change in changes)
         yield from (Pair(base, two) for two in combinations(changes, 2) if two[0][0] != two[1][0])

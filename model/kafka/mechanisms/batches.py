@@ -1,0 +1,296 @@
+"""Batches of two records, which are written, fetched, committed and lost as a whole.
+
+A truncation inside a batch removes all of it but sets the log end as requested, so a first half alone is a gap.
+
+Source (4.3.1, read): UnifiedLog.append, LocalLog.truncateTo, Partition.appendRecordsToFollowerOrFutureReplica.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from itertools import pairwise
+from typing import Final
+
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.features import Feature, rule_feature
+from tidegauge.model.kafka.hooks import fire, run_handler
+from tidegauge.model.kafka.mechanisms import EpochCache
+from tidegauge.model.kafka.mechanisms.deletion import (
+    UNDELAYED,
+    WITH_LEDGER,
+    IsStored,
+    allow_deletion,
+    record_fetch,
+    redraw,
+    without_records,
+)
+from tidegauge.model.kafka.mechanisms.log_start import AdvanceStart, begin_at
+from tidegauge.model.kafka.phrases import fetch_arrows, watermark
+from tidegauge.model.kafka.reductions import is_behind
+from tidegauge.model.kafka.state import Offset, Replica, State, presumes_leadership
+from tidegauge.model.language import (
+    Map,
+    Number,
+    Range,
+    Truth,
+    action,
+    all_of,
+    any_of,
+    implies,
+    invariant,
+    late,
+    maximum,
+    minimum,
+    reachable,
+    require,
+    where,
+)
+from tidegauge.model.language.drawing import Lane
+from tidegauge.model.language.marks import Function
+from tidegauge.model.language.sequence_diagram import Drawn
+from tidegauge.model.language.show import Snapshot
+
+#: Values of `batched_records`; 0 is a batch of one.
+FIRST, SECOND = 1, 2
+
+
+def _is(half: int, state: State, replica: Replica, offset: Number | int) -> Truth:
+    log = state.replicas[replica].log
+    return any_of((offset == at) & log.has(at) & (state.batched_records[log[at].id] == half) for at in log.offsets)
+
+
+def is_inside_batch(state: State, replica: Replica, offset: Number | int) -> Truth:
+    return _is(SECOND, state, replica, offset)
+
+
+# Step texts and diagrams
+
+
+def _last_two(after: Snapshot, replica: str) -> str:
+    log = after.replicas[replica].log
+    return f"the batch of {log[-2].id} and {log[-1].id} at offset {len(log) - 2}"
+
+
+def tell_write_batch(before: Snapshot, after: Snapshot, leader: str) -> str:
+    return f"{leader} appends {_last_two(after, leader)} in epoch {after.replicas[leader].leader_epoch}."
+
+
+def tell_commit_batch(before: Snapshot, after: Snapshot, leader: str) -> str:
+    return f"{leader} commits a batch of two records: its high watermark is {after.replicas[leader].high_watermark}."
+
+
+def tell_fetch_batch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    return f"{follower} fetches {_last_two(after, follower)} from {leader}; {watermark(before, after, follower)}."
+
+
+def tell_restart_at_batch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    return f"{follower} fetches into the middle of {_last_two(after, follower)}, and restarts its log with that batch."
+
+
+def tell_append_overlap(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    end = len(before.replicas[follower].log)
+    return f"{follower} fetches from offset {end}, and appends a batch of {leader}'s that begins at {end - 1}."
+
+
+def draw_fetch_batch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
+    return fetch_arrows(before, follower, leader, f"a batch up to {after.replicas[follower].log[-1].id}")
+
+
+def _draw(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
+    halves = [state.batched_records[record.id] for record in own.log]
+    forms = ("{}", "({}", "{})")
+    cells = (
+        replace(cell, text=forms[half].format(cell.text)) for cell, half in zip(lane.cells or (), halves, strict=True)
+    )
+    torn = [
+        offset
+        for offset, (half, following) in enumerate(pairwise([*halves, 0]))
+        if half == FIRST and following != SECOND
+    ]
+    return without_records(replace(lane, cells=tuple(cells)), torn, "gap")
+
+
+# Actions
+
+
+@dataclass(frozen=True, slots=True)
+class Single:
+    """The actions for one record, from which those for a batch are composed."""
+
+    write: Function
+    commit: Function
+    fetch: Function
+
+
+@action(tells=tell_write_batch)
+def write_batch(state: State, leader: Replica, *, single: Single, records: int, log_size: int) -> None:
+    """The leader appends a batch of two records."""
+    require(state.next_record < records - 1, state.replicas[leader].log.length < log_size - 1)
+    first = state.next_record
+    run_handler(single.write, state, leader)
+    run_handler(single.write, state, leader)
+    state.batched_records = state.batched_records.mapped(
+        lambda record, half: where(record == first, FIRST, where(record == first + 1, SECOND, half))
+    )
+
+
+@action(tells=tell_commit_batch, fair="weak")
+def commit_batch(state: State, leader: Replica, *, single: Single) -> None:
+    """The high watermark passes both records of a batch."""
+    require(is_inside_batch(state, leader, state.replicas[leader].high_watermark + 1))
+    run_handler(single.commit, state, leader)
+    run_handler(single.commit, state, leader)
+
+
+@action(tells=tell_fetch_batch, draws=draw_fetch_batch, fair="weak")
+def fetch_batch(state: State, follower: Replica, leader: Replica, *, single: Single) -> None:
+    """A follower fetches a batch of two records from its first offset."""
+    own, source = state.replicas[follower], state.replicas[leader]
+    second = own.log.length + 1
+    require(is_inside_batch(state, leader, second))
+    run_handler(single.fetch, state, follower, leader)
+    own.log.append(source.log[second])
+    own.high_watermark = maximum(own.high_watermark, minimum(source.high_watermark, own.log.length))
+    fire("append", state, follower, second)
+
+
+@action(tells=tell_restart_at_batch, draws=draw_fetch_batch, fair="weak")
+def restart_at_batch(
+    state: State,
+    follower: Replica,
+    leader: Replica,
+    *,
+    single: Single,
+    batch_restart: Function,
+    epoch_cache: EpochCache,
+    advance_start: AdvanceStart,
+) -> None:
+    """KAFKA-6975: a follower gets a batch that spans its log end, and restarts its log at the batch's first offset."""
+    own, source = state.replicas[follower], state.replicas[leader]
+    second = own.log.length
+    require(second > 0, is_inside_batch(state, leader, second))
+    require(batch_restart(state, follower))
+    run_handler(single.fetch, state, follower, leader)
+    begin_at(own, source.log, second + 1)
+    epoch_cache.appended(own, source.log[second].epoch, second - 1)
+    advance_start(own, maximum(second - 1, source.log_start))
+    own.high_watermark = maximum(own.log_start, minimum(source.high_watermark, second + 1))
+
+
+@action(tells=tell_append_overlap, draws=draw_fetch_batch, fair="weak")
+def append_overlapping_batch(state: State, follower: Replica, leader: Replica, *, single: Single) -> None:
+    """KAFKA-3919: a follower appends a batch that begins below its log end."""
+    require(is_inside_batch(state, leader, state.replicas[follower].log.length))
+    run_handler(single.fetch, state, follower, leader)
+
+
+# The core actions stop at the borders of batches
+
+
+def commits_one(state: State, leader: Replica) -> None:
+    require(~is_inside_batch(state, leader, state.replicas[leader].high_watermark + 1))
+
+
+def fetches_one(state: State, follower: Replica, leader: Replica) -> None:
+    offset = state.replicas[follower].log.length
+    require(~is_inside_batch(state, leader, offset), ~is_inside_batch(state, leader, offset + 1))
+
+
+def loses_whole_batches(state: State, replica: Replica, kept: Offset, *, is_stored: IsStored) -> None:
+    if kept > 0:  # the log start may lie inside a batch
+        require(~(is_inside_batch(state, replica, kept) & is_stored(state, replica, kept - 1)))
+
+
+def deletes_whole_batches(state: State, replica: Replica, offset: Offset) -> None:
+    """Only DeleteRecords, at the leader, can put the log start inside a batch."""
+    require(presumes_leadership(state, replica) | ~is_inside_batch(state, replica, offset))
+
+
+def unless_torn(usual: IsStored) -> IsStored:
+    return lambda state, replica, offset: (
+        usual(state, replica, offset)
+        & implies(_is(FIRST, state, replica, offset), is_inside_batch(state, replica, offset + 1))
+    )
+
+
+# Properties and reductions
+
+
+@invariant
+def offsets_increase(state: State) -> Truth:
+    """No batch in a log begins at an offset that the previous batch has used."""
+    return all_of(
+        implies(is_inside_batch(state, replica, offset), _is(FIRST, state, replica, offset - 1))
+        for replica in state.replicas
+        for offset in state.visible
+    )
+
+
+@reachable
+def batch_committed(state: State) -> Truth:
+    """A batch of two records is committed."""
+    return any_of(
+        is_inside_batch(state, replica, state.replicas[replica].high_watermark - 1) for replica in state.replicas
+    )
+
+
+@late(write_batch, commit_batch)
+def batches_in_old_epoch(state: State, leader: Replica) -> Truth:
+    return is_behind(state, leader)
+
+
+def fetches_in_old_epoch(state: State, follower: Replica) -> Truth:
+    return is_behind(state, follower)
+
+
+def if_log_is_empty(state: State, follower: Replica) -> Truth:
+    """An empty log has nothing to lose by restarting."""
+    return all_of(state.replicas[follower].log_start == state.replicas[follower].log.length)
+
+
+_RESTART: Final = rule_feature(
+    "batch_restart",
+    "whether a follower restarts its log for a batch that spans its log end (KAFKA-6975)",
+    ("batches=up-to-two with retention=delete",),
+    {"if-empty": if_log_is_empty, "never": lambda *_: False},
+    "state follower",
+)
+FEATURES: Final = (
+    Feature(
+        "batches",
+        ("one-record", "up-to-two"),
+        "how many records a batch can have",
+        WITH_LEDGER,
+        {"up-to-two": UNDELAYED},
+    ),
+    Feature(
+        "overlapping_batch",
+        ("rejected", "appended"),
+        "what a follower does with a batch that begins below its log end (KAFKA-3919)",
+        ("batches=up-to-two",),
+    ),
+    _RESTART,
+)
+
+
+def install(model: Model) -> None:
+    if model.features.batches == "one-record":
+        return
+    allow_deletion(model)
+    model.variables(batched_records=Map(model.record, Range(0, SECOND)))
+    commit, fetch = model.get("advance_high_watermark"), record_fetch(model)
+    model.provide(single=Single(model.get("write").function, commit.function, fetch.function))
+    model.before(commit, commits_one)
+    model.before(fetch, fetches_one)
+    model.on("power_loss", loses_whole_batches)
+    model.wrap("is_stored", unless_torn)
+    fetching = [fetch_batch]
+    if model.features.overlapping_batch == "appended":
+        fetching.append(append_overlapping_batch)
+    if model.features.retention != "none":
+        fetching.append(restart_at_batch)
+        model.provide(batch_restart=model.chosen(_RESTART))
+        model.before("delete_records", deletes_whole_batches)
+    model.add(write_batch, commit_batch, *fetching, offsets_increase, batch_committed)
+    model.add(batches_in_old_epoch, late(*fetching)(fetches_in_old_epoch))
+    redraw(model, _draw, "batched_records")

@@ -1,0 +1,344 @@
+"""Compaction: each replica removes records that a later one of the same key supersedes and, later, tombstones.
+
+Offsets do not change, and fetches jump over gaps. `write` produces a value for key 0. Cleaned segments are flushed.
+
+Source (4.3.1, read): LogCleanerManager.cleanableOffsets; Cleaner.shouldRetainRecord and checkBatchRetention.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any, Final, TypeAlias
+
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.custom_rule import OFFSET, RuleKind
+from tidegauge.model.kafka.features import Feature, rule_feature
+from tidegauge.model.kafka.follower import fetches
+from tidegauge.model.kafka.hooks import fire, run_handler
+from tidegauge.model.kafka.leader import tell_write
+from tidegauge.model.kafka.mechanisms import EpochCache, FetchFencing, Positions, always
+from tidegauge.model.kafka.mechanisms.deletion import (
+    UNDELAYED,
+    WITH_LEDGER,
+    IsStored,
+    allow_deletion,
+    note_deleted,
+    record_fetch,
+    redraw,
+    without_records,
+)
+from tidegauge.model.kafka.mechanisms.log_start import LIMITS, OffsetRule
+from tidegauge.model.kafka.mechanisms.on_fetch import fetch_unanswered
+from tidegauge.model.kafka.phrases import fetch_arrows
+from tidegauge.model.kafka.reductions import is_behind
+from tidegauge.model.kafka.state import Offset, Replica, ReplicaState, State
+from tidegauge.model.language import (
+    Bool,
+    Map,
+    Number,
+    Range,
+    Record,
+    Truth,
+    action,
+    all_of,
+    any_of,
+    first,
+    implies,
+    invariant,
+    late,
+    minimum,
+    none,
+    reachable,
+    record,
+    require,
+    where,
+)
+from tidegauge.model.language.drawing import Lane
+from tidegauge.model.language.marks import Function
+from tidegauge.model.language.sequence_diagram import Drawn
+from tidegauge.model.language.show import Snapshot
+
+Key: TypeAlias = Number
+YesNo: TypeAlias = Truth
+
+#: Values of `compacted`. An empty batch has no record, but is fetched and carries its offset and epoch.
+INTACT, EMPTY_BATCH, GAP = 0, 1, 2
+
+# Step texts and diagrams
+
+
+def tell_write_keyed(before: Snapshot, after: Snapshot, leader: str, key: int, tombstone: bool) -> str:
+    return f"{tell_write(before, after, leader)} It is a {'tombstone' if tombstone else 'value'} for key {key}."
+
+
+def tell_clean(before: Snapshot, after: Snapshot, replica: str, end: int, expiring: bool) -> str:
+    old, new = before.replicas[replica], after.replicas[replica]
+    gone = [record.id for at, record in enumerate(old.log) if new.compacted[str(at)] and not old.compacted[str(at)]]
+    names = " and ".join(f"the tombstone {name}" if before.keyed_records[name].tombstone else name for name in gone)
+    who = f"{replica}, at high watermark {old.high_watermark},"
+    return f"{who} compacts below offset {end} and removes {names or 'no record'}."
+
+
+def tell_fetch_compacted(before: Snapshot, after: Snapshot, follower: str, leader: str, start: int, offset: int) -> str:
+    own = after.replicas[follower]
+    found = "an empty batch" if own.compacted[str(offset)] else own.log[-1].id
+    return (
+        f"{follower} fetches from {leader} at offset {start}, which is compacted, and gets {found} at offset {offset}."
+    )
+
+
+def draw_fetch_compacted(
+    before: Snapshot, after: Snapshot, follower: str, leader: str, start: int, offset: int
+) -> tuple[Drawn, ...]:
+    return fetch_arrows(before, follower, leader, f"compacted log up to offset {offset}")
+
+
+def _draw(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
+    contents = [state.keyed_records[record.id] for record in own.log]
+    cells = (
+        replace(cell, note=f"{cell.note} k{each.key}{'=null' * each.tombstone}") if cell.note else cell
+        for cell, each in zip(lane.cells or (), contents, strict=True)
+    )
+    lane = replace(lane, cells=tuple(cells))
+    for status, text in ((EMPTY_BATCH, "empty"), (GAP, "gap")):
+        lane = without_records(lane, [int(at) for at, each in own.compacted.items() if each == status], text)
+    return lane
+
+
+# Actions
+
+
+@action(tells=tell_write_keyed)
+def write_keyed(state: State, leader: Replica, key: Key, tombstone: YesNo, *, write_one: Function) -> None:
+    """The leader appends a tombstone, or a value for another key."""
+    require(tombstone | (key > 0))
+    written = state.next_record
+    run_handler(write_one, state, leader)
+    state.keyed_records[written] = record(key=key, tombstone=tombstone)
+
+
+@action(tells=tell_clean)
+def clean(
+    state: State,
+    replica: Replica,
+    end: Offset,
+    expiring: YesNo,
+    *,
+    is_stored: IsStored,
+    cleaning_limit: OffsetRule,
+    tombstone_removal: Function,
+    last_batch: Function,
+) -> None:
+    """One round of the cleaner over the log below `end`. With `expiring`, delete.retention.ms has passed."""
+    own = state.replicas[replica]
+    require(own.leader_epoch.is_some)
+    require(end > 0, own.cleaned <= end, end <= own.log.length)
+    require(end <= cleaning_limit(state, replica))
+    stored = {at: is_stored(state, replica, at) for at in own.log.offsets if at < end}
+    content = {at: state.keyed_records[own.log[at].id] for at in stored}
+    expired = {at: all_of(expiring, content[at].tombstone, tombstone_removal(state, replica, at)) for at in stored}
+    for at, is_there in stored.items():
+        # A record goes because of itself, if it is an expired tombstone, or because of a later one.
+        causes = {at: expired[at]} | {
+            later: stored[later] & (content[later].key == content[at].key) for later in stored if later > at
+        }
+        note_deleted(
+            state, own, at, is_there & any_of(cause & (by < own.high_watermark) for by, cause in causes.items())
+        )
+        is_emptied = (is_there & any_of(*causes.values())) | (own.compacted[at] == EMPTY_BATCH)
+        left = where(all_of(end == at + 1, last_batch(state, replica)), EMPTY_BATCH, GAP)
+        own.compacted[at] = where(is_emptied, left, own.compacted[at])
+    own.cleaned = end
+
+
+@action(tells=tell_fetch_compacted, draws=draw_fetch_compacted, fair="weak")
+def fetch_compacted(
+    state: State,
+    follower: Replica,
+    leader: Replica,
+    start: Offset,
+    offset: Offset,
+    *,
+    serve_fetch: Function,
+    epoch_cache: EpochCache,
+) -> None:
+    """A follower fetches from `start`, where the leader has no record, and gets the next batch, at `offset`."""
+    own, source = state.replicas[follower], state.replicas[leader]
+    require(start <= offset, offset < own.log.capacity)
+    require(own.log.length == start, source.log.has(offset), source.compacted[start] != INTACT)
+    run_handler(serve_fetch, state, follower, leader)
+    for at in (at for at in own.log.offsets if start <= at <= offset):
+        require((source.compacted[at] == GAP) == (at < offset))
+        own.log.append(source.log[at])
+        own.compacted[at] = source.compacted[at]
+    epoch_cache.appended(own, source.log[offset].epoch, offset)
+    own.high_watermark = minimum(source.high_watermark, own.log.length)
+    fire("append", state, follower, offset)
+    fire("fetch_response", state, follower, leader, True)
+
+
+def serve_after_asking(
+    state: State, follower: Replica, leader: Replica, *, fetch_fencing: FetchFencing, positions: Positions
+) -> None:
+    fetches(state, follower, leader, fetch_fencing)
+    require(~state.replicas[follower].truncating)
+    positions.fetched(state, leader, follower)
+    fire("fetch", state, follower, leader)
+
+
+def serve_if_matching(state: State, follower: Replica, leader: Replica) -> None:
+    run_handler(fetch_unanswered.function, state, follower, leader)
+    state.replicas[follower].truncating = False
+
+
+# What the core actions do with a compacted log
+
+
+def fetches_intact(state: State, follower: Replica, leader: Replica) -> None:
+    require(state.replicas[leader].compacted.get(state.replicas[follower].log.length, INTACT) == INTACT)
+
+
+def truncate_gaps(own: ReplicaState) -> None:
+    own.compacted = own.compacted.mapped(lambda at, status: where(at < own.log.length, status, INTACT))
+    own.cleaned = minimum(own.cleaned, own.log.length)
+
+
+def keep_cleaned(state: State, replica: Replica, kept: Offset) -> None:
+    """A gap is lost together with the batch after it."""
+    own = state.replicas[replica]
+    require(kept >= own.cleaned, (kept == own.log.length) | (own.compacted.get(kept - 1, INTACT) != GAP))
+
+
+def unless_compacted(usual: IsStored) -> IsStored:
+    return lambda state, replica, offset: (
+        usual(state, replica, offset) & (state.replicas[replica].compacted.get(offset, INTACT) == INTACT)
+    )
+
+
+# Properties and reductions
+
+
+@invariant
+def replay_matches_commits(state: State, *, is_stored: IsStored, is_retained: IsStored, keys: int) -> Truth:
+    """Replaying a replica that has caught up gives each key the same value as replaying every committed record from
+    that replica's log start."""
+
+    def matches(replica: Replica, key: int) -> Truth:
+        own = state.replicas[replica]
+        local = [where(is_stored(state, replica, at), own.log[at].id, none) for at in own.log.offsets]
+        committed = [where(is_retained(state, replica, at), state.visible[at], none) for at in own.log.offsets]
+        has_caught_up = (own.high_watermark == own.log.length) & all_of(
+            state.visible[at].is_some == own.log.has(at) for at in own.log.offsets
+        )
+        return implies(has_caught_up, _value(state, local, key) == _value(state, committed, key))
+
+    return all_of(matches(replica, key) for replica in state.replicas for key in range(keys))
+
+
+def _value(state: State, log: list[Number], key: int) -> Any:
+    """The last record of a key, or -1 if there is none or it is a tombstone."""
+    content = state.keyed_records
+    cases = (
+        ((entry == each) & (content[each].key == key), where(content[each].tombstone, -1, each))
+        for entry in reversed(log)
+        for each in content
+    )
+    return first(cases, otherwise=-1)
+
+
+@reachable
+def tombstone_removed(state: State) -> Truth:
+    """The cleaner removes a tombstone."""
+    return any_of(state.deleted_records.has(each) & state.keyed_records[each].tombstone for each in state.keyed_records)
+
+
+@late(write_keyed)
+def writes_in_old_epoch(state: State, leader: Replica) -> Truth:
+    return is_behind(state, leader)
+
+
+@late(fetch_compacted)
+def skips_gap_in_old_epoch(state: State, follower: Replica) -> Truth:
+    return is_behind(state, follower)
+
+
+# Rules
+
+
+def after_cleaning(state: State, replica: Replica, offset: int) -> Truth:
+    """Kafka: a tombstone goes some time after its first cleaning, however far other replicas lag."""
+    return all_of(offset < state.replicas[replica].cleaned)
+
+
+def after_max_lag(state: State, replica: Replica, offset: int) -> Truth:
+    """Kafka, assuming that no replica lags for as long as delete.retention.ms."""
+    return after_cleaning(state, replica, offset) & all_of(
+        offset < state.replicas[each].high_watermark for each in state.replicas
+    )
+
+
+def after_all_cleaned(state: State, replica: Replica, offset: int) -> Truth:
+    """Not in Kafka: a tombstone goes once every replica has cleaned past it."""
+    return all_of(after_cleaning(state, each, offset) for each in state.replicas)
+
+
+_REMOVALS: Final = {
+    "after-cleaning": after_cleaning,
+    "after-max-lag": after_max_lag,
+    "after-all-cleaned": after_all_cleaned,
+    "at-once": always,
+}
+_KEYS: Final = {"one-key": 1, "two-keys": 2}
+_NEEDS: Final = tuple(f"compaction={choice}" for choice in _KEYS)
+_RULES: Final = (
+    rule_feature(
+        "cleaning_limit", "how far the cleaner may compact (KAFKA-13194)", _NEEDS, LIMITS, "state replica", OFFSET
+    ),
+    Feature(
+        "tombstone_removal",
+        tuple(_REMOVALS),
+        "when the cleaner may remove a tombstone (KAFKA-4529)",
+        _NEEDS,
+        custom=RuleKind(_REMOVALS, "after-all-cleaned", ("state", "replica", "offset")),
+    ),
+    rule_feature(
+        "last_batch",
+        "whether the last batch of a cleaning round stays when it is empty (KAFKA-17076)",
+        _NEEDS,
+        {"kept": always, "removed": lambda *_: False},
+        "state replica",
+    ),
+)
+FEATURES: Final = (
+    Feature(
+        "compaction",
+        ("none", *_KEYS),
+        "whether the topic is compacted, and how many keys it has",
+        WITH_LEDGER,
+        dict.fromkeys(_KEYS, tuple(f"batches=one-record with {each}" for each in UNDELAYED)),
+    ),
+    *_RULES,
+)
+
+
+def install(model: Model) -> None:
+    if model.features.compaction == "none":
+        return
+    allow_deletion(model)
+    keys = _KEYS[model.features.compaction]
+    model.domains |= {"Key": Range(0, keys - 1), "YesNo": Bool()}
+    model.variables(keyed_records=Map(model.record, Record(key=model.domains["Key"], tombstone=Bool())))
+    model.replica_variables(
+        compacted=Map(Range(0, model.bounds.log_size - 1), Range(INTACT, GAP)), cleaned=model.offset
+    )
+    model.provide(keys=keys, write_one=model.get("write").function, is_retained=model.rule("is_stored"))
+    model.provide(serve_fetch=serve_if_matching if model.features.truncates == "on-fetch" else serve_after_asking)
+    model.provide(**{each.name: model.chosen(each) for each in _RULES})
+    model.wrap("is_stored", unless_compacted)
+    model.before(record_fetch(model), fetches_intact)
+    model.on("truncate", truncate_gaps)
+    model.on("forget", truncate_gaps)
+    model.on("power_loss", keep_cleaned)
+    model.add(write_keyed, clean, fetch_compacted, replay_matches_commits, tombstone_removed)
+    model.add(writes_in_old_epoch, skips_gap_in_old_epoch, late(clean)(is_behind))
+    redraw(model, _draw, "keyed_records", "compacted")

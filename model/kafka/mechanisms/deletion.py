@@ -1,0 +1,237 @@
+"""What the invariants mean when records may be deleted on purpose, and what retention and compaction share.
+
+A log keeps an entry for every offset, and the rule `is_stored` says which entries still hold a record.
+`deleted_records` is history: the committed records that some replica was entitled to delete, and did.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from dataclasses import replace
+from itertools import combinations
+from typing import Any, Final, TypeAlias
+
+from tidegauge.model.kafka.assembly import Model
+from tidegauge.model.kafka.invariants import serves_reads
+from tidegauge.model.kafka.mechanisms import Brokers
+from tidegauge.model.kafka.mechanisms.reads import has_truncated, to_high_watermark
+from tidegauge.model.kafka.quiet import takes_part
+from tidegauge.model.kafka.situations import DIVERGENCE, FAILOVER, LOSS
+from tidegauge.model.kafka.state import (
+    Replica,
+    ReplicaState,
+    State,
+    for_every_follower,
+    is_true_leader,
+    presumes_leadership,
+)
+from tidegauge.model.language import (
+    Number,
+    Set,
+    SetValue,
+    Truth,
+    all_of,
+    any_of,
+    implies,
+    invariant,
+    minimum,
+    quiet,
+    reachable,
+    where,
+)
+from tidegauge.model.language.drawing import CellText, Lane
+from tidegauge.model.language.show import Snapshot
+
+IsStored: TypeAlias = Callable[[State, Replica, Number | int], Truth]
+
+#: These mechanisms are judged by the ledger, and apply a fetch response in the step that sends it.
+WITH_LEDGER: Final = ("synchrony=position with acks=all", "synchrony=position with acks=1")
+UNDELAYED: Final = ("fetch_answers=arrive", "fetch_answers=may-be-lost")
+
+
+def is_in_log(state: State, replica: Replica, offset: Number | int) -> Truth:
+    return state.replicas[replica].log.has(offset)
+
+
+def note_deleted(state: State, own: ReplicaState, offset: int, is_allowed: Truth) -> None:
+    deleted = state.deleted_records
+    state.deleted_records = where(is_allowed & own.log.has(offset), deleted.including(own.log[offset].id), deleted)
+
+
+def record_fetch(model: Model) -> Any:
+    """The action with which a follower fetches one record."""
+    return model.get("fetch_record_if_matching" if model.features.truncates == "on-fetch" else "fetch_record")
+
+
+def _holds(state: State, replica: Replica, offset: Number | int, record: Number, is_stored: IsStored) -> Truth:
+    return is_stored(state, replica, offset) & (state.replicas[replica].log[offset].id == record)
+
+
+def _keeps(state: State, replica: Replica, offset: Number | int, record: Number, is_stored: IsStored) -> Truth:
+    return any_of(state.deleted_records.has(record), _holds(state, replica, offset, record, is_stored))
+
+
+def _agree(state: State, one: Replica, other: Replica, is_stored: IsStored, below: Number) -> Truth:
+    left, right = state.replicas[one].log, state.replicas[other].log
+    return all_of(
+        implies(
+            (offset < below) & is_stored(state, one, offset) & is_stored(state, other, offset),
+            left[offset] == right[offset],
+        )
+        for offset in left.offsets
+    )
+
+
+@invariant(exercised_by=LOSS)
+def no_acknowledged_loss(state: State, *, is_stored: IsStored) -> Truth:
+    """The current leader stores every acknowledged record at its offset, unless it was deleted on purpose."""
+    return all_of(
+        implies(
+            is_true_leader(state, leader) & (state.acknowledged[record] == offset),
+            _keeps(state, leader, offset, record, is_stored),
+        )
+        for leader in state.replicas
+        for record in state.acknowledged
+        for offset in state.visible
+    )
+
+
+@invariant(exercised_by=DIVERGENCE)
+def no_divergence_below_high_watermark(state: State, *, is_stored: IsStored) -> Truth:
+    """Two replicas that have truncated for the same leader epoch agree, below both high watermarks, at every offset
+    where both store a record."""
+    replicas = state.replicas
+    return all_of(
+        implies(
+            has_truncated(replicas[one])
+            & has_truncated(replicas[other])
+            & (replicas[one].leader_epoch == replicas[other].leader_epoch),
+            _agree(state, one, other, is_stored, minimum(replicas[one].high_watermark, replicas[other].high_watermark)),
+        )
+        for one, other in combinations(replicas, 2)
+    )
+
+
+@invariant
+def only_committed_is_read(state: State, *, is_stored: IsStored, readable: Callable[[ReplicaState], Number]) -> Truth:
+    """Every record that a leader or follower serves to consumers is the committed record at its offset."""
+    return all_of(
+        implies(
+            serves_reads(state.replicas[replica])
+            & (offset < readable(state.replicas[replica]))
+            & is_stored(state, replica, offset),
+            state.replicas[replica].log[offset].id == state.visible[offset],
+        )
+        for replica in state.replicas
+        for offset in state.visible
+    )
+
+
+@invariant(exercised_by=FAILOVER)
+def no_visible_rollback(state: State, *, is_stored: IsStored) -> Truth:
+    """A record that consumers could read stays at the current leader unless it is deleted on purpose, and no replica
+    serves another at its offset."""
+    stays = all_of(
+        implies(
+            is_true_leader(state, leader) & (state.visible[offset] == record),
+            _keeps(state, leader, offset, record, is_stored),
+        )
+        for leader in state.replicas
+        for offset in state.visible
+        for record in state.acknowledged
+    )
+    return all_of(stays, only_committed_is_read(state, is_stored=is_stored, readable=to_high_watermark))
+
+
+def _replicated_to(state: State, leader: Replica, isr: SetValue, brokers: Brokers, is_stored: IsStored) -> Truth:
+    own = state.replicas[leader]
+    return all_of(
+        implies(
+            all_of(
+                presumes_leadership(state, leader),
+                offset < own.high_watermark,
+                is_stored(state, leader, offset),
+                isr.has(member),
+                brokers.works(state, member),
+            ),
+            _keeps(state, member, offset, own.log[offset].id, is_stored),
+        )
+        for member in state.replicas
+        for offset in own.log.offsets
+    )
+
+
+@invariant(exercised_by=FAILOVER)
+def weak_isr(state: State, *, brokers: Brokers, is_stored: IsStored) -> Truth:
+    """Each live member of a leader's own ISR stores its committed records, except those deleted on purpose."""
+    return all_of(
+        _replicated_to(state, leader, state.replicas[leader].isr, brokers, is_stored) for leader in state.replicas
+    )
+
+
+@invariant(exercised_by=FAILOVER)
+def strong_isr(state: State, *, brokers: Brokers, is_stored: IsStored) -> Truth:
+    """Each live member of the controller's ISR stores every leader's committed records, except those deleted on
+    purpose."""
+    return all_of(_replicated_to(state, leader, state.quorum.isr, brokers, is_stored) for leader in state.replicas)
+
+
+@invariant
+def quiet_replicas_agree(state: State, *, brokers: Brokers, is_stored: IsStored) -> Truth:
+    """In a quiescent state, every live replica has the leader's log end and high watermark, and the same records where
+    both store one."""
+
+    def has_caught_up(state: State, follower: Replica, leader: Replica) -> Truth:
+        own, source = state.replicas[follower], state.replicas[leader]
+        same_ends = (own.log.length == source.log.length) & (own.high_watermark == source.high_watermark)
+        return implies(
+            is_true_leader(state, leader) & takes_part(state, follower, brokers),
+            same_ends & _agree(state, follower, leader, is_stored, own.log.length),
+        )
+
+    return implies(quiet(), for_every_follower(state, has_caught_up))
+
+
+@reachable
+def record_deleted(state: State) -> Truth:
+    """A committed record is deleted on purpose."""
+    return all_of(~state.deleted_records.is_empty)
+
+
+def redraw(model: Model, change: Callable[[Snapshot, Snapshot, Lane], Lane], *variables: str) -> None:
+    """Pass each replica's lane through `change(state, replica, lane)`, which takes over drawing `variables`."""
+    usual, drawn = model.rule("lanes"), {name.replace("_", " ") for name in variables}
+
+    def lanes(state: Snapshot) -> tuple[Lane, ...]:
+        bare = (
+            replace(lane, facts=tuple(fact for fact in lane.facts if fact.name not in drawn)) for lane in usual(state)
+        )
+        return tuple(
+            change(state, state.replicas[lane.name], lane) if lane.name in state.replicas else lane for lane in bare
+        )
+
+    model.override("lanes", lanes)
+
+
+def without_records(lane: Lane, offsets: Collection[int], text: str) -> Lane:
+    cells = (CellText(text, cell.colour) if offset in offsets else cell for offset, cell in enumerate(lane.cells or ()))
+    return replace(lane, cells=tuple(cells))
+
+
+def allow_deletion(model: Model) -> None:
+    """Called by each mechanism that removes records, before it wraps `is_stored`."""
+    if "is_stored" in model.rules:
+        return
+    model.provide(is_stored=is_in_log)
+    model.variables(deleted_records=Set(model.record))
+    model.add(record_deleted)
+    for each in (
+        no_acknowledged_loss,
+        no_divergence_below_high_watermark,
+        only_committed_is_read,
+        no_visible_rollback,
+        weak_isr,
+        strong_isr,
+        quiet_replicas_agree,
+    ):
+        model.replace(each.name, each)
