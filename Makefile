@@ -21,7 +21,7 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 .DELETE_ON_ERROR:
 .PHONY: help install check check-all gate test test-slow test-thorough test-cluster test-kafka layout lint format accept docs bench bench-larger mutants counterexamples clean
 
-help: ## say what can be made
+help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
 
 install: $(INSTALLED) ## set up .venv with tidegauge, its tests and its tools
@@ -77,11 +77,11 @@ layout: $(INSTALLED)
 lint: layout ## ruff and mypy, both strict
 	$(BIN)/python -m mypy
 
-format: $(INSTALLED) ## let ruff lay the code out and mend what it can
+format: $(INSTALLED) ## format the code and apply lint fixes
 	$(BIN)/python -m ruff format .
 	$(BIN)/python -m ruff check --fix .
 
-accept: $(INSTALLED) ## take today's output as the expected one; read the difference before you commit it
+accept: $(INSTALLED) ## update snapshots and example output; review the diff
 	$(BIN)/python -m pytest -m "not slow and not thorough" --snapshot-update $(ARGS)
 
 docs: $(INSTALLED) ## regenerate the manual's tables
@@ -94,7 +94,7 @@ bench: $(INSTALLED) ## states a second, beside a peer on the same protocol
 bench-larger: $(INSTALLED) ## one worker, two, and a disk, at 64.7 million states
 	$(BIN)/python benchmarks/larger.py $(ARGS)
 
-mutants: $(INSTALLED) ## weaken each rule of the model alone, and say which spec notices
+mutants: $(INSTALLED) ## mutate the model and report which specs catch it
 	$(BIN)/tidegauge mutate $(ARGS)
 
 counterexamples: $(INSTALLED) ## write the files of counterexamples/ that are missing or no longer replay

@@ -36,14 +36,18 @@ def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeyp
     Path("tests").symlink_to(ROOT / "tests")
 
 
-#: The other pages run searches at production bounds.
+#: The README runs all of `make check`.
+THOROUGH: Final = (pytest.mark.slow, pytest.mark.thorough)
+#: The other pages are slow.
 QUICK: Final = ("ARCHITECTURE", "ci", "custom-rules", "language", "performance")
 
 
 @pytest.mark.parametrize(
     "path",
     [
-        pytest.param(path, id=path.stem, marks=slow_unless(path.stem in QUICK))
+        pytest.param(
+            path, id=path.stem, marks=THOROUGH if path == ROOT / "README.md" else slow_unless(path.stem in QUICK)
+        )
         for path in PAGES
         if STEP.search(path.read_text(encoding="utf-8"))
     ],
