@@ -19,7 +19,7 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
-.PHONY: help install check check-all gate test test-slow test-thorough test-cluster test-kafka layout lint format accept docs bench bench-larger mutants counterexamples clean
+.PHONY: help install check check-all gate test test-slow test-thorough test-cluster test-kafka layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -90,6 +90,9 @@ docs: $(INSTALLED) ## regenerate the manual's tables
 bench: $(INSTALLED) ## states a second, beside a peer on the same protocol
 	$(BIN)/python benchmarks/reductions.py
 	$(BIN)/python benchmarks/run.py $(ARGS)
+
+bench-proofs: $(INSTALLED) ## CPU time and memory of searches and inductive proofs, by bounds
+	$(BIN)/python benchmarks/proofs.py --plot docs/proofs.svg $(ARGS)
 
 bench-larger: $(INSTALLED) ## one worker, two, and a disk, at 64.7 million states
 	$(BIN)/python benchmarks/larger.py $(ARGS)

@@ -1,0 +1,103 @@
+"""CPU time and peak memory from command to verdict: plain search, reduced search and inductive proof.
+
+    python benchmarks/proofs.py [--keep FILE] [--plot docs/proofs.svg]
+
+Each figure is one run with one worker and an empty cache, of both main invariants of kraft/kip-966.
+The largest plain search needs a few GiB.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import math
+import os
+import sys
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from tidegauge.checker.cache import DIRECTORY_VARIABLE
+
+FLAGS = ("--replicas", "--log-size", "--records", "--epochs", "--crashes")
+SIZES = ("3,1,1,3,1", "3,2,2,3,1", "3,2,2,4,2", "3,3,3,6,3", "3,4,4,8,8", "5,3,3,6,6", "3,6,6,12,12", "5,4,4,8,8")
+INVARIANTS = ("--invariant", "NoAcknowledgedLoss", "--invariant", "NoDivergenceBelowHighWatermark")
+
+#: The command, how many of the sizes it is run at, and its colour.
+METHODS = {
+    "plain search": (("check", "--no-reductions"), 2, "#c2410c"),
+    "reduced search": (("check",), 3, "#2563eb"),
+    "proof": (("certify",), len(SIZES), "#15803d"),
+}
+
+Figures = Mapping[str, Mapping[str, Sequence[float]]]
+
+
+def measure(command: Sequence[str], size: str, folder: str) -> tuple[float, float]:
+    """CPU seconds and MiB. Every crash may lose records, and min.insync.replicas is a majority."""
+    numbers = size.split(",")
+    words = [*command, "kraft/kip-966", *INVARIANTS, "--workers", "1", "--memory-limit", "4GiB", "--quiet"]
+    words += [word for pair in zip(FLAGS, numbers, strict=True) for word in pair]
+    words += ["--losses", numbers[-1], "--min-insync", str(int(numbers[0]) // 2 + 1)]
+    words += ["--output", f"{folder}/out"] if command[0] == "check" else []
+    environment = {**os.environ, DIRECTORY_VARIABLE: f"{folder}/cache"}
+    child = os.posix_spawn(sys.executable, [sys.executable, "-m", "tidegauge.checker.cli", *words], environment)
+    _, status, usage = os.wait4(child, 0)
+    if status:
+        sys.exit(f"exit code {os.waitstatus_to_exitcode(status)}: tidegauge {' '.join(words)}")
+    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / (2**20 if sys.platform == "darwin" else 2**10)
+
+
+def plot(figures: Figures) -> str:
+    head = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 880 340" font-family="sans-serif" font-size="12">'
+    parts = [head, "<title>CPU time and memory by bounds</title>", '<rect width="880" height="340" fill="#fff"/>']
+    parts += [*_panel(figures, 0, "CPU seconds", 0), *_panel(figures, 1, "Peak memory, MiB", 1)]
+    for place, (method, (_, _, colour)) in enumerate(METHODS.items()):
+        parts.append(f'<text x="{60 + 130 * place}" y="328" fill="{colour}">● {method}</text>')
+    parts.append('<text x="500" y="328">Bounds: replicas, log size, records, epochs, crashes</text>')
+    return "\n".join([*parts, "</svg>\n"])
+
+
+def _panel(figures: Figures, column: int, title: str, lowest_power: int) -> Iterator[str]:
+    left = 60 + 440 * column
+    across = {size: left + 15 + 47 * place for place, size in enumerate(SIZES)}
+
+    def height(value: float) -> int:
+        return round(250 - 70 * (math.log10(value) - lowest_power))
+
+    yield f'<text x="{left}" y="22" font-weight="bold">{title}</text>'
+    for value in (10**power for power in range(lowest_power, lowest_power + 4)):
+        yield f'<path d="M{left} {height(value)}h360" stroke="#ddd"/>'
+        yield f'<text x="{left - 6}" y="{height(value) + 4}" text-anchor="end">{value:,}</text>'
+    for size, x in across.items():
+        yield f'<text transform="translate({x + 4} 264) rotate(-35)" text-anchor="end">{size}</text>'
+    for method, (_, _, colour) in METHODS.items():
+        points = [(across[size], height(found[column])) for size, found in figures[method].items()]
+        path = " ".join(f"{x},{y}" for x, y in points)
+        yield f'<polyline points="{path}" fill="none" stroke="{colour}" stroke-width="2"/>'
+        yield from (f'<circle cx="{x}" cy="{y}" r="3.5" fill="{colour}"/>' for x, y in points)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--keep", type=Path, help="a JSON file of figures; those already in it are not measured again")
+    parser.add_argument("--plot", type=Path, help="write the plot there, as SVG")
+    given = parser.parse_args()
+    figures = json.loads(given.keep.read_text(encoding="utf-8")) if given.keep and given.keep.exists() else {}
+    for method, (command, count, _) in METHODS.items():
+        found = figures.setdefault(method, {})
+        for size in SIZES[:count]:
+            if size not in found:
+                with TemporaryDirectory() as folder:
+                    found[size] = measure(command, size, folder)
+            print(f"{method:15} {size:12} {found[size][0]:7.1f} s {found[size][1]:7,.0f} MiB", flush=True)
+            if given.keep:
+                given.keep.write_text(json.dumps(figures), encoding="utf-8")
+    share = figures["proof"]["3,4,4,8,8"][0] / figures["plain search"]["3,2,2,3,1"][0]
+    print(f"The proof at 3,4,4,8,8 takes {share:.0%} of the CPU time of the plain search at 3,2,2,3,1.")
+    if given.plot:
+        given.plot.write_text(plot(figures), encoding="utf-8")
+
+
+if __name__ == "__main__":
+    main()

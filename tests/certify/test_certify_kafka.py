@@ -1,0 +1,76 @@
+"""What the Kafka lemmas prove: the rows of the table in docs/proofs.md."""
+
+import pytest
+
+import tidegauge
+
+LOSS, DIVERGENCE = "NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark"
+NAMES = ("replicas", "log_size", "records", "epochs", "crashes", "min_insync", "losses")
+LARGE = (3, 4, 4, 8, 8, 2, 8)
+ZOOKEEPER = "brokers/kip-320-process-crashes"
+
+ROWS = [
+    ("kraft/kip-966", "", LARGE),
+    ("kraft/kip-966", "", (5, 3, 3, 6, 6, 3, 6)),
+    ("kraft/kip-966", "truncates=by-asking fetch_answers=arrive", LARGE),
+    ("kraft/kip-966", "shutdown=controlled restart=as-stopped", LARGE),
+    ("kraft/kip-966", "flush=background", LARGE),
+    ("kraft/kip-966", "fetch_answers=may-be-late", LARGE),
+    ("kraft/kip-966", "reassignment=fenced", LARGE),
+    ("kraft/kip-966", "acknowledges=by-offset", LARGE),
+    ("kraft/kafka-4", "", (3, 4, 4, 8, 1, 2, 1)),
+    ("kraft/kafka-4", "", (3, 4, 4, 8, 8, 2, 0)),
+    ("kraft/kafka-4", "flush=before-it-counts", LARGE),
+    ("kraft/kafka-3", "", (3, 4, 4, 8, 8, 2, 0)),
+    (ZOOKEEPER, "", LARGE[:6]),
+    (ZOOKEEPER, "truncates=on-fetch", LARGE[:6]),
+    (ZOOKEEPER, "shutdown=controlled", LARGE[:6]),
+    (ZOOKEEPER, "isr_change=in-flight commit_waits_for=maximal-isr", LARGE[:6]),
+    ("brokers/kip-966-repaired", "", LARGE[:6]),
+]
+
+
+def certified(name, rules, size, invariants=(LOSS, DIVERGENCE)):
+    features = dict(rule.split("=") for rule in rules.split())
+    return tidegauge.certify(
+        name, bounds=dict(zip(NAMES, size, strict=False)), features=features, invariants=invariants
+    )
+
+
+def small(size):
+    return tuple(map(min, size, (3, 2, 2, 4, 2, 2, 2)))
+
+
+def test_every_lemma_of_kip_966_is_proved_and_stated_in_one_sentence():
+    proof = certified("kraft/kip-966", "", small(LARGE))
+    assert proof.proved
+    assert set(proof.lemmas.values()) == {"proved"}
+    assert all(each.summary.endswith(".") and ". " not in each.summary for each in proof.found.lemmas)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "rules", "size"), [ROWS[0], *((name, rules, small(size)) for name, rules, size in ROWS[2:])]
+)
+def test_both_invariants_are_proved(name, rules, size):
+    assert certified(name, rules, size).proved
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize(("name", "rules", "size"), [*ROWS[1:], ("policies/truncation", "", (3, 3, 3, 6, 3))])
+def test_both_invariants_are_proved_at_the_documented_bounds(name, rules, size):
+    assert certified(name, rules, size).proved
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "rules"),
+    [
+        ("releases/kafka-4.3", ""),
+        *(pytest.param(f"releases/kafka-{each}", "", marks=pytest.mark.thorough) for each in (3.9, 4.0, 4.1, 4.2, 4.4)),
+        pytest.param("kraft/kafka-3", "election=unclean", marks=pytest.mark.thorough),
+    ],
+)
+def test_logs_never_diverge_even_where_records_are_lost(name, rules):
+    assert certified(name, rules, LARGE, [DIVERGENCE]).proved

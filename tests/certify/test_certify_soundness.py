@@ -1,0 +1,69 @@
+"""Induction never proves what a search violates: on the shipped specs and on mutants of the Kafka model."""
+
+import random
+from dataclasses import replace
+
+import pytest
+
+from tidegauge.checker.certify.run import certificates, certify
+from tidegauge.checker.mutants import initial_states_of, mutant_schema, mutants_of
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.run import check_protocol
+from tidegauge.checker.spec.load import load_examples, load_shipped, load_spec
+from tidegauge.model.errors import ModelFault
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.protocol import Condition
+
+
+def violated(spec):
+    """The gate checks these expectations by searching."""
+    return {name for name, expected in spec.expect.items() if expected.steps is not None}
+
+
+def marks(is_sample):
+    return [pytest.mark.slow] if is_sample else [pytest.mark.slow, pytest.mark.thorough]
+
+
+SPECS = [*load_shipped(is_trusted=True), *load_examples(is_trusted=True)]
+SAMPLE = ("elected-again", "last-known-leader", "stale-high", "late-", "kafka-6361", "lock-service", "published/")
+
+
+@pytest.mark.parametrize(
+    "name", [pytest.param(s.name, marks=marks(any(part in s.name for part in SAMPLE))) for s in SPECS if violated(s)]
+)
+def test_no_expected_violation_is_proved(name):
+    spec = load_spec(name)
+    found = certify(spec, diagnose=False)
+    assert found.stopped is None
+    assert violated(spec) <= {each.name for each in found.unproved}
+
+
+def mutated(protocol, mutant):
+    """The schema of one mutant, with no step left of the original."""
+    schema = mutant_schema(protocol, [mutant])
+    chosen = Condition(ex.equal(schema.cells[-1].read(), ex.constant(1)), None)
+    steps = tuple(replace(step, guard=(*step.guard, chosen)) for step in schema.steps)
+    return replace(schema, steps=steps, initial=initial_states_of(schema, 1))
+
+
+@pytest.mark.parametrize("count", [pytest.param(8, marks=marks(True)), pytest.param(100, marks=marks(False))])
+def test_no_invariant_or_lemma_that_a_mutant_violates_is_proved(count):
+    spec = load_spec("kraft/kip-966").changed({"records": 2, "epochs": 3, "crashes": 1})
+    original = spec.protocol().selecting(spec.invariants, [])
+    refuted = survived = 0
+    for mutant in random.Random(1).sample(mutants_of(original), count):
+        model = mutated(original, mutant)
+        *_, certificate = certificates(model, model.invariants, DEFAULTS, DEFAULTS.clock(SILENT))
+        everything = replace(model, invariants=(*model.invariants, *model.lemmas))
+        try:
+            outcome = check_protocol(everything, Options(max_states=500_000, symmetry="off"))
+        except ModelFault:
+            assert not certificate.in_domains, mutant
+            continue
+        false = {each.name for each in outcome.invariants if each.trace}
+        assert false.isdisjoint(certificate.names), mutant
+        assert outcome.fault is None or not certificate.in_domains, mutant
+        refuted += bool(false)
+        survived += set(model.invariant_names) <= set(certificate.names)
+    assert min(refuted, survived) >= count // 8, "too few mutants of one kind to show anything"
