@@ -123,6 +123,8 @@ def _story(difference: Difference) -> Iterator[str]:
 
 _CACHE_EVENTS: Final = {
     "assign": "Epoch {epoch} begins at offset {offset}:",
+    "trim": "The log start moves to offset {offset}:",
+    "lineage": "The log ends at {offset}. Is a segment with epoch starts {segment} and end {end} in its lineage?",
     "truncate": "The log is truncated to offset {offset}:",
     "end_offset_for": "Where does epoch {epoch} end, if the log ends at offset {offset}?",
 }
@@ -147,6 +149,8 @@ def _event(question: Question) -> str:
 
 def _answer(answer: Any) -> str:
     """A partition, a cache, an epoch and its end; or what Kafka has thrown."""
+    if isinstance(answer, bool):
+        return "yes" if answer else "no"
     if not isinstance(answer, Mapping):
         pairs = [f"{epoch}:{start}" for epoch, start in answer] if _is_cache(answer) else None
         return f"epoch {answer[0]}, end offset {answer[1]}" if pairs is None else f"[{' '.join(pairs)}]"

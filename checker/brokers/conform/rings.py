@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker.brokers.conform import controllers, elections
+from tidegauge.checker.brokers.conform import controllers, elections, tiers
 from tidegauge.checker.brokers.conform.brokers import PROGRAM, Replication
 from tidegauge.checker.brokers.conform.comparison import Ask, Comparison, Difference, differing
 from tidegauge.checker.brokers.conform.epoch_caches import EpochCaches
@@ -40,9 +40,12 @@ def compare(
     with running(controllers.Controller.program, jars, patch) as ask:
         observer.phase("comparing controllers")
         controller = controllers.compare(ask)
+    with running(tiers.PROGRAM, jars, patch) as ask:
+        observer.phase("comparing cache trims and remote lineage")
+        lifecycle = tiers.compare(ask)
     with running(PROGRAM, jars, patch) as ask:
         observer.phase("comparing brokers")
-        return *rules, controller, Replication(bounds).compare(ask, observer)
+        return *rules, controller, Replication(bounds).compare(ask, observer), *lifecycle
 
 
 def ask_again(version: str, differences: Sequence[Difference], patch: Path | None = None) -> tuple[Difference, ...]:
@@ -69,7 +72,9 @@ def _brokers_again(differences: Sequence[Difference], ask: Ask) -> Iterator[Diff
 def _questions_again(differences: Sequence[Difference], ask: Ask) -> Iterator[Difference]:
     for difference, answer in zip(differences, ask([each.question for each in differences]), strict=True):
         question = difference.question
-        if "cache" in question:
+        if _program(difference) == tiers.PROGRAM:
+            yield from differing(question, answer, [tiers.answer(question)])
+        elif "cache" in question:
             yield from differing(question, answer, [EpochCaches().answer(question)])
         else:
             of_controller = _program(difference) == controllers.Controller.program

@@ -37,6 +37,8 @@ def test_kafka_does_what_the_model_does() -> None:
         ("elections", 773, 4_859, 0),
         ("controller", 534, 10_302, 0),
         ("brokers", 7_596, 42_214, 0),
+        ("cache trims", 126, 630, 0),
+        ("lineage", 125, 29_766, 0),
     ]
 
 

@@ -1,0 +1,25 @@
+"""The comparison of cache trims and lineage tests notices a wrong rule. `test_conform_kafka` runs it unchanged."""
+
+import pytest
+from kafka_sources import jars
+
+from tidegauge.checker.brokers.conform import tiers
+from tidegauge.checker.brokers.conform.jars import DEFAULT
+from tidegauge.checker.brokers.conform.java import running
+from tidegauge.checker.brokers.conform.rings import ask_again
+from tidegauge.checker.report.conform import difference_lines
+from tidegauge.checker.text import text_of
+from tidegauge.model.kafka.mechanisms import log_start, remote_segments
+
+pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+
+
+def test_wrong_rules_differ_from_kafka(monkeypatch):
+    with monkeypatch.context() as patched, running(tiers.PROGRAM, jars()) as ask:
+        patched.setattr(log_start, "trimmed", lambda cache, _: cache)
+        patched.setattr(remote_segments, "is_in_lineage", lambda _epochs, end, _cache, log_end: end <= log_end)
+        wrong = tiers._protocol.__wrapped__()
+        patched.setattr(tiers, "_protocol", lambda: wrong)
+        found = [each.differences[0] for each in tiers.compare(ask)]
+    assert "segment" in text_of(difference_lines(DEFAULT, found, 100))
+    assert ask_again(DEFAULT, found) == ()
