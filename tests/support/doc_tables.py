@@ -79,7 +79,7 @@ def features():
 
 
 def variants():
-    """Each family's base variant, then every valid change of one feature."""
+    """Each family's base variant, then every valid change of one feature, then the combinations in shipped specs."""
     for name in ("published/kip-320", "brokers/kip-320", "kraft/kafka-3"):
         yield f"{name.partition('/')[0]}/", NAMED_VARIANTS[name]
     yield "election=eligible", (base := NAMED_VARIANTS["kraft/kip-966"])
@@ -89,6 +89,9 @@ def variants():
                 yield f"{feature.name}={rule}", base.changed({feature.name: rule})
             except UsageError:
                 continue
+    for spec in load_shipped(is_trusted=True):
+        if len(spec.model_document().get("features", ())) > 1:
+            yield spec.name, NAMED_VARIANTS[spec.variant_name].changed(spec.all_features())
 
 
 def properties():
@@ -97,7 +100,7 @@ def properties():
         model = kafka(variant, SMALLEST)
         for rows, predicates in zip(kinds.values(), (model.invariants, model.progress, model.witnesses), strict=True):
             for each in predicates:
-                rows.setdefault(each.name, (f"`{each.name}`", each.summary, f"`{label}`"))
+                rows.setdefault(each.name, (f"`{each.name}`", " ".join(each.summary.split()), f"`{label}`"))
     return "\n".join(table((kind, "Meaning", "From"), rows.values()) for kind, rows in kinds.items())
 
 
