@@ -88,6 +88,8 @@ def test_a_command_that_is_mentioned_exists(arguments: str) -> None:
     name, *rest = arguments.split()
     command = application.get_command(click.Context(application), name)
     assert name.startswith("--") or command is not None
+    if isinstance(command, click.Group) and rest:
+        command = command.commands.get(rest[0], command)
     known = {option for each in (command or application).params for option in (*each.opts, *each.secondary_opts)}
     used = {word.partition("=")[0] for word in rest if word.startswith("--")}
     assert used <= known | {"--help"}
