@@ -67,7 +67,7 @@ test-cluster: $(INSTALLED) ## searches on a Ray cluster of this machine, and ins
 	@$(PIP) install --constraint constraints.txt --no-build-isolation --editable '.[ray]' || { echo "$(NO_PACKAGES)" >&2; exit 1; }
 	$(BIN)/python -m pytest -m "cluster and not thorough" -r s $(ARGS)
 
-test-kafka: $(INSTALLED) ## Kafka's own classes against the model (Maven fetches them; skipped without a JDK)
+test-kafka: $(INSTALLED) ## Kafka's own classes and brokers against the model (Maven fetches them; skipped without a JDK)
 	$(BIN)/python -m pytest -m "kafka and not thorough" -r s $(ARGS)
 
 layout: $(INSTALLED)
