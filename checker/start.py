@@ -100,11 +100,15 @@ _OPTIONAL: Final = {
     "batches": ("lifecycle/batches", "NoAcknowledgedLoss", "QuietReplicasAgree"),
     "compaction": ("lifecycle/compaction", "NoAcknowledgedLoss", "ReplayMatchesCommits"),
     "tiering": ("lifecycle/tiered-storage", "NoAcknowledgedLoss", "LogIsReadable", "SegmentsCanExpire"),
+    "consumer": ("lifecycle/consumer-truncation", "NoUndetectedTruncation", "NoFetchBeyondLogEnd", "PositionIsValid"),
+    "retries": ("lifecycle/retries", "NoDuplicateMessage", "NoReorderedMessage", "NoSequenceError"),
+    "producer_state": ("lifecycle/kafka-7190-repaired", "NoDuplicateMessage", "NoSequenceError"),
+    "follower_sequence": ("lifecycle/kafka-7190-repaired", "QuietReplicasAgree"),
 }
 
 
 def _rule_spec(feature: str) -> str:
-    needed = "".join(SHIPPED_FEATURES[feature].needs).partition("=")[0]
+    needed = feature if feature in _OPTIONAL else "".join(SHIPPED_FEATURES[feature].needs).partition("=")[0]
     if needed in _OPTIONAL:
         base, *names = _OPTIONAL[needed]
         expect = "\n".join(f'{name} = "holds"' for name in names)

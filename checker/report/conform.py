@@ -111,6 +111,9 @@ def _story(difference: Difference) -> Iterator[str]:
     if "cache" in question:
         yield f"The epoch cache is {_answer(question['cache'])}. {_CACHE_EVENTS[question['ask']].format(**question)}"
         return
+    if "reset" in question:
+        yield f"{_CONSUMER} {_CONSUMER_EVENTS[question['event']]}".format(**question)
+        return
     first = difference.before[0][0] if difference.before else question
     yield (
         f"Election rule: {question['rule']}; min.insync.replicas={question['min_insync']}. Initially "
@@ -127,6 +130,14 @@ _CACHE_EVENTS: Final = {
     "lineage": "The log ends at {offset}. Is a segment with epoch starts {segment} and end {end} in its lineage?",
     "truncate": "The log is truncated to offset {offset}:",
     "end_offset_for": "Where does epoch {epoch} end, if the log ends at offset {offset}?",
+}
+_CONSUMER: Final = "The position is offset {offset}, epoch {epoch}; leader epoch {leader_epoch}; reset policy {reset}."
+_CONSUMER_EVENTS: Final = {
+    "assignment": "The partition is assigned:",
+    "new_leader": "The leader changes:",
+    "new_leader_during_reset": "The leader changes during a reset:",
+    "response": "The leader responds that epoch {end_epoch} ends at {end_offset}:",
+    "stale_response": "The previous leader responds that epoch {end_epoch} ends at {end_offset}:",
 }
 _EVENTS: Final = {
     "fence": "{brokers} is fenced",
@@ -156,6 +167,8 @@ def _answer(answer: Any) -> str:
         return f"epoch {answer[0]}, end offset {answer[1]}" if pairs is None else f"[{' '.join(pairs)}]"
     if "error" in answer:
         return f"throws {answer['error']}"
+    if "phase" in answer:
+        return ("{phase} at offset {offset}, epoch {epoch}" if "offset" in answer else "{phase}").format(**answer)
     leader = "no leader" if answer["leader"] == NOBODY else f"{NAMES[answer['leader']]} leads"
     epoch = " a new epoch" if answer.get("new_epoch") and answer["leader"] != NOBODY else ""
     eligible = f", ELR {{{_set(answer['elr'])}}}" if answer["elr"] else ""

@@ -43,6 +43,8 @@ _NAMES: Final = (
     "mechanisms.batches",
     "mechanisms.compaction",
     "mechanisms.tiered_storage",
+    "mechanisms.consumers",
+    "mechanisms.retries",
 )
 MODULES: Final = tuple(import_module(f"tidegauge.model.kafka.{name}") for name in _NAMES)
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker.brokers.conform import controllers, elections, tiers
+from tidegauge.checker.brokers.conform import controllers, elections, tiers, validation
 from tidegauge.checker.brokers.conform.brokers import PROGRAM, Replication
 from tidegauge.checker.brokers.conform.comparison import Ask, Comparison, Difference, differing
 from tidegauge.checker.brokers.conform.epoch_caches import EpochCaches
@@ -43,9 +43,12 @@ def compare(
     with running(tiers.PROGRAM, jars, patch) as ask:
         observer.phase("comparing cache trims and remote lineage")
         lifecycle = tiers.compare(ask)
+    with running(validation.PROGRAM, jars, patch) as ask:
+        observer.phase("comparing the consumer's validation")
+        consumer = validation.compare(ask)
     with running(PROGRAM, jars, patch) as ask:
         observer.phase("comparing brokers")
-        return *rules, controller, Replication(bounds).compare(ask, observer), *lifecycle
+        return *rules, controller, Replication(bounds).compare(ask, observer), *lifecycle, consumer
 
 
 def ask_again(version: str, differences: Sequence[Difference], patch: Path | None = None) -> tuple[Difference, ...]:
@@ -74,6 +77,8 @@ def _questions_again(differences: Sequence[Difference], ask: Ask) -> Iterator[Di
         question = difference.question
         if _program(difference) == tiers.PROGRAM:
             yield from differing(question, answer, [tiers.answer(question)])
+        elif _program(difference) == validation.PROGRAM:
+            yield from differing(question, answer, [validation.answer(question)])
         elif "cache" in question:
             yield from differing(question, answer, [EpochCaches().answer(question)])
         else:

@@ -39,6 +39,7 @@ def test_kafka_does_what_the_model_does() -> None:
         ("brokers", 7_596, 42_214, 0),
         ("cache trims", 126, 630, 0),
         ("lineage", 125, 29_766, 0),
+        ("consumer", 125, 15_525, 0),
     ]
 
 
