@@ -24,6 +24,7 @@ from tidegauge.model.kafka.mechanisms.deletion import (
     redraw,
     without_records,
 )
+from tidegauge.model.kafka.mechanisms.ledger import NO_LEDGER
 from tidegauge.model.kafka.mechanisms.log_start import AdvanceStart, begin_at
 from tidegauge.model.kafka.phrases import fetch_arrows, watermark
 from tidegauge.model.kafka.reductions import is_behind
@@ -39,6 +40,7 @@ from tidegauge.model.language import (
     implies,
     invariant,
     late,
+    lemma,
     maximum,
     minimum,
     reachable,
@@ -142,6 +144,14 @@ def commit_batch(state: State, leader: Replica, *, single: Single) -> None:
     run_handler(single.commit, state, leader)
 
 
+@action(tells=lambda _before, _after, leader: f"{leader} advances its high watermark over a gap.", fair="weak")
+def commit_gap(state: State, leader: Replica, *, single: Single) -> None:
+    """The high watermark passes what a truncation left of a batch. Nothing is acknowledged or becomes visible."""
+    offset = state.replicas[leader].high_watermark
+    require(_is(FIRST, state, leader, offset), ~is_inside_batch(state, leader, offset + 1))
+    run_handler(single.commit, state, leader, producer=NO_LEDGER)
+
+
 @action(tells=tell_fetch_batch, draws=draw_fetch_batch, fair="weak")
 def fetch_batch(state: State, follower: Replica, leader: Replica, *, single: Single) -> None:
     """A follower fetches a batch of two records from its first offset."""
@@ -188,7 +198,7 @@ def append_overlapping_batch(state: State, follower: Replica, leader: Replica, *
 
 
 def commits_one(state: State, leader: Replica) -> None:
-    require(~is_inside_batch(state, leader, state.replicas[leader].high_watermark + 1))
+    require(~_is(FIRST, state, leader, state.replicas[leader].high_watermark))
 
 
 def fetches_one(state: State, follower: Replica, leader: Replica) -> None:
@@ -226,6 +236,12 @@ def offsets_increase(state: State) -> Truth:
     )
 
 
+@lemma
+def batched_records_were_written(state: State) -> Truth:
+    """Lets two writes exchange their record numbers."""
+    return all_of(implies(state.batched_records[each] > 0, each < state.next_record) for each in state.batched_records)
+
+
 @reachable
 def batch_committed(state: State) -> Truth:
     """A batch of two records is committed."""
@@ -234,7 +250,7 @@ def batch_committed(state: State) -> Truth:
     )
 
 
-@late(write_batch, commit_batch)
+@late(write_batch, commit_batch, commit_gap)
 def batches_in_old_epoch(state: State, leader: Replica) -> Truth:
     return is_behind(state, leader)
 
@@ -291,6 +307,8 @@ def install(model: Model) -> None:
         fetching.append(restart_at_batch)
         model.provide(batch_restart=model.chosen(_RESTART))
         model.before("delete_records", deletes_whole_batches)
-    model.add(write_batch, commit_batch, *fetching, offsets_increase, batch_committed)
+    model.add(write_batch, commit_batch, commit_gap, *fetching, offsets_increase, batch_committed)
     model.add(batches_in_old_epoch, late(*fetching)(fetches_in_old_epoch))
+    model.optional.add("commit_gap")
+    model.reduction_lemmas.append(batched_records_were_written)
     redraw(model, _draw, "batched_records")

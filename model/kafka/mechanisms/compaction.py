@@ -46,6 +46,7 @@ from tidegauge.model.language import (
     implies,
     invariant,
     late,
+    lemma,
     minimum,
     none,
     reachable,
@@ -246,6 +247,15 @@ def _value(state: State, log: list[Number], key: int) -> Any:
     return first(cases, otherwise=-1)
 
 
+@lemma
+def keyed_records_were_written(state: State) -> Truth:
+    """Lets two writes exchange their record numbers."""
+    return all_of(
+        implies(state.keyed_records[each].tombstone | (state.keyed_records[each].key > 0), each < state.next_record)
+        for each in state.keyed_records
+    )
+
+
 @reachable
 def tombstone_removed(state: State) -> Truth:
     """The cleaner removes a tombstone."""
@@ -341,4 +351,5 @@ def install(model: Model) -> None:
     model.on("power_loss", keep_cleaned)
     model.add(write_keyed, clean, fetch_compacted, replay_matches_commits, tombstone_removed)
     model.add(writes_in_old_epoch, skips_gap_in_old_epoch, late(clean)(is_behind))
+    model.reduction_lemmas.append(keyed_records_were_written)
     redraw(model, _draw, "keyed_records", "compacted")

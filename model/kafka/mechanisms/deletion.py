@@ -34,6 +34,7 @@ from tidegauge.model.language import (
     any_of,
     implies,
     invariant,
+    lemma,
     minimum,
     quiet,
     reachable,
@@ -192,6 +193,12 @@ def quiet_replicas_agree(state: State, *, brokers: Brokers, is_stored: IsStored)
     return implies(quiet(), for_every_follower(state, has_caught_up))
 
 
+@lemma
+def deleted_records_were_written(state: State) -> Truth:
+    """Lets two writes exchange their record numbers."""
+    return all_of(implies(state.deleted_records.has(each), each < state.next_record) for each in state.acknowledged)
+
+
 @reachable
 def record_deleted(state: State) -> Truth:
     """A committed record is deleted on purpose."""
@@ -224,6 +231,7 @@ def allow_deletion(model: Model) -> None:
         return
     model.provide(is_stored=is_in_log)
     model.variables(deleted_records=Set(model.record))
+    model.reduction_lemmas.append(deleted_records_were_written)
     model.add(record_deleted)
     for each in (
         no_acknowledged_loss,
