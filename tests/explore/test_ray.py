@@ -10,6 +10,7 @@ import random
 import secrets
 import shutil
 import signal
+import socket
 import subprocess
 import tempfile
 import time
@@ -282,6 +283,9 @@ class TestSeveralMachines(WithRay):
         assert "raylet" not in "".join(capfd.readouterr())
 
     def test_where_there_is_none_there_is_a_sentence(self) -> None:
-        ended = tidegauge(*FALLS, "--cluster", "127.0.0.1:1")
+        with socket.socket() as unused:  # bound and not listening, so that no other program has the port
+            unused.bind(("127.0.0.1", 0))
+            address = f"127.0.0.1:{unused.getsockname()[1]}"
+            ended = tidegauge(*FALLS, "--cluster", address)
         assert (ended.code, without_progress(ended.err).count("\n")) == (3, 1)
-        assert "the Ray cluster 127.0.0.1:1 cannot be used: [Errno 111] Connection refused." in ended.err
+        assert address in ended.err

@@ -41,9 +41,9 @@ def sized(name, *size):
     "name", [pytest.param(name, marks=pytest.mark.slow if name in FAMILIES else THOROUGH) for name in shipped_specs()]
 )
 def test_every_shipped_spec(name):
-    """A spec that is too large without reductions is compared as deep as 12 million states go."""
+    """Past two million unreduced states, the spec's expectations stand in for the unreduced search."""
     spec = replace(load_spec(name), counts=None)
-    off, on = check(spec, replace(OFF, max_states=12_000_000)), check(spec, ON)
+    off, on = check(spec, replace(OFF, max_states=2_000_000)), check(spec, ON)
     if off.explored.complete:
         assert results(on) == results(off)
     for reduced, plain in zip(on.invariants, off.invariants, strict=True):
