@@ -78,7 +78,7 @@ def test_every_broken_promise_leads_to_its_page_and_back(rows: tuple[Row, ...]) 
 def test_the_table_says_what_the_terminal_says(rows: tuple[Row, ...]) -> None:
     texts = seen(report_pages(rows)["index.html"]).texts
     assert {*NAMES, "8", "9", "holds", "177 states"} <= set(texts)
-    assert any("2 specs, 6 promises: 4 hold and 2 are broken." in text for text in texts)
+    assert any("2 specs, 6 properties: 4 hold and 2 are violated." in text for text in texts)
 
 
 def test_a_report_is_the_same_every_time(rows: tuple[Row, ...]) -> None:
