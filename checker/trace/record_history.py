@@ -48,6 +48,7 @@ def identity(cell: CellText) -> str:
 def record_history(record: str, states: Sequence[Sequence[Lane]]) -> RecordHistory | None:
     """The history of `record`; none if it was never acknowledged or committed, or if it ends up in every log."""
     logs = [lanes for lanes in zip(*states, strict=False) if lanes[0].cells is not None]
+    logs = [lanes for lanes in logs if lanes[0].marks] or logs  # unlike a log, a consumer has no high watermark
     if all(_holds(lanes[-1], record) for lanes in logs):
         return None
     for status in ("acknowledged", "committed"):
