@@ -85,10 +85,12 @@ class Decider:
         """One record is enough for most losses, but says nothing about safety."""
         small, limit = spec.changed({"records": 1, "log_size": 1}), self._options.max_states or MOST_STATES
         yield partial(self._replayed, small)
-        yield partial(self._loss, small, replace(self._options, max_states=min(FIRST_LOOK, limit)))
+        is_searchable = spec.all_bounds()["replicas"] <= USUAL_REPLICATION
+        if is_searchable:  # cheaper than a proof that fails
+            yield partial(self._loss, small, replace(self._options, max_states=min(FIRST_LOOK, limit)))
         yield partial(self._proved, spec)
         yield partial(self._loss, small, replace(self._options, max_states=limit))
-        if spec.all_bounds()["replicas"] <= USUAL_REPLICATION or self._options.max_states:
+        if is_searchable or self._options.max_states:
             yield partial(self._searched, spec, replace(self._options, max_states=limit))
 
     def _replayed(self, spec: Spec) -> Answer | None:

@@ -110,7 +110,7 @@ def stricter(settings: Durability, release: Release) -> Iterator[Durability]:
         {settings.flushes, True},
         {settings.elr, release.supports_elr},
     )
-    bases = [Durability(replicas, settings.min_isr, *others) for replicas, *others in choices]
+    bases = [Durability(choice[0], settings.min_isr, *choice[1:]) for choice in choices]
     found = [replace(base, min_isr=least) for base in bases for least in range(base.min_isr, base.replicas + 1)]
 
     def cost(each: Durability) -> tuple[int, bool, bool, int, int, str]:
