@@ -74,7 +74,7 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
     _want_in_place(top, vocabulary)
     invariants = _promises(top, vocabulary)
     quick = top.table("quick")
-    spec = replace(
+    loaded = replace(
         blank,
         title=top.text("title"),
         source=top.text("source", ""),
@@ -90,9 +90,9 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
         exact_counts=wants_exact_counts(top),
         sweep=swept_bounds(top, source, document.name),
     )
-    violated = [name for name, expected in spec.expect.items() if expected.steps is not None]
+    violated = [name for name, expected in loaded.expect.items() if expected.steps is not None]
     provable = [name for name in invariants if name not in (*violated, *vocabulary.progress)]
-    return replace(spec, proof=proof_request(top, source, provable))
+    return replace(loaded, proof=proof_request(top, source, provable))
 
 
 def _named_by(top: Table) -> Vocabulary:

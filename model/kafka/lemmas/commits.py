@@ -21,9 +21,9 @@ def acknowledged_means_committed(state: State) -> Truth:
 def high_watermarks_cover_commits(state: State, *, rules: Rules) -> Truth:
     """Every record below a high watermark, or below one that a response is bringing, is committed."""
     return all_of(
-        implies(entry.exists & (offset < holder.high_watermark), entry.id == state.visible[offset])
+        implies(entry.exists & (offset < mark), entry.id == state.visible[offset])
         for replica, broker in each_broker(state, rules)
-        for holder in (broker.own, *broker.responses)
+        for mark in (broker.own.high_watermark, *(each.high_watermark for each in broker.responses))
         for offset, entry in enumerate(broker.log)
     )
 
