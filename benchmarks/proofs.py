@@ -11,13 +11,11 @@ from __future__ import annotations
 import argparse
 import json
 import math
-import os
-import sys
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from tidegauge.checker.cache import DIRECTORY_VARIABLE
+from command_cost import command_cost
 
 FLAGS = ("--replicas", "--log-size", "--records", "--epochs", "--crashes")
 SIZES = ("3,1,1,3,1", "3,2,2,3,1", "3,2,2,4,2", "3,3,3,6,3", "3,4,4,8,8", "5,3,3,6,6", "3,6,6,12,12", "5,4,4,8,8")
@@ -40,12 +38,7 @@ def measure(command: Sequence[str], size: str, folder: str) -> tuple[float, floa
     words += [word for pair in zip(FLAGS, numbers, strict=True) for word in pair]
     words += ["--losses", numbers[-1], "--min-insync", str(int(numbers[0]) // 2 + 1)]
     words += ["--output", f"{folder}/out"] if command[0] == "check" else []
-    environment = {**os.environ, DIRECTORY_VARIABLE: f"{folder}/cache"}
-    child = os.posix_spawn(sys.executable, [sys.executable, "-m", "tidegauge.checker.cli", *words], environment)
-    _, status, usage = os.wait4(child, 0)
-    if status:
-        sys.exit(f"exit code {os.waitstatus_to_exitcode(status)}: tidegauge {' '.join(words)}")
-    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / (2**20 if sys.platform == "darwin" else 2**10)
+    return command_cost(words, f"{folder}/cache")
 
 
 def plot(figures: Figures) -> str:

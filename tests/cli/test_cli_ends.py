@@ -42,7 +42,7 @@ def test_what_was_found_is_reported_even_if_it_cannot_be_stored(monkeypatch: pyt
     for command in (FALLS, ("compare", "truncate-to-high-watermark", *SMALL)):
         ended = tidegauge(*command)
         assert (ended.code, ended.err) == (2, "tidegauge: error: the disk is gone.\n")
-        assert re.search(r"violated in 8 steps|truncate-to-high-watermark +holds +8 ", ended.out)
+        assert re.search(r"violated in 8 steps|truncate-to-high-watermark +holds +violated, 8 ", ended.out)
         assert "tidegauge explain" not in ended.out
 
 
@@ -95,7 +95,7 @@ def test_interrupting_a_search_gives_what_was_found(strike: str) -> None:
 
 
 def test_interrupting_before_the_search_is_inconclusive_too(strike: str) -> None:
-    interrupt = f"console.ProgressLine.phase = lambda line, name: {strike}"
+    interrupt = f"console.ProgressLine.phase = lambda line, name: name.startswith('1 of') and {strike}"
     ended = driven(interrupt, *HOLDS)
     assert (ended.code, ended.out) == (3, "")
     assert without_progress(ended.err).strip() == "tidegauge: interrupted before there was a result"

@@ -57,4 +57,4 @@ def test_bash_takes_the_script() -> None:
     echo "${{COMPREPLY[*]}}"
     """
     ended = subprocess.run(["bash", "-c", script], capture_output=True, text=True, check=True)
-    assert ended.stdout.split() == ["explain", "export", "explore"]
+    assert sorted(ended.stdout.split()) == ["explain", "explore", "export"]

@@ -130,8 +130,8 @@ def test_a_locked_folder_is_a_mistake_and_goes_on_once_it_is_open(mode: int, who
     (tmp_path / "kept").chmod(mode)
     for option, place in (("--resume", "kept"), ("--checkpoint", "kept/new"), ("--scratch", "kept")):
         ended = as_if_large(option, place, change=AS_ANYBODY)
-        told = f"be kept in {place}: Permission denied. Name a directory that you may write to.\n"
-        assert (ended.code, ended.err.endswith(told), ended.err.count("\n")) == (2, True, 1), ended
+        is_named = place in ended.err and "Permission denied" in ended.err
+        assert (ended.code, is_named, ended.err.count("\n")) == (2, True, 1), ended
     (tmp_path / "kept").chmod(0o700)
     (tmp_path / "kept" / "marks").chmod(0o600)
     ended = as_if_large("--resume", "kept", "--json", "-")

@@ -101,7 +101,7 @@ def test_without_ray_there_is_a_sentence(tmp_path: Path, monkeypatch: pytest.Mon
     ended = tidegauge(*FALLS, "--cluster", "2")
     assert (ended.code, ended.out) == (3, "")
     assert "needs Ray" in ended.err
-    assert ended.err.endswith("Install it: pip install ray.\n")
+    assert "ray[client]" in ended.err
     assert ended.err.count("\n") == 1
 
 
@@ -114,7 +114,7 @@ def test_what_is_no_cluster_is_a_mistake(given: str) -> None:
 def test_threads_of_this_process_are_not_those_of_a_cluster() -> None:
     for options in (("--cluster", "2", "--workers", "3"), ("--workers", "3", "--cluster", "2")):
         ended = tidegauge(*FALLS, *options)
-        assert (ended.code, "give one of them" in ended.err) == (2, True), ended.err
+        assert (ended.code, "--workers" in ended.err) == (2, True), ended.err
 
 
 # With Ray

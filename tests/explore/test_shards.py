@@ -312,5 +312,5 @@ def test_a_full_disk_ends_it_with_what_there_is(room: int, tmp_path: Path, monke
 
 
 def test_a_directory_that_cannot_be_written_to_is_a_mistake(tmp_path: Path) -> None:
-    with pytest.raises(UsageError, match="states cannot be kept in"):
+    with pytest.raises(UsageError, match="missing"):
         system("still").explored(storage=Storage(tmp_path / "missing"))

@@ -169,7 +169,7 @@ def ends(goes_on: bool, length: int = 4, undisturbed: bool = False) -> Protocol:
 def test_a_protocol_may_go_on_with_whatever_is_possible() -> None:
     """What TLA+ writes as weak fairness of the whole next-state relation. Of two ways to break a promise the shorter
     one is told: to go round, and not to walk to the end."""
-    with pytest.raises(ModelError, match="no action has to"):
+    with pytest.raises(ModelError, match=r"TheEnd.*fair="):
         ends(goes_on=False)
     with pytest.raises(ModelError, match="no action has to"):  # undisturbed, only fair steps are taken
         ends(goes_on=True, undisturbed=True)

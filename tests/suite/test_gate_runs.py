@@ -159,14 +159,14 @@ def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_becom
     checked()
     assert set(checked().values()) == {True}
     _as_if_changed(monkeypatch, "model/kafka/truncation/policies/kip_279.py")
-    assert [result_cache.known(spec, "on", user_cache()) for spec in specs] == [None] * len(specs)
+    assert [result_cache.known(spec, "on, reduced", user_cache()) for spec in specs] == [None] * len(specs)
     honest = policy.load
 
     def changed(name: str) -> Any:
         found = honest(name)
         return _cutting_to_the_high_watermark(found) if name == "kip-279" else found
 
-    monkeypatch.setattr(policy, "load", changed)
+    monkeypatch.setattr("tidegauge.model.kafka.follower.load", changed)
     monkeypatch.setattr("tidegauge.model.kafka.protocol._staged_once", _staged)
     uses = {spec.name for spec in specs if spec.all_features()["truncation"] == "kip-279"}
     assert uses
