@@ -313,7 +313,7 @@ BELIEVED = {
 @pytest.mark.parametrize("name", BELIEVED)
 def test_beliefs_fall_with_the_rules_that_they_stand_on(name: str) -> None:
     found = run_mutants([load_spec(name)], wanted=wanted(BELIEVED[name]))
-    mutants = {result.how.partition(" falls ")[0]: result.mutant for result in found.results}
+    mutants = {result.how.partition(" is violated ")[0]: result.mutant for result in found.results}
     assert {belief: (each.action, each.change, each.source) for belief, each in mutants.items()} == BELIEVED[name]
 
 

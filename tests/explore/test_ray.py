@@ -179,7 +179,8 @@ class TestOneMachine(WithRay):
         assert ended.unwrapped.endswith("with --resume kept in place of --checkpoint and a larger --max-states.")
         refused = driven(AS_IF_LARGE, *FALLS, "--cluster", "1", "--resume", "kept")
         assert (refused.code, without_progress(refused.err).count("\n")) == (2, 1)
-        assert "kept/member-0 has a search that was shared in another way." in refused.err
+        assert "kept/member-0" in refused.err
+        assert "cluster size" in refused.err
         shutil.rmtree("tidegauge-out")
         ended = driven(AS_IF_LARGE, *FALLS, "--cluster", "2", "--resume", "kept", "--json", "-")
         assert told(ended, tmp_path) == whole

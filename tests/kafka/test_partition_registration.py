@@ -48,7 +48,9 @@ def rule(mutant: Mutant) -> Rule:
 @pytest.mark.parametrize("name", STANDS_ON)
 def test_a_promise_falls_with_its_rule(name: str) -> None:
     found = run_mutants([load_spec(name)], wanted=lambda mutant: rule(mutant) in STANDS_ON[name].values())
-    assert {result.how.partition(" falls ")[0]: rule(result.mutant) for result in found.results} == STANDS_ON[name]
+    assert {result.how.partition(" is violated ")[0]: rule(result.mutant) for result in found.results} == STANDS_ON[
+        name
+    ]
 
 
 REASSIGNED: Final = {"reassignment": "fenced", "fetch_answers": "arrive"}

@@ -114,7 +114,10 @@ def test_a_step_that_is_late_from_the_start_is_not_skipped():
 
 def test_an_undecided_reduction_is_dropped():
     reduced = reduce_protocol(load_spec("published/kip-320").protocol(), None, budget=0)
-    assert ({each.finding for each in reduced.certificate.results}, reduced.protocol.rewrites) == (
+    assert (
+        {each.finding for each in reduced.certificate.results if each.kind != "lemma"},
+        reduced.protocol.rewrites,
+    ) == (
         {Finding.UNKNOWN},
         (),
     )

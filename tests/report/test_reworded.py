@@ -46,6 +46,7 @@ def in_this_process(
     _stopped: object,
     done: Callable[[int, WorkResult], None],
     _deadline: float,
+    _processes: int | None,
 ) -> None:
     """Where the words can be changed."""
     for number, piece in enumerate(pieces):

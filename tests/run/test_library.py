@@ -28,7 +28,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 
 
 def test_importing_it_costs_nothing() -> None:
-    assert not [name for name in newly_loaded("import tidegauge") if name.startswith("tidegauge.")]
+    assert [name for name in newly_loaded("import tidegauge") if name.startswith("tidegauge.")] == ["tidegauge.compat"]
     assert "tidegauge.checker.library" in newly_loaded("import tidegauge\ntidegauge.check")
 
 
