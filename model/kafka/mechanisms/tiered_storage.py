@@ -56,6 +56,7 @@ from tidegauge.model.language import (
     any_of,
     implies,
     invariant,
+    lemma,
     maximum,
     minimum,
     none,
@@ -341,6 +342,16 @@ def record_only_remote(state: State) -> Truth:
     return any_of(state.replicas[replica].log_start < state.replicas[replica].local_start for replica in state.replicas)
 
 
+@lemma
+def tiered_offsets_are_in_log(state: State) -> Truth:
+    """No log starts beyond its end, and no remote segment ends beyond what its leader has copied."""
+    copies = [state.remote_epochs[epoch] for epoch in state.remote_epochs]
+    return all_of(
+        *(state.replicas[each].log_start <= state.replicas[each].log.length for each in state.replicas),
+        *(copied.ends[first] <= copied.log.length for copied in copies for first in copied.ends),
+    )
+
+
 # Rules
 
 
@@ -415,6 +426,7 @@ def install(model: Model) -> None:
     model.wrap("is_stored", in_either_tier)
     model.add(copy_segment, delete_local, expire_segment, delete_segment, rebuild_from_tier)
     model.add(local_start_in_range, log_is_readable, log_start_is_current, segments_can_expire, record_only_remote)
+    model.reduction_lemmas.append(tiered_offsets_are_in_log)
     model.before(rebuild_from_tier, does_not_diverge if model.features.truncates == "on-fetch" else is_done_truncating)
     model.before("delete_records", only_at_leader)
     model.after("delete_records", note_expiry)
