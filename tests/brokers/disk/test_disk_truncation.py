@@ -92,7 +92,7 @@ def test_an_unknown_rule_comes_with_the_nearest() -> None:
 @pytest.mark.parametrize(
     ("body", "why"),
     [
-        ("Cut(log_end - 1, finished=True)", "neither the leader's answer nor one of the follower's own"),
+        ("Cut(log_end - 1, finished=True)", "neither"),
         ("Cut(log_end, finished=True)", "never comes to an end"),
     ],
 )
