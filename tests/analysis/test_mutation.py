@@ -290,7 +290,7 @@ BELIEVED = {
         "LeaderHasTruncated": (
             "become_leader",
             Change.FORGOTTEN,
-            "replica.truncating = False  # whatever it had still to ask as a follower",
+            "replica.truncating = False  # a leader has no one to ask",
         ),
         "AnsweredInThisEpoch": ("follow", Change.FORGOTTEN, "answer.fetched_from = none"),
         "AnswersAreWhole": ("follow", Change.FORGOTTEN, "answer.record = none"),

@@ -95,7 +95,7 @@ def test_interrupting_a_search_gives_what_was_found(strike: str) -> None:
 
 
 def test_interrupting_before_the_search_is_inconclusive_too(strike: str) -> None:
-    interrupt = f"console.ProgressLine.phase = lambda line, name: name.startswith('1 of') and {strike}"
+    interrupt = f"console.ProgressLine.phase = lambda line, name: {strike}"
     ended = driven(interrupt, *HOLDS)
     assert (ended.code, ended.out) == (3, "")
     assert without_progress(ended.err).strip() == "tidegauge: interrupted before there was a result"
@@ -129,7 +129,7 @@ def test_interrupting_a_comparison_keeps_what_there_is(strike: str) -> None:
     """The first spec is done when the keyboard is hit, the second has far to go."""
     bounds = "[bounds]\nreplicas = 3\nlog_size = 4\nrecords = 4\nepochs = 5\n"
     Path("mine.toml").write_text(f'extends = "published/kip-320"\n{bounds}', encoding="utf-8")
-    interrupt = f"console.ProgressLine.spec = lambda line, name: {strike}"
+    interrupt = f"console.ProgressLine.spec = lambda line, name: name.startswith('1 of') and {strike}"
     ended = driven(interrupt, "compare", "published/kip-101", "mine.toml")
     assert ended.code == 3
     assert "it was interrupted" in ended.unwrapped

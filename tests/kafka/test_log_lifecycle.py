@@ -103,8 +103,6 @@ def test_compaction_holds_together_with_retention():
 @pytest.mark.parametrize("name", ["retention", "batches", "compaction", "tiered-storage"])
 def test_a_fixed_mechanism_holds_with_three_replicas_and_a_crash(name):
     bounds = {"replicas": 3, "crashes": 1, "losses": 1, "min_insync": 2}
-    if name == "tiered-storage":  # longer logs come close to the memory limit without completing
-        bounds["log_size"] = 1
     found = tidegauge.check(f"lifecycle/{name}", bounds=bounds, memory_limit=4 * 2**30)
     assert found.holds
     assert not any(each.unexercised for each in found.found[1].invariants)

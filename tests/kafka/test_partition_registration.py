@@ -24,7 +24,7 @@ Rule: TypeAlias = tuple[str, Change, str]
 STANDS_ON: Final[dict[str, dict[str, Rule]]] = {
     "partition-registration": {
         "LastEpochIsInForce": ("fence_leader_and_elect", Change.FORGOTTEN, "state.next_epoch = epoch + 1"),
-        "LedIfPossible": ("fence_leader", Change.DROPPED, "require(~_somebody_follows(state, succession))"),
+        "LedIfPossible": ("fence_leader", Change.DROPPED, "require(~has_successor(state, succession))"),
         "RequestsStandForNow": ("fence", Change.FORGOTTEN, "state.replicas[leader].proposal.stands = False"),
         "EligibleIfNeeded": ("fence", Change.FORGOTTEN, "state.quorum.isr = isr"),
         "EnoughMayLead": ("register_uncleanly", Change.DROPPED, "require(~state.replicas[replica].clean)"),

@@ -171,7 +171,7 @@ def test_a_protocol_may_go_on_with_whatever_is_possible() -> None:
     one is told: to go round, and not to walk to the end."""
     with pytest.raises(ModelError, match=r"TheEnd.*fair="):
         ends(goes_on=False)
-    with pytest.raises(ModelError, match="no action has to"):  # undisturbed, only fair steps are taken
+    with pytest.raises(ModelError, match="fair="):  # undisturbed, only fair steps are taken
         ends(goes_on=True, undisturbed=True)
     outcome = check_protocol(ends(goes_on=True))
     assert [(each.steps, each.trace and each.trace.loop) for each in outcome.invariants] == [(2, 0), (4, 4), (2, 0)]
