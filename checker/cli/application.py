@@ -34,7 +34,7 @@ GROUPS = {
         "compare": "Check several specs and print a table of results.",
         "simulate": "Run random walks through a spec too large to check.",
         "certify": "Prove invariants by induction, at bounds beyond any search.",
-        "prove": "Prove or refute replica symmetry.",
+        "prove": "Prove or refute symmetry and reductions.",
     },
     "Study a counterexample": {
         "explain": "Print a trace step by step.",
