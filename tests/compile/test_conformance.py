@@ -49,6 +49,14 @@ BUDGET = 10_000_000
 A_FEW = list(dict.fromkeys((*PUBLISHED, *FEW)))
 
 
+def each_model(bounds):
+    """The lifecycle specs are slow to compile, and `FEW` has each of their rules."""
+    return [
+        pytest.param(model, bounds, marks=[pytest.mark.thorough] * model.name.startswith("lifecycle/"))
+        for model in MODELS
+    ]
+
+
 def test_every_rule_of_every_feature_is_in_some_model() -> None:
     for found in (MODELS, FEW):
         assert every_rule() == rules_of(model.variant for model in found)
@@ -71,7 +79,7 @@ def test_a_walk_with_three_replicas(model: Model) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "bounds"),
-    [*product(MODELS, [(3, 2, 2, 3)]), *product(FEW, [(2, 3, 3, 3), (4, 2, 2, 2)])],
+    [*each_model((3, 2, 2, 3)), *product(FEW, [(2, 3, 3, 3), (4, 2, 2, 2)])],
     ids=str,
 )
 def test_a_long_walk_at_larger_bounds(model: Model, bounds: tuple[int, int, int, int]) -> None:
@@ -141,7 +149,7 @@ def test_the_plain_search_and_the_fast_one_find_the_same(model: Model) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "bounds"),
-    [*product(MODELS, [(2, 1, 1, 2)]), *product(FEW, [(1, 2, 2, 3), (2, 2, 2, 2), (3, 1, 1, 2)])],
+    [*each_model((2, 1, 1, 2)), *product(FEW, [(1, 2, 2, 3), (2, 2, 2, 2), (3, 1, 1, 2)])],
     ids=str,
 )
 def test_the_searches_find_the_same_at_larger_bounds(model: Model, bounds: tuple[int, int, int, int]) -> None:
