@@ -190,6 +190,7 @@ def test_threads_outlive_a_ctrl_c(monkeypatch: pytest.MonkeyPatch) -> None:
     assert interrupted == 20
 
 
+@pytest.mark.slow
 def test_many_threads_have_addresses_on_a_large_machine(monkeypatch: pytest.MonkeyPatch) -> None:
     """A process has 128 TiB of them, and the words of every shard begin at one of their own."""
     monkeypatch.setattr(columns, "memory_of_machine", lambda: 4 * 2**40)

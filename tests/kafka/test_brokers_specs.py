@@ -46,10 +46,10 @@ def small(name: str) -> bool:
 
 
 def soon(name: str) -> bool:
-    """Each needs machine code of its own, so the ordinary tests look at every third one, and at all published ones."""
+    """Each needs machine code of its own, so the ordinary tests look at every sixth one, and at all published ones."""
     counts = SPECS[name].counts
     few = counts is not None and (counts.orbits or counts.distinct or 0) <= MOST_ORBITS
-    return few and (name.startswith("published/") or SHIPPED.index(name) % 3 == 0)
+    return few and (name.startswith("published/") or SHIPPED.index(name) % 6 == 0)
 
 
 def individuals(spec: Spec) -> int:

@@ -63,6 +63,7 @@ def drawn(ended):
     return tidegauge(*shlex.split(ended.out.splitlines()[-1])[1:]).code == 0
 
 
+@pytest.mark.slow
 def test_a_small_overview_ends_with_the_command_that_draws():
     ended = tidegauge("overview", "--replicas", "2", "--log-size", "1", "--epochs", "2")
     assert ended.code == 0
