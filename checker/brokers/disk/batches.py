@@ -100,8 +100,10 @@ def batches(file: Path, tails: list[Tail] | None = None, checksum: Checksum | No
         while at < size:
             if at - start + HEADER.size > len(window):
                 start, window = at, os.pread(descriptor, wanted, at)
-            header = window[at - start : at - start + HEADER.size]
-            batch = Batch._make(HEADER.unpack(header)) if len(header) == HEADER.size else None
+            try:
+                batch = tuple.__new__(Batch, HEADER.unpack_from(window, at - start))  # `_make`, without a Python call
+            except struct.error:
+                batch = None
             ending = _ending(batch, size - at) or (checksum and batch and _refuted(checksum, descriptor, batch, at))
             if batch is None or ending:
                 if tails is not None:

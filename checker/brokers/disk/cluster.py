@@ -6,7 +6,6 @@ Source: Kafka's PartitionRegistration.merge, ClusterControlManager, Configuratio
 from __future__ import annotations
 
 import dataclasses
-import sys
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
@@ -164,7 +163,7 @@ def _registration(fields: Mapping[str, Any]) -> Registration:
         removing=fields["removing_replicas"] or (),
         adding=fields["adding_replicas"] or (),
         is_recovering=bool(fields.get("leader_recovery_state")),
-        directories=tuple(map(sys.intern, fields.get("directories") or ())),
+        directories=fields.get("directories") or (),
     )
 
 

@@ -37,16 +37,17 @@ def situation(
     now: Registration, unfenced: Iterable[int], clean: Mapping[int, bool], offline: Iterable[int] = ()
 ) -> Situation:
     """The partition with positions in the assignment for broker ids, so that alike partitions share their results."""
+    places = {broker: place for place, broker in enumerate(now.replicas)}
 
     def positions(brokers: Iterable[int]) -> frozenset[int]:
-        return frozenset(now.replicas.index(broker) for broker in brokers if broker in now.replicas)
+        return frozenset([places[broker] for broker in brokers if broker in places])
 
-    leader = min(positions([now.leader]), default=NO_LEADER)
-    last = min(positions(now.last_known if len(now.last_known) == 1 else ()), default=NO_LEADER)
+    leader = places.get(now.leader, NO_LEADER)
+    last = places.get(now.last_known[0], NO_LEADER) if len(now.last_known) == 1 else NO_LEADER
     unusable = positions(offline)
     active = (positions(unfenced) - unusable) | positions([now.leader])
     quorum = Quorum(leader, positions(now.isr), positions(now.elr), last, active)
-    return Situation(quorum, tuple(clean.get(broker) for broker in now.replicas), unusable)
+    return Situation(quorum, tuple(map(clean.get, now.replicas)), unusable)
 
 
 def start_orders(
@@ -57,11 +58,12 @@ def start_orders(
     All are down; the controller has not yet fenced the `unfenced`. Only those in `clean` are started, which says
     whether they shut down cleanly. The `offline` replicas cannot lead.
     """
-    return _named_starts(now.replicas, situation(now, unfenced, clean, offline), rules)
+    return named_starts(now.replicas, situation(now, unfenced, clean, offline), rules)
 
 
 @lru_cache(maxsize=4096)
-def _named_starts(replicas: tuple[int, ...], found: Situation, rules: Rules) -> tuple[Start, ...]:
+def named_starts(replicas: tuple[int, ...], found: Situation, rules: Rules) -> tuple[Start, ...]:
+    """`start_orders` for the situation of a partition that is assigned to `replicas`."""
     elected: dict[frozenset[int], dict[int, tuple[Elected, ...]]] = {}
     for (up, last), outcomes in _first_leaders(found, rules).items():
         leaders = {Elected(replicas[quorum.leader], how) for quorum, how in outcomes if how}

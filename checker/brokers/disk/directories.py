@@ -18,6 +18,7 @@ from tidegauge.checker.brokers.disk.encoding import Malformed
 from tidegauge.checker.brokers.disk.text_files import (
     Identity,
     broker_epoch_of_clean_stop,
+    content_of,
     identity,
     offsets_by_partition,
 )
@@ -171,8 +172,15 @@ class SmallFiles:
 
     def read(self, name: str, reader: Callable[[Path], Value], otherwise: Any) -> Any:
         """What the reader makes of the file, or `otherwise`."""
+        return self._attempt(name, lambda: reader(self._folder / name), otherwise)
+
+    def parse(self, name: str, parser: Callable[[bytes], Value], otherwise: Any) -> Any:
+        """As `read`, for the files of each replica, where making a `Path` costs as much as reading."""
+        return self._attempt(name, lambda: parser(content_of(f"{self._folder}/{name}")), otherwise)
+
+    def _attempt(self, name: str, read: Callable[[], Value], otherwise: Any) -> Any:
         try:
-            return reader(self._folder / name)
+            return read()
         except FileNotFoundError:
             return otherwise
         except (OSError, Malformed) as error:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import struct
 from collections.abc import Callable
+from functools import cache, lru_cache
 from typing import Final, TypeVar
 
 Item = TypeVar("Item")
@@ -20,7 +21,7 @@ class Decoder:
     """Reads values one after the other. Everything raises `Malformed` where the bytes run out or make no sense."""
 
     def __init__(self, data: bytes) -> None:
-        self._data = data
+        self._data = bytes(data)
         self.position = 0
 
     @property
@@ -29,18 +30,28 @@ class Decoder:
 
     def take(self, length: int) -> bytes:
         """The next `length` bytes."""
-        taken = self._data[self.position : self.position + max(length, 0)]
+        taken = self._data[self.position : self.position + length]
         if len(taken) != length:
-            raise Malformed(f"{length} bytes are announced where {len(taken)} are left")
+            raise Malformed(f"{length} bytes are announced where {len(self._data) - self.position} are left")
         self.position += length
         return taken
 
     def number(self, code: str) -> int:
         """A big-endian number; `code` is a letter of `struct`."""
-        return int(struct.unpack(f">{code}", self.take(struct.calcsize(code)))[0])
+        form = _big_endian(code)
+        return int(form.unpack(self.take(form.size))[0])
+
+    def int32s(self) -> tuple[int, ...] | None:
+        """A compact array of them, which may be null."""
+        length = self.uvarint() - 1
+        return None if length < 0 else _int32s(self.take(4 * length))
 
     def uvarint(self) -> int:
         """An unsigned number in groups of 7 bits, the lowest first."""
+        at = self.position
+        if at < len(self._data) and self._data[at] < 0x80:  # nearly all have one byte
+            self.position = at + 1
+            return self._data[at]
         value = 0
         for group in range(_LONGEST_VARINT):
             byte = self.take(1)[0]
@@ -56,7 +67,7 @@ class Decoder:
 
     def uuid(self) -> str:
         """As Kafka writes it in text: base64 for addresses, without padding."""
-        return base64.urlsafe_b64encode(self.take(16)).decode().rstrip("=")
+        return _uuid(self.take(16))
 
     def string(self) -> str | None:
         """A compact string, which may be null."""
@@ -76,3 +87,21 @@ class Decoder:
     def tagged(self) -> dict[int, bytes]:
         """The tagged fields at the end of a message, not looked into."""
         return {self.uvarint(): self.take(self.uvarint()) for _ in range(self.uvarint())}
+
+
+@cache
+def _big_endian(code: str) -> struct.Struct:
+    return struct.Struct(f">{code}")
+
+
+# Lists of brokers and ids of topics and directories recur, and sharing them saves memory as well.
+
+
+@lru_cache(maxsize=4096)
+def _int32s(data: bytes) -> tuple[int, ...]:
+    return struct.unpack(f">{len(data) // 4}i", data)
+
+
+@lru_cache(maxsize=4096)
+def _uuid(data: bytes) -> str:
+    return base64.urlsafe_b64encode(data).decode().rstrip("=")

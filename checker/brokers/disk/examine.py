@@ -10,7 +10,7 @@ from tidegauge.checker.brokers.disk import committed
 from tidegauge.checker.brokers.disk import judgements as kinds
 from tidegauge.checker.brokers.disk.batches import Ending
 from tidegauge.checker.brokers.disk.cluster import BrokerChange, Change, Registration
-from tidegauge.checker.brokers.disk.controller import start_orders
+from tidegauge.checker.brokers.disk.controller import named_starts, situation
 from tidegauge.checker.brokers.disk.directories import parsed
 from tidegauge.checker.brokers.disk.elections import MAX_REPLICAS, NoSuchState, Rules
 from tidegauge.checker.brokers.disk.findings import Diagnosis, Leading, Question
@@ -48,12 +48,13 @@ class Examiner:
             return self._undecided(name, history, f"In the metadata log, {error.what}")
         if why := _incomparable(located.replicas):
             return self._undecided(name, history, why)
-        found = Diagnosis(name, (*_placement(located, now), *_past_elections(history)), history=history)
+        judgements = (*_placement(located, now), *_past_elections(history))
+        found = Diagnosis(name, judgements, history=history, offline=tuple(located.offline))
         if not located.replicas:
             return replace(found, backups=tuple(located.spare))
         found = self._with_logs(found, partition, now)
         if now:
-            found = self._with_elections(replace(found, offline=tuple(located.offline)), now, settings.rules)
+            found = self._with_elections(found, now, settings.rules)
         if found.weight is Weight.REMARK:
             return found
         folders = (partition.replicas[broker].folder for broker in committed.backup_brokers(partition, found.spans))
@@ -110,10 +111,9 @@ class Examiner:
         )
         clean = {each.leader: self._inventory.brokers[each.leader].is_clean for each in found.leading}
         clean |= dict.fromkeys(found.offline, False)
+        stopped = situation(now, unfenced, clean, found.offline)
         try:
-            (rules, starts), *others = (
-                (each, start_orders(now, each, unfenced, clean, found.offline)) for each in possible
-            )
+            (rules, starts), *others = ((each, named_starts(now.replicas, stopped, each)) for each in possible)
         except NoSuchState:
             return _adding(found, doubt("Its leader, ISR and ELR are inconsistent, so elections cannot be predicted"))
         if brokers not in self._broker_history:

@@ -94,6 +94,8 @@ class Diagnosis:
     def losing_starts(self) -> tuple[Start, ...]:
         """The starts after which a broker may lead that loses something."""
         losing = {each.leader for each in self.leading if each.loses}
+        if not losing:
+            return ()
         return tuple(start for start in self.starts if any(each.leader in losing for each in start.elected))
 
     @property

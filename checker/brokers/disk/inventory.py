@@ -96,7 +96,7 @@ class Inventory:
             each.cleaner_offsets[name]
             for each in self.holding.get(name, ())
             if name in each.cleaner_offsets
-            and SmallFiles(each.partitions[name]).read(TOPIC_ID, text_files.topic_id, None) == current
+            and SmallFiles(each.partitions[name]).parse(TOPIC_ID, text_files.parse_topic_id, None) == current
         )
         return max(offsets, default=0)
 

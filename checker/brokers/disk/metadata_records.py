@@ -75,10 +75,6 @@ def _text(decoder: Decoder) -> str:
     return text
 
 
-def _numbers(decoder: Decoder) -> tuple[int, ...] | None:
-    return decoder.array(lambda: decoder.number("i"))
-
-
 def _uuids(decoder: Decoder) -> tuple[str, ...] | None:
     return decoder.array(decoder.uuid)
 
@@ -94,6 +90,7 @@ def _structures(*fields: Field) -> Read:
     return lambda decoder: decoder.array(lambda: structure(decoder))
 
 
+_numbers = Decoder.int32s
 _int8, _int16, _int32, _int64 = map(_number, "bhiq")
 _ENDPOINTS: Final = _structures(
     Field("name", _text), Field("host", _text), Field("port", _number("H")), Field("security_protocol", _int16)

@@ -10,13 +10,15 @@ import re
 from bisect import bisect_right
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
+from functools import lru_cache
 from itertools import chain, pairwise
+from operator import itemgetter
 from pathlib import Path
 from typing import Final
 
 from tidegauge.checker.brokers.disk.batches import Batch, Checksum, Tail, batches
 from tidegauge.checker.brokers.disk.directories import CleanStop, LogDirectory, SmallFiles, Unreadable
-from tidegauge.checker.brokers.disk.text_files import epoch_starts, topic_id
+from tidegauge.checker.brokers.disk.text_files import parse_epoch_starts, parse_topic_id
 
 EPOCH_CACHE: Final = "leader-epoch-checkpoint"
 TOPIC_ID: Final = "partition.metadata"
@@ -26,6 +28,7 @@ Epochs = tuple[tuple[int, int], ...]
 #: Ranges of offsets: the first of each, and the one past its last.
 Ranges = tuple[tuple[int, int], ...]
 
+_START: Final = itemgetter(1)
 _LOG_FILE: Final = re.compile(r"([0-9]{20})(\.log|\.log\.swap|\..*\.cleaned)")
 
 
@@ -123,7 +126,7 @@ class Replica:
 
 def epoch_at(epochs: Epochs, offset: int) -> int:
     """The epoch of an offset; -1 before the first."""
-    found = bisect_right(epochs, offset, key=lambda entry: entry[1])
+    found = bisect_right(epochs, offset, key=_START)
     return epochs[found - 1][0] if found else -1
 
 
@@ -139,8 +142,8 @@ def read_replica(
         folder=folder,
         directory=directory.path,
         log=read_log(folder, checksum, recover_from, cleanup),
-        epoch_cache=files.read(EPOCH_CACHE, epoch_starts, ()),
-        topic_id=files.read(TOPIC_ID, topic_id, None),
+        epoch_cache=files.parse(EPOCH_CACHE, parse_epoch_starts, ()),
+        topic_id=files.parse(TOPIC_ID, parse_topic_id, None),
         high_watermark=directory.high_watermarks.get(name),
         recovery_point=directory.recovery_points.get(name),
         log_start=directory.log_starts.get(name),
@@ -220,14 +223,15 @@ class _Scan:
             self.suspect.append((self.end, base))
         self._skip_to(base)
         self.after_damage = False
+        last = self.epochs[-1][0] if self.epochs else -1
         for batch in batches(file, tails, checksum):
-            last = self.epochs[-1][0] if self.epochs else -1
             if batch.epoch != last or batch.base_offset != self.end:
                 if self.disorder is None and (batch.epoch < last or batch.base_offset < self.end):
                     self.disorder = Disorder(file, batch.base_offset, batch.epoch, last)
                 self._skip_to(batch.base_offset)
                 if batch.epoch > last:
-                    self.epochs.append((batch.epoch, batch.base_offset))
+                    last = batch.epoch
+                    self.epochs.append((last, batch.base_offset))
             self.end, self.digest = batch.end_offset, hash((self.digest, batch))
         self.after_damage = bool(tails)
         return tails[0] if tails else None
@@ -327,11 +331,17 @@ def _side_by_side(one: Iterator[Batch], other: Iterator[Batch]) -> Iterator[tupl
 def loaded_epochs(replica: Replica) -> Epochs:
     """The epoch cache after recovery: entries beyond the log's end are dropped, newer epochs of the log added, and what
     is below the log's start is moved up to it."""
+    recovered = () if replica.clean_stop else replica.log.epochs
+    return _loaded_epochs(replica.epoch_cache, recovered, replica.start, replica.log.end)
+
+
+@lru_cache(maxsize=8)  # the replicas of a partition are usually alike
+def _loaded_epochs(cached: Epochs, recovered: Epochs, log_start: int, log_end: int) -> Epochs:
     entries: list[tuple[int, int]] = []
-    newest = max((epoch for epoch, _ in replica.epoch_cache), default=-1)
-    newer = [] if replica.clean_stop else [entry for entry in replica.log.epochs if entry[0] > newest]
-    for epoch, start in (*replica.epoch_cache, *newer):
-        entries = [entry for entry in entries if entry[0] < epoch and entry[1] < start]
+    newest = max((epoch for epoch, _ in cached), default=-1)
+    for epoch, start in (*cached, *(entry for entry in recovered if entry[0] > newest)):
+        while entries and (entries[-1][0] >= epoch or entries[-1][1] >= start):
+            entries.pop()
         entries.append((epoch, start))
-    inside = [(epoch, max(start, replica.start)) for epoch, start in entries if start < replica.log.end]
+    inside = [(epoch, max(start, log_start)) for epoch, start in entries if start < log_end]
     return tuple(entry for entry, later in pairwise([*inside, (-1, -1)]) if later[1] != entry[1])

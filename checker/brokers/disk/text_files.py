@@ -9,6 +9,7 @@ import json
 import os
 import sys
 from dataclasses import dataclass
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -34,6 +35,11 @@ class Identity:
 
 def text_of_file(file: Path) -> str:
     """The text of a small file. Raises `OSError`, `Malformed`."""
+    return _text(content_of(file))
+
+
+def content_of(file: Path | str) -> bytes:
+    """The bytes of a small file. Raises `OSError`, `Malformed`."""
     descriptor, content = os.open(file, os.O_RDONLY), b""  # a file object costs more than reading such a file
     try:
         while len(content) <= _LARGEST and (piece := os.read(descriptor, _USUAL + len(content))):
@@ -42,15 +48,23 @@ def text_of_file(file: Path) -> str:
         os.close(descriptor)
     if len(content) > _LARGEST:
         raise Malformed("it is larger than 64 MiB")
+    return content
+
+
+def _text(content: bytes) -> str:
     try:
-        return decode_text(content, file.name)
+        return decode_text(content, "")
     except UsageError as error:
         raise Malformed("it is not text") from error
 
 
 def checkpoint(file: Path) -> tuple[tuple[str, ...], ...]:
     """The entries of a checkpoint, a tuple of words each. None if the file is empty: it was made, and never written."""
-    lines = [line.strip() for line in text_of_file(file).splitlines()]
+    return _entries(content_of(file))
+
+
+def _entries(content: bytes) -> tuple[tuple[str, ...], ...]:
+    lines = [line.strip() for line in _text(content).splitlines()]
     if not lines:
         return ()
     if lines[0] != "0":
@@ -64,17 +78,22 @@ def checkpoint(file: Path) -> tuple[tuple[str, ...], ...]:
 
 def offsets_by_partition(file: Path) -> dict[str, int]:
     """`topic partition offset` as offsets by `topic-partition`."""
-    rows = _rows(file, 3, "topic partition offset")
+    rows = _rows(content_of(file), 3, "topic partition offset")
     return {sys.intern(f"{topic}-{partition}"): offset for topic, partition, offset in rows}
 
 
 def epoch_starts(file: Path) -> tuple[tuple[int, int], ...]:
     """`leader-epoch-checkpoint`: epochs and the offsets where they start."""
-    return tuple((_number(epoch), start) for epoch, start in _rows(file, 2, "epoch offset"))
+    return parse_epoch_starts(content_of(file))
 
 
-def _rows(file: Path, columns: int, form: str) -> list[tuple[Any, ...]]:
-    rows = checkpoint(file)
+@lru_cache(maxsize=1)  # the next replica usually has the same file
+def parse_epoch_starts(content: bytes) -> tuple[tuple[int, int], ...]:
+    return tuple((_number(epoch), start) for epoch, start in _rows(content, 2, "epoch offset"))
+
+
+def _rows(content: bytes, columns: int, form: str) -> list[tuple[Any, ...]]:
+    rows = _entries(content)
     if any(len(row) != columns for row in rows):
         raise Malformed(f"an entry is not of the form `{form}`")
     return [(*row[:-1], _number(row[-1])) for row in rows]
@@ -101,7 +120,12 @@ def identity(file: Path) -> Identity:
 
 def topic_id(file: Path) -> str:
     """Reads `partition.metadata`."""
-    words = [line.partition(":") for line in text_of_file(file).splitlines()]
+    return parse_topic_id(content_of(file))
+
+
+@lru_cache(maxsize=1)  # partitions are read topic by topic
+def parse_topic_id(content: bytes) -> str:
+    words = [line.partition(":") for line in _text(content).splitlines()]
     ids = [value.strip() for name, _, value in words if name.strip() == "topic_id"]
     if not ids or not ids[0]:
         raise Malformed("it has no topic_id")
