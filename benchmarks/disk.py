@@ -37,6 +37,8 @@ cases, files = map(importlib.import_module, ("disk_cases", "kafka_files"))
 
 
 class Run(NamedTuple):
+    """CPU time, peak memory and the length of the report."""
+
     seconds: float
     megabytes: float
     lines: int

@@ -7,7 +7,7 @@ import os
 import re
 import sys
 import tempfile
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
@@ -37,21 +37,26 @@ def write_text(path: Path, text: str) -> None:
     write_bytes(path, text.encode("utf-8"))
 
 
-def write_bytes(path: Path, data: bytes) -> None:
-    """As `write_text`, for bytes."""
+def write_bytes(path: Path, data: bytes | Iterator[bytes]) -> None:
+    """As `write_text`, for bytes, which may come in pieces."""
     try:
         if (stream := _stream(path)) is not None:
             sys.stdout.flush()  # what was said before comes before
             with os.fdopen(os.dup(stream), "wb") as file:
-                file.write(data)
+                file.writelines(_pieces(data))
         elif is_device(path):
-            path.write_bytes(data)
+            with path.open("wb") as device:
+                device.writelines(_pieces(data))
         else:
             target = Path(os.path.realpath(path))
             target.parent.mkdir(parents=True, exist_ok=True)
             replace_file(target, data)
     except OSError as error:
         raise OutputError(f"{path} cannot be written: {error.strerror or error}") from error
+
+
+def _pieces(data: bytes | Iterator[bytes]) -> Iterable[bytes]:
+    return data if isinstance(data, Iterator) else [data]
 
 
 def is_device(path: Path) -> bool:
@@ -75,14 +80,14 @@ def append_text(path: Path, text: str) -> None:
         raise OutputError(f"{path} cannot be written: {error.strerror or error}") from error
 
 
-def replace_file(path: Path, data: bytes, *, private: bool = False) -> None:
+def replace_file(path: Path, data: bytes | Iterator[bytes], *, private: bool = False) -> None:
     """Write under another name first: no half of a file is ever seen, and none is left behind. A `private` one is for
     its owner alone. Raises `OSError`."""
     descriptor, name = tempfile.mkstemp(prefix=f".{path.name}.", dir=path.parent)
     beside = Path(name)
     try:
         with os.fdopen(descriptor, "wb") as file:
-            file.write(data)
+            file.writelines(_pieces(data))
         if not private:  # as it was made
             beside.chmod(0o666 & ~_umask())
         beside.replace(path)

@@ -18,7 +18,7 @@ from tidegauge.checker.cli.options import PATH, document_options
 from tidegauge.checker.files import require_replaceable, write_folder, write_text
 from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.checker.report.disk import disk_lines
-from tidegauge.checker.report.disk_document import disk_document
+from tidegauge.checker.report.disk_document import streamed_disk_document
 from tidegauge.checker.report.disk_pages import SIGN, disk_pages
 from tidegauge.model.errors import ExitCode
 
@@ -91,7 +91,7 @@ def command(
         write_folder(report, disk_pages(findings, is_verified, topic is not None), SIGN)
     emit(
         lambda width: disk_lines(findings, if_leads, is_verified, width, spec, verbose, topic is not None),
-        disk_document(findings, is_verified) if json_file is not None else {},
+        streamed_disk_document(findings, is_verified) if json_file is not None else {},
         json_file,
         quiet,
     )

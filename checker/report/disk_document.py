@@ -19,12 +19,18 @@ SCHEMA: Final = "tidegauge/disk/1"
 
 def disk_document(findings: Findings, verified: bool) -> dict[str, Any]:
     """Everything as data; its form is fixed by `docs/result.schema.json`."""
+    document = streamed_disk_document(findings, verified)
+    return {**document, "partitions": list(document["partitions"])}
+
+
+def streamed_disk_document(findings: Findings, verified: bool) -> dict[str, Any]:
+    """The document for `json_pieces`. Built whole, that of a large cluster would take gigabytes."""
     return {
         "schema": SCHEMA,
         "exit_code": int(findings.exit_code),
         "checksums_compared": verified,
         "judgements": [_judgement(each) for each in findings.judgements],
-        "partitions": [_diagnosis(each, findings.plan) for each in findings.partitions],
+        "partitions": (_diagnosis(each, findings.plan) for each in findings.partitions),
         "plan": _plan(findings.plan),
         "left_out": findings.left_out,
     }

@@ -63,8 +63,9 @@ def unpack(archive: Path, folder: Path, limit: int = DEFAULT_LIMIT) -> None:
 
 
 def _extract(tar: tarfile.TarFile, archive: Path, folder: Path, limit: int) -> None:
-    written = 0
-    for count, member in enumerate(tar, start=1):
+    written, made = 0, folder
+    for count, member in enumerate(iter(tar.next, None), start=1):
+        cast(Any, tar).members.clear()  # tarfile would keep every header
         name = PurePosixPath(member.name)
         is_used = member.isreg() and not member.name.endswith(_UNUSED)
         written += member.size if is_used else 0
@@ -79,7 +80,8 @@ def _extract(tar: tarfile.TarFile, archive: Path, folder: Path, limit: int) -> N
                 instead="Create the archive from relative paths, with tar --dereference --hard-dereference",
             )
         target = folder / name
-        (target if member.isdir() else target.parent).mkdir(parents=True, exist_ok=True)
+        if (parent := target if member.isdir() else target.parent) != made:
+            (made := parent).mkdir(parents=True, exist_ok=True)
         if is_used:
             with cast(IO[bytes], tar.extractfile(member)) as source, target.open("wb") as copy:
                 shutil.copyfileobj(source, copy, _CHUNK // 2)
