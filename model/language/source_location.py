@@ -8,6 +8,7 @@ from collections.abc import Callable
 from functools import cache
 from pathlib import Path
 from types import FrameType, TracebackType
+from typing import Any
 
 from tidegauge.model.errors import SourceLocation
 
@@ -63,7 +64,10 @@ def raised_at(traceback: TracebackType | None) -> SourceLocation | None:
 
 def returned_at(function: Callable[..., object], call_again: Callable[[], object]) -> SourceLocation | None:
     """The line on which a function returns, which nobody knows once it has: so it is called again."""
-    place, code, observer = definition(function), getattr(function, "__code__", None), sys.getprofile()
+    place, code = definition(function), getattr(function, "__code__", None)
+    observer: Any = sys.getprofile()
+    if observer is not None and not callable(observer):  # cProfile's hook cannot be put back
+        return place
 
     def observe(frame: FrameType, event: str, _: object) -> None:
         nonlocal place

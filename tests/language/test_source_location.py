@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import cProfile
 import os
 from pathlib import Path
 from typing import Any
@@ -11,6 +12,7 @@ import pytest
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import leader
 from tidegauge.model.language import Range, action, protocol
+from tidegauge.model.language.source_location import returned_at
 
 
 def test_a_file_of_ours_reads_the_same_on_every_machine() -> None:
@@ -43,3 +45,10 @@ def test_a_mistake_is_told_at_the_innermost_line_of_the_author(folder: Path, is_
         protocol("wrong", variables={"number": Range(0, 1)}, actions=[act])
     assert raised.value.where is not None
     assert Path(raised.value.where.file).name == ("helper.py" if is_theirs else Path(__file__).name)
+
+
+def test_a_return_is_located_under_a_profiler():
+    def constant():
+        return True
+
+    assert cProfile.Profile().runcall(returned_at, constant, constant).file == __file__
