@@ -24,6 +24,7 @@ from typing import Any, Final
 MOVED: Final[dict[str, str]] = {
     # checker.brokers
     "checker.brokers.disk.diagnosis": "checker.brokers.disk.findings",
+    "checker.brokers.disk.replicas": "checker.brokers.disk.divergence",
     # checker.cli
     # checker.compile
     # checker.explore

@@ -10,7 +10,7 @@ from typing import Final
 
 from tidegauge.checker.brokers.disk.cluster import Registration
 from tidegauge.checker.brokers.disk.findings import Diagnosis, Findings
-from tidegauge.checker.brokers.disk.judgements import Judgement, Weight
+from tidegauge.checker.brokers.disk.judgements import REMARK, Judgement, Weight
 from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
 from tidegauge.checker.brokers.disk.pictures import film_of
 from tidegauge.checker.brokers.disk.wording import (
@@ -21,7 +21,7 @@ from tidegauge.checker.brokers.disk.wording import (
     start_text,
 )
 from tidegauge.checker.report.disk_summary import Section, counts_text, sections, worst_first
-from tidegauge.checker.text import BLANK, Line, Style, count_text, faint, grid, line, plain, wrap, wrapped
+from tidegauge.checker.text import BLANK, Line, Style, count_text, faint, grid, line, plain, text_of, wrap, wrapped
 from tidegauge.checker.trace.lanes import Lanes
 
 #: The columns of the table of registrations.
@@ -77,8 +77,9 @@ def _summary_lines(section: Section, width: int) -> Iterator[Line]:
 def worth_telling(findings: Findings, everything: bool = False) -> tuple[Diagnosis, ...]:
     """The partitions with findings, the worst first; all if there is only one."""
     everything = everything or len(findings.partitions) == 1
-    healthy = (each for each in findings.partitions if each.weight is Weight.REMARK and (everything or each.judgements))
-    return (*(each for _, each in worst_first(findings)), *healthy)
+    healthy = (each for each in findings.partitions if each.weight is Weight.REMARK)
+    notable = (each for each in healthy if everything or any(one.kind is not REMARK for one in each.judgements))
+    return (*(each for _, each in worst_first(findings)), *notable)
 
 
 def quiet_text(findings: Findings, told: Sequence[Diagnosis]) -> str:
@@ -108,7 +109,7 @@ def _partition_lines(diagnosis: Diagnosis, if_leads: int | None, width: int) -> 
             yield from wrapped(frame.sentence, width) if frame.number else ()
             yield from lanes(frame.number, _MARGIN)
             yield BLANK
-    yield from _section("Metadata history", list(grid(history_rows(diagnosis), _MARGIN)))
+    yield from _section("Metadata history", list(_history_lines(diagnosis, width)))
     yield from _section("Findings", list(_judgement_lines(diagnosis.judgements, width)))
     rules = wrapped(rules_of(diagnosis), width, Style.FAINT, _MARGIN)
     starts = (start_text(diagnosis, start) for start in diagnosis.starts)
@@ -143,6 +144,17 @@ def _costs(diagnosis: Diagnosis, width: int) -> Iterator[Line]:
 
 
 # The history
+
+
+def _history_lines(diagnosis: Diagnosis, width: int) -> Iterator[Line]:
+    """What happened to brokers goes below its row if it does not fit."""
+    rows = history_rows(diagnosis)
+    for row, whole, short in zip(rows, grid(rows, _MARGIN), grid([row[:-1] for row in rows], _MARGIN), strict=True):
+        if len(text_of([whole]).rstrip()) <= width:
+            yield whole
+        else:
+            yield short
+            yield from wrapped(row[-1][0], width, row[-1][1], _MARGIN * 2)
 
 
 def history_rows(diagnosis: Diagnosis) -> list[list[tuple[str, Style]]]:

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from tidegauge.checker.brokers.disk.cluster import Registration
 from tidegauge.checker.brokers.disk.controller import Start
-from tidegauge.checker.brokers.disk.findings import Diagnosis, Findings, Plan
+from tidegauge.checker.brokers.disk.findings import Diagnosis, Findings, Loss, Plan
 from tidegauge.checker.brokers.disk.judgements import Judgement
 from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
 from tidegauge.checker.brokers.disk.wording import advice
@@ -40,20 +40,22 @@ def _plan(plan: Plan) -> dict[str, Any]:
     return {
         "backups": [str(folder) for folder in plan.backups],
         "steps": [{"broker": step.broker, "elect": list(step.elect)} for step in plan.steps],
-        "losses": [
-            {
-                "partition": loss.partition,
-                "offsets": list(map(list, loss.offsets)),
-                "leaders": list(loss.leaders),
-                "certain": loss.is_certain,
-                "sources": list(loss.sources),
-            }
-            for loss in plan.losses
-        ],
+        "losses": list(map(_loss, plan.losses)),
+        "unconfirmed": list(map(_loss, plan.unconfirmed)),
         "rebuild": [{"broker": broker, "folder": str(folder)} for broker, folder in plan.rebuild],
         "undecided": list(plan.undecided),
         "combined_nodes": list(plan.combined),
         "brokers_not_given": list(plan.not_given),
+    }
+
+
+def _loss(loss: Loss) -> dict[str, Any]:
+    return {
+        "partition": loss.partition,
+        "offsets": list(map(list, loss.offsets)),
+        "leaders": list(loss.leaders),
+        "certain": loss.is_certain,
+        "sources": list(loss.sources),
     }
 
 

@@ -59,11 +59,12 @@ def cause_of(found: Diagnosis) -> Cause:
     """For a partition that is at risk or inconclusive."""
     worst = min(found.judgements, key=lambda each: kinds.KINDS.index(each.kind), default=None)
     losing = [each for each in found.leaders(found.starts) if each.loses]
+    damage = "".join(f" {each.text}" for each in found.judgements if each.kind in kinds.LASTING)
     if gone := ranges_of(span for span in found.spans if not span.holders):
         extra = f" {worst.text}" if worst and worst.kind in (kinds.NO_FOLDER, kinds.NOWHERE) else ""
-        return Cause(0, "Committed records are in no given log", f"{sentence(ranges_text(gone))}{extra}")
+        return Cause(0, "Committed records are in no given log", f"{sentence(ranges_text(gone))}{extra}{damage}")
     if found.leading and not found.whole:
-        return Cause(2, "No replica has all committed records", f"{sentence(_only_on(found))}")
+        return Cause(2, "No replica has all committed records", f"{sentence(_only_on(found))}{damage}")
     if worst and (not losing or worst.kind is kinds.HOLE):
         rank = 1 if worst.kind is kinds.NO_FOLDER else 6 + kinds.KINDS.index(worst.kind)
         return Cause(rank, worst.kind.title, worst.text)
@@ -144,12 +145,16 @@ def _plan(findings: Findings, full: bool) -> Iterator[Section]:
     if not plan.steps:
         if is_complete and not plan.undecided:
             yield Section(title, [Item("Start the nodes in any order. No record known to be committed is lost.")])
+        elif is_complete and len(plan.undecided) < len(findings.partitions):
+            yield Section(title, [Item("None for the partitions above. For the others, any start order will do.")])
         return
     yield Section(title, list(_steps(plan, full)), is_numbered=True)
     items = _rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.losses], full)
     undecided = set(plan.undecided)
     items = items or [Item(f"No record known to be committed{', with these reservations:' if undecided else '.'}")]
-    items += _rows([(each.name, _open_text(each)) for each in findings.partitions if each.name in undecided], full)
+    items += _rows([(loss.partition, sentence(loss_text(loss))) for loss in plan.unconfirmed], full)
+    reasons = ((each.name, _open_text(each, plan)) for each in findings.partitions if each.name in undecided)
+    items += _rows([(name, f"Undecided. {text}") for name, text in reasons if text], full)
     if any(not loss.is_certain for loss in plan.losses):
         items.append(Item("Run this command again after step 1, with --config: it may find a better plan."))
     if not is_complete:
@@ -158,9 +163,13 @@ def _plan(findings: Findings, full: bool) -> Iterator[Section]:
     yield Section("This plan loses", items, weight)
 
 
-def _open_text(found: Diagnosis) -> str:
-    doubts = (each for each in found.judgements if each.kind.weight is Weight.DOUBT and each.kind is not kinds.SETTING)
-    return f"Undecided. {next((each.text for each in doubts), cause_of(found).text)}"
+def _open_text(found: Diagnosis, plan: Plan) -> str:
+    """Why a partition is undecided; empty if the plan's unconfirmed losses say it all."""
+    unsettled = [each for each in found.judgements if each.kind not in (kinds.SETTING, kinds.UNCONFIRMED)]
+    doubts = [each.text for each in unsettled if each.kind.weight is Weight.DOUBT]
+    lasting = [each.text for each in unsettled if each.kind in (*kinds.LASTING, kinds.SAME_EPOCH, kinds.AHEAD)]
+    is_named = any(not loss.is_committed for loss in plan.losses_by_partition.get(found.name, ()))
+    return " ".join([*doubts[:1], *lasting]) or ("" if is_named else cause_of(found).text)
 
 
 def _steps(plan: Plan, full: bool) -> Iterator[Item]:

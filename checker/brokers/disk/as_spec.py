@@ -161,6 +161,8 @@ def _offsets(diagnosis: Diagnosis, partition: Partition) -> tuple[int, ...]:
     first, longest = max(each.start for each in replicas), max(each.log.end for each in replicas)
     if min(each.log.end for each in replicas) < first:
         raise _too_little(diagnosis, "a log ends before another begins", _REPORT)
+    if any(span.is_committed and span.start < first for span in diagnosis.spans):
+        raise _too_little(diagnosis, "its logs diverge below a log start offset", _REPORT)
     same = _same_until(partition, first)
     marks = {each.vouched for each in replicas}
     every = {*partition.ranks.offsets, diagnosis.committed}

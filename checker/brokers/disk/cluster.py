@@ -10,9 +10,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final
 
-from tidegauge.checker.brokers.configuration import (
-    Setting,
-)
+from tidegauge.checker.brokers.configuration import CLEANUP_POLICY, Setting
 from tidegauge.checker.brokers.disk.metadata_log import NO_TIME, Entry
 from tidegauge.checker.brokers.disk.metadata_records import LEADER_UNCHANGED, NO_LEADER, Kind
 
@@ -79,7 +77,8 @@ class BrokerRegistration:
 @dataclass(slots=True)
 class Cluster:
     """Everything as of the end of the log, and how partitions came to it. What was changed from offset `confirmed` on
-    is not known to be committed. `deleted` has the ids of deleted topics."""
+    is not known to be committed. `deleted` has the ids of deleted topics, and `once_compacted` the names of topics
+    that have been compacted at some time."""
 
     brokers: dict[int, BrokerRegistration] = field(default_factory=dict)
     topics: dict[str, str] = field(default_factory=dict)
@@ -91,6 +90,7 @@ class Cluster:
     voters: tuple[int, ...] = ()
     deleted: set[str] = field(default_factory=set)
     last_change: int = -1
+    once_compacted: set[str] = field(default_factory=set)
 
     def topic_settings(self, topic: str) -> dict[str, Setting]:
         return self._settings(_TOPIC, topic)
@@ -131,6 +131,7 @@ def _apply(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
             for name in [name for name, topic in cluster.topics.items() if topic == fields["topic_id"]]:
                 del cluster.topics[name]
                 cluster.configs.pop((_TOPIC, name), None)
+                cluster.once_compacted.discard(name)
         case Kind.PARTITION:
             _register(cluster, entry, _registration(fields))
         case Kind.PARTITION_CHANGE:
@@ -138,6 +139,9 @@ def _apply(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
                 _register(cluster, entry, merged(known[-1].registration, fields))
         case Kind.CONFIG:
             _configure(cluster.configs.setdefault((fields["resource_type"], fields["resource_name"]), {}), fields)
+            is_policy = (fields["resource_type"], fields["name"]) == (_TOPIC, CLEANUP_POLICY)
+            if is_policy and "compact" in (fields["value"] or ""):
+                cluster.once_compacted.add(fields["resource_name"])
         case Kind.FEATURE_LEVEL:
             cluster.features[fields["name"]] = fields["feature_level"]
         case Kind.CLEAR_ELR:

@@ -6,7 +6,7 @@ Every high watermark vouches for its own broker's lineage, and the committed dat
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -26,26 +26,29 @@ class Span(NamedTuple):
 
 
 def spans_of(partition: Partition, committed_end: int) -> tuple[Span, ...]:
-    """Everything that is in a log or was committed, from the partition's start on."""
-    first = partition.start
-    edges = {first, committed_end, *(apart.offset for apart in partition.partings.values())}
+    """Everything that is in a log or was committed, unless it was deleted on purpose."""
+    starts = partition.starts
+    first = min(starts.values())
+    edges = {*starts.values(), committed_end, *(apart.offset for apart in partition.partings.values())}
     for replica in partition.replicas.values():
         edges |= {replica.log.start, replica.log.end, replica.high_watermark or 0}
         edges.update(*replica.log.holes, (start for _, start in replica.epoch_cache))
     ranges = pairwise(sorted(edge for edge in edges if edge >= first))
-    return tuple(span for start, end in ranges for span in _versions(partition, start, end, committed_end))
+    return tuple(span for start, end in ranges for span in _versions(partition, start, end, committed_end, starts))
 
 
-def _versions(partition: Partition, start: int, end: int, committed_end: int) -> Iterator[Span]:
-    replicas = partition.replicas
+def _versions(
+    partition: Partition, start: int, end: int, committed_end: int, starts: Mapping[int, int]
+) -> Iterator[Span]:
+    replicas = {broker: replica for broker, replica in partition.replicas.items() if starts[broker] <= start}
     holders = [broker for broker, replica in replicas.items() if replica.holds(start, end)]
-    if len(holders) == len(replicas) and not partition.partings:
+    if len(holders) == len(starts) and not partition.partings:
         yield Span(start, end, frozenset(holders), end <= committed_end)
         return
     versions = {frozenset(other for other in holders if _agree(partition, one, other, end)) for one in holders}
     witnesses = [replica for replica in replicas.values() if (replica.high_watermark or 0) >= end]
     claims = [{each for each in versions if _may_mean(partition, one, each, start, end)} for one in witnesses]
-    if not witnesses and end <= committed_end:
+    if max(replica.high_watermark or 0 for replica in partition.replicas.values()) < end <= committed_end:
         claims = [versions]  # acknowledged, after the last checkpoint
     identified = any(each.holds(start, end) or epoch_at(each.epoch_cache, start) >= 0 for each in witnesses)
     newest = max(epoch_at(replica.epoch_cache, start) for replica in replicas.values())
@@ -92,11 +95,14 @@ def lacking(spans: Sequence[Span], broker: int) -> Ranges:
     return ranges_of(span for span in spans if span.is_committed and broker not in span.holders)
 
 
-def is_superseded(partition: Partition, broker: int) -> bool:
-    """Whether a later epoch has committed other records where this broker's log diverges."""
-    for pair, apart in partition.partings.items():
-        older, newer = pair if apart.epochs[0] < apart.epochs[1] else pair[::-1]
-        if older == broker and apart.epochs[0] != apart.epochs[1] and partition.replicas[newer].vouched > apart.offset:
+def is_superseded(partition: Partition, broker: int, *, presumably: bool = False) -> bool:
+    """Whether a diverging log has committed records of a later epoch than any in this broker's log. `presumably`, all
+    of a log without a stored high watermark is committed."""
+    own = partition.replicas[broker]
+    for other in partition.replicas.values():
+        apart = partition.parting(broker, other.broker)
+        end = other.log.end if presumably and other.high_watermark is None else other.vouched
+        if apart and end > apart.offset and epoch_at(other.epochs, end - 1) > own.highest_epoch(own.log.end - 1):
             return True
     return False
 
@@ -105,7 +111,7 @@ def unconfirmed(partition: Partition, spans: Sequence[Span], in_sync: Iterable[i
     """Records above the stored high watermarks that may have been acknowledged after the last checkpoint. An `in_sync`
     replica that shut down cleanly has all of those."""
     replicas = partition.replicas
-    intact = {broker for broker, replica in replicas.items() if replica.clean_stop and not replica.is_absent}
+    intact = {broker for broker, each in replicas.items() if each.clean_stop and not (each.is_absent or each.is_stale)}
     if all(broker in intact and replica.high_watermark is not None for broker, replica in replicas.items()):
         return []
     needed = intact.intersection(in_sync)
@@ -122,4 +128,13 @@ def backup_brokers(partition: Partition, spans: Sequence[Span]) -> tuple[int, ..
         chosen |= {broker for broker, log in logs.items() if log.epochs or log.tail}
     while left := [span for span in spans if span.holders and not span.holders & chosen]:
         chosen.add(max(logs, key=lambda broker: sum(broker in span.holders for span in left)))
+    if partition.cleanup.compacted or partition.cleanup.cleaned:  # a log that covers an offset may lack its record
+        saved = {logs[broker].digest for broker in chosen}
+        chosen.update({log.digest: at for at, log in logs.items() if log.epochs and log.digest not in saved}.values())
+    for broker, start in partition.starts.items():
+        # Another replica has deleted these offsets, but perhaps not these records.
+        first, end = partition.replicas[broker].start, min(start, logs[broker].end)
+        same = (partition.replicas[each] for each in chosen if _agree(partition, broker, each, end))
+        if first < end and not any(each.holds(first, end) for each in same):
+            chosen.add(broker)
     return tuple(sorted(chosen))

@@ -36,7 +36,7 @@ def diagnose(paths: Sequence[Path], question: Question, observer: Observer = SIL
             folders.append(folder)
         observer.phase("reading metadata")
         try:
-            inventory = Inventory([open_directory(path) for path in all_directories(folders)])
+            inventory = Inventory([open_directory(path) for path in all_directories(folders)], question.checksum)
         except TidegaugeError as error:
             error.what = relocated(error.what, archives)
             raise

@@ -48,7 +48,7 @@ class Examiner:
             return self._undecided(name, history, f"In the metadata log, {error.what}")
         if why := _incomparable(located.replicas):
             return self._undecided(name, history, why)
-        judgements = (*_placement(located, now), *_past_elections(history))
+        judgements = (*_placement(located, now), *_past_elections(history), *_remote(located, settings))
         found = Diagnosis(name, judgements, history=history, offline=tuple(located.offline))
         if not located.replicas:
             return replace(found, backups=tuple(located.spare))
@@ -71,9 +71,8 @@ class Examiner:
             cleanup = Cleanup(compacted=True, tiered=True)
         else:
             cleaned = self._inventory.cleaned(name)
-            cleanup = Cleanup(
-                cleaned > 0 if settings.compacted is None else settings.compacted, settings.tiered, cleaned
-            )
+            compacted = cleaned > 0 if settings.compacted is None else settings.compacted
+            cleanup = Cleanup(compacted or (settings.was_compacted and not cleaned), settings.tiered, cleaned)
         return self._inventory.locate(name, now, self._question.checksum, cleanup), cleanup
 
     def _undecided(self, name: str, history: tuple[Change, ...], why: str) -> Diagnosis:
@@ -165,7 +164,7 @@ def _placement(located: Located, now: Registration | None) -> Iterator[Judgement
     yield from located.judgements
     if now is None:
         if located.replicas:
-            yield doubt("There is no metadata for this partition")
+            yield doubt("It is not in the given metadata; if the controllers do not know it, Kafka drops it as a stray")
         return
     if located.not_given:
         yield doubt(f"Its log directory on {brokers_text(tuple(sorted(located.not_given)))} was not given")
@@ -174,10 +173,20 @@ def _placement(located: Located, now: Registration | None) -> Iterator[Judgement
     if now.is_reassigned:
         yield doubt("It is being reassigned, and the end of the reassignment is not predicted")
     absent = {replica.broker for replica in located.replicas if replica.is_absent}
+    outdated = absent | {replica.broker for replica in located.replicas if replica.is_stale}
     if absent == set(now.replicas):
         yield Judgement(kinds.NO_FOLDER, now.replicas)
-    elif absent and absent >= {*now.isr, *now.elr, *now.last_known}:
-        yield doubt("Every in-sync replica is empty, so more may have been committed than the other logs show")
+    elif outdated and outdated >= {*now.isr, *now.elr, *now.last_known}:
+        yield doubt("Every in-sync replica is empty or an old copy, so more may have been committed than is known")
+
+
+def _remote(located: Located, settings: TopicSettings) -> Iterator[Judgement]:
+    if not settings.tiered or not any(each.start > each.intended_start for each in located.replicas):
+        return
+    if settings.uploads_disabled and len({each.start for each in located.replicas}) > 1:
+        yield doubt("Its local logs start at different offsets, and uploads to remote storage are disabled")
+    else:
+        yield Judgement(kinds.REMARK, (), detail="Records below the local logs are assumed to be in remote storage")
 
 
 def _past_elections(history: Sequence[Change]) -> Iterator[Judgement]:

@@ -124,13 +124,15 @@ class Loss:
     leaders: tuple[int, ...]
     is_certain: bool
     sources: tuple[int, ...] = ()
+    is_committed: bool = True
 
 
 @dataclass(frozen=True)
 class Plan:
     """How to restart the cluster. `rebuild` has replicas that replication will not repair, with their brokers.
     `undecided` partitions may lose more than `losses` says. `combined` nodes are both controller and broker, and
-    `not_given` brokers are left out of the steps."""
+    `not_given` brokers are left out of the steps. It also discards the `unconfirmed` records, which may have been
+    acknowledged."""
 
     backups: tuple[Path, ...] = ()
     steps: tuple[Step, ...] = ()
@@ -139,6 +141,7 @@ class Plan:
     undecided: tuple[str, ...] = ()
     combined: tuple[int, ...] = ()
     not_given: tuple[int, ...] = ()
+    unconfirmed: tuple[Loss, ...] = ()
 
     @cached_property
     def elect_after(self) -> dict[str, int]:
@@ -148,7 +151,7 @@ class Plan:
     @cached_property
     def losses_by_partition(self) -> dict[str, list[Loss]]:
         found: dict[str, list[Loss]] = {}
-        for loss in self.losses:
+        for loss in (*self.losses, *self.unconfirmed):
             found.setdefault(loss.partition, []).append(loss)
         return found
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Final
+from typing import Final, cast
 
 from tidegauge.checker.brokers.disk import judgements as kinds
 from tidegauge.checker.brokers.disk import metadata_log, text_files
@@ -54,17 +54,20 @@ class Located:
 class Inventory:
     """One cluster's directories. Without usable metadata, `cluster` is empty; `doubts` say what is wrong with it."""
 
-    def __init__(self, directories: Sequence[LogDirectory]) -> None:
+    def __init__(self, directories: Sequence[LogDirectory], checksum: Checksum | None = None) -> None:
         _require_one_cluster(directories)
         self.directories = tuple(directories)
-        cluster, self.doubts = _metadata(directories)
+        cluster, self.doubts = _metadata(directories, checksum)
         self.has_metadata, self.cluster = cluster is not None, cluster or Cluster()
         self.holding: dict[str, list[LogDirectory]] = {}
+        self._set_aside: dict[str, list[Path]] = {}
         by_node: dict[int, list[LogDirectory]] = {}
         for directory in directories:
             by_node.setdefault(directory.identity.node, []).append(directory)
             for name in directory.partitions:
                 self.holding.setdefault(name, []).append(directory)
+            for folder in directory.set_aside:
+                self._set_aside.setdefault(folder.name.rpartition(".")[0], []).append(folder)
         now = (changes[-1].registration for changes in self.cluster.history.values())
         assigned = {each for registration in now for each in registration.directories}
         brokers = {node: _broker(given, self.cluster.brokers.get(node), assigned) for node, given in by_node.items()}
@@ -83,11 +86,20 @@ class Inventory:
                 yield doubt(f"A log directory of broker {node} was not given (id {', '.join(sorted(broker.missing))})")
         for directory in self.directories:
             brokers = (directory.identity.node,)
+            if self._is_stale(directory):
+                text = f"{directory.path} was shut down before its broker last registered; it may be an old copy"
+                yield Judgement(kinds.REMARK, brokers, (directory.path,), detail=text)
             for each in directory.unreadable:
                 yield Judgement(kinds.UNREADABLE, brokers, (each.file,), detail=each.why)
             for folder in directory.set_aside:
                 what = SET_ASIDE[folder.name.rpartition("-")[2]]
-                yield Judgement(kinds.REMARK, brokers, (folder,), detail=f"{folder} {what}, and was ignored")
+                yield Judgement(kinds.REMARK, brokers, (folder,), detail=f"{folder} {what}, and was not read")
+
+    def _is_stale(self, directory: LogDirectory) -> bool:
+        """A broker deletes the shutdown marker when it loads its logs, so an old marker means that it has not."""
+        stop, registration = directory.clean_stop, self.cluster.brokers.get(directory.identity.node)
+        epoch = stop.broker_epoch if stop else None
+        return registration is not None and epoch is not None and 0 <= epoch < registration.epoch
 
     def cleaned(self, name: str) -> int:
         """How far any replica has been compacted. All count, as a follower copies what its leader has compacted."""
@@ -95,8 +107,7 @@ class Inventory:
         offsets = (
             each.cleaner_offsets[name]
             for each in self.holding.get(name, ())
-            if name in each.cleaner_offsets
-            and SmallFiles(each.partitions[name]).parse(TOPIC_ID, text_files.parse_topic_id, None) == current
+            if name in each.cleaner_offsets and _topic_id(each.partitions[name]) == current
         )
         return max(offsets, default=0)
 
@@ -109,13 +120,14 @@ class Inventory:
             is_old = replica.topic_id not in (None, topic_id) if now else replica.topic_id in self.cluster.deleted
             why = "belongs to a deleted topic" if is_old else _why_stray(replica, now)
             if not why:
-                found.replicas.append(replica)
+                found.replicas.append(replace(replica, is_stale=True) if self._is_stale(directory) else replica)
                 continue
             found.judgements.append(Judgement(kinds.STRAY, (replica.broker,), (replica.folder,), detail=why))
             if is_old:
                 outdated.add(directory.path)
             elif replica.log.epochs:
                 found.spare.append(replica.folder)
+        found.spare += [each for each in self._set_aside.get(name, ()) if _topic_id(each) in (None, topic_id)]
         if now:
             assigned = dict(zip(now.replicas, now.directories, strict=False))
             for node in now.replicas:
@@ -131,11 +143,10 @@ class Inventory:
         has_failed = bool(broker.registered) and assigned not in broker.registered and assigned not in _ANY_DIRECTORY
         own = [each for each in broker.directories if each.identity.directory == assigned]
         present = next((each for each in found.replicas if each.broker == node), None)
-        moved = [path for each in own for path in each.set_aside if path.name.endswith("-future")]
-        if future := [path for path in moved if path.name.rpartition(".")[0] == name]:
+        moved = [path for path in self._set_aside.get(name, ()) if path.name.endswith("-future")]
+        if future := [path for path in moved if any(path.parent == each.path for each in own)]:
             text = f"Broker {node} will replace its replica with {future[0]}, which was not read"
             found.judgements.append(replace(doubt(text), files=tuple(future)))
-            found.spare += future
         if present:
             online = (each.path for each in broker.directories if each.identity.directory in broker.registered)
             if has_failed and present.directory not in online:
@@ -148,6 +159,10 @@ class Inventory:
             found.replicas.append(absent_replica(name, directory, with_checkpoints=directory.path not in outdated))
         else:
             found.not_given.append(node)
+
+
+def _topic_id(folder: Path) -> str | None:
+    return cast("str | None", SmallFiles(folder).parse(TOPIC_ID, text_files.parse_topic_id, None))
 
 
 def _why_stray(replica: Replica, now: Registration | None) -> str:
@@ -190,7 +205,7 @@ def _require_one_cluster(directories: Sequence[LogDirectory]) -> None:
             raise UsageError(f"{twin} and {other.path} are copies of one directory", instead="Pass only one of them")
 
 
-def _metadata(directories: Sequence[LogDirectory]) -> tuple[Cluster | None, list[Judgement]]:
+def _metadata(directories: Sequence[LogDirectory], checksum: Checksum | None) -> tuple[Cluster | None, list[Judgement]]:
     """The metadata from the newest copy on a controller or, failing that, on a broker."""
     logs = [directory.metadata for directory in directories if directory.metadata]
     voters, missing = metadata_log.voters_of(logs), metadata_log.missing_voters(logs)
@@ -202,13 +217,14 @@ def _metadata(directories: Sequence[LogDirectory]) -> tuple[Cluster | None, list
     newest = max(logs, key=lambda each: (each.last_epoch, each.end))
     try:
         cluster = replayed(metadata_log.entries(log, tails))
+        used = [each for each in logs if each is log or each.node in voters]
+        damaged = {file for each in used for file in metadata_log.damaged_files(each, checksum)}
         is_behind = newest is not log and metadata_log.has_changes_from(newest, metadata_log.common_end(log, newest))
     except (OSError, Malformed) as error:
         return None, [doubt(f"The metadata log in {log.folder} cannot be read: {error}")]
     cluster.confirmed, cluster.voters = metadata_log.confirmed_end(log, logs), voters
-    doubts = []
-    if any(tail.file not in log.segments[-1:] for tail in tails):
-        doubts.append(doubt(f"The metadata log in {log.folder} is damaged in {tails[0].file.name}"))
+    damaged.update(tail.file for tail in tails if tail.file not in log.segments[-1:])
+    doubts = [replace(doubt(f"The metadata file {file} is damaged"), files=(file,)) for file in sorted(damaged)]
     if is_behind:
         doubts.append(doubt(f"Node {newest.node} has metadata changes that node {log.node} lacks; they were ignored"))
     if missing or not voters:

@@ -11,9 +11,10 @@ from tidegauge.checker.brokers.disk.batches import Ending, Tail
 from tidegauge.checker.brokers.disk.cluster import Registration
 from tidegauge.checker.brokers.disk.committed import Span, ranges_of, spans_of
 from tidegauge.checker.brokers.disk.directories import HIGH_WATERMARKS
+from tidegauge.checker.brokers.disk.divergence import Parting
 from tidegauge.checker.brokers.disk.judgements import Judgement, doubt, offsets_text
 from tidegauge.checker.brokers.disk.partitions import Partition
-from tidegauge.checker.brokers.disk.replicas import EPOCH_CACHE, Parting, Replica, epoch_at
+from tidegauge.checker.brokers.disk.replicas import EPOCH_CACHE, Replica, epoch_at
 
 _DAMAGE = {Ending.CUT_OFF: "an incomplete batch", Ending.NONSENSE: "an invalid batch header"}
 
@@ -38,13 +39,13 @@ def judged(
     """Everything that can be said of the replicas as they are."""
     for (one, other), apart in partition.partings.items():
         yield _apart(partition.replicas[one], partition.replicas[other], apart)
-    committed, start = committed_end(partition, acknowledged), partition.start
+    committed, starts = committed_end(partition, acknowledged), partition.starts
     for replica in partition.replicas.values():
         yield from _alone(replica)
-        yield from _missing_offsets(partition, replica, start, committed)
+        yield from _missing_offsets(partition, replica, starts[replica.broker], committed)
     if registration is not None:
         yield from _beside_controller(partition, registration, committed)
-    yield from _nowhere(partition, [offset for offset in acknowledged if offset >= start])
+    yield from _nowhere(partition, [offset for offset in acknowledged if offset >= min(starts.values())])
     yield from _unknown(partition, committed, spans_of(partition, committed) if spans is None else spans)
 
 
@@ -99,11 +100,12 @@ def _missing_offsets(partition: Partition, replica: Replica, start: int, committ
     for first, end in ((start, log.start), *log.holes):
         if end > start:
             yield Judgement(kinds.HOLE, brokers, (_file_at(replica, first),), (max(first, start), end))
-    for first, end in log.suspect if partition.cleanup.cleaned or not replica.clean_stop else ():
+    for first, end in log.suspect:
         is_shared = others and all((first, end) in other.log.suspect for other in others)
-        if end > start and not is_shared:
-            gap = f"Broker {replica.broker} lacks {offsets_text(first, end)} above the cleaner's checkpoint"
-            yield doubt(f"{gap}: either compaction was interrupted, or the end of a segment was lost")
+        # The cleaner's checkpoint does not move with a replica, so the log itself may be the only sign of compaction.
+        is_compacted = log.thinned and (is_shared or (log.thinned > end and not partition.cleanup.cleaned))
+        if end > start and not is_compacted:
+            yield Judgement(kinds.POSSIBLE_HOLE, brokers, (_file_at(replica, first),), (first, end))
     if (replica.recovery_point or 0) > max(log.end, committed):
         flushed = offsets_text(log.end, replica.recovery_point or 0)
         yield doubt(f"Broker {replica.broker} has lost the flushed {flushed}, which may have been committed")

@@ -202,6 +202,13 @@ SETTING: Final = _kind(
     "A setting is unknown; pass the controller's server.properties with --config",
     "{detail}",
 )
+POSSIBLE_HOLE: Final = _kind(
+    "possible-hole",
+    Weight.DOUBT,
+    "A compacted log may have a hole",
+    "{brokers} lacks {offsets} above the cleaner's checkpoint: either compaction was interrupted, or the end of a"
+    " segment was lost",
+)
 NO_MARK: Final = _kind(
     "no-high-watermark",
     Weight.DOUBT,
@@ -242,10 +249,12 @@ PAST_ELECTION: Final = _kind(
     "{brokers} was elected uncleanly at metadata offset {detail}, which may have lost records",
 )
 REMARK: Final = _kind("remark", Weight.REMARK, "Other notes", "{detail}")
+#: Damage that replication does not repair.
+LASTING: Final = (HOLE, CORRUPT, DISORDER)
 #: The worst first.
 KINDS: Final = (
     *(NO_FOLDER, NOWHERE, DIVERGED_BELOW, SAME_EPOCH, HOLE, CORRUPT, MISSING),
     *(BEHIND, CUT_LOG, DIVERGED, CACHE, AHEAD, DISORDER),
-    *(NOT_JUDGED, UNREADABLE, SETTING, NO_MARK, EITHER, UNCONFIRMED),
+    *(NOT_JUDGED, UNREADABLE, SETTING, POSSIBLE_HOLE, NO_MARK, EITHER, UNCONFIRMED),
     *(TAIL, EMPTY, STRAY, PAST_ELECTION, REMARK),
 )

@@ -6,13 +6,14 @@ Source: Kafka's KafkaRaftClient, Snapshots, RecordsSnapshotReader.
 from __future__ import annotations
 
 import re
+from collections import deque
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import takewhile
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from tidegauge.checker.brokers.disk.batches import Batch, Tail, records, with_records
+from tidegauge.checker.brokers.disk.batches import Batch, Checksum, Ending, Tail, batches, records, with_records
 from tidegauge.checker.brokers.disk.encoding import Malformed
 from tidegauge.checker.brokers.disk.metadata_records import Kind, MetadataRecord, metadata_record, voters_record
 from tidegauge.checker.brokers.disk.text_files import QuorumState, quorum_state
@@ -21,6 +22,7 @@ FOLDER: Final = "__cluster_metadata-0"
 _SEGMENT: Final = re.compile(r"(\d{20})\.log")
 _SNAPSHOT: Final = re.compile(r"(\d{20})-(\d{10})\.checkpoint")
 _VOTERS_KEY: Final = b"\0\0\0\6"  # version 0, control record type 6
+_FOOTER_KEY: Final = b"\0\0\0\4"
 NO_TIME: Final = -1
 
 
@@ -112,6 +114,26 @@ def _quorum(file: Path) -> QuorumState | None:
         return quorum_state(file)
     except (OSError, Malformed):
         return None  # it only says how certain the log's end is
+
+
+def damaged_files(log: MetadataLog, checksum: Checksum | None) -> Iterator[Path]:
+    """Incomplete snapshots, and files with a wrong checksum. Kafka loads the newest snapshot, which need not be the one
+    that is read here. Raises `OSError`."""
+    newest = [file for _, file in _numbered(log.folder, _SNAPSHOT)[-1:]]
+    snapshots = sorted({*newest, *filter(None, [log.snapshot])})
+    for file in (*snapshots, *(log.segments if checksum else ())):
+        tails: list[Tail] = []
+        deque(batches(file, tails, checksum), maxlen=0)
+        if any(tail.ending is Ending.CHECKSUM for tail in tails) or (file in snapshots and not _has_footer(file)):
+            yield file
+
+
+def _has_footer(snapshot: Path) -> bool:
+    last = deque(with_records(snapshot), maxlen=1)
+    try:
+        return any(each.key == _FOOTER_KEY for batch, data in last if batch.is_control for each in records(batch, data))
+    except Malformed:
+        return False
 
 
 def longest(logs: Sequence[MetadataLog]) -> MetadataLog | None:

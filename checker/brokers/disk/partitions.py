@@ -12,16 +12,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from itertools import combinations, pairwise
 
-from tidegauge.checker.brokers.disk.replicas import (
-    DELETE_ONLY,
-    Cleanup,
-    Epochs,
-    Parting,
-    Replica,
-    divergence,
-    epoch_at,
-    loaded_epochs,
-)
+from tidegauge.checker.brokers.disk.divergence import Parting, divergence
+from tidegauge.checker.brokers.disk.replicas import DELETE_ONLY, Cleanup, Epochs, Replica, epoch_at, loaded_epochs
 
 
 @dataclass(frozen=True, slots=True)
@@ -71,12 +63,21 @@ class Partition:
     cleanup: Cleanup = DELETE_ONLY
 
     @property
-    def start(self) -> int:
-        """Offsets below this were deleted on purpose, or moved to remote storage."""
-        replicas = self.replicas.values()
-        if self.cleanup.tiered:
-            return max(replica.start for replica in replicas)
-        return max(replica.intended_start for replica in replicas)
+    def starts(self) -> dict[int, int]:
+        """By broker, the offset below which its lineage was deleted on purpose, or moved to remote storage."""
+        tiered = self.cleanup.tiered
+        own = {broker: each.start if tiered else each.intended_start for broker, each in self.replicas.items()}
+        if len(set(own.values())) == 1:
+            return own
+        return {broker: max(self._shared(broker, other, start) for other, start in own.items()) for broker in own}
+
+    def _shared(self, broker: int, other: int, start: int) -> int:
+        """How far the records that `other` has deleted below `start` can have been those of `broker`."""
+        if broker == other:
+            return start
+        apart, highest = self.parting(broker, other), self.replicas[other].highest_epoch(start - 1)
+        newer = [offset for epoch, offset in self.replicas[broker].epoch_cache if epoch > highest]
+        return min(start, apart.offset if apart else start, *newer)
 
     @property
     def name(self) -> str:
@@ -100,7 +101,7 @@ class Partition:
         committed = [replica.high_watermark or 0 for replica in replicas]
         apart = [each.offset for each in self.partings.values()]
         holes = [offset for replica in replicas for hole in replica.log.holes for offset in hole]
-        offsets = {0, self.start, *holes, *ends, *committed, *apart, *(start for _, start in starts)}
+        offsets = {0, *self.starts.values(), *holes, *ends, *committed, *apart, *(start for _, start in starts)}
         return Ranks(tuple(sorted(offsets)), tuple(sorted({epoch for epoch, _ in starts})))
 
     def side(self, broker: int, ranks: Ranks) -> Side:

@@ -49,7 +49,7 @@ class _Drawer:
     @cached_property
     def offsets(self) -> tuple[int, ...]:
         """Where blocks begin, from the first record on that any broker has."""
-        first = min(self.partition.start, *(replica.start for replica in self.partition.replicas.values()))
+        first = min(*self.partition.starts.values(), *(replica.start for replica in self.partition.replicas.values()))
         return tuple(offset for offset in self._ranks.offsets if offset >= first)
 
     def _position(self, offset: int) -> int:
@@ -58,7 +58,8 @@ class _Drawer:
     def on_disk(self, broker: int) -> DrawnLane:
         """A broker's log, and what the controller had it for."""
         replica = self.partition.replicas[broker]
-        gone = (_DELETED if at < self.partition.start else _MISSING for at in self.offsets if at < replica.start)
+        start = self.partition.starts[broker]
+        gone = (_DELETED if at < start else _MISSING for at in self.offsets if at < replica.start)
         cells = (*gone, *(self._cell(broker, block) for block in self.partition.blocks(broker, self._ranks)))
         return DrawnLane(Lane(str(broker), cells, self._marks(broker), tuple(self._badges(broker))))
 

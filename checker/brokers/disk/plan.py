@@ -7,9 +7,9 @@ the plan states are those of the chosen order, over every fencing order and ever
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
-from itertools import permutations
+from itertools import permutations, product
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -20,6 +20,7 @@ from tidegauge.checker.brokers.disk.elections import Rules, Situation, all_fence
 from tidegauge.checker.brokers.disk.findings import Diagnosis, Leading, Loss, Plan, Step
 from tidegauge.checker.brokers.disk.judgements import Weight
 from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
+from tidegauge.checker.brokers.disk.replicas import Ranges
 
 EXHAUSTIVE_UP_TO: Final = 5
 _PASSES, _PLACES = 3, 6
@@ -34,6 +35,7 @@ class _Stake(NamedTuple):
     is_superseded: bool = False
     lost: int = 0
     unconfirmed: int = 0
+    possible_holes: int = 0
 
 
 class _Case(NamedTuple):
@@ -71,15 +73,19 @@ def plan_for(partitions: Sequence[Diagnosis], brokers: Iterable[int] = ()) -> Pl
         if choice.elect_after is not None:
             elect[case.replicas[choice.elect_after]].append(found.name)
         leaders = [each for each in found.leading if case.replicas.index(each.leader) in choice.leaders]
-        losses += _losses(found, leaders)
-        if NO_LEADER in choice.leaders or _is_open(found, leaders):
+        losses += _losses(found, {each.leader: each.lost for each in leaders}, is_committed=True)
+        losses += _losses(found, {each.leader: each.unconfirmed for each in leaders}, is_committed=False)
+        wrong = _wrong_followers(found, leaders)
+        if NO_LEADER in choice.leaders or _is_open(found, leaders) or _keep_more(found, wrong.keys(), leaders):
             undecided.append(found.name)
         else:
-            rebuild += _to_rebuild(found, leaders)
+            rebuild += wrong.items()
+    losses.sort(key=lambda loss: (not loss.is_certain, -size(loss.offsets)))
     return Plan(
         backups=tuple(sorted(folder for each in affected for folder in each.backups)),
         steps=tuple(Step(broker, tuple(elect[broker])) for broker in order),
-        losses=tuple(sorted(losses, key=lambda loss: (not loss.is_certain, -size(loss.offsets)))),
+        losses=tuple(each for each in losses if each.is_committed),
+        unconfirmed=tuple(each for each in losses if not each.is_committed),
         rebuild=tuple(sorted(rebuild)),
         undecided=tuple(undecided),
     )
@@ -89,8 +95,14 @@ def _case(found: Diagnosis) -> _Case | None:
     if found.rules is None or found.partition is None:
         return None
     now = found.history[-1].registration
+    gaps = [each for each in found.judgements if each.kind is kinds.POSSIBLE_HOLE]
     stakes = {
-        each.leader: _Stake(is_superseded(found.partition, each.leader), size(each.lost), size(each.unconfirmed))
+        each.leader: _Stake(
+            is_superseded(found.partition, each.leader, presumably=True),
+            size(each.lost),
+            size(each.unconfirmed),
+            sum(gap.end - gap.first for gap in gaps if each.leader in gap.brokers),
+        )
         for each in found.leading
     }
     return _Case(
@@ -101,12 +113,13 @@ def _case(found: Diagnosis) -> _Case | None:
     )
 
 
-def _losses(found: Diagnosis, leaders: Sequence[Leading]) -> Iterator[Loss]:
-    for lost in sorted({each.lost for each in leaders if each.lost}):
-        losing = tuple(each.leader for each in leaders if each.lost == lost)
-        spans = (span for span in found.spans if span.is_committed and not span.holders.issuperset(losing))
+def _losses(found: Diagnosis, by_leader: Mapping[int, Ranges], *, is_committed: bool) -> Iterator[Loss]:
+    for lost in sorted(set(by_leader.values()) - {()}):
+        losing = tuple(leader for leader, ranges in by_leader.items() if ranges == lost)
+        inside = (span for span in found.spans if any(start <= span.start < end for start, end in lost))
+        spans = (span for span in inside if span.is_committed == is_committed and not span.holders.issuperset(losing))
         sources = tuple(sorted({broker for span in spans for broker in span.holders}))
-        yield Loss(found.name, lost, losing, len(losing) == len(leaders), sources)
+        yield Loss(found.name, lost, losing, len(losing) == len(by_leader), sources, is_committed)
 
 
 def _is_open(found: Diagnosis, leaders: Sequence[Leading]) -> bool:
@@ -118,19 +131,29 @@ def _is_open(found: Diagnosis, leaders: Sequence[Leading]) -> bool:
 
 
 def _damaged(found: Diagnosis) -> set[int]:
-    lasting = (kinds.HOLE, kinds.CORRUPT, kinds.DISORDER)
-    return {each.brokers[0] for each in found.judgements if each.kind in lasting}
+    return {each.brokers[0] for each in found.judgements if each.kind in kinds.LASTING}
 
 
-def _to_rebuild(found: Diagnosis, leaders: Sequence[Leading]) -> Iterator[tuple[int, Path]]:
-    """Followers that would rejoin the ISR with a wrong log, if the leader is sure to have a complete one."""
-    partition = found.partition
-    if partition is None or any(each.loses for each in leaders):
-        return
+def _wrong_followers(found: Diagnosis, leaders: Sequence[Leading]) -> dict[int, Path]:
+    """The folders of followers that would rejoin the ISR with a log that differs from the leader's."""
+    partition, wrong = found.partition, {}
+    assert partition is not None
     for broker in partition.replicas.keys() - {each.leader for each in leaders}:
         stays_apart = any(each.cuts[broker] > partition.same_until(broker, each.leader) for each in leaders)
         if stays_apart or broker in _damaged(found):
-            yield broker, partition.replicas[broker].folder
+            wrong[broker] = partition.replicas[broker].folder
+    return wrong
+
+
+def _keep_more(found: Diagnosis, followers: Iterable[int], leaders: Sequence[Leading]) -> bool:
+    """Whether rebuilding these followers could delete committed records that the leader lacks. Such records may also
+    survive behind the damage in a corrupt segment."""
+    corrupt = {each.brokers[0] for each in found.judgements if each.kind is kinds.CORRUPT}
+    return any(
+        (broker in span.holders or broker in corrupt) and span.start < each.cuts[broker]
+        for broker, each, span in product(followers, leaders, found.spans)
+        if span.is_committed and each.leader not in span.holders
+    )
 
 
 # The order of brokers
@@ -191,7 +214,7 @@ def _best_choice(
 
 def _cost(stakes: Sequence[_Stake], likely: frozenset[int], every: frozenset[int]) -> _Cost:
     """Going back to a superseded lineage is worst, as clients have moved on. Then come the worst loss under the
-    likeliest settings and under any, the loss at best, and records that may have been acknowledged."""
+    likeliest settings and under any, the loss at best, possibly acknowledged records, and possible holes."""
     some, each = ([stakes[at] if at != NO_LEADER else _Stake() for at in leaders] for leaders in (likely, every))
     return (
         any(stake.is_superseded for stake in some),
@@ -199,6 +222,7 @@ def _cost(stakes: Sequence[_Stake], likely: frozenset[int], every: frozenset[int
         max(stake.lost for stake in each),
         min(stake.lost for stake in some),
         max(stake.unconfirmed for stake in each),
+        max(stake.possible_holes for stake in each),
     )
 
 

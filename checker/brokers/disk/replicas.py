@@ -1,4 +1,4 @@
-"""What one broker has of one partition: its log by epochs, its epoch cache and checkpoints, and where logs part.
+"""What one broker has of one partition: its log by epochs, its epoch cache and checkpoints.
 
 Source: Kafka's LogLoader, LogSegment.recover, LeaderEpochFileCache.
 """
@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import re
+import sys
 from bisect import bisect_right
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
@@ -60,7 +61,9 @@ class Log:
     whether whole segments do, `has_gaps` whether offsets are missing in between, for whatever reason.
 
     `holes` are the gaps that compaction cannot explain, and `suspect` those that only an unfinished compaction can.
-    `corrupt` is damage in segments that Kafka will not recover. Logs with equal batches have an equal `digest`."""
+    `corrupt` is damage in segments that Kafka will not recover. Logs with equal batches have an equal `digest`.
+    `epoch_ends` has the end of the last batch of each of `epochs`. The last gap within a segment, which a crash cannot
+    cause, ends at `thinned`."""
 
     segments: tuple[Path, ...]
     start: int
@@ -74,12 +77,14 @@ class Log:
     suspect: Ranges = ()
     corrupt: tuple[Tail, ...] = ()
     digest: int | None = None
+    epoch_ends: tuple[int, ...] = ()
+    thinned: int = 0
 
 
 @dataclass(frozen=True, slots=True)
 class Replica:
     """A broker's replica, as it is on disk. Checkpoints that have no entry are none. One that `is_absent` has
-    no usable folder, and Kafka will create it empty."""
+    no usable folder, and Kafka will create it empty. One that `is_stale` is from before the broker's last run."""
 
     broker: int
     folder: Path
@@ -93,6 +98,7 @@ class Replica:
     clean_stop: CleanStop | None
     unreadable: tuple[Unreadable, ...]
     is_absent: bool = False
+    is_stale: bool = False
 
     @property
     def epochs(self) -> Epochs:
@@ -101,6 +107,14 @@ class Replica:
             return self.log.epochs
         entries = (*self.log.epochs, *(entry for entry in self.epoch_cache if entry[1] < self.log.end))
         return tuple(sorted(dict(sorted(entries, reverse=True)).items()))
+
+    def highest_epoch(self, offset: int) -> int:
+        """An upper bound on the epoch at an offset below the log end, even if that record is gone."""
+        following = bisect_right(self.log.epoch_ends, offset)
+        if following < len(self.log.epoch_ends):
+            return self.log.epochs[following][0]
+        ends = (epoch_at(self.epoch_cache, at) for at in (self.log.end - 1, self.log.end))
+        return next((epoch for epoch in ends if epoch >= 0), sys.maxsize)
 
     @property
     def intended_start(self) -> int:
@@ -201,6 +215,8 @@ def read_log(
         suspect=tuple(scan.suspect),
         corrupt=tuple(corrupt),
         digest=scan.digest,
+        epoch_ends=(*scan.before_epochs, scan.last_batch_end)[1:],
+        thinned=scan.thinned,
     )
 
 
@@ -215,6 +231,9 @@ class _Scan:
     has_gaps: bool = False
     after_damage: bool = False
     digest: int = 0
+    before_epochs: list[int] = field(default_factory=list)
+    last_batch_end: int = 0
+    thinned: int = 0
 
     def read(self, base: int, file: Path, checksum: Checksum | None) -> Tail | None:
         """Add a segment, and return whatever follows its last valid batch."""
@@ -228,11 +247,15 @@ class _Scan:
             if batch.epoch != last or batch.base_offset != self.end:
                 if self.disorder is None and (batch.epoch < last or batch.base_offset < self.end):
                     self.disorder = Disorder(file, batch.base_offset, batch.epoch, last)
+                if batch.base_offset > self.end:
+                    self.thinned = batch.base_offset
                 self._skip_to(batch.base_offset)
                 if batch.epoch > last:
                     last = batch.epoch
                     self.epochs.append((last, batch.base_offset))
-            self.end, self.digest = batch.end_offset, hash((self.digest, batch))
+                    self.before_epochs.append(self.last_batch_end)
+            self.end = self.last_batch_end = batch.end_offset
+            self.digest = hash((self.digest, batch))
         self.after_damage = bool(tails)
         return tails[0] if tails else None
 
@@ -263,66 +286,6 @@ def log_batches(log: Log) -> Iterator[Batch]:
         if batch.base_offset >= log.end:
             return
         yield batch
-
-
-# Two logs
-
-
-@dataclass(frozen=True, slots=True)
-class Parting:
-    """Where two logs hold different records for the first time: `offset`, and the epoch that each has there. `clash` is
-    the first offset at which they do so in the same epoch; none if there is none."""
-
-    offset: int
-    epochs: tuple[int, int]
-    clash: int | None
-
-
-def parting(one: Log, other: Log, cleanup: Cleanup = DELETE_ONLY) -> Parting | None:
-    """Compare two logs where both have records; none if they agree there. Raises `OSError`."""
-    if one.digest is not None and one.digest == other.digest:
-        return None
-    first: Parting | None = None
-    for a, b in _side_by_side(log_batches(one), log_batches(other)):
-        if a == b or (a.epoch == b.epoch and _may_be_rewritten(a, b, cleanup)):
-            continue
-        clash = max(a.base_offset, b.base_offset) if a.epoch == b.epoch else None
-        first = first or Parting(max(a.base_offset, b.base_offset), (a.epoch, b.epoch), None)
-        if clash is not None:
-            return Parting(first.offset, first.epochs, clash)
-    return first
-
-
-def _may_be_rewritten(a: Batch, b: Batch, cleanup: Cleanup) -> bool:
-    return a.base_offset < cleanup.cleaned or (cleanup.compacted and not (a.is_original and b.is_original))
-
-
-def divergence(one: Replica, other: Replica, cleanup: Cleanup) -> Parting | None:
-    """As `parting`, but also across gaps, where only epochs can be compared. Raises `OSError`."""
-    found = parting(one.log, other.log, cleanup)
-    if not (one.log.has_gaps or other.log.has_gaps) or not (one.epoch_cache and other.epoch_cache):
-        return found
-    first = max(one.start, other.start, one.epoch_cache[0][1], other.epoch_cache[0][1])
-    end = found.offset if found else min(one.log.end, other.log.end)
-    ours, theirs = one.epochs, other.epochs
-    for offset in sorted({max(start, first) for _, start in (*ours, *theirs)}):
-        epochs = epoch_at(ours, offset), epoch_at(theirs, offset)
-        if offset < end and epochs[0] != epochs[1]:
-            return Parting(offset, epochs, found.clash if found else None)
-    return found
-
-
-def _side_by_side(one: Iterator[Batch], other: Iterator[Batch]) -> Iterator[tuple[Batch, Batch]]:
-    """The pairs of batches that overlap."""
-    a, b = next(one, None), next(other, None)
-    while a is not None and b is not None:
-        if a.end_offset > b.base_offset and b.end_offset > a.base_offset:
-            yield a, b
-        a_end, b_end = a.end_offset, b.end_offset
-        if a_end <= b_end:
-            a = next(one, None)
-        if b_end <= a_end:
-            b = next(other, None)
 
 
 # What a broker has once it has started

@@ -27,6 +27,7 @@ from tidegauge.checker.brokers.disk.elections import Rules
 from tidegauge.model.errors import SourceLocation, UsageError
 
 _ROLES: Final = "process.roles"
+_COPY_DISABLED: Final = "remote.log.copy.disable"
 _POLICIES: Final = ("compact", "delete")
 _RELEVANT: Final = configuration.node_names(MIN_ISR, UNCLEAN_ELECTION, CLEANUP_POLICY)
 #: A file with none of these, and no relevant setting, is no evidence that the defaults apply.
@@ -63,6 +64,8 @@ class TopicSettings:
     rules: tuple[Rules, ...]
     compacted: bool | None
     tiered: bool
+    was_compacted: bool
+    uploads_disabled: bool
 
 
 def topic_settings(cluster: Cluster, topic: str, files: Sequence[StaticConfig], min_isr: int | None) -> TopicSettings:
@@ -96,4 +99,6 @@ def topic_settings(cluster: Cluster, topic: str, files: Sequence[StaticConfig], 
         tuple(dict.fromkeys(Rules(elr, *each) for each in product(unclean, sizes))),
         compacted=any("compact" in each for each in policies) if policies else None,
         tiered=REMOTE_STORAGE in own and own[REMOTE_STORAGE].boolean(),
+        was_compacted=topic in cluster.once_compacted,
+        uploads_disabled=_COPY_DISABLED in own and own[_COPY_DISABLED].boolean(),
     )

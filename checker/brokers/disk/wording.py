@@ -105,7 +105,8 @@ def loss_text(loss: Loss) -> str:
     """`offsets 7–9 of broker 2, if broker 1 or 3 is elected`."""
     condition = "" if loss.is_certain else f", if broker {' or '.join(map(str, loss.leaders))} is elected"
     source = f" of {brokers_text(loss.sources)}" if loss.sources else " (in no given log)"
-    return f"{ranges_text(loss.offsets)}{source}{condition}"
+    status = "" if loss.is_committed else ", which may have been acknowledged"
+    return f"{ranges_text(loss.offsets)}{source}{status}{condition}"
 
 
 def advice(diagnosis: Diagnosis, plan: Plan | None = None) -> Iterator[str]:

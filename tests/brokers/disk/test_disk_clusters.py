@@ -10,6 +10,7 @@ from command_line import elsewhere, schema, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker.brokers.disk.archives import unpack
+from tidegauge.checker.brokers.disk.batches import batches
 from tidegauge.checker.brokers.disk.diagnosis import Question, diagnose
 from tidegauge.checker.brokers.disk.directories import open_directory
 from tidegauge.checker.brokers.disk.metadata_records import Kind
@@ -165,3 +166,29 @@ def test_a_missing_metadata_segment_is_noticed():
     root = unpacked("unclean-election-restarted-4.3")
     (root / f"c100/__cluster_metadata-0/{238:020}.log").unlink()
     assert diagnose([root], Question()).exit_code == 3
+
+
+@pytest.mark.parametrize("lost", ["half", "footer", "all"])
+def test_the_newest_snapshot_must_be_complete(lost):
+    root = unpacked("unclean-election-restarted-4.3")
+    file = max(root.glob("c100/*/*.checkpoint"))
+    content, footer = file.read_bytes(), list(batches(file))[-1]
+    file.write_bytes(content[: {"half": len(content) // 2, "footer": -footer.size, "all": 0}[lost]])
+    found = diagnose([root], Question())
+    assert found.exit_code == 3
+    assert (file,) in [each.files for each in found.judgements]
+
+
+def test_verify_covers_the_metadata():
+    root = unpacked("unclean-election-restarted-4.3")
+    file = max(root.glob("c100/*/*.log"))
+    content = bytearray(file.read_bytes())
+    content[18] ^= 1  # in the first checksum
+    file.write_bytes(content)
+    assert [run(root, *flags)[0]["exit_code"] for flags in ((), ("--verify",))] == [0, 3]
+
+
+def test_details_fit_eighty_columns_and_leave_out_healthy_partitions():
+    lines = tidegauge("disk", str(unpacked("power-cut-restarted-4.3")), "--verbose").out.splitlines()
+    assert max(map(len, lines)) <= 80
+    assert len(lines) < 200

@@ -212,3 +212,64 @@ def test_an_unusable_config_file_is_refused(text):
     Path("server").write_text(text)
     ended = tidegauge("disk", str(ROOT), "--config", "server")
     assert (ended.code, "server:" in ended.err) == (2, True)
+
+
+@pytest.mark.parametrize("clean", [True, False])
+@pytest.mark.parametrize("brokers", [(1,), (1, 2)])
+def test_a_gap_between_segments_needs_a_sign_of_compaction(clean, brokers):
+    cluster(COMPACT, clean=clean)
+    for broker in brokers:
+        segment(2, broker).write_bytes(b"")
+    found = diagnose([ROOT], Question())
+    assert (found.exit_code, found.plan.steps[0].broker) == (3, 1 if 2 in brokers else 2)
+    for broker in brokers:
+        segment(4, broker).write_bytes(records(5))
+    assert verdict() == (0, ())
+
+
+@pytest.mark.parametrize(("earlier", "code"), [([COMPACT], 0), ([], 1)])
+def test_an_earlier_cleanup_policy_explains_gaps(earlier, code):
+    cluster(*earlier, setting("t", "cleanup.policy", "delete"))
+    segment(2).write_bytes(records(3))
+    assert verdict()[0] == code
+
+
+def test_a_hole_is_rebuilt_although_other_records_are_lost():
+    cluster(clean=False, mark=8)
+    segment(2).unlink()
+    plan = diagnose([ROOT], Question()).plan
+    assert (plan.rebuild, [each.offsets for each in plan.losses]) == (((2, ROOT / "2/t-0"),), [((6, 8),)])
+
+
+def test_the_only_copy_of_a_record_is_not_rebuilt():
+    cluster()
+    segment(0, 1).write_bytes(records(0))
+    segment(2).unlink()
+    plan = diagnose([ROOT], Question()).plan
+    assert (plan.rebuild, plan.undecided) == ((), ("t-0",))
+
+
+def test_an_old_shutdown_marker_is_no_evidence():
+    cluster(mark=4)
+    (ROOT / "2/.kafka_cleanshutdown").write_text('{"brokerEpoch": 0}')
+    assert verdict()[0] == 0
+    (ROOT / "1/.kafka_cleanshutdown").write_text('{"brokerEpoch": 0}')
+    assert verdict()[0] == 3
+    (ROOT / "1/.kafka_cleanshutdown").unlink()
+    segment(4).unlink()
+    assert (verdict()[0], first().leading[1].unconfirmed) == (3, ((4, 6),))
+
+
+def test_without_uploads_a_missing_first_segment_may_not_be_remote():
+    cluster(setting("t", "remote.storage.enable", "true"), setting("t", "remote.log.copy.disable", "true"))
+    segment(0, 1).unlink()
+    assert verdict()[0] == 3
+    assert ROOT / "2/t-0" in first().backups
+
+
+@pytest.mark.parametrize("suffix", ["stray", "delete", "future"])
+def test_a_renamed_folder_of_the_same_topic_is_backed_up(suffix):
+    cluster()
+    folders = [(ROOT / f"{each}/t-0").rename(ROOT / f"{each}/t-0.{'a' * 32}-{suffix}") for each in (1, 2)]
+    (folders[1] / "partition.metadata").write_text("topic_id: older")
+    assert first().backups == (folders[0],)
