@@ -12,11 +12,11 @@ from __future__ import annotations
 import sys
 import warnings
 from collections.abc import Callable, Iterator, Sequence
-from functools import partial
+from functools import cache, partial
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from pathlib import Path
-from types import ModuleType
+from types import FunctionType, ModuleType
 from typing import Any, Final
 
 #: Old module -> the modules that have its names now, separated by spaces. The old module may still exist, if only some
@@ -105,17 +105,26 @@ _FIRST_RELEASE: Final = {
     "checker.export.lines": "checker.export.jsonl",
     "checker.gate": "checker.suite.gate",
     "checker.judgement": "checker.suite.judgement",
+    "checker.kafka_origin": "checker.spec.kafka_source",
+    "checker.mutation": "checker.analysis.mutation",
+    "checker.origin": "checker.spec.protocol_source",
+    "checker.own_invariants": "checker.spec.user_invariants",
     "checker.own_origin": "checker.spec.user_protocol",
     "checker.product": "checker.analysis.product",
     "checker.prove.certificate": "checker.prove.group",
     "checker.prove.symmetry": "checker.prove.prover",
     "checker.reason": "checker.trace.reason",
     "checker.report.catalogue": "checker.report.list_specs",
+    "checker.report.folder": "checker.report.compare_pages",
     "checker.report.lanes": "checker.trace.lanes",
     "checker.report.layout": "checker.text",
     "checker.report.matrix": "checker.report.compare",
+    "checker.report.mutants": "checker.report.mutate",
     "checker.report.proof": "checker.report.prove",
+    "checker.report.replayed": "checker.report.replay",
     "checker.report.story": "checker.trace.story",
+    "checker.report.subject": "checker.spec.wording",
+    "checker.report.summary": "checker.report.check",
     "checker.report.table": "checker.report.compare_table",
     "checker.result_cache": "checker.suite.result_cache",
     "checker.row": "checker.suite.row",
@@ -130,8 +139,11 @@ _FIRST_RELEASE: Final = {
     "checker.spec_update": "checker.suite.update",
     "checker.sweep": "checker.suite.sweep",
     "checker.toml_lines": "checker.spec.toml_lines",
+    "checker.trace": "checker.trace.trace",
     "checker.trace_file": "checker.trace.trace_file",
     "checker.turning_point": "checker.trace.turning_point",
+    "checker.vacuity": "checker.analysis.vacuity",
+    "checker.vocabulary": "checker.spec.kafka_vocabulary",
     "model.kafka.policy": "model.kafka.truncation.policy",
     "model.kafka.policy_file": "model.kafka.truncation.user_policy",
     "model.kafka.truncation": "model.kafka.truncation.whole_logs",
@@ -191,8 +203,66 @@ for _old, _homes in _KAFKA_MOVED.items():
 #: Modules whose functions got a prefix when they moved next to the actions of the same names.
 _PREFIXED: Final = {"model.kafka.stories": "tell_", "model.kafka.arrows": "draw_"}
 
-#: Names that mean something else under `tidegauge.` than they did in the first release.
-_REUSED: Final = {"model.language:enabled": "model.language.evaluate:enabled"}
+#: As `RENAMED`, for the first release only: under `tidegauge.`, the old name may mean something else.
+_FIRST_RENAMED: Final = {
+    "checker.coverage:Threats": "checker.coverage:VacuityReport",
+    "checker.explore.store:HUGE_PAGE": "checker.explore.memory:HUGE_PAGE",
+    "checker.export.frames:film": "checker.trace.frames:film_of",
+    "checker.export.labels:printable": "checker.text:printable",
+    "checker.gate:STORY_WIDTH": "checker.report.findings:STORY_WIDTH",
+    "checker.kafka_origin:option_of": "checker.spec.protocol_source:option_of",
+    "checker.mutation:hunt": "checker.analysis.mutation:run_mutants",
+    "checker.report.catalogue:catalogue": "checker.report.list_specs:list_report",
+    "checker.report.diff:Disagreement": "checker.analysis.diff:Disagreement",
+    "checker.report.diff:Obstacle": "checker.analysis.diff:Obstacle",
+    "checker.report.folder:SIGN": "checker.files:SIGN",
+    "checker.report.gate:gate_lines": "checker.report.gate:gate_report",
+    "checker.report.matrix:matrix": "checker.report.compare:compare_report",
+    "checker.report.mutants:mutation_report": "checker.report.mutate:mutate_report",
+    "checker.report.proof:proof_report": "checker.report.prove:prove_report",
+    "checker.report.result:render": "checker.report.result:json_text",
+    "checker.report.story:text_of": "checker.text:text_of",
+    "checker.report.subject:surprise": "checker.outcome:surprise",
+    "checker.report.summary:summary": "checker.report.check:check_report",
+    "checker.run:SHARE_OF_MEMORY": "checker.limits:SHARE_OF_MEMORY",
+    "checker.vocabulary:vocabulary": "checker.spec.kafka_vocabulary:kafka_vocabulary",
+    "model.kafka.policy_file:SUFFIX": "model.user_code:SUFFIX",
+    "model.kafka.policy_file:line_in": "model.user_code:line_in",
+    "model.language:enabled": "model.language.evaluate:enabled",
+    "model.language.composites:Scalarlike": "model.language.scalars:Scalarlike",
+    "model.language.staging:Composite": "model.language.composites:Composite",
+    "model.language.staging:Scalarlike": "model.language.scalars:Scalarlike",
+}
+
+#: By module of the first release, old -> new names of its functions' parameters.
+_FIRST_PARAMETERS: Final = {
+    "checker.compare": {"watch": "observer"},
+    "checker.diff": {"watch": "observer"},
+    "checker.export.page": {"shown": "film"},
+    "checker.export.svg": {"shown": "film"},
+    "checker.gate": {"watch": "observer"},
+    "checker.mutation": {"watch": "observer"},
+    "checker.prove.refutation": {"admitted": "trusted"},
+    "checker.report.catalogue": {"subjects": "specs"},
+    "checker.report.coverage": {"covered": "coverage"},
+    "checker.report.diff": {"found": "difference"},
+    "checker.report.findings": {"found": "finding"},
+    "checker.report.lanes": {"shown": "film"},
+    "checker.report.mutants": {"found": "report"},
+    "checker.report.proof": {"subject": "spec"},
+    "checker.report.result": {"subject": "spec", "subjects": "specs"},
+    "checker.report.shrink": {"found": "shrunk"},
+    "checker.report.subject": {"subject": "spec"},
+    "checker.report.summary": {"subject": "spec"},
+    "checker.report.sweep": {"found": "sweep"},
+    "checker.result_cache": {"content_hash": "content"},
+    "checker.run": {"watch": "observer"},
+    "checker.shortest": {"watch": "observer"},
+    "checker.shrink": {"watch": "observer"},
+    "checker.sweep": {"watch": "observer"},
+    "checker.trace_file": {"invariant": "predicate"},
+    "checker.vacuity": {"watch": "observer"},
+}
 
 _PREFIX: Final = "tidegauge."
 _PACKAGES: Final = ("model", "checker")
@@ -218,7 +288,7 @@ def current_name(module: str, name: str) -> tuple[str, str] | None:
     if module.removeprefix(_PREFIX) == "model.kafka" and name in _KAFKA_MOVED:
         import_module(f"{_PREFIX}model.kafka.{name}")  # the package used to import these itself
     for each in _successors(module.removeprefix(_PREFIX)):
-        renamed = _REUSED.get(f"{module}:{name}") or RENAMED.get(f"{each}:{name}")
+        renamed = _FIRST_RENAMED.get(f"{module}:{name}") or RENAMED.get(f"{each}:{name}")
         if renamed:
             return current_name(*(_PREFIX + renamed).split(":"))
         if _source(each) and name in vars(import_module(_PREFIX + each)):
@@ -250,15 +320,27 @@ def _attribute(module: str, name: str, *, warn: bool) -> Any:
     if warn:
         warnings.warn(f"{module}.{name} is deprecated; use {'.'.join(found)}", DeprecationWarning, stacklevel=2)
     value = getattr(sys.modules[found[0]], found[1])
-    return _with_watch(value) if module == "checker.run" and name in ("check", "check_protocol", "prove") else value
+    is_adapted = module in _FIRST_PARAMETERS and isinstance(value, FunctionType)
+    return _with_old_parameters(module, name, value) if is_adapted else value
 
 
-def _with_watch(function: Callable[..., Any]) -> Callable[..., Any]:
-    """The first release called the parameter `observer` `watch`."""
+@cache
+def _with_old_parameters(module: str, name: str, function: Callable[..., Any]) -> Callable[..., Any]:
+    from inspect import signature  # slow to import, and every command loads this module
+
+    current = signature(function)
+    taken = current.parameters
+    new_names = {old: new for old, new in _FIRST_PARAMETERS[module].items() if new in taken and old not in taken}
+    if not new_names:
+        return function
 
     def call(*arguments: Any, **keywords: Any) -> Any:
-        return function(*arguments, **{"observer" if key == "watch" else key: each for key, each in keywords.items()})
+        return function(*arguments, **{new_names.get(key, key): each for key, each in keywords.items()})
 
+    old_names = {new: old for old, new in new_names.items()}
+    parameters = [each.replace(name=old_names.get(key, key)) for key, each in taken.items()]
+    vars(call)["__signature__"] = current.replace(parameters=parameters)
+    call.__module__, call.__name__, call.__qualname__ = module, name, name  # so that it can be pickled
     return call
 
 
@@ -268,6 +350,7 @@ def exported_names(module: str) -> list[str]:
     if "__all__" in spaces[0]:
         return list(spaces[0]["__all__"])
     renamed = [old.partition(":")[2] for old in RENAMED if old.startswith(f"{module.removeprefix(_PREFIX)}:")]
+    renamed += [old.partition(":")[2] for old in _FIRST_RENAMED if old.startswith(f"{module}:")]
     return sorted({name for space in (*spaces, renamed) for name in space if not name.startswith("_")})
 
 

@@ -10,6 +10,7 @@ import pytest
 from command_line import schema, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker.brokers.conform.difference_file import difference_document, load_differences
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.suite.judgement import require_expectations
 from tidegauge.checker.trace.trace_file import load
@@ -70,6 +71,19 @@ def test_stored_documents_match_the_current_schema(released, release):
     folder = released / release / "documents"
     for kind in json.loads((folder / "commands.json").read_bytes()):
         schema("result").validate(json.loads((folder / f"{kind}.json").read_bytes()))
+
+
+def test_stored_findings_about_real_brokers_open_whole(released):
+    folder = released / SECOND / "documents"
+    schema("result").validate(json.loads((folder / "conformance.json").read_bytes()))
+    again = difference_document(*load_differences(folder / "differences.json"))
+    assert json.loads(json.dumps(again)) == json.loads((folder / "differences.json").read_bytes())
+    assert len(load_spec(folder / "disk.toml").protocol_source.initial.replicas) == 3
+
+
+@pytest.mark.slow
+def test_a_program_of_the_first_release_runs(released):
+    assert python(released / FIRST / "program.py").stdout.split() == ["WeakIsr", "8"]
 
 
 def fields(value, path=""):
