@@ -110,3 +110,9 @@ def test_a_bad_override_is_refused_without_its_value(text):
     with pytest.raises(UsageError) as raised:
         overrides_of([text])
     assert SECRET not in str(raised.value)
+
+
+def test_a_cluster_that_does_not_list_the_feature_has_no_elr():
+    other = "Feature: metadata.version\tSupportedMaxVersion: 3.9-IV0\tFinalizedVersionLevel: 3.9-IV0\tEpoch: 9\n"
+    assert not groups(SERVER, other)[0].settings.elr
+    assert groups(SERVER, FEATURE.format(1) + other)[0].settings.elr

@@ -122,8 +122,8 @@ def _parsed(setting: Setting) -> str:
 
 def _inherited(inputs: Inputs, name: str) -> Setting | None:
     """The value for a topic that sets none. Every node, or every producer, must arrive at the same one."""
-    if name == ELR:
-        return _stated(inputs.features, name)
+    if name == ELR:  # a cluster that does not list the feature has level 0, and keeps it when upgraded
+        return _stated(inputs.features, name) or (Setting(ELR, "0") if inputs.features else None)
     cluster, shared = (
         {key: setting for key in node_names(name) if (setting := _stated(sections, key))}
         for sections in (inputs.cluster, inputs.fragments)

@@ -120,7 +120,7 @@ def _read_output(inputs: Inputs, text: str, file: str) -> None:
         elif found := _SECTION.fullmatch(line):
             section = _section(inputs, found[1] or found[3], found[2], where)
         elif found := _FEATURE.fullmatch(line):
-            inputs.features += [{ELR: Setting(ELR, found[2], where)}] if found[1] == ELR else []
+            inputs.features.append({found[1]: Setting(found[1], found[2], where)})
         elif section is not None and (found := _ENTRY.fullmatch(line)):
             _keep(inputs, section, Setting(found[1], found[2], where))
         else:
