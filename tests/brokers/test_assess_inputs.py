@@ -116,3 +116,24 @@ def test_a_cluster_that_does_not_list_the_feature_has_no_elr():
     other = "Feature: metadata.version\tSupportedMaxVersion: 3.9-IV0\tFinalizedVersionLevel: 3.9-IV0\tEpoch: 9\n"
     assert not groups(SERVER, other)[0].settings.elr
     assert groups(SERVER, FEATURE.format(1) + other)[0].settings.elr
+
+
+@pytest.mark.parametrize(
+    ("text", "line"),
+    [
+        ("bootstrap.servers=a:1\nproducer.acks=1", 2),
+        ("bootstrap.servers=a:1\nrequest.required.acks=1", 2),
+        ("process.roles=\nzookeeper.connect=a:1", 2),
+        (section("All configs for broker 1", "zookeeper.connect=a:1") + "  process.roles= sensitive=false", 2),
+        (" ".join((topic("t", "segment.ms=9") + topic("u", replicas="1")).split()), 1),
+        (topic("t").rstrip("\n") + topic("u").split("\n")[0], 2),
+    ],
+)
+def test_what_bears_on_the_verdict_is_not_skipped(text, line):
+    with pytest.raises(UsageError) as raised:
+        groups(text, kafka="3.9")
+    assert raised.value.where.line == line
+
+
+def test_a_kraft_broker_may_still_name_zookeeper():
+    assert groups(section("All configs for broker 1", "zookeeper.connect=a:1") + "process.roles=broker sensitive=false")

@@ -32,6 +32,8 @@ _ELSEWHERE: Final = (REPLICATION, FLUSH, ELR)  # no properties file of Kafka's h
 _ROLES, _ZOOKEEPER = "process.roles", "zookeeper.connect"
 _OF_NODES: Final = (_ROLES, _ZOOKEEPER, "node.id", "broker.id", "log.dirs", "log.dir", "listeners")
 _OF_CLIENTS: Final = ("bootstrap.servers", "key.serializer", "value.serializer", "client.id", "linger.ms")
+#: What Connect, Streams, Spring and librdkafka call acks. Each has its own precedence.
+_OTHER_ACKS: Final = ("producer.acks", "producer.override.acks", "spring.kafka.producer.acks", "request.required.acks")
 _OF_EITHER: Final = ("security.protocol", "sasl.mechanism", "sasl.jaas.config", "compression.type")
 
 _NAME: Final = r"[A-Za-z0-9._-]{1,249}"
@@ -78,15 +80,16 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
     for file in dict.fromkeys(files):
         text = read_text(file, limit=OUTPUT_LIMIT, fallback="latin-1")
         (_read_output if _IS_OUTPUT.search(text) else _read_properties)(inputs, text, str(file))
+    for node in inputs.nodes:
+        _require_kraft(node)
     return inputs
 
 
 def _read_properties(inputs: Inputs, text: str, file: str) -> None:
     if len(text) > SIZE_LIMIT:
         raise UsageError("a properties file may have at most 1 MiB", where=SourceLocation(file, 1))
-    found = parse_properties(
-        text, file, {*_NODE_SETTINGS, ACKS, *_ELSEWHERE, *_OF_NODES, *_OF_CLIENTS, *_OF_EITHER, *NOT_MODELLED}
-    )
+    wanted = {*_NODE_SETTINGS, ACKS, *_OTHER_ACKS, *_ELSEWHERE, *_OF_NODES, *_OF_CLIENTS, *_OF_EITHER, *NOT_MODELLED}
+    found = parse_properties(text, file, wanted)
     if not found:
         instead = (
             "Give server.properties, producer properties, or the --describe output of kafka-topics or kafka-configs"
@@ -94,9 +97,10 @@ def _read_properties(inputs: Inputs, text: str, file: str) -> None:
         raise UsageError(
             "this file has no Kafka setting that assess knows", where=SourceLocation(file, 1), instead=instead
         )
-    if _ZOOKEEPER in found and _ROLES not in found:
-        what = "this broker runs in ZooKeeper mode, and assess models KRaft"
-        raise UsageError(what, where=found[_ZOOKEEPER].where, instead="The specs in brokers/ model ZooKeeper mode")
+    _require_kraft(found)
+    if other := next((found[name] for name in _OTHER_ACKS if name in found), None):
+        instead = f"Leave out this file and pass --set {ACKS}=VALUE"
+        raise UsageError(f"assess reads {ACKS}, but not {other.name}", where=other.where, instead=instead)
     is_node = any(name in found for name in _OF_NODES)
     is_client = not is_node and any(name in found for name in _OF_CLIENTS)
     for name in (*_ELSEWHERE, *((ACKS,) if is_node else _NODE_SETTINGS if is_client else ())):
@@ -109,9 +113,21 @@ def _read_properties(inputs: Inputs, text: str, file: str) -> None:
     kind.append({name: setting for name, setting in found.items() if name in (*_NODE_SETTINGS, ACKS)})
 
 
+def _require_kraft(node: Values) -> None:
+    if _text(node, _ZOOKEEPER) and not _text(node, _ROLES):
+        what = "this broker runs in ZooKeeper mode, and assess models KRaft"
+        raise UsageError(what, where=node[_ZOOKEEPER].where, instead="The specs in brokers/ model ZooKeeper mode")
+
+
+def _text(values: Values, name: str) -> str:
+    return values[name].text.strip() if name in values else ""
+
+
 def _read_output(inputs: Inputs, text: str, file: str) -> None:
     section: Values | None = None
     for line, where in _lines(text, file):
+        if line.startswith(("Topic:", "Feature:")) and line.count("Topic:") + line.count("Feature:") > 1:
+            raise UsageError("several lines are joined here", where=where, instead="Keep the tool's line breaks")
         if found := _PARTITION.fullmatch(line):
             _partition(inputs, found, where)
         elif found := _TOPIC.fullmatch(line):
@@ -170,5 +186,5 @@ def _keep(inputs: Inputs, values: Values, setting: Setting) -> None:
         return
     if setting.name in NOT_MODELLED:
         inputs.not_modelled.add(setting.name)
-    elif setting.name in TOPIC_SETTINGS or setting.name in _NODE_SETTINGS:
+    elif setting.name in (*TOPIC_SETTINGS, *_NODE_SETTINGS, _ROLES, _ZOOKEEPER):
         values[setting.name] = setting
