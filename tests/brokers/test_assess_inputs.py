@@ -137,3 +137,12 @@ def test_what_bears_on_the_verdict_is_not_skipped(text, line):
 
 def test_a_kraft_broker_may_still_name_zookeeper():
     assert groups(section("All configs for broker 1", "zookeeper.connect=a:1") + "process.roles=broker sensitive=false")
+
+
+@pytest.mark.parametrize("kind", ["Dynamic", "All"])
+def test_a_brokers_setting_does_not_hide_the_file_of_another_node(kind):
+    override = section(f"{kind} configs for broker 1", "unclean.leader.election.enable=false")
+    assert not groups(override, "node.id=1\nunclean.leader.election.enable=true")[0].settings.unclean
+    with pytest.raises(UsageError) as raised:
+        groups(override, "node.id=2\nunclean.leader.election.enable=true")
+    assert raised.value.key == "unclean.leader.election.enable"

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from functools import cache, partial
 from typing import Final
 
-from tidegauge.checker.brokers.assess.inputs import Inputs, Topic, Values
+from tidegauge.checker.brokers.assess.inputs import Inputs, Node, Topic, Values
 from tidegauge.checker.brokers.assess.settings import (
     ACKS,
     DEFAULT_REPLICATION,
@@ -124,15 +124,30 @@ def _inherited(inputs: Inputs, name: str) -> Setting | None:
     """The value for a topic that sets none. Every node, or every producer, must arrive at the same one."""
     if name == ELR:  # a cluster that does not list the feature has level 0, and keeps it when upgraded
         return _stated(inputs.features, name) or (Setting(ELR, "0") if inputs.features else None)
+    return _agreed(_resolved(inputs, name))
+
+
+def _resolved(inputs: Inputs, name: str) -> list[Setting | None]:
+    """The value at each node, or at each producer."""
     cluster, shared = (
         {key: setting for key in node_names(name) if (setting := _stated(sections, key))}
         for sections in (inputs.cluster, inputs.fragments)
     )
-    files = [shared | each for each in (inputs.producers if name == ACKS else inputs.static)]
-    files += [shared] if shared or not files else []
-    return _agreed(
-        [resolve(name, node=node, cluster=cluster, static=file) for node in inputs.nodes or [{}] for file in files]
-    )
+    files = [Node(each) for each in inputs.producers] if name == ACKS else list(inputs.static)
+    files += [Node({})] if shared or not files else []
+    pairs = _paired(inputs.nodes, files)
+    return [resolve(name, node=node.values, cluster=cluster, static=shared | file.values) for node, file in pairs]
+
+
+def _paired(sections: Sequence[Node], files: Sequence[Node]) -> Iterable[tuple[Node, Node]]:
+    """Each node's dynamic settings and its file. Any file may stand in for one that is not given."""
+    for section in sections:
+        own = any(file.id == section.id for file in files)
+        yield from ((section, file) for file in files if not own or file.id in (section.id, ""))
+    for file in files:
+        is_template = not file.id and file.roles != "controller"
+        if not any(is_template or section.id == file.id for section in sections):
+            yield Node({}), file
 
 
 def _stated(sections: Sequence[Values], name: str) -> Setting | None:

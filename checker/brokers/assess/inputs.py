@@ -60,14 +60,23 @@ class Topic:
     factors: dict[int, Setting] = field(default_factory=dict)
 
 
+@dataclass(frozen=True, slots=True)
+class Node:
+    """A node's file, or its section in the output of kafka-configs. `id` and `roles` are empty if not given."""
+
+    values: Values
+    id: str = field(default="", repr=False)
+    roles: str = field(default="", repr=False)
+
+
 @dataclass(slots=True)
 class Inputs:
     """Each list has an entry for each file or section. `fragments` do not say which node or client they are for."""
 
     topics: dict[str, Topic] = field(default_factory=dict)
-    nodes: list[Values] = field(default_factory=list)
+    nodes: list[Node] = field(default_factory=list)
     cluster: list[Values] = field(default_factory=list)
-    static: list[Values] = field(default_factory=list)
+    static: list[Node] = field(default_factory=list)
     producers: list[Values] = field(default_factory=list)
     fragments: list[Values] = field(default_factory=list)
     features: list[Values] = field(default_factory=list)
@@ -81,7 +90,7 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
         text = read_text(file, limit=OUTPUT_LIMIT, fallback="latin-1")
         (_read_output if _IS_OUTPUT.search(text) else _read_properties)(inputs, text, str(file))
     for node in inputs.nodes:
-        _require_kraft(node)
+        _require_kraft(node.values)
     return inputs
 
 
@@ -109,8 +118,11 @@ def _read_properties(inputs: Inputs, text: str, file: str) -> None:
             instead = f"Remove it; if the value is in effect by other means, pass --set {name}=VALUE"
             raise UsageError(f"{name} has no effect in {owner} properties", where=found[name].where, instead=instead)
     inputs.not_modelled.update(name for name in found if name in NOT_MODELLED)
-    kind = inputs.static if is_node else inputs.producers if is_client else inputs.fragments
-    kind.append({name: setting for name, setting in found.items() if name in (*_NODE_SETTINGS, ACKS)})
+    values = {name: setting for name, setting in found.items() if name in (*_NODE_SETTINGS, ACKS)}
+    if is_node:
+        inputs.static.append(Node(values, _text(found, "node.id") or _text(found, "broker.id"), _text(found, _ROLES)))
+    else:
+        (inputs.producers if is_client else inputs.fragments).append(values)
 
 
 def _require_kraft(node: Values) -> None:
@@ -176,8 +188,10 @@ def _section(inputs: Inputs, kind: str, name: str, where: SourceLocation) -> Val
         if not re.fullmatch(_NAME, name or ""):
             raise UsageError("this is not a valid topic name", where=where)
         inputs.topics.setdefault(name, Topic()).descriptions.append(values)
+    elif kind in ("broker", "brokers") and name:
+        inputs.nodes.append(Node(values, name))
     elif kind in ("broker", "brokers"):
-        (inputs.nodes if name else inputs.cluster).append(values)
+        inputs.cluster.append(values)
     return values
 
 
