@@ -26,7 +26,7 @@ def groups(*texts, kafka="4.3", overrides=()):
     return grouped(read_inputs(files), overrides_of(overrides), release(kafka))
 
 
-def topic(name, configs="", replicas="1,2,3", more=""):
+def topic(name, configs="min.insync.replicas=2", replicas="1,2,3", more=""):
     return (
         f"Topic: {name}\tTopicId: x-Y\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: {configs}\n"
         f"\tTopic: {name}\tPartition: 0\tLeader: none\tReplicas: {replicas}\tIsr: {more}\tElr: \tLastKnownElr: \n"
@@ -41,7 +41,11 @@ def section(head, entry):
 @pytest.mark.parametrize("newline", ["\n", "\r\n", "\r"])
 def test_files_as_people_save_them(encoding, newline):
     server = "! café\nmin.insync.replicas=1\nmin.insync.\\\n  replicas : \\\n  2 \nunclean.leader.election.enable TrUe"
-    texts = (server, "bootstrap.servers: a:1\nacks: ALL\n", topic("orders", "cleanup.policy=compact,delete"))
+    texts = (
+        server,
+        "bootstrap.servers: a:1\nacks: ALL\n",
+        topic("orders", "cleanup.policy=compact,delete,min.insync.replicas=2"),
+    )
     (group,) = groups(*(text.replace("\n", newline).encode(encoding) for text in texts))
     assert (group.topics, group.settings) == (["orders"], replace(USUAL, unclean=True))
     assert set(group.assumed) == {"flush.messages", "eligible.leader.replicas.version"}
@@ -63,7 +67,7 @@ def test_each_level_overrides_the_one_before():
         (FEATURE.format(1), "4.0", {}),
         (FEATURE.format(0), "4.3", {"elr": False}),
         ("log.flush.interval.messages=1", "4.3", {"flushes": True}),
-        (topic("t", "flush.messages=2"), "4.3", {}),
+        (topic("t", "min.insync.replicas=2,flush.messages=2"), "4.3", {}),
         (topic("t", replicas="1,2,3,4", more="\tAdding Replicas: 4\tRemoving Replicas: 1"), "4.3", {}),
     ],
 )
@@ -146,3 +150,44 @@ def test_a_brokers_setting_does_not_hide_the_file_of_another_node(kind):
     with pytest.raises(UsageError) as raised:
         groups(override, "node.id=2\nunclean.leader.election.enable=true")
     assert raised.value.key == "unclean.leader.election.enable"
+
+
+@pytest.mark.parametrize("kafka", ["3.9", "4.3"])
+def test_what_kafka_topics_omits_is_not_in_effect(kafka):
+    (group,) = groups(SERVER + "log.flush.interval.messages=1", topic("t", "segment.ms=9"), kafka=kafka)
+    assert (group.settings.min_isr, group.settings.flushes) == (1, False)
+    assert group.notes > groups(topic("t", ""), kafka=kafka)[0].notes
+
+
+CLEAN, UNCLEAN = "unclean.leader.election.enable=false", "unclean.leader.election.enable=true"
+BROKER, CONTROLLER = f"{SERVER}process.roles=broker\n", "node.id=9\nprocess.roles=controller\n"
+
+
+@pytest.mark.parametrize(
+    "texts",
+    [
+        [topic("t", CLEAN), BROKER + CLEAN, CONTROLLER + UNCLEAN],
+        [topic("t", CLEAN), CONTROLLER + UNCLEAN],
+        [section("All configs for topic t", CLEAN), CONTROLLER + UNCLEAN],
+        [section("All configs for topic t", CLEAN), f"node.id=2\n{UNCLEAN}"],
+        [topic("t"), SERVER, "node.id=2"],
+    ],
+)
+def test_a_value_that_may_be_inherited_does_not_hide_other_nodes(texts):
+    with pytest.raises(UsageError) as raised:
+        groups(*texts, kafka="3.9")
+    assert raised.value.key in ("unclean.leader.election.enable", "min.insync.replicas")
+
+
+@pytest.mark.parametrize(
+    "texts",
+    [
+        [SERVER + UNCLEAN],
+        [BROKER, CONTROLLER],
+        ["node.id=1", "node.id=2"],
+        [CONTROLLER + UNCLEAN, section("Dynamic configs for topic t", CLEAN)],
+        [CONTROLLER + UNCLEAN, section("All configs for topic t", CLEAN).replace("DEFAULT", "DYNAMIC_TOPIC")],
+    ],
+)
+def test_a_value_that_every_node_would_use_is_accepted(texts):
+    assert groups(topic("t", f"min.insync.replicas=2,{CLEAN}"), *texts)[0].settings == USUAL

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, partial
 from typing import Final
@@ -44,6 +44,14 @@ class Group:
     notes: set[str] = field(default_factory=set)
 
 
+@dataclass(frozen=True, slots=True)
+class _Resolved:
+    """The distinct values of a setting at all nodes or producers, and at the brokers. None is Kafka's default."""
+
+    everywhere: Sequence[Setting | None]
+    brokers: Sequence[Setting | None]
+
+
 def overrides_of(texts: Iterable[str]) -> Values:
     """The settings of `--set`. Raises `UsageError`, which never quotes a value."""
     found: Values = {}
@@ -64,12 +72,12 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
     """The largest group first. Raises `UsageError` where the inputs disagree on a value that matters."""
     defaults = {**_DEFAULTS, ELR: str(int(release.elr_by_default))}
     inherited = cache(partial(_inherited, inputs))
+    resolved = cache(partial(_resolved, inputs))
     groups: dict[Durability, Group] = {}
     for name, topic in sorted(inputs.topics.items()) or [("", Topic())]:
-        found = {
-            key: overrides.get(key) or _stated(topic.descriptions, key) or inherited(key)
-            for key in (*TOPIC_SETTINGS, ACKS, ELR)
-        }
+        notes: set[str] = set()
+        found = {key: overrides.get(key) or _of_topic(topic, key, resolved, notes) for key in TOPIC_SETTINGS}
+        found |= {key: overrides.get(key) or inherited(key) for key in (ACKS, ELR)}
         factors = [overrides[REPLICATION]] if REPLICATION in overrides else list(topic.factors.values())
         for factor in factors or (inherited(DEFAULT_REPLICATION),):
             chosen = {REPLICATION: factor, **found}
@@ -83,7 +91,7 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
             group = groups.setdefault(settings, Group(settings))
             group.topics += [name] if name else []
             group.assumed |= {key: defaults[key] for key, setting in chosen.items() if setting is None}
-            group.notes.update(_notes(values, factor_is_guessed=bool(name) and not factors))
+            group.notes.update(notes, _notes(values, factor_is_guessed=bool(name) and not factors))
             if settings.elr and found[ELR] is None:
                 group.notes.add(f"An upgraded cluster may have {ELR}=0: add the output of kafka-features describe.")
     return sorted(groups.values(), key=lambda group: -len(group.topics))
@@ -120,23 +128,47 @@ def _parsed(setting: Setting) -> str:
     return _DEFAULTS[FLUSH] if name == FLUSH and setting.integer() > 1 else str(setting.integer())
 
 
+def _of_topic(topic: Topic, name: str, resolved: Callable[[str], _Resolved], notes: set[str]) -> Setting | None:
+    """The tools show the view of one broker. Its value may differ at another, or at the controller, which elects."""
+    shown = _stated(topic.descriptions, name)
+    if topic.is_own.get(name):
+        return shown
+    nodes, is_election = resolved(name), name == UNCLEAN_ELECTION
+    if shown is None:
+        if is_election or not topic.factors:
+            return _agreed(nodes.everywhere)
+        # kafka-topics omits only what is at Kafka's default, and no value of these settings is weaker.
+        if any(each and _parsed(each) != _DEFAULTS[name] for each in nodes.everywhere):
+            notes.add(f"The nodes' value of {name} is not in effect: kafka-topics does not show it.")
+        return None
+    if any(each and _parsed(each) == _parsed(shown) for each in nodes.brokers):
+        _agreed(nodes.everywhere if is_election else nodes.brokers)
+    elif is_election and (name in topic.is_own or not nodes.brokers):
+        _agreed([shown, *(each for each in nodes.everywhere if each and each.boolean())])
+    return shown
+
+
 def _inherited(inputs: Inputs, name: str) -> Setting | None:
     """The value for a topic that sets none. Every node, or every producer, must arrive at the same one."""
     if name == ELR:  # a cluster that does not list the feature has level 0, and keeps it when upgraded
         return _stated(inputs.features, name) or (Setting(ELR, "0") if inputs.features else None)
-    return _agreed(_resolved(inputs, name))
+    return _agreed(_resolved(inputs, name).everywhere)
 
 
-def _resolved(inputs: Inputs, name: str) -> list[Setting | None]:
-    """The value at each node, or at each producer."""
+def _resolved(inputs: Inputs, name: str) -> _Resolved:
     cluster, shared = (
         {key: setting for key in node_names(name) if (setting := _stated(sections, key))}
         for sections in (inputs.cluster, inputs.fragments)
     )
     files = [Node(each) for each in inputs.producers] if name == ACKS else list(inputs.static)
     files += [Node({})] if shared or not files else []
-    pairs = _paired(inputs.nodes, files)
-    return [resolve(name, node=node.values, cluster=cluster, static=shared | file.values) for node, file in pairs]
+    everywhere: dict[str, Setting | None] = {}
+    brokers: dict[str, Setting | None] = {}
+    for node, file in _paired(inputs.nodes, files):
+        setting = resolve(name, node=node.values, cluster=cluster, static=shared | file.values)
+        for values in (everywhere,) if file.roles == "controller" else (everywhere, brokers):
+            values.setdefault(_parsed(setting) if setting else "", setting)
+    return _Resolved(list(everywhere.values()), list(brokers.values()))
 
 
 def _paired(sections: Sequence[Node], files: Sequence[Node]) -> Iterable[tuple[Node, Node]]:
