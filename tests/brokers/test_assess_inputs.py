@@ -191,3 +191,17 @@ def test_a_value_that_may_be_inherited_does_not_hide_other_nodes(texts):
 )
 def test_a_value_that_every_node_would_use_is_accepted(texts):
     assert groups(topic("t", f"min.insync.replicas=2,{CLEAN}"), *texts)[0].settings == USUAL
+
+
+def test_overriding_a_brokers_default_leaves_a_topics_own_value():
+    overrides = ["default.replication.factor=5", "log.flush.interval.messages=1"]
+    own = section("Dynamic configs for topic t", "flush.messages=9")
+    assert groups(topic("t"), own, overrides=overrides)[0].settings == USUAL
+    assert groups(SERVER, overrides=overrides)[0].settings == replace(USUAL, replicas=5, flushes=True)
+    assert not groups(topic("t", "flush.messages=1"), overrides=["log.flush.interval.messages=9"])[0].settings.flushes
+
+
+def test_an_override_that_replaces_a_topics_value_is_noted():
+    texts = [topic("t", f"min.insync.replicas={value}") for value in (1, 2)]
+    replaced, same = (groups(text, overrides=["min.insync.replicas=2"])[0] for text in texts)
+    assert replaced.notes > same.notes

@@ -62,9 +62,11 @@ def overrides_of(texts: Iterable[str]) -> Values:
         name, known = _ALIASES.get(given, given), [*_DEFAULTS, ELR]
         if name not in known:
             raise UsageError(f"assess does not model the setting {given!r}", instead=nearest(given, known))
-        setting = Setting(name, value)
+        setting = Setting(given, value)
         if _parsed(found.setdefault(name, setting)) != _parsed(setting):
             raise UsageError(f"--set gives {name} two values", instead="Leave out one of them")
+        if given == name:  # the topic's name reaches further than the broker's
+            found[name] = setting
     return found
 
 
@@ -76,9 +78,10 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
     groups: dict[Durability, Group] = {}
     for name, topic in sorted(inputs.topics.items()) or [("", Topic())]:
         notes: set[str] = set()
-        found = {key: overrides.get(key) or _of_topic(topic, key, resolved, notes) for key in TOPIC_SETTINGS}
-        found |= {key: overrides.get(key) or inherited(key) for key in (ACKS, ELR)}
-        factors = [overrides[REPLICATION]] if REPLICATION in overrides else list(topic.factors.values())
+        given = {key: setting for key, setting in overrides.items() if _reaches(setting, topic, notes)}
+        found = {key: given.get(key) or _of_topic(topic, key, resolved, notes) for key in TOPIC_SETTINGS}
+        found |= {key: given.get(key) or inherited(key) for key in (ACKS, ELR)}
+        factors = [given[REPLICATION]] if REPLICATION in given else list(topic.factors.values())
         for factor in factors or (inherited(DEFAULT_REPLICATION),):
             chosen = {REPLICATION: factor, **found}
             values = {key: _parsed(setting) if setting else defaults[key] for key, setting in chosen.items()}
@@ -126,6 +129,17 @@ def _parsed(setting: Setting) -> str:
     if name in (UNCLEAN_ELECTION, ELR):
         return setting.choice(("0", "1") if name == ELR else ("true", "false"))
     return _DEFAULTS[FLUSH] if name == FLUSH and setting.integer() > 1 else str(setting.integer())
+
+
+def _reaches(override: Setting, topic: Topic, notes: set[str]) -> bool:
+    """A broker's default does not replace a topic's own value. If the value may be either, the weaker one counts."""
+    name = _ALIASES.get(override.name, override.name)
+    shown = topic.factors.values() if name == REPLICATION else [each.get(name) for each in topic.descriptions]
+    if topic.is_own.get(name) is False or all(_parsed(each) == _parsed(override) for each in shown if each):
+        return True
+    reaches = override.name == name or (name == FLUSH and name not in topic.is_own and _parsed(override) != "1")
+    notes.add(f"--set {override.name} {'replaces' if reaches else 'does not change'} the value shown for a topic.")
+    return reaches
 
 
 def _of_topic(topic: Topic, name: str, resolved: Callable[[str], _Resolved], notes: set[str]) -> Setting | None:
