@@ -205,3 +205,7 @@ def test_an_override_that_replaces_a_topics_value_is_noted():
     texts = [topic("t", f"min.insync.replicas={value}") for value in (1, 2)]
     replaced, same = (groups(text, overrides=["min.insync.replicas=2"])[0] for text in texts)
     assert replaced.notes > same.notes
+
+
+def test_a_missing_controller_is_noted():
+    assert groups(topic("t"), BROKER)[0].notes > groups(topic("t"), BROKER, CONTROLLER)[0].notes

@@ -31,6 +31,10 @@ from tidegauge.model.kafka.releases import Release
 
 _DEFAULTS: Final = {REPLICATION: "1", MIN_ISR: "1", ACKS: "all", UNCLEAN_ELECTION: "false", FLUSH: "unlimited"}
 _ALIASES: Final = {DEFAULT_REPLICATION: REPLICATION, **dict.fromkeys(node_names(FLUSH), FLUSH)}
+_NO_CONTROLLER: Final = (
+    f"Add a controller's properties: Kafka takes {UNCLEAN_ELECTION}, {DEFAULT_REPLICATION} and, with ELR, {MIN_ISR} "
+    "from there. They are assumed to equal the brokers'."
+)
 
 
 @dataclass(slots=True)
@@ -75,9 +79,10 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
     defaults = {**_DEFAULTS, ELR: str(int(release.elr_by_default))}
     inherited = cache(partial(_inherited, inputs))
     resolved = cache(partial(_resolved, inputs))
+    lacks_controller = {file.roles for file in inputs.static} == {"broker"}
     groups: dict[Durability, Group] = {}
     for name, topic in sorted(inputs.topics.items()) or [("", Topic())]:
-        notes: set[str] = set()
+        notes = {_NO_CONTROLLER} if lacks_controller else set()
         given = {key: setting for key, setting in overrides.items() if _reaches(setting, topic, notes)}
         found = {key: given.get(key) or _of_topic(topic, key, resolved, notes) for key in TOPIC_SETTINGS}
         found |= {key: given.get(key) or inherited(key) for key in (ACKS, ELR)}
