@@ -7,6 +7,10 @@ import pytest
 from command_line import schema, tidegauge
 
 from tidegauge.checker.brokers.assess import decide
+from tidegauge.checker.brokers.assess.assessment import Cell, Fix, GroupResult, with_warnings
+from tidegauge.checker.brokers.assess.groups import Group
+from tidegauge.checker.brokers.assess.settings import ELR, FLUSH, SCENARIOS, Durability
+from tidegauge.model.kafka.releases import release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -92,3 +96,12 @@ def test_on_4_3_a_loss_takes_a_second_stop_or_a_known_bug():
 )
 def test_settings_that_lose_data(arguments, more):
     assert assessed(f"{arguments} --quick", SERVER + more)[0].code == 1
+
+
+@pytest.mark.parametrize(
+    ("kafka", "name", "count"), [("4.0", ELR, 1), ("4.2", ELR, 0), ("4.3", ELR, 1), ("4.3", FLUSH, 0)]
+)
+def test_a_fix_comes_with_the_known_bugs_that_it_brings(kafka, name, count):
+    group = Group(Durability(3, 2, "all", unclean=False, flushes=False, elr=False))
+    result = GroupResult(1, group, (Cell(SCENARIOS["power-loss"], None, Fix({name: "1"})),))
+    assert len(with_warnings(result, release(kafka)).group.notes) == count

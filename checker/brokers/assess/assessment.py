@@ -8,7 +8,7 @@ from typing import Final
 
 from tidegauge.checker.brokers.assess.decide import Answer, Decider
 from tidegauge.checker.brokers.assess.groups import Group
-from tidegauge.checker.brokers.assess.settings import SCENARIOS, Durability, Scenario, spec_for, stricter
+from tidegauge.checker.brokers.assess.settings import ELR, SCENARIOS, Durability, Scenario, spec_for, stricter
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.trace import Trace
@@ -109,7 +109,16 @@ def assess(
     results = [asker.result(names, quick) for asker in askers]
     if not quick:
         results = [asker.with_fixes(result) for asker, result in zip(askers, results, strict=True)]
+        results = [with_warnings(result, release) for result in results]
     return Assessment(release, tuple(results), tuple(dict.fromkeys(required)), decider.stopped)
+
+
+def with_warnings(result: GroupResult, release: Release) -> GroupResult:
+    """Fixes are checked without known bugs, and a group without ELR does not list those that ELR would bring."""
+    if not any(cell.fix and ELR in cell.fix.changes for cell in result.all_cells):
+        return result
+    notes = {f"The fix {ELR}=1 exposes a known bug. {bug.summary}." for bug in release.bugs if bug.needs_elr}
+    return replace(result, group=replace(result.group, notes=result.group.notes | notes))
 
 
 @dataclass(frozen=True, slots=True)
