@@ -15,6 +15,7 @@ from tidegauge.checker.brokers.disk.metadata_log import NO_TIME, Entry
 from tidegauge.checker.brokers.disk.metadata_records import LEADER_UNCHANGED, NO_LEADER, Kind
 
 ELR_FEATURE: Final = "eligible.leader.replicas.version"
+_METADATA_VERSION_4_0: Final = 25  # MetadataVersion.LATEST_PRODUCTION in 4.0.2
 _TOPIC, _BROKER = 2, 4
 _FENCED, _UNFENCED = 1, -1
 
@@ -91,6 +92,11 @@ class Cluster:
     deleted: set[str] = field(default_factory=set)
     last_change: int = -1
     once_compacted: set[str] = field(default_factory=set)
+
+    @property
+    def may_be_before_4_1(self) -> bool:
+        """Newer servers can run with an old metadata version, but not the reverse."""
+        return 0 < self.features.get("metadata.version", 0) <= _METADATA_VERSION_4_0
 
     def topic_settings(self, topic: str) -> dict[str, Setting]:
         return self._settings(_TOPIC, topic)

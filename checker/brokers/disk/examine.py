@@ -135,6 +135,8 @@ class Examiner:
             return
         if self._inventory.doubts or self._cluster.last_change >= self._cluster.confirmed:
             yield doubt("Its replicas differ, and no majority of the controllers confirms the latest metadata")
+        if found.rules and found.rules.elr and self._cluster.may_be_before_4_1:
+            yield doubt("Its replicas differ, and Kafka 4.0 with ELR can elect a fenced broker (KAFKA-19522)")
         if text := outcomes_text(found):
             yield Judgement(kinds.SETTING, (), detail=text)
         for each in found.leaders([*found.starts, *(start for _, starts in found.alternatives for start in starts)]):

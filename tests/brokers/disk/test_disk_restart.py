@@ -273,3 +273,11 @@ def test_a_renamed_folder_of_the_same_topic_is_backed_up(suffix):
     folders = [(ROOT / f"{each}/t-0").rename(ROOT / f"{each}/t-0.{'a' * 32}-{suffix}") for each in (1, 2)]
     (folders[1] / "partition.metadata").write_text("topic_id: older")
     assert first().backups == (folders[0],)
+
+
+@pytest.mark.parametrize(("level", "elr", "undecided"), [(25, True, ("t-0",)), (25, False, ()), (27, True, ())])
+def test_elections_of_kafka_4_0_with_elr_are_not_trusted(level, elr, undecided):
+    cluster(metadata(Kind.FEATURE_LEVEL, 0, {"name": "metadata.version", "feature_level": level}), elr=elr)
+    assert verdict()[0] == 0
+    segment(4).unlink()
+    assert diagnose([ROOT], Question()).plan.undecided == undecided
