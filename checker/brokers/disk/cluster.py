@@ -68,11 +68,13 @@ class BrokerChange:
 
 @dataclass(slots=True)
 class BrokerRegistration:
-    """A broker's last registration, with the ids of its online log directories (none before Kafka 3.7)."""
+    """A broker's last registration, with the ids of its online log directories (none before Kafka 3.7).
+    `active_epoch` is the last epoch in which it may have been unfenced."""
 
     epoch: int
     is_fenced: bool
     directories: tuple[str, ...] = ()
+    active_epoch: int = -1
 
 
 @dataclass(slots=True)
@@ -225,7 +227,8 @@ def _apply_to_broker(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) 
     known = cluster.brokers.get(broker)
     match entry.record.kind:
         case Kind.REGISTER_BROKER:
-            cluster.brokers[broker] = BrokerRegistration(epoch, fields["fenced"], fields.get("log_dirs") or ())
+            active = known.active_epoch if known and fields["fenced"] else epoch
+            cluster.brokers[broker] = BrokerRegistration(epoch, fields["fenced"], fields.get("log_dirs") or (), active)
             what = "registered"
         case Kind.UNREGISTER_BROKER:
             cluster.brokers.pop(broker, None)
@@ -237,6 +240,7 @@ def _apply_to_broker(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) 
             if change not in (_FENCED, _UNFENCED):
                 return
             known.is_fenced = change == _FENCED
+            known.active_epoch = known.active_epoch if known.is_fenced else known.epoch
             what = "fenced" if known.is_fenced else "unfenced"
         case _:
             return

@@ -83,7 +83,8 @@ class Examiner:
         acknowledged = self._question.acknowledged.get(found.name, ())
         end = committed_end(partition, acknowledged)
         spans = committed.spans_of(partition, end)
-        recent = committed.unconfirmed(partition, spans, (*now.isr, *now.elr) if now else ())
+        in_sync = (*now.isr, *now.elr) if now else ()
+        recent = committed.unconfirmed(partition, spans, in_sync, _clean_since(found.history))
         cuts = kept_by_leader(partition, self._question.policy)
 
         def leading(broker: int) -> Leading:
@@ -131,6 +132,9 @@ class Examiner:
     def _election_doubts(self, found: Diagnosis, now: Registration) -> Iterator[Judgement]:
         if len(found.leading) == len(now.replicas) and not found.leaders(found.starts):
             yield doubt("No replica can be elected without an unclean election")
+        confirmed = [each.registration.replicas for each in found.history if each.offset < self._cluster.confirmed]
+        if found.committed and not self._inventory.doubts and confirmed[-1:] != [now.replicas]:
+            yield doubt("No majority of the controllers confirms its assignment, so brokers may drop it as a stray")
         if not _leader_matters(found):
             return
         if self._inventory.doubts or self._cluster.last_change >= self._cluster.confirmed:
@@ -191,11 +195,23 @@ def _remote(located: Located, settings: TopicSettings) -> Iterator[Judgement]:
         yield Judgement(kinds.REMARK, (), detail="Records below the local logs are assumed to be in remote storage")
 
 
-def _past_elections(history: Sequence[Change]) -> Iterator[Judgement]:
+def _unclean_elections(history: Sequence[Change]) -> Iterator[tuple[Registration, Change]]:
+    """Each with the registration before it. The last known leader counts as unclean."""
     for before, change in pairwise(history):
         old, now = before.registration, change.registration
-        if not now.is_recovering or now.leader in (*old.isr, *old.elr, NO_LEADER):
-            continue
+        if now.is_recovering and now.leader not in (*old.isr, *old.elr, NO_LEADER):
+            yield old, change
+
+
+def _clean_since(history: Sequence[Change]) -> int:
+    """The epoch after which every election is known to have been clean. A snapshot hides those before it."""
+    changes = [each for each in history[:1] if each.from_snapshot] + [each for _, each in _unclean_elections(history)]
+    return changes[-1].registration.leader_epoch if changes else 0
+
+
+def _past_elections(history: Sequence[Change]) -> Iterator[Judgement]:
+    for old, change in _unclean_elections(history):
+        now = change.registration
         if now.leader in old.last_known:
             text = f"Broker {now.leader} was elected earlier as the last known leader, after an unclean shutdown"
             yield Judgement(kinds.REMARK, (now.leader,), detail=text)

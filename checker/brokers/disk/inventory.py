@@ -86,8 +86,13 @@ class Inventory:
                 yield doubt(f"A log directory of broker {node} was not given (id {', '.join(sorted(broker.missing))})")
         for directory in self.directories:
             brokers = (directory.identity.node,)
+            if brokers[0] in self.cluster.brokers and brokers[0] not in self.brokers:
+                yield doubt(
+                    f"{directory.path} has only metadata. If it is a new log directory of broker {brokers[0]}, that"
+                    " broker is empty: pass a folder with only a copy of its meta.properties instead"
+                )
             if self._is_stale(directory):
-                text = f"{directory.path} was shut down before its broker last registered; it may be an old copy"
+                text = f"{directory.path} was shut down before its broker last ran; it may be an old copy"
                 yield Judgement(kinds.REMARK, brokers, (directory.path,), detail=text)
             for each in directory.unreadable:
                 yield Judgement(kinds.UNREADABLE, brokers, (each.file,), detail=each.why)
@@ -99,7 +104,7 @@ class Inventory:
         """A broker deletes the shutdown marker when it loads its logs, so an old marker means that it has not."""
         stop, registration = directory.clean_stop, self.cluster.brokers.get(directory.identity.node)
         epoch = stop.broker_epoch if stop else None
-        return registration is not None and epoch is not None and 0 <= epoch < registration.epoch
+        return registration is not None and epoch is not None and 0 <= epoch < registration.active_epoch
 
     def cleaned(self, name: str) -> int:
         """How far any replica has been compacted. All count, as a follower copies what its leader has compacted."""
@@ -173,13 +178,18 @@ def _why_stray(replica: Replica, now: Registration | None) -> str:
     return ""
 
 
+def _has_metadata(directory: LogDirectory) -> bool:
+    """Formatting for a dynamic quorum leaves an empty metadata log."""
+    return directory.metadata is not None and directory.metadata.end > 0
+
+
 def _broker(given: Sequence[LogDirectory], registration: BrokerRegistration | None, assigned: set[str]) -> Broker:
     registered = frozenset(registration.directories if registration else ())
     # A separate metadata.log.dir is not a log directory, and never has a shutdown marker.
     directories = tuple(
         each
         for each in given
-        if each.identity.directory in registered or each.partitions or each.high_watermarks or not each.metadata
+        if each.identity.directory in registered or each.partitions or each.high_watermarks or not _has_metadata(each)
     )
     ids = {each.identity.directory for each in directories}
     missing = frozenset(each for each in registered if each not in ids)
@@ -227,6 +237,11 @@ def _metadata(directories: Sequence[LogDirectory], checksum: Checksum | None) ->
     doubts = [replace(doubt(f"The metadata file {file} is damaged"), files=(file,)) for file in sorted(damaged)]
     if is_behind:
         doubts.append(doubt(f"Node {newest.node} has metadata changes that node {log.node} lacks; they were ignored"))
+    empty = {each.identity.node for each in directories}.intersection(voters) - {each.node for each in usable}
+    if empty and not missing and cluster.last_change >= cluster.confirmed:
+        which = listed([f"controller {node}" for node in sorted(empty)])
+        advice = f"Back up {log.folder}, and start {which} only once the others have elected a leader"
+        doubts.append(doubt(f"Controllers that lack the latest metadata can form a majority. {advice}"))
     if missing or not voters:
         which = listed([f"controller {node}" for node in missing]) or "the controllers"
         doubts.append(doubt(f"The latest metadata may be missing: no complete metadata log of {which} was given"))

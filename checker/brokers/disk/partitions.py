@@ -73,11 +73,19 @@ class Partition:
 
     def _shared(self, broker: int, other: int, start: int) -> int:
         """How far the records that `other` has deleted below `start` can have been those of `broker`."""
-        if broker == other:
+        if broker == other or self.same_until(broker, other) > start:
             return start
-        apart, highest = self.parting(broker, other), self.replicas[other].highest_epoch(start - 1)
+        # A log that agrees with `other` up to there shows what the deleted records were.
+        alike = (
+            each
+            for each in self.replicas
+            if self.same_until(each, other) > start
+            or (self.same_until(each, other) == start and not self.parting(each, other))
+        )
+        apart = [found.offset for each in (other, *alike) if (found := self.parting(broker, each))]
+        highest = self.replicas[other].highest_epoch(start - 1)
         newer = [offset for epoch, offset in self.replicas[broker].epoch_cache if epoch > highest]
-        return min(start, apart.offset if apart else start, *newer)
+        return min([start, *apart, *newer])
 
     @property
     def name(self) -> str:

@@ -230,6 +230,7 @@ class _Scan:
     disorder: Disorder | None = None
     has_gaps: bool = False
     after_damage: bool = False
+    after_swap: bool = False
     digest: int = 0
     before_epochs: list[int] = field(default_factory=list)
     last_batch_end: int = 0
@@ -238,7 +239,8 @@ class _Scan:
     def read(self, base: int, file: Path, checksum: Checksum | None) -> Tail | None:
         """Add a segment, and return whatever follows its last valid batch."""
         tails: list[Tail] = []
-        if self.cleanup.compacted and not self.after_damage and base > max(self.end, self.cleanup.cleaned):
+        is_explained = self.after_damage or self.after_swap
+        if self.cleanup.compacted and not is_explained and base > max(self.end, self.cleanup.cleaned):
             self.suspect.append((self.end, base))
         self._skip_to(base)
         self.after_damage = False
@@ -256,7 +258,7 @@ class _Scan:
                     self.before_epochs.append(self.last_batch_end)
             self.end = self.last_batch_end = batch.end_offset
             self.digest = hash((self.digest, batch))
-        self.after_damage = bool(tails)
+        self.after_damage, self.after_swap = bool(tails), file.name.endswith(".swap")
         return tails[0] if tails else None
 
     def _skip_to(self, offset: int) -> None:

@@ -78,6 +78,24 @@ def test_a_follower_that_copied_a_compacted_log_has_not_diverged(tmp_path):
     assert findings(tmp_path, isr=(1, 2), policy="compact").exit_code == 0
 
 
+def test_retention_on_a_third_replica_hides_no_loss(tmp_path):
+    write(tmp_path, 1, [0, 2, 2, 2], 4, start=3)
+    write(tmp_path, 2, [0, 2, 2, 2], 4)
+    write(tmp_path, 3, [0, 0, 0], 3)
+    found = findings(tmp_path, (1, 2, 3))
+    assert [each.lost for each in found.partitions[0].leading] == [((1, 3),), ((1, 3),), ((3, 4),)]
+
+
+@pytest.mark.parametrize("unclean", [True, False])
+def test_only_a_clean_election_shows_that_a_tail_was_not_acknowledged(tmp_path, unclean):
+    write(tmp_path, 1, [0, 0, 0], 1)
+    write(tmp_path, 2, [0, 2], 2)
+    before = partition_record((1, 2), (1,) if unclean else (1, 2), 1, leader_epoch=0)
+    after = partition_record((1, 2), (2,), 2, leader_epoch=2, leader_recovery_state=int(unclean))
+    write_controller(tmp_path, [*cluster_records((1, 2), (2,)), before, after])
+    assert losses(diagnose([tmp_path], Question()).plan.unconfirmed) == ([((2,), ((1, 3),))] if unclean else [])
+
+
 def history(rng):
     """Any broker can be elected, and any follower can miss an epoch."""
     logs = {broker: [0] for broker in (1, 2, 3)}

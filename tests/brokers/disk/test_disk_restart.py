@@ -1,6 +1,7 @@
 """Small clusters, each showing one rule by which Kafka loads logs, resolves settings or commits metadata."""
 
 import json
+import shutil
 from pathlib import Path
 
 import pytest
@@ -281,3 +282,35 @@ def test_elections_of_kafka_4_0_with_elr_are_not_trusted(level, elr, undecided):
     assert verdict()[0] == 0
     segment(4).unlink()
     assert diagnose([ROOT], Question()).plan.undecided == undecided
+
+
+@pytest.mark.parametrize(("ran", "code"), [(False, 0), (True, 3)])
+def test_a_marker_is_old_only_if_the_broker_ran_again(ran, code):
+    fields = {"incarnation_id": TOPIC_ID, "end_points": (), "features": (), "rack": None, "fenced": True}
+    events = (Kind.REGISTER_BROKER, Kind.UNFENCE_BROKER)[: 1 + ran]
+    cluster(
+        *(metadata(kind, 0, {**fields, "broker_id": each, "broker_epoch": 9}) for kind in events for each in (1, 2))
+    )
+    assert verdict()[0] == code
+
+
+def test_a_swap_file_explains_the_gap_after_it():
+    cluster(COMPACT, clean=False)
+    segment(0, suffix=".swap").write_bytes(records(0))
+    assert verdict() == (0, ())
+
+
+def test_a_lagging_and_a_formatted_controller_can_forget_a_partition():
+    voters = (100, 101, 102)
+    write_controller(ROOT, cluster(voters=voters)[:-1], 101, voters)
+    assert verdict()[0] == 3
+    write_broker(ROOT / "c102", 102, {})
+    found = diagnose([ROOT], Question())
+    assert (found.exit_code, "102" in found.judgements[0].text) == (3, True)
+
+
+def test_a_formatted_node_of_a_dynamic_quorum_is_an_empty_replica():
+    cluster()
+    shutil.rmtree(ROOT / "2")
+    (write_broker(ROOT / "2", 2, {}) / "__cluster_metadata-0").mkdir()
+    assert verdict() == (1, ((0, 6),))
