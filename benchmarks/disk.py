@@ -26,7 +26,9 @@ from tidegauge.checker.brokers.disk.metadata_records import Kind
 ROOT = Path(__file__).resolve().parent.parent
 BROKERS, BATCHES, PER_TOPIC, RUNS = range(1, 7), 10, 10, 3
 RUN = """
-import re, sys, time
+import gc, re, sys, time
+from tidegauge.checker.cli import WORTH_COLLECTING
+gc.set_threshold(WORTH_COLLECTING)
 from tidegauge.checker.cli.application import run
 code = run(["disk", sys.argv[1]])
 print(int(code), time.process_time(), re.search(r"VmHWM:\\s*(\\d+)", open("/proc/self/status").read())[1])
