@@ -77,7 +77,7 @@ class Examiner:
 
     def _undecided(self, name: str, history: tuple[Change, ...], why: str) -> Diagnosis:
         folders = tuple(each.partitions[name] for each in self._inventory.holding.get(name, ()))
-        return Diagnosis(name, (doubt(why),), history=history, backups=folders)
+        return Diagnosis(name, (doubt(why),), history=history, backups=(*folders, *self._inventory.renamed(name)))
 
     def _with_logs(self, found: Diagnosis, partition: Partition, now: Registration | None) -> Diagnosis:
         acknowledged = self._question.acknowledged.get(found.name, ())

@@ -116,6 +116,11 @@ class Inventory:
         )
         return max(offsets, default=0)
 
+    def renamed(self, name: str) -> list[Path]:
+        """The partition's -stray, -delete and -future folders, unless they are known to be of an older topic."""
+        current = self.cluster.topics.get(name.rpartition("-")[0])
+        return [each for each in self._set_aside.get(name, ()) if not current or _topic_id(each) in (None, current)]
+
     def locate(self, name: str, now: Registration | None, checksum: Checksum | None, cleanup: Cleanup) -> Located:
         """Read the replicas that the brokers will have when they start. Raises `OSError`."""
         found, topic_id = Located(), self.cluster.topics.get(name.rpartition("-")[0])
@@ -132,7 +137,7 @@ class Inventory:
                 outdated.add(directory.path)
             elif replica.log.epochs:
                 found.spare.append(replica.folder)
-        found.spare += [each for each in self._set_aside.get(name, ()) if _topic_id(each) in (None, topic_id)]
+        found.spare += self.renamed(name)
         if now:
             assigned = dict(zip(now.replicas, now.directories, strict=False))
             for node in now.replicas:

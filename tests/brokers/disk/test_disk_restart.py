@@ -314,3 +314,10 @@ def test_a_formatted_node_of_a_dynamic_quorum_is_an_empty_replica():
     shutil.rmtree(ROOT / "2")
     (write_broker(ROOT / "2", 2, {}) / "__cluster_metadata-0").mkdir()
     assert verdict() == (1, ((0, 6),))
+
+
+def test_a_renamed_folder_is_backed_up_when_the_partition_cannot_be_read():
+    cluster()
+    stray = (ROOT / "1/t-0").rename(ROOT / f"1/t-0.{'a' * 32}-stray")
+    segment(6).symlink_to("nowhere")
+    assert (first().partition, first().backups) == (None, (ROOT / "2/t-0", stray))
