@@ -101,6 +101,7 @@ _FORGOTTEN_EXPANSION: Final = KnownBug(
     "Late metadata makes a leader forget a pending ISR expansion",
     "Partition.makeLeader, Partition.updateAssignmentAndIsr",
     "losses/forgotten-expansion",
+    features={"known_metadata": "drops-request"},
     fix={"known_metadata": "keeps-request"},
     failures="delayed messages and one election, no crash",
     evidence=Evidence("cluster", ("3.9.2", "4.3.1", "4.4.0")),
@@ -121,6 +122,7 @@ _OVERTAKEN_REQUEST: Final = KnownBug(
     "An ISR expansion is accepted after the leader gave it up because its retry was refused",
     "NodeToControllerRequestThread, Partition.handleAlterPartitionError",
     "losses/overtaken-request",
+    features={"isr_refusal": "same-partition-epoch"},
     fix={"isr_refusal": "new-partition-epoch"},
     failures="a request that arrives after its retry, a fenced follower and one election",
     evidence=Evidence("classes", ("4.3.1", "4.4.0")),
@@ -196,7 +198,7 @@ class Release:
         """The named variant with its rules; `elr` overrides the default."""
         if elr and not self.supports_elr:
             raise UsageError(f"Kafka {self.version} has no eligible leader replicas", instead="They need 4.0 or later")
-        return "kraft/kafka-4" if (self.elr_by_default if elr is None else elr) else "kraft/kafka-3"
+        return f"kraft/kafka-{4 if (self.elr_by_default if elr is None else elr) else 3}-messages"
 
     def variant(self, *, fixed: bool = False, elr: bool | None = None) -> Variant:
         """Its rules for a partition that is not reassigned: as released, or with the modelled bugs `fixed`."""

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from tidegauge.model.errors import UsageError, nearest
 from tidegauge.model.kafka._extension.features import Features
-from tidegauge.model.kafka.registry import SHIPPED_FEATURES
+from tidegauge.model.kafka.registry import _HIDEABLE, SHIPPED_FEATURES
 from tidegauge.model.kafka.truncation import want_usable
 from tidegauge.model.user_code import SUFFIX
 
@@ -52,11 +52,16 @@ class Variant(Features):
         return not any(SUFFIX in choice for choice in dataclasses.astuple(self))
 
     def changed(self, features: dict[str, Any]) -> Variant:
-        """This variant with some choices replaced. Raises `UsageError` for an unknown feature or choice."""
+        """This variant with some choices replaced. Messages and operations that these rule out are switched off, unless
+        they are among them. Raises `UsageError` for an unknown feature or choice."""
         for name in features:
             if name not in SHIPPED_FEATURES:
                 raise UsageError(f"there is no feature {name!r}", key=name, instead=nearest(name, SHIPPED_FEATURES))
-        return dataclasses.replace(self, **features)
+        chosen = {**dataclasses.asdict(self), **features}
+        for name, feature in SHIPPED_FEATURES.items():
+            if name in _HIDEABLE and name not in features and feature._unmet(chosen):
+                chosen[name] = feature.choices[0]
+        return dataclasses.replace(self, **chosen)
 
 
 _UNFENCED: Final = {"synchrony": "leader", "truncation_fencing": "none", "isr_expansion": "high-watermark"}
@@ -85,6 +90,14 @@ _KAFKA_3: Final = {
 _WITH_ELR: Final = {**_KAFKA_3, "restart": "leaves-isr-and-elr"}
 #: What no KIP says: a leader that has not heard of the one in between goes on as before.
 _AS_RELEASED: Final = {"positions": "kept"}
+#: The messages of the releases, with their bugs. A fetch response stays immediate or lost: a follower that waits for
+#: one does nothing else to its log, and drops it in a new epoch, so a delay leads to no other log.
+_MESSAGES: Final = {
+    **_AS_RELEASED,
+    "isr_messages": "separate",
+    "known_metadata": "drops-request",
+    "isr_refusal": "same-partition-epoch",
+}
 
 NAMED_VARIANTS: Final[dict[str, Variant]] = {
     "published/truncate-to-high-watermark": Variant(truncation="high-watermark", **_UNFENCED),
@@ -101,6 +114,8 @@ NAMED_VARIANTS: Final[dict[str, Variant]] = {
     "kraft/kafka-3": Variant(**{**_KAFKA_3, **_AS_RELEASED}),
     "kraft/kip-966": Variant(**{**_WITH_ELR, "election": "eligible"}),
     "kraft/kafka-4": Variant(**{**_WITH_ELR, **_AS_RELEASED, "election": "last-known"}),
+    "kraft/kafka-3-messages": Variant(**{**_KAFKA_3, **_MESSAGES}),
+    "kraft/kafka-4-messages": Variant(**{**_WITH_ELR, **_MESSAGES, "election": "last-known"}),
 }
 
 

@@ -50,11 +50,16 @@ class Feature:
             raise UsageError(
                 f"the feature {name} cannot be {choice!r}", key=name, instead=nearest(str(choice), self.choices)
             )
+        if needs := self._unmet(chosen):
+            what = f"{name}={choice} does not apply to this variant"
+            raise UsageError(what, key=name, instead=f"It needs {' or '.join(needs)}")
+
+    def _unmet(self, chosen: Mapping[str, Any]) -> Sequence[str]:
+        """Alternatives of which this feature's choice needs one, and none is chosen; empty if it fits."""
+        choice = chosen[self.name]
         general = () if choice == self.choices[0] else self.needs
-        for needs in (general, self.choice_needs.get(OWN if is_user_rule(choice) else choice, ())):
-            if needs and not any(_is_met(need, chosen) for need in needs):
-                what = f"{name}={choice} does not apply to this variant"
-                raise UsageError(what, key=name, instead=f"It needs {' or '.join(needs)}")
+        wanted = (general, self.choice_needs.get(OWN if is_user_rule(choice) else choice, ()))
+        return next((needs for needs in wanted if needs and not any(_is_met(need, chosen) for need in needs)), ())
 
     def _is_custom(self, choice: str) -> bool:
         return is_user_policy(choice) if self.name == "truncation" else self.custom is not None and is_user_rule(choice)
