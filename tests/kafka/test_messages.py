@@ -95,6 +95,18 @@ def test_a_delayed_fetch_counts_after_its_follower_has_moved_on():
     assert run(model(), [*steps, "late_fetch_arrives(follower=B, leader=A)"]).replicas["A"].positions["B"] == 1
 
 
+def test_a_delayed_fetch_from_before_a_restart_counts_until_the_leader_knows_the_new_broker_epoch():
+    steps = [*COMMIT_WITH_B[:2], "delay_fetch(follower=B)", "lose_power(replica=B, kept=0)", "fence(replica=B)"]
+    steps += ["register_uncleanly(replica=B)", "unfence(replica=B)"]
+    arrives = "late_fetch_arrives(follower=B, leader=A)"
+    assert run(model(), [*steps, arrives]).replicas["A"].positions["B"] == 1
+    steps += ["leader_replays_partition(leader=A)", "follow(follower=B, leader=A, epoch=0)"]
+    steps += ["fetch_unanswered(follower=B, leader=A)", "propose_expansion(leader=A, follower=B)"]
+    steps += ["controller_alters_isr(leader=A)", "leader_learns_isr(leader=A)"]
+    assert run(model(), steps).replicas["A"].isr == ["A", "B", "C"]
+    assert run(model(), [*steps, arrives]) is None
+
+
 def test_the_whole_cluster_stops_cleanly():
     steps = ["begin_shutdown(replica=B)", "begin_shutdown(replica=C)", "begin_shutdown_of_last_leader(replica=A)"]
     stopped = run(model(), steps + [f"stop(replica={each})" for each in "ABC"])

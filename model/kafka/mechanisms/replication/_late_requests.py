@@ -3,6 +3,9 @@
 Only the offset that the leader records matters. If the follower still waits for the response, that is an ordinary
 fetch. The state has room for one delayed request of each follower, and one stalled thread for each.
 
+A leader applies a metadata record in one step. Kafka updates its metadata cache just before its partitions, and in
+between does not check the broker epoch of a follower that the record fences. The model leaves that race out.
+
 Source: Partition.fetchRecords and updateFollowerFetchState, Replica.updateFetchStateOrThrow (4.3.1, read).
 """
 
@@ -23,7 +26,20 @@ from tidegauge.model.kafka.core.state import Replica, ReplicaState, State, presu
 from tidegauge.model.kafka.epoch_cache import UNDEFINED
 from tidegauge.model.kafka.mechanisms.failures.flush import _counted
 from tidegauge.model.kafka.truncation.policy import Policy
-from tidegauge.model.language import Bool, Map, Option, Record, action, declares, late, none, require, reset, where
+from tidegauge.model.language import (
+    Bool,
+    Map,
+    Option,
+    Record,
+    action,
+    declares,
+    late,
+    none,
+    record,
+    require,
+    reset,
+    where,
+)
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.reductions import Late
 
@@ -61,6 +77,13 @@ def flush_first(state: State, follower: Replica, *, _recovers: bool) -> None:
 def note_restart(state: State, replica: Replica) -> None:
     fetch = state.replicas[replica].late_fetch
     fetch.restarted = fetch.epoch.is_some
+
+
+def fence_earlier_life(state: State, leader: Replica, follower: Replica) -> None:
+    """KAFKA-15221: a leader that asks to add a follower knows its broker epoch, and refuses fetches of earlier ones."""
+    own = state.replicas[follower]
+    is_fenced = own.late_fetch.restarted & (own.late_fetch.epoch == state.replicas[leader].leader_epoch)
+    own.late_fetch = where(is_fenced, record(epoch=none, offset=0, last_epoch=none, restarted=False), own.late_fetch)
 
 
 @action(describe=text.tell_stall_fetch, draws=text.draw_stall_fetch)
@@ -136,6 +159,8 @@ def install(model: Model) -> None:
         model.replica_variables(late_fetch=(fetch, "The follower's delayed fetch request, unless it has no epoch."))
         if checks_broker_epoch:
             model.on("restart", note_restart)
+            if model.features.isr_messages == "separate":
+                model.after("propose_expansion", fence_earlier_life)
         model.add(delay_fetch, late_fetch_arrives, *_late_in_old_epochs(delay_fetch, late_fetch_arrives))
         if model.features.flush == "before-it-counts":
             model.provide(_recovers=model.features.page_cache == "survives")
