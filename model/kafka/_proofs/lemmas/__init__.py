@@ -1,16 +1,17 @@
 """Why Kafka's replication is safe, as lemmas that together are inductive.
 
 Read the modules in this order: `epochs`, `logs`, `fetches`, `elections`, `commits`. The first two steps imply
-NoDivergenceBelowHighWatermark, even with unclean elections; all five imply NoAcknowledgedLoss. No lemma is trusted:
-`tidegauge certify` proves them for each variant and size, and drops those that fail. An optional mechanism adds the
-lemmas about its own variables in its own module. Those of `structure` are tagged as assumptions of the reductions.
+NoDivergenceBelowHighWatermark, even with unclean elections; all five imply NoAcknowledgedLoss. `late_fetches` extends
+them to delayed fetch requests. No lemma is trusted: `tidegauge certify` proves them for each variant and size, and
+drops those that fail. An optional mechanism adds the lemmas about its own variables in its own module. Those of
+`structure` are tagged as assumptions of the reductions.
 """
 
 from __future__ import annotations
 
 from tidegauge.model.kafka._extension.assembly import Model, _structural
 from tidegauge.model.kafka._extension.features import Features
-from tidegauge.model.kafka._proofs.lemmas import commits, elections, epochs, fetches, logs, structure
+from tidegauge.model.kafka._proofs.lemmas import commits, elections, epochs, fetches, late_fetches, logs, structure
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.truncation.policy import Policy
@@ -22,7 +23,8 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy) -> Rules:
     flushes_first = variant.flush == "before-it-counts"
     loses_nothing = variant.crash in ("none", "process") or (variant.counts_losses and bounds.losses == 0)
     smallest_isr = 0 if variant.commit_allowed == "always" else bounds.min_insync
-    return Rules(policy, smallest_isr, loses_nothing or flushes_first, flushes_first)
+    delays_fetches = variant.fetch_requests == "may-be-late"
+    return Rules(policy, smallest_isr, loses_nothing or flushes_first, flushes_first, delays_fetches)
 
 
 def install(model: Model) -> None:
@@ -31,5 +33,10 @@ def install(model: Model) -> None:
     if not features.uses_epoch_caches:  # the published models lack the variables that the argument is about
         return
     model.provide(rules=rules_of(features, model.bounds, model.rule("truncation_policy")))
-    for step in (epochs, logs, fetches, elections, *((commits,) if features.acks != "unobserved" else ())):
+    steps = [epochs, logs, fetches, elections]
+    if features.acks != "unobserved":
+        steps += [commits, late_fetches] if features.fetch_requests == "may-be-late" else [commits]
+    for step in steps:
         model.add(*(each for each in vars(step).values() if isinstance(each, PredicateFunction)))
+    if late_fetches in steps:  # which does without it: only possible successors need to keep records
+        model.replace(commits.counted_followers_keep_records)

@@ -80,7 +80,7 @@ def _possible_commits(everyone: list[tuple[Replica, Broker]]) -> list[tuple[Repl
                 [
                     implies(
                         ahead.maximal_isr.has(follower),
-                        (ahead.own.positions[follower] > offset) | (behind.floor <= ahead.epoch),
+                        (ahead.own.positions[follower] > offset) | behind.may_fetch(ahead.epoch, ahead, offset),
                     )
                     for follower, behind in everyone
                     if behind is not ahead

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import permutations
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from tidegauge.model.kafka.core._partition_epochs import counts_earlier_life, records_of
 from tidegauge.model.kafka.core.state import (
@@ -32,6 +32,7 @@ class Rules:
     smallest_isr: int  # below this size the high watermark stands still
     durable: bool  # no crash loses a record that a leader has counted
     flushes_first: bool  # a record counts only once it is flushed
+    delays_fetches: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +66,15 @@ class Response(NamedTuple):
     high_watermark: Number
 
 
+class LateFetch(Protocol):
+    """A follower's delayed fetch request, unless it has no epoch."""
+
+    epoch: Epoch
+    offset: Number
+    last_epoch: Epoch
+    restarted: Truth
+
+
 def _in_flight(own: ReplicaState) -> Response:
     """At most one leader's slot is in use, and the others hold the lowest values."""
     slots = [own.answers[leader] for leader in own.answers]
@@ -81,6 +91,7 @@ class Broker:
         self.leads = presumes_leadership(state, name)
         self.up = own.up if declares(own, "up") else all_of()
         self.responses = [_in_flight(own)] if declares(own, "answers") else []
+        self.late_fetches: list[LateFetch] = [own.late_fetch] if rules.delays_fetches else []
 
     # Epochs
 
@@ -136,6 +147,25 @@ class Broker:
         if not declares(quorum, "removed"):
             return survived
         return survived & ~quorum.removed.minus(quorum.deleting).has(self._name)
+
+    # Fetches
+
+    def can_serve(self, fetch: LateFetch) -> Truth:
+        """Its log has the record with which the follower's ended."""
+        has = [entry.exists & (entry.epoch == fetch.last_epoch) for entry in self.log]
+        return (fetch.offset == 0) | any_of([(fetch.offset == at + 1) & is_last for at, is_last in enumerate(has)])
+
+    def may_arrive(self, fetch: LateFetch) -> Truth:
+        """Only a leader with unread records accepts a fetch of an earlier broker epoch."""
+        return fetch.epoch.is_some if _has_messages(self._state) else fetch.epoch.is_some & ~fetch.restarted
+
+    def may_fetch(self, epoch: Epoch, leader: Broker, offset: int) -> Truth:
+        """A fetch of this epoch from beyond the offset may yet be served from the leader's log."""
+        late = [
+            all_of(self.may_arrive(fetch), fetch.epoch == epoch, fetch.offset > offset, leader.can_serve(fetch))
+            for fetch in self.late_fetches
+        ]
+        return any_of([self.floor <= epoch, *late])
 
     # Elections
 

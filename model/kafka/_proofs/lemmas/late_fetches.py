@@ -1,0 +1,157 @@
+"""Steps 3 and 5 for delayed fetch requests: one that the leader will serve is as good as a fetch offset that it has.
+
+The follower may have moved on before the leader even starts the epoch. The leader's log is then still open, but it can
+only serve the request with records that some log has today.
+"""
+
+from __future__ import annotations
+
+from tidegauge.model.kafka._proofs.lemmas.commits import _first_view, _keepers
+from tidegauge.model.kafka._proofs.lemmas.terms import Broker, LateFetch, Rules, each_broker, pairs
+from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State
+from tidegauge.model.language import SetValue, Truth, all_of, any_of, implies, lemma, where
+
+
+@lemma
+def late_fetches_trail_their_broker(state: State, *, rules: Rules) -> Truth:
+    """A delayed fetch is of an epoch that its follower has reached, and names a last epoch unless the log was empty."""
+    return all_of(
+        implies(
+            fetch.epoch.is_some,
+            all_of(
+                fetch.epoch <= broker.floor,
+                fetch.last_epoch <= fetch.epoch,
+                fetch.last_epoch.is_some == (fetch.offset > 0),
+            ),
+        )
+        for replica, broker in each_broker(state, rules)
+        for fetch in broker.late_fetches
+    )
+
+
+@lemma
+def late_fetches_name_written_records(state: State, *, rules: Rules) -> Truth:
+    """The last record before a delayed fetch is in each log that gets as far in that epoch, and at its leader."""
+    everyone = each_broker(state, rules)
+    return all_of(
+        implies(
+            fetch.epoch.is_some & fetch.last_epoch.is_some,
+            implies(_reaches(other, fetch.last_epoch, fetch.offset), other.can_serve(fetch))
+            & ~other.may_start(fetch.last_epoch),
+        )
+        for follower, behind in everyone
+        for fetch in behind.late_fetches
+        for replica, other in everyone
+    )
+
+
+def _reaches(broker: Broker, epoch: Epoch, end: Offset) -> Truth:
+    """It leads the epoch, or has records of it up to this end offset or beyond."""
+    has = any_of([entry.exists & (entry.epoch == epoch) & (end <= at + 1) for at, entry in enumerate(broker.log)])
+    return has | broker.leads & (broker.epoch == epoch)
+
+
+@lemma
+def responses_come_from_leaders(state: State, *, rules: Rules) -> Truth:
+    """A diverging epoch in flight is from a leader that has started the epoch, and lacks the follower's last record."""
+    return all_of(
+        implies(
+            response.diverges_at >= 0,
+            ~ahead.may_start(behind.epoch)
+            & implies(
+                ahead.leads & (ahead.epoch == behind.epoch),
+                any_of([entry.exists & ~entry.matches(ahead.log[at]) for at, entry in enumerate(behind.log)]),
+            ),
+        )
+        for leader, ahead, follower, behind in pairs(state, rules)
+        for response in behind.responses
+    )
+
+
+def _still_holds(behind: Broker, fetch: LateFetch) -> Truth:
+    """The follower has not left the fetch's epoch or lost records since, as far as that matters."""
+    is_relevant = ~fetch.restarted | behind.may_succeed(fetch.epoch)
+    return all_of(behind.may_arrive(fetch), behind.floor == fetch.epoch, behind.intact, is_relevant)
+
+
+@lemma
+def late_fetches_describe_followers(state: State, *, rules: Rules) -> Truth:
+    """If the leader can serve a delayed fetch, its follower has a prefix of the leader's log up to that offset."""
+    return all_of(
+        implies(
+            all_of(_still_holds(behind, fetch), ahead.leads, ahead.epoch == fetch.epoch, ahead.can_serve(fetch)),
+            all_of(
+                implies(entry.exists, entry.matches(ahead.log[offset]))
+                & implies(fetch.offset > offset, behind.stored[offset].exists)
+                for offset, entry in enumerate(behind.log)
+            ),
+        )
+        for leader, ahead, follower, behind in pairs(state, rules)
+        for fetch in behind.late_fetches
+    )
+
+
+@lemma
+def early_fetches_describe_followers(state: State, *, rules: Rules) -> Truth:
+    """Until the leader starts the epoch, a follower has just the log with which it sent its delayed fetch."""
+    return all_of(
+        implies(
+            _still_holds(behind, fetch) & ahead.may_start(fetch.epoch),
+            behind.can_serve(fetch)
+            & all_of(
+                where(fetch.offset > offset, behind.stored[offset].exists, ~entry.exists)
+                for offset, entry in enumerate(behind.log)
+            ),
+        )
+        for leader, ahead, follower, behind in pairs(state, rules)
+        for fetch in behind.late_fetches
+    )
+
+
+def _early_commits(
+    state: State, everyone: list[tuple[Replica, Broker]], rules: Rules
+) -> list[tuple[Epoch, SetValue, Broker, int, Truth]]:
+    """For each epoch, log and offset, that a leader that started the epoch with this log could commit the offset."""
+    views = [(epoch, _first_view(state, epoch, rules)) for epoch in state.requests]
+    return [
+        (
+            epoch,
+            view.members,
+            source,
+            offset,
+            any_of([broker.may_start(epoch) for _, broker in everyone])
+            & view.is_enough
+            & all_of(
+                [implies(view.members.has(name), each.may_fetch(epoch, source, offset)) for name, each in everyone]
+            ),
+        )
+        for epoch, view in views
+        for _, source in everyone
+        for offset in source.own.log.offsets
+    ]
+
+
+@lemma
+def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
+    """A leader that can commit a record once it starts will wait for each possible successor, or that has it."""
+    everyone = each_broker(state, rules)
+    return all_of(
+        implies(
+            possible & behind.may_succeed(epoch),
+            where(behind.floor <= epoch, members.has(successor), behind.stored[offset].matches(source.log[offset])),
+        )
+        for epoch, members, source, offset, possible in _early_commits(state, everyone, rules)
+        for successor, behind in everyone
+    )
+
+
+@lemma
+def early_commits_never_conflict(state: State, *, rules: Rules) -> Truth:
+    """A leader that can commit at an offset once it starts will have the record already committed there, if any."""
+    everyone = each_broker(state, rules)
+    keepers = [_keepers(state, everyone, offset) for offset in range(len(list(state.visible)))]
+    return all_of(
+        implies(possible & ahead.may_start(epoch), keeps | source.log[offset].is_record(state.visible[offset]))
+        for epoch, _, source, offset, possible in _early_commits(state, everyone, rules)
+        for (leader, ahead), keeps in zip(everyone, keepers[offset], strict=True)
+    )
