@@ -15,6 +15,7 @@ from tidegauge.model.kafka._extension.custom_mechanism import choices_of, load_m
 from tidegauge.model.kafka._extension.features import Choices
 from tidegauge.model.kafka._extension.loader import is_custom
 from tidegauge.model.kafka._extension.order import PROPERTY_ORDER, in_order
+from tidegauge.model.kafka._proofs.lemmas import rules_out_divergence
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import _SHIPPED, Initial, starting_from, want_possible
 from tidegauge.model.kafka.core.leader import STARTS
@@ -106,7 +107,11 @@ def _stage(model: Model) -> Protocol:
         model.usage.check(excused=() if bounds.crashes else ("recovery", "checkpoint"))
     actions = (replace(each, possible=False) if each.name in model.optional else each for each in staged.actions)
     records = cache(partial(whereabouts, staged, model.record, model.rules.get("is_stored")))
-    return replace(staged, actions=tuple(actions), _records=records)
+    sources = zip(lemmas, staged.lemma_sources, strict=True)
+    shortcuts = {
+        "NoDivergenceBelowHighWatermark": tuple(stage for each, stage in sources if rules_out_divergence(each))
+    }
+    return replace(staged, actions=tuple(actions), _records=records, _shortcuts=shortcuts)
 
 
 def _staged(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protocol:

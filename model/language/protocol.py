@@ -100,6 +100,10 @@ class Protocol:
     progress: tuple[LivenessProperty, ...] = ()
     goes_on: bool = False
     lemma_sources: tuple[Callable[[], Predicate], ...] = field(default=(), compare=False, repr=False)
+    #: For an invariant, some of the `lemma_sources` that usually prove it, and sooner than all of them.
+    _shortcuts: Mapping[str, tuple[Callable[[], Predicate], ...]] = field(
+        default_factory=dict, compare=False, repr=False
+    )
     #: Stages the declared reductions on first use. Like lemmas, they are no part of the content hash.
     reductions: Callable[[], Declared] | None = field(default=None, compare=False, repr=False)
     #: Only of a reduced protocol: guarded updates that are applied to every state, in order, before it is stored.

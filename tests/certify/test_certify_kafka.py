@@ -3,6 +3,8 @@
 import pytest
 
 import tidegauge
+from tidegauge.checker.prove.induction import prove_inductive, with_consequences
+from tidegauge.checker.spec import load_spec
 
 LOSS, DIVERGENCE = "NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark"
 NAMES = ("replicas", "log_size", "records", "epochs", "crashes", "min_insync", "losses")
@@ -75,3 +77,12 @@ def test_both_invariants_are_proved_at_the_documented_bounds(name, rules, size):
 )
 def test_logs_never_diverge_even_where_records_are_lost(name, rules):
     assert certified(name, rules, LARGE, [DIVERGENCE]).proved
+
+
+@pytest.mark.slow
+def test_the_first_two_steps_prove_that_released_logs_never_diverge():
+    late = {"fetch_requests": "may-be-late", "fetch_answers": "may-be-late"}
+    made = load_spec("releases/kafka-4.3").changed(features=late).full_protocol()
+    proof = prove_inductive(made, [stage() for stage in made._shortcuts[DIVERGENCE]], symmetry=True)
+    assert (proof.dropped, proof.in_domains) == ((), True)
+    assert DIVERGENCE in with_consequences(made, proof, made.selecting([DIVERGENCE]).invariants).names

@@ -11,6 +11,7 @@ from tiny_protocols import cases, distances, never_refute, source, tiny
 from tidegauge import check as check_from_python
 from tidegauge.checker._auto import induction
 from tidegauge.checker.analysis.shrink import shrink
+from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove import _rounds
 from tidegauge.checker.run import check, check_protocol
@@ -305,3 +306,13 @@ def test_stretch_raises_four_bounds_of_kafka_with_those_that_limit_them(bounds, 
 def test_a_violated_property_is_not_stretched():
     ended, document = reported("check", written(COUNTER + "invariant low: s.n < 3"), "--stretch")
     assert (ended.code, document["stretch"]) == (1, [])
+
+
+@pytest.mark.parametrize("few", [slice(0, 1), slice(1, 2)], ids=["enough", "too few"])
+def test_a_shortcut_spares_the_other_lemmas_only_if_it_is_enough(few):
+    made = tiny(NOT_INDUCTIVE + "lemma low: (s.n < 9) & ~s.x\nlemma other: s.n < 3")
+    staged = set()
+    sources = tuple(lambda each=each: staged.add(each.name) or each for each in made.lemmas)
+    made = replace(made, lemma_sources=sources, _shortcuts={"Safe": sources[few]})
+    assert next(induction.proved_names(made, made.invariants, AUTO, AUTO.clock(SILENT))) == {"Safe"}
+    assert staged == ({"Low"} if few.start == 0 else {"Low", "Other"})

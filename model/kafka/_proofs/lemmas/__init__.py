@@ -27,12 +27,20 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy) -> Rules:
     return Rules(policy, smallest_isr, loses_nothing or flushes_first, flushes_first, delays_fetches)
 
 
+def rules_out_divergence(each: PredicateFunction) -> bool:
+    """The lemmas of the first two steps. They hold with Kafka's known bugs, which break most of the others."""
+    of_mechanisms = ("LeaderIsUnfenced", "LeadersRegisterFirst", "ResponsesAreAwaited")
+    return each.function.__module__ in (epochs.__name__, logs.__name__) or each.name in of_mechanisms
+
+
 def install(model: Model) -> None:
     features = model.features
     model.add(*_structural(*structure.lemmas_for(features)))
     if not features.uses_epoch_caches:  # the published models lack the variables that the argument is about
         return
     model.provide(rules=rules_of(features, model.bounds, model.rule("truncation_policy")))
+    if features.controller == "kraft":
+        model.add(structure.leader_is_unfenced)
     steps = [epochs, logs, fetches, elections]
     if features.acks != "unobserved":
         steps += [commits, late_fetches] if features.fetch_requests == "may-be-late" else [commits]
