@@ -17,6 +17,42 @@ UNCOMMITTED_READ = "reads-to-log-end-broken-OnlyCommittedIsRead"
 TRIMMED = "trimmed-epoch-NoVisibleRollback"
 TRIMMED_LOSS = "trimmed-epoch-loss-NoAcknowledgedLoss"
 MISSED_TRUNCATION = "missed-truncation-broken-NoUndetectedTruncation"
+FORGOTTEN = "forgotten-expansion-NoAcknowledgedLoss"
+DROPPED_DIRECTORY = "dropped-directory-NoAcknowledgedLoss"
+OVERTAKEN = "overtaken-request-NoAcknowledgedLoss"
+CANCELLED = "cancelled-reassignment-NoAcknowledgedLoss"
+RAISED_MIN_ISR = "raised-min-isr-NoAcknowledgedLoss"
+
+#: Every message and clean stop as a step of its own.
+MESSAGES = {
+    "isr_messages": "separate",
+    "known_metadata": "drops-request",
+    "isr_refusal": "same-partition-epoch",
+    "fetch_requests": "may-be-late",
+    "fetch_answers": "may-be-late",
+    "shutdown": "controlled",
+    "restart": "as-stopped",
+    "clean_stops": "any",
+}
+#: The re-election loss with these rules, and with a controlled shutdown in place of a fencing.
+RE_ELECTION_BY_MESSAGES = (
+    "write(leader=A)",
+    "send_fetch(follower=B, leader=A)",
+    "receive_record(follower=B, leader=A)",
+    "delay_fetch(follower=B)",
+    "late_fetch_arrives(follower=B, leader=A)",
+    "elect_preferred(replica=C)",
+    "become_leader(leader=C, epoch=1)",
+    "follow(follower=B, leader=C, epoch=1)",
+    "send_diverging_fetch(follower=B, leader=C)",
+    "receive_divergence(follower=B, leader=C)",
+    "begin_shutdown_and_elect(replica=C, successor=A)",
+    "become_leader(leader=A, epoch=2)",
+    "advance_high_watermark(leader=A)",
+    "stop(replica=C)",
+    "fence_leader_and_elect(replica=A, successor=B)",
+    "become_leader(leader=B, epoch=3)",
+)
 
 
 def shipped(name):
@@ -29,3 +65,13 @@ def walk(like, *texts, features=None, **bounds):
     protocol = spec.full_protocol()
     steps = {step_text(protocol, step): step for step in protocol.steps}
     return StoredTrace(replay(protocol, WALK, protocol.initial[0], [steps[text] for text in texts]), spec, "")
+
+
+def loss(like, *texts, **changes):
+    """As `walk`, for steps that violate NoAcknowledgedLoss."""
+    stored = walk(like, *texts, **changes)
+    protocol, steps = stored.trace.protocol, stored.trace.steps
+    (predicate,) = (each for each in protocol.properties if each.name == "NoAcknowledgedLoss")
+    trace = replay(protocol, predicate, protocol.initial[0], steps)
+    assert trace.is_counterexample
+    return StoredTrace(trace, stored.spec, "")

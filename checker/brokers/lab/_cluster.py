@@ -14,10 +14,10 @@ from tidegauge.checker.brokers.disk.cluster import Cluster, Registration, replay
 from tidegauge.checker.brokers.lab import wire
 from tidegauge.checker.brokers.lab._properties import History, Read
 from tidegauge.checker.brokers.lab.nodes import LabError, Nodes
-from tidegauge.checker.brokers.lab.settings import _CLEANUP, ACKS, CONTROLLER, TOPIC, Settings, name_of
+from tidegauge.checker.brokers.lab.settings import _CLEANUP, ACKS, CONTROLLER, MIN_ISR, TOPIC, Settings, name_of
 
 Found = TypeVar("Found")
-Kind: TypeAlias = Literal["edited-file", "lost-message", "admin-request", "retry"]
+Kind: TypeAlias = Literal["edited-file", "lost-message", "admin-request", "retry", "late-request", "failed-disk"]
 
 #: Seconds to wait for something that must happen; running out makes the run inconclusive.
 PATIENCE: Final = 300
@@ -122,7 +122,12 @@ class RunningCluster:
         return {each.offset: (each.value or b"").decode() for each in stored if each.offset >= start}
 
     def _segments(self, broker: int) -> list[Path]:
-        return sorted((self._nodes.directory(broker) / PARTITION).glob("*.log"))
+        return sorted((self._disk(broker) / PARTITION).glob("*.log"))
+
+    def _disk(self, broker: int) -> Path:
+        """The log directory that has the partition, if any has."""
+        disks = self._nodes._disks[broker]
+        return next((disk for disk in disks if (disk / PARTITION).exists()), disks[0])
 
     def _metadata(self) -> metadata_log.MetadataLog:
         return metadata_log.open_log(self._nodes.directory(CONTROLLER) / metadata_log.FOLDER, CONTROLLER)
@@ -227,6 +232,25 @@ class RunningCluster:
     def reassign(self, add: int | None = None, remove: int | None = None) -> None:
         staying = [each for each in self._target() if each not in (add, remove)]
         self._assign(staying if add is None else [*staying, add], "reassignment to")
+
+    def _begin_long_reassignment(self, add: int) -> None:
+        """Kafka completes a reassignment once all new replicas are in the ISR. The spare broker never gets there."""
+        spare = self._settings._spare
+        assert spare is not None
+        what = f"reassignment that also adds {name_of(spare)}, a further broker that does not catch up, to"
+        self._assign([*(each for each in self._target() if each not in (add, spare)), add, spare], what)
+
+    def _cancel_reassignment(self) -> None:
+        if self.partition().is_reassigned:
+            wire._cancel_reassignment(self._controller)
+            self._note("admin-request", "reassignment cancelled")
+
+    def _reorder_replicas(self) -> None:
+        self.prefer(self._target()[-1])
+
+    def _set_min_isr(self, value: int) -> None:
+        wire._configure_topic(self._controller, MIN_ISR, str(value))
+        self._note("admin-request", f"{MIN_ISR}={value}")
 
     def prefer(self, broker: int) -> None:
         """Move the broker to the front of the assignment: Kafka elects the first candidate, the model any."""

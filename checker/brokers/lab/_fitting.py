@@ -109,6 +109,9 @@ def automatic_elections(states: Sequence[ModelState], steps: Sequence[Step], is_
     for state in fitted:
         for part in (state["quorum"], *state["replicas"].values()):
             part["leader_epoch"] = real(part["leader_epoch"])
+        if "unread" in state:
+            kept = {epoch: records for epoch, records in state["unread"].items() if int(epoch) not in skipped}
+            state["unread"] = {str(real(int(epoch))): records for epoch, records in kept.items()}
         for own in state["replicas"].values():
             cache = own["epoch_cache"]
             own["epoch_cache"] = {str(real(int(epoch))): at for epoch, at in cache.items() if at is not None}

@@ -63,6 +63,9 @@ class Nodes:
         self._stopping: set[int] = set()
         self._reserved = {node: _reserve_port() for node in (CONTROLLER, *brokers)}
         self.ports: dict[int, int] = {node: each.getsockname()[1] for node, each in self._reserved.items()}
+        self._disks = {node: [self.directory(node)] for node in self.ports}  # each node's log.dirs
+        for node in settings._two_disks:
+            self._disks[node] = [folder / f"{node_name(node)}-disk-{number}" for number in (1, 2)]
 
     def directory(self, node: int) -> Path:
         return self.folder / node_name(node)
@@ -71,19 +74,25 @@ class Nodes:
         return node in self._processes
 
     def start(self, node: int, advertised: Mapping[int, int]) -> None:
-        """Launch the node, formatting its directory the first time. Does not wait for it."""
+        """Launch the node, formatting the directories that do not exist yet. Does not wait for it."""
         directory = self.directory(node)
         properties = directory.with_suffix(".properties")
-        properties.write_text(self._settings.properties(node, self.ports[node], advertised), encoding="ascii")
+        disks = [disk.name for disk in self._disks[node]]
+        text = self._settings.properties(node, self.ports[node], advertised, _disks=disks)
+        properties.write_text(text, encoding="ascii")
         sharing = f"-XX:SharedArchiveFile={self._archive}"
         if not self._archive.exists() and node == 1 and _has_base_archive(self._java):
             sharing = f"-XX:ArchiveClassesAtExit={self._space.folder / self._archive.name}"
         command = self._command(sharing, "Node", properties.name)
-        if not directory.exists():
+        if not all(disk.exists() for disk in self._disks[node]):
             command += ["format", "-t", _CLUSTER_ID, "-c", properties.name, *self._settings.format_arguments]
+            command += ["--ignore-formatted"]
         if sys.platform != "linux":  # only Linux lets the node bind a port that is still reserved
             self._reserved[node].close()
         self._processes[node] = self._spawn(command, directory.with_suffix(".log"))
+
+    def _output(self, node: int) -> str:
+        return self.directory(node).with_suffix(".log").read_text("utf-8", "replace")
 
     def _start_consumer(self, arguments: Sequence[str]) -> subprocess.Popen[bytes]:
         command = self._command(f"-XX:SharedArchiveFile={self._archive}", "Reader", *arguments)
@@ -139,7 +148,7 @@ class Nodes:
         """Raise `LabError` if a node has exited by itself."""
         for node, process in self._processes.items():
             if process.poll() is not None and node not in self._stopping:
-                log = self.directory(node).with_suffix(".log").read_text("utf-8", "replace")
+                log = self._output(node)
                 errors = (line for line in reversed(log.splitlines()) if "Exception" in line or "Error" in line)
                 reason = failure_reason(log) if failed_to_start(log) else next(errors, "")
                 raise LabError(f"{node_name(node)} exited with status {process.returncode}", why=reason[:300])

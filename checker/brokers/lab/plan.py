@@ -7,10 +7,15 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Final, TypeAlias
 
-from tidegauge.checker.brokers.lab import _fitting
+from tidegauge.checker.brokers.lab import _fitting, _maintenance, _messages, _metadata
+from tidegauge.checker.brokers.lab._position import CannotForce, Position
+from tidegauge.checker.brokers.lab._schedule import SHRINKS, leaving, rescheduled
 from tidegauge.checker.brokers.lab.driver import Driver
 from tidegauge.checker.brokers.lab.predictions import ModelState, values_in, view_of
 from tidegauge.checker.brokers.lab.settings import (
+    _FAILED_DIRECTORY,
+    _LATE_REQUESTS,
+    _METADATA,
     FLUSH,
     NAMES,
     UNCLEAN,
@@ -31,6 +36,11 @@ Operation: TypeAlias = Callable[[Any], None]
 _NO_OPERATION: Final = "the lab has no operation for this action"
 _SKIPPED_EPOCH: Final = "The predictions leave out a leaderless epoch that only the model has."
 _MOST_NAMED: Final = 5
+#: The controls that replace a step, and the actions that they apply to.
+_REPLACED_BY: Final = {
+    _LATE_REQUESTS: ("controller_accepts_late_copy", "late_fetch_arrives"),
+    _FAILED_DIRECTORY: ("drop_directory",),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,10 +71,6 @@ class Plan:
         return [broker_id(name) for name in self.start["replicas"]]
 
 
-class _CannotForce(Exception):
-    """The message says why."""
-
-
 def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> Plan:
     """Raises `UsageError` for a trace that cannot be run."""
     notes = []
@@ -73,11 +79,17 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
         stored = _fitting.without_elr(stored, rules, version)
         notes.append("This Kafka has no ELR. The model without it has the same trace, and gives the predictions.")
     trace, source = stored.trace, _kraft_source(stored)
+    violates = trace.predicate.name if trace.is_counterexample and not trace.is_of_witness else None
+    if violates and source.rules.isr_messages == "separate":
+        trace, note = rescheduled(trace)
+        notes += [note] if note else []
     states: Sequence[ModelState] = [to_json(trace.protocol, state) for state in trace.states]
     steps: Sequence[_fitting.Step] = [(step.action, parameters_of(trace.protocol, step)) for step in trace.steps]
     texts = [f"{action}({', '.join(map(_argument, given.values()))})" for action, given in steps]
-    shrinks = any(action == "propose_shrink" for action, _ in steps)
+    shrinks = any(action in SHRINKS for action, _ in steps)
     settings = settings_for(source.rules, source.size.min_insync, version, controls, shrinks)
+    settings = _maintenance.equipped(settings, states, steps)
+    _require_effect(controls, steps)
     early = None
     if _elects_in_own_step(source.rules):
         states, steps, early = _fitting.automatic_elections(states, steps, settings.values[UNCLEAN] == "true")
@@ -86,9 +98,15 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
     replaced = _replaced(states[0], steps)
     setup = tuple(_setup(states[0], replaced, source.size.min_insync))
     flushes = source.rules.flush == "before-it-counts"
-    moves = _moves(_Trace(states, steps, texts, replaced, early, _retries(states, steps), flushes))
-    violates = trace.predicate.name if trace.is_counterexample and not trace.is_of_witness else None
+    moves = _moves(_Trace(states, steps, texts, replaced, early, _retries(states, steps), flushes, settings))
     return Plan(stored.spec.name, settings, states[0], setup, moves, _violates=violates, _notes=tuple(notes))
+
+
+def _require_effect(controls: Mapping[str, str], steps: Sequence[_fitting.Step]) -> None:
+    for name, actions in _REPLACED_BY.items():
+        if name in controls and not any(action in actions for action, _ in steps):
+            what = f"--control {name}={controls[name]} would change nothing"
+            raise UsageError(what, why=f"The trace has no step {' or '.join(actions)}")
 
 
 def _argument(value: object) -> str:
@@ -107,6 +125,7 @@ class _Trace:
     early: Mapping[int, str] | None
     retries: Mapping[str, int]
     flushes: bool
+    settings: Settings
 
 
 def _moves(trace: _Trace) -> tuple[Move, ...]:
@@ -114,7 +133,7 @@ def _moves(trace: _Trace) -> tuple[Move, ...]:
     for number, ((action, _), text) in enumerate(zip(trace.steps, trace.texts, strict=True), start=1):
         try:
             moves.append(Move(action, text, tuple(_in_context(trace, number)), trace.states[number]))
-        except _CannotForce as reason:
+        except CannotForce as reason:
             refused.append(f"Step {number}, {text}: {reason}")
     if refused:
         more = f". {len(refused) - _MOST_NAMED} more follow" if len(refused) > _MOST_NAMED else ""
@@ -126,15 +145,20 @@ def _in_context(trace: _Trace, number: int) -> Iterator[Operation]:
     """The operations of a step, with what other steps require of it."""
     (action, given), history = trace.steps[number - 1], trace.states[:number]
     if trace.flushes and action == "lose_power" and view_of(history[-1]).logs != view_of(trace.states[number]).logs:
-        raise _CannotForce(f"with {FLUSH}=1, lab cannot stop a broker between an append and its flush")
+        raise CannotForce(f"with {FLUSH}=1, lab cannot stop a broker between an append and its flush")
     if trace.early and number in trace.early and len(_fitting.candidates(trace.states[number])) > 1:
         yield partial(Driver.prefer, broker=broker_id(trace.early[number]))
+    at = Position(trace.states, trace.steps, number, trace.settings.controls)
+    yield from _messages.preparations(at)
     if trace.replaced and number == 1:
         yield from _complete_replacement(history[0], trace.replaced)
     elif action == "write" and (value := _next_value(history[-1])) in trace.retries:
         yield partial(Driver._write_idempotently, leader=broker_id(given["leader"]), value=value)
     elif action != "elect_by_hand" or trace.early is None:
-        yield from _operations(action, given, history)
+        yield from _operations(at, trace.settings)
+    yield from _messages.consequences(at)
+    if _METADATA in at.controls:
+        yield partial(Driver._deliver_all_metadata)
     for value, step in trace.retries.items():
         if step == number:
             yield partial(Driver._retry, leader=broker_id(given["leader"]), value=value)
@@ -184,8 +208,8 @@ def _replaced(start: ModelState, steps: Sequence[tuple[str, Mapping[str, Any]]])
     quorum = start["quorum"]
     if len(quorum.get("adding", ())) != 1 or not steps or steps[0][0] != "remove_replica":
         return None
-    leaving: str = steps[0][1]["replica"]
-    return leaving if leaving not in quorum["adding"] and {leaving, *quorum["adding"]} <= set(quorum["isr"]) else None
+    old: str = steps[0][1]["replica"]
+    return old if old not in quorum["adding"] and {old, *quorum["adding"]} <= set(quorum["isr"]) else None
 
 
 def _first_leader(start: ModelState, replaced: str | None) -> int:
@@ -249,7 +273,14 @@ def _complete_replacement(start: ModelState, replaced: str) -> list[Operation]:
 # Steps. `history` has the states from the initial one to the one before the step.
 
 
-def _operations(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
+def _operations(at: Position, settings: Settings) -> list[Operation]:
+    action, given, history = at.action, at.given, at.states[: at.number]
+    if (found := _messages.operations(at)) is not None or (found := _maintenance.operations(at, settings)) is not None:
+        return found
+    if action in SHRINKS:
+        others = _keep_in_sync(at.before, given["leader"], leaving(given))
+        proposed = partial(Driver.await_isr_request, leader=at.broker("leader"))
+        return [*others, *_refresh(at.before, given["leader"]), proposed]
     if action.startswith("consumer_"):
         return _of_consumer(action, given)
     if "follower" in given and "leader" in given:
@@ -257,10 +288,10 @@ def _operations(action: str, given: Mapping[str, Any], history: Sequence[ModelSt
     if "leader" in given:
         return _of_leader(action, given, history)
     if action in ("remove_replica", "assign_replica", "assign_replica_and_elect", "delete_log"):
-        return _of_reassignment(action, given["replica"], history[-1])
+        return _of_reassignment(at)
     if "replica" in given:
-        return _of_broker(action, given, history[-1])
-    raise _CannotForce(_NO_OPERATION)
+        return _of_broker(at)
+    raise CannotForce(_NO_OPERATION)
 
 
 def _of_consumer(action: str, given: Mapping[str, Any]) -> list[Operation]:
@@ -271,33 +302,29 @@ def _of_consumer(action: str, given: Mapping[str, Any]) -> list[Operation]:
             return [partial(Driver._consume, broker=broker_id(given["replica"]), offset=given["offset"])]
         case "consumer_validates_position" | "consumer_out_of_range" | "consumer_resets":
             return [partial(Driver._consume, broker=broker_id(given["leader"]))]
-    raise _CannotForce(_NO_OPERATION)
+    raise CannotForce(_NO_OPERATION)
 
 
-def _of_broker(action: str, given: Mapping[str, Any], state: ModelState) -> list[Operation]:
-    broker = broker_id(given["replica"])
+def _of_broker(at: Position) -> list[Operation]:
+    action, given, state, broker = at.action, at.given, at.before, at.broker("replica")
     match action:
         case "crash" | "lose_power":
             return [partial(Driver.crash, broker=broker, kept=given.get("kept"))]
         case "flush":  # it only limits what a later power loss removes
             return []
-        case "fence" | "fence_leader":
-            return [partial(Driver.fence, broker=broker)]
-        case "fence_leader_and_elect":
-            has_rival = _fitting.candidates(state) - {given["replica"], given["successor"]}
-            prefer = [partial(Driver.prefer, broker=broker_id(given["successor"]))] if has_rival else []
-            return [*prefer, partial(Driver.fence, broker=broker)]
+        case "fence" | "fence_leader" | "fence_leader_and_elect":
+            return [*_maintenance.preference(at), partial(Driver.fence, broker=broker)]
         case "delete_records":
             if state["replicas"][given["replica"]]["leader"] != given["replica"]:
-                raise _CannotForce("only retention deletes at a follower, and lab sends DeleteRecords to leaders")
+                raise CannotForce("only retention deletes at a follower, and lab sends DeleteRecords to leaders")
             return [partial(Driver._delete_records, leader=broker, offset=given["offset"])]
         case "unfence" | "unfence_and_elect":
             return [partial(Driver.unfence, broker=broker)]
-        case "register" | "register_uncleanly" | "register_uncleanly_and_elect":
+        case "register" | "register_cleanly" | "register_uncleanly" | "register_uncleanly_and_elect":
             return [partial(Driver.restart, broker=broker)]
         case "elect_preferred" | "elect_by_hand":
             return [partial(Driver.prefer, broker=broker), partial(Driver.elect, unclean=action == "elect_by_hand")]
-    raise _CannotForce(_NO_OPERATION)
+    raise CannotForce(_NO_OPERATION)
 
 
 def _of_leader(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
@@ -307,13 +334,16 @@ def _of_leader(action: str, given: Mapping[str, Any], history: Sequence[ModelSta
             return [partial(Driver.write, leader=leader, value=_next_value(history[-1]))]
         case "advance_high_watermark" | "acknowledge_by_offset":  # Kafka does so as soon as it can
             return []
+        case "leader_reads_min_insync":  # see `_messages.consequences`
+            return []
         case "become_leader":
-            return [partial(Driver.deliver_metadata, broker=leader, step=_steps_in(given["epoch"], history)[0])]
+            step = _metadata.steps_in(given["epoch"], history)[0]
+            return [partial(Driver.deliver_metadata, broker=leader, step=step)]
         case "leader_replays_partition":
             return [partial(Driver.deliver_metadata, broker=leader)]
         case "controller_alters_isr":
             return [partial(Driver.apply_isr_request, leader=leader)]
-    raise _CannotForce(_NO_OPERATION)
+    raise CannotForce(_NO_OPERATION)
 
 
 def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
@@ -322,9 +352,9 @@ def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[M
     proposed = partial(Driver.await_isr_request, leader=leader)
     match action:
         case "follow":
-            step = _steps_in(given["epoch"], history)[-1]
+            step = _metadata.steps_in(given["epoch"], history)[-1]
             if given["follower"] in history[step]["quorum"].get("removed", ()):
-                raise _CannotForce("a broker that learns of this epoch also deletes its replica")
+                raise CannotForce("a broker that learns of this epoch also deletes its replica")
             return [partial(Driver.deliver_metadata, broker=follower, step=step)]
         case "fetch_record_if_matching" | "fetch_nothing_if_matching":
             return [partial(Driver.fetch, follower=follower, leader=leader)]
@@ -336,43 +366,40 @@ def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[M
             return [unanswered]
         case "propose_expansion":  # Kafka decides this while it handles a fetch
             return [*_refresh(state, given["leader"]), unanswered, proposed]
-        case "propose_shrink":
-            others = _keep_in_sync(state, given["leader"], given["follower"])
-            return [*others, *_refresh(state, given["leader"]), proposed]
-    raise _CannotForce(_NO_OPERATION)
+    raise CannotForce(_NO_OPERATION)
 
 
-def _of_reassignment(action: str, name: str, state: ModelState) -> list[Operation]:
+def _of_reassignment(at: Position) -> list[Operation]:
+    action, name, state = at.action, at.given["replica"], at.before
     broker, quorum = broker_id(name), state["quorum"]
     if action == "delete_log":
         if name not in quorum["removed"]:
-            raise _CannotForce("the replica has been assigned again, and KRaft has no deletion request to delay")
+            raise CannotForce("the replica has been assigned again, and KRaft has no deletion request to delay")
         return [partial(Driver.deliver_metadata, broker=broker)]
     if action == "remove_replica":
         if state["replicas"].keys() - {name, *quorum["removed"], *quorum["isr"]}:
-            raise _CannotForce("Kafka completes a plain removal only when all remaining replicas are in sync")
+            raise CannotForce("Kafka completes a plain removal only when all remaining replicas are in sync")
         return [partial(Driver.reassign, remove=broker)]
-    return [partial(Driver.reassign, add=broker), *_refresh(state, quorum["leader"])]
-
-
-def _steps_in(epoch: int, history: Sequence[ModelState]) -> list[int]:
-    return [number for number, state in enumerate(history) if state["quorum"]["leader_epoch"] == epoch]
+    assign = Driver._begin_long_reassignment if _maintenance.is_cancelled(at) else Driver.reassign
+    return [partial(assign, add=broker), *_refresh(state, quorum["leader"])]
 
 
 def _refresh(state: ModelState, leader: str | None) -> list[Operation]:
     """In the model, a leader that knows the current epoch and ISR also knows the assignment and who is fenced."""
     if leader is None or any(state["replicas"][leader][key] != state["quorum"][key] for key in ("leader_epoch", "isr")):
         return []
-    return [partial(Driver.deliver_metadata, broker=broker_id(leader))]
+    if not _metadata.has_messages(state):
+        return [partial(Driver.deliver_metadata, broker=broker_id(leader))]
+    return [partial(Driver._send_metadata, broker=broker_id(leader))] if _metadata.is_current(state, leader) else []
 
 
-def _keep_in_sync(state: ModelState, leader: str, leaving: str) -> Iterator[Operation]:
+def _keep_in_sync(state: ModelState, leader: str, removed: Sequence[str]) -> Iterator[Operation]:
     """A leader drops all lagging followers at once, so the others must be seen at its log end."""
     own = state["replicas"][leader]
     for name in own["isr"]:
         other = state["replicas"][name]
-        if name in (leader, leaving) or own["positions"][name] == len(own["log"]):
+        if name in (leader, *removed) or own["positions"][name] == len(own["log"]):
             continue
         if other["log"] != own["log"] or other["leader_epoch"] != own["leader_epoch"]:
-            raise _CannotForce(f"{name} lags too, and Kafka would remove both followers at once")
+            raise CannotForce(f"{name} lags too, and Kafka would remove both followers at once")
         yield partial(Driver.fetch, follower=broker_id(name), leader=broker_id(leader))

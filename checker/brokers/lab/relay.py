@@ -45,18 +45,24 @@ class Heartbeat:
 class Link:
     """A broker's connection to the controller. It receives the metadata log below `metadata_limit`, if that is set.
     While the session is `kept`, the last heartbeat is repeated, so that only a step of the trace can end it.
-    Heartbeats up to `ended_epoch` come from a process that has been replaced."""
+    Heartbeats up to `ended_epoch` come from a process that has been replaced. `_repeated` is repeated in place
+    of a later heartbeat that the controller must not see yet. A broker that `_asked_to_stop` gets no response until it
+    `_may_stop`."""
 
     heartbeats_pass: bool = True
     kept: bool = False
     metadata_limit: int | None = None
     heartbeat: Heartbeat | None = None
     ended_epoch: int = -1
+    _repeated: Heartbeat | None = field(default=None, kw_only=True)
+    _asked_to_stop: bool = field(default=False, kw_only=True)
+    _may_stop: bool = field(default=False, kw_only=True)
 
 
 @dataclass(slots=True, eq=False)
 class Exchange:
-    """A held request. Setting `forward` sends it on; `deliver` then returns its response, unless that is `dropped`."""
+    """A held request. Setting `forward` sends it on; `deliver` then returns its response, unless that is `dropped`.
+    An `_abandoned` request has outlived its sender's connection."""
 
     key: int
     version: int
@@ -68,6 +74,13 @@ class Exchange:
     ended: bool = False
     forward: threading.Event = field(default_factory=threading.Event)
     deliver: threading.Event = field(default_factory=threading.Event)
+    _abandoned: bool = field(default=False, kw_only=True)
+
+    def _abandon(self) -> None:
+        """Close the sender's connection, as a proxy might, and keep the request."""
+        self._abandoned = True
+        with contextlib.suppress(OSError):
+            self.client.shutdown(socket.SHUT_RDWR)
 
 
 class Relay:
@@ -98,7 +111,7 @@ class Relay:
         """Let all messages through from now on."""
         self.holding = False
         for link in self.links.values():
-            link.heartbeats_pass, link.metadata_limit = True, None
+            link.heartbeats_pass, link.metadata_limit, link._may_stop = True, None, True
 
     def close(self) -> None:
         self._closed.set()
@@ -138,12 +151,7 @@ class Relay:
         if link is None:
             return _round_trip(server, frame)
         if key == HEARTBEAT:
-            request.tagged()
-            _, broker_epoch, offset, wants_fence = map(request.number, "iqqb")
-            if broker_epoch <= link.ended_epoch:
-                return None
-            link.heartbeat = Heartbeat(frame, broker_epoch, offset, bool(wants_fence))
-            return _round_trip(server, frame) if link.heartbeats_pass or wants_fence else None
+            return _heartbeat(link, request, frame, server)
         if key == FETCH and receiver == CONTROLLER:
             return self._metadata(link, frame, version, server)
         if key in (FETCH, ALTER_PARTITION) and self.holding:
@@ -163,26 +171,39 @@ class Relay:
     def _hold(self, exchange: Exchange, frame: bytes, server: socket.socket) -> bytes:
         self._exchanges.append(exchange)
         try:
-            self._await(exchange.forward, exchange.client)
+            self._await(exchange.forward, exchange)
             exchange.response = _round_trip(server, frame)
-            self._await(exchange.deliver, exchange.client)
+            self._await(exchange.deliver, exchange)
             if exchange.dropped:
                 raise ConnectionAbortedError
             return exchange.response
         finally:
             exchange.ended = True
 
-    def _await(self, event: threading.Event, client: socket.socket) -> None:
-        while self.holding and not event.wait(_POLL_SECONDS):
-            if self._closed.is_set() or _has_hung_up(client):
+    def _await(self, event: threading.Event, exchange: Exchange) -> None:
+        while (self.holding or exchange._abandoned) and not event.wait(_POLL_SECONDS):
+            if self._closed.is_set() or (_has_hung_up(exchange.client) and not exchange._abandoned):
                 raise ConnectionAbortedError
 
     def _keep_session(self, link: Link) -> None:
         while not self._closed.wait(_REPEAT_SECONDS):
-            heartbeat = link.heartbeat
+            heartbeat = link._repeated or link.heartbeat
             if link.kept and heartbeat and not heartbeat.wants_fence:
                 with contextlib.suppress(OSError), wire.connect(self._targets[CONTROLLER]) as server:
                     _round_trip(server, heartbeat.frame)
+
+
+def _heartbeat(link: Link, request: Decoder, frame: bytes, server: socket.socket) -> bytes | None:
+    request.tagged()
+    _, broker_epoch, offset, wants_fence, wants_shutdown = map(request.number, "iqqbb")
+    if broker_epoch <= link.ended_epoch:
+        return None
+    link.heartbeat = Heartbeat(frame, broker_epoch, offset, bool(wants_fence))
+    if not (link.heartbeats_pass or wants_fence or (wants_shutdown and link._may_stop)):
+        return None
+    response = _round_trip(server, frame)
+    link._asked_to_stop |= bool(wants_shutdown)
+    return response if link._may_stop or not wants_shutdown else None
 
 
 def _spawn(function: Callable[..., None], *arguments: object) -> threading.Thread:

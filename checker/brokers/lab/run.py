@@ -125,7 +125,8 @@ def run_plan(plan: Plan, keep: Path | None = None, observer: Observer = SILENT) 
     observer.phase(f"starting Kafka {plan.settings.version}")
     with contextlib.ExitStack() as stack:
         space = stack.enter_context(workspace())
-        nodes = stack.enter_context(contextlib.closing(Nodes(plan.settings, plan.brokers, space, keep or space.folder)))
+        brokers = [*plan.brokers, *filter(None, [plan.settings._spare])]
+        nodes = stack.enter_context(contextlib.closing(Nodes(plan.settings, brokers, space, keep or space.folder)))
         nodes.folder.mkdir(parents=True, exist_ok=True)
         driver: RunningCluster
         if plan.settings._has_relay:
@@ -167,7 +168,7 @@ def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
     return LabResult(
         plan.name,
         plan.settings,
-        len(plan.brokers),
+        len(driver._brokers),
         tuple(steps),
         predicted,
         Records(history.acknowledged, read_back, history.deleted),

@@ -24,6 +24,9 @@ FLUSH: Final = "flush.messages"
 ELR: Final = "eligible.leader.replicas.version"
 _CLEANUP: Final = "cleanup.policy"
 _RESET: Final = "auto.offset.reset"
+#: These controls change how the trace is forced, and are no settings of Kafka.
+_METADATA, _LATE_REQUESTS, _FAILED_DIRECTORY = "metadata", "late-requests", "failed-directory"
+_OF_SCHEDULE: Final = {_METADATA: ("on-time",), _LATE_REQUESTS: ("dropped",), _FAILED_DIRECTORY: ("replaced",)}
 CONTROLS: Final = {
     ACKS: ("all", "1"),
     MIN_ISR: ("1", "2", "3", "4", "5"),
@@ -31,11 +34,12 @@ CONTROLS: Final = {
     FLUSH: ("1",),
     ELR: ("0", "1"),
     _CLEANUP: ("compact",),  # Kafka then refuses DeleteRecords
+    **_OF_SCHEDULE,
 }
 
 #: A timeout that no run reaches, in milliseconds.
 NEVER: Final = 3_600_000
-_LAG: Final = 10_000
+_LAG: Final = 20_000
 
 _EVERY_NODE: Final = {
     "controller.listener.names": "CONTROLLER",
@@ -99,13 +103,17 @@ def parse_controls(assignments: Sequence[str]) -> dict[str, str]:
 @dataclass(frozen=True, slots=True)
 class Settings:
     """`values` are the settings that decide the outcome, `controls` included. `shrinks`: leaders remove lagging
-    followers from the ISR. Without a relay, the nodes have Kafka's default timeouts."""
+    followers from the ISR. Without a relay, the nodes have Kafka's default timeouts. `_two_disks` are the brokers
+    with two log directories, and `_spare` is a broker that the trace does not have."""
 
     version: str
     values: Mapping[str, str]
     controls: Mapping[str, str]
     shrinks: bool
     _has_relay: bool = field(default=True, kw_only=True)
+    _two_disks: frozenset[int] = field(default=frozenset(), kw_only=True)
+    _spare: int | None = field(default=None, kw_only=True)
+    _announces_stops: bool = field(default=True, kw_only=True)
 
     @property
     def topic(self) -> dict[str, str]:
@@ -116,7 +124,7 @@ class Settings:
         """Further arguments of `kafka-storage format`."""
         return ["--feature", f"{ELR}={self.values[ELR]}"] if ELR in self.values else []
 
-    def properties(self, node: int, port: int, advertised: Mapping[int, int]) -> str:
+    def properties(self, node: int, port: int, advertised: Mapping[int, int], *, _disks: Sequence[str] = ()) -> str:
         """The `server.properties` of a node that listens on `port`; nodes reach each other at the advertised ports."""
         role, listener = ("controller", "CONTROLLER") if node == CONTROLLER else ("broker", "PLAINTEXT")
         values = {
@@ -130,6 +138,11 @@ class Settings:
         }
         if self._has_relay:
             values |= {**_BEHIND_RELAY, "replica.lag.time.max.ms": _LAG if self.shrinks else NEVER}
+        if node in self._two_disks:
+            values |= {"metadata.log.dir": node_name(node), "log.dirs": ",".join(_disks)}
+            values |= {"log.dir.failure.timeout.ms": NEVER}
+        if not self._announces_stops:
+            values |= {"controlled.shutdown.enable": "false"}
         if FLUSH in self.values:
             values |= {"log.flush.offset.checkpoint.interval.ms": 500, "log.initial.task.delay.ms": 500}
         return "".join(f"{name}={value}\n" for name, value in values.items())
@@ -163,4 +176,5 @@ def settings_for(rules: Variant, min_isr: int, version: str, controls: Mapping[s
     for name, value in controls.items():
         if values.get(name) == value:
             raise UsageError(f"the trace already runs with {name}={value}", instead="Give --control another value")
-    return Settings(full_version(version), {**values, **controls}, controls, shrinks)
+    values |= {name: value for name, value in controls.items() if name not in _OF_SCHEDULE}
+    return Settings(full_version(version), values, controls, shrinks)

@@ -25,10 +25,12 @@ with warnings.catch_warnings():  # it loads its schemas with functions that Pyth
 _SECONDS: Final = 120
 _MEGABYTE: Final = 2**20
 _EARLIEST, _LATEST = -2, -1
+_TOPIC_RESOURCE, _SET = 2, 0
 _ANY_REPLICA: Final = -2  # as the replica id of ListOffsets, it lets followers respond
 #: The responses to a DeleteRecords request that has moved the leader's log start.
 _DELETED: Final = ("accepted", "REQUEST_TIMED_OUT")
-_ERRORS: Final = {6: "NOT_LEADER_OR_FOLLOWER"}  # kafka-python has the former name
+_STORAGE_ERROR: Final = "KAFKA_STORAGE_ERROR"
+_ERRORS: Final = {6: "NOT_LEADER_OR_FOLLOWER", 56: _STORAGE_ERROR}  # whatever kafka-python calls them
 
 
 def send_frame(connection: socket.socket, frame: bytes) -> None:
@@ -81,10 +83,23 @@ def create_topic(port: int, replicas: Sequence[int], configs: Mapping[str, str])
 
 
 def reassign(port: int, replicas: Sequence[int]) -> None:
-    request = admin.AlterPartitionReassignmentsRequest[0](timeout_ms=NEVER, topics=[(TOPIC, [(0, list(replicas))])])
+    _alter_reassignment(port, list(replicas), "reassign the partition")
+
+
+def _cancel_reassignment(port: int) -> None:
+    _alter_reassignment(port, None, "cancel the reassignment")
+
+
+def _alter_reassignment(port: int, replicas: list[int] | None, what: str) -> None:
+    request = admin.AlterPartitionReassignmentsRequest[0](timeout_ms=NEVER, topics=[(TOPIC, [(0, replicas)])])
     response = _call(port, request, admin.AlterPartitionReassignmentsResponse)
-    _require_success(response, "reassign the partition")
-    _require_success(response.responses[0].partitions[0], "reassign the partition")
+    _require_success(response, what)
+    _require_success(response.responses[0].partitions[0], what)
+
+
+def _configure_topic(port: int, name: str, value: str) -> None:
+    request = admin.IncrementalAlterConfigsRequest[1](resources=[(_TOPIC_RESOURCE, TOPIC, [(name, _SET, value)])])
+    _require_success(_call(port, request, admin.IncrementalAlterConfigsResponse).responses[0], f"set {name}")
 
 
 def elect(port: int, *, unclean: bool) -> None:
@@ -189,6 +204,13 @@ def _fetch_outcome(frame: bytes, version: int) -> tuple[int | None, int]:
         for partition in topic.partitions:
             return partition.error_code, partition.diverging_epoch.end_offset if partition.diverging_epoch else -1
     return None, -1
+
+
+def _fetched_end(frame: bytes, version: int) -> int:
+    """The offset after the last record of a fetch response, or 0."""
+    topics = consumer.FetchResponse.decode(frame, version=version, header=True).responses
+    batches = (batch for topic in topics for batch in MemoryRecords(bytes(topic.partitions[0].records or b"")))
+    return max((int(record.offset) + 1 for batch in batches for record in batch), default=0)
 
 
 def shorten_fetch(frame: bytes, version: int, limit: int) -> bytes:

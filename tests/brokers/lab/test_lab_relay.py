@@ -10,7 +10,7 @@ import time
 
 import pytest
 
-from tidegauge.checker.brokers.lab.relay import FETCH, HEARTBEAT, Relay
+from tidegauge.checker.brokers.lab.relay import ALTER_PARTITION, FETCH, HEARTBEAT, Relay
 from tidegauge.checker.brokers.lab.settings import CONTROLLER, HOST
 from tidegauge.checker.brokers.lab.wire import connect, receive_frame, send_frame, shorten_fetch
 
@@ -59,6 +59,36 @@ def test_the_held_fetch_of_a_killed_broker_is_never_sent():
         assert relay.held(FETCH, 2, 1) is None
 
 
+def test_an_abandoned_request_outlives_its_connection_and_arrives_only_on_demand():
+    alter = request(ALTER_PARTITION, b"1")
+    with connected(CONTROLLER) as (relay, client, server):
+        send_frame(client, alter)
+        exchange = eventually(lambda: relay.held(ALTER_PARTITION, 1, CONTROLLER))
+        exchange._abandon()
+        assert client.recv(1) == b""
+        assert relay.held(ALTER_PARTITION, 1, CONTROLLER) is None
+        relay.open()
+        assert not select.select([server], [], [], 0.2)[0]
+        exchange.forward.set()
+        assert receive_frame(server) == alter
+
+
+def test_a_broker_that_shuts_down_gets_no_response_until_it_may_stop():
+    leaving = request(HEARTBEAT, b"1", struct.pack(">iqqbb", 1, 5, 9, 0, 1))
+    with connected(CONTROLLER) as (relay, client, server):
+        send_frame(client, leaving)
+        send_frame(client, request(0, b"1"))
+        for response in (b"withheld", b"next"):
+            receive_frame(server)
+            send_frame(server, response)
+        assert (receive_frame(client), relay.links[1]._asked_to_stop) == (b"next", True)
+        relay.links[1].heartbeats_pass, relay.links[1]._may_stop = False, True
+        send_frame(client, leaving)
+        assert receive_frame(server) == leaving
+        send_frame(server, b"stop")
+        assert receive_frame(client) == b"stop"
+
+
 def test_the_consumer_reaches_only_the_chosen_broker():
     fetch = request(FETCH, b"lab-consumer")
     with connected(1) as (relay, client, server):
@@ -73,7 +103,7 @@ def test_the_consumer_reaches_only_the_chosen_broker():
 
 
 def test_a_fenced_broker_can_start_but_not_unfence_itself():
-    running, starting = (request(HEARTBEAT, b"1", struct.pack(">iqqb", 1, 5, 9, fence)) for fence in (0, 1))
+    running, starting = (request(HEARTBEAT, b"1", struct.pack(">iqqbb", 1, 5, 9, fence, 0)) for fence in (0, 1))
     with connected(CONTROLLER) as (relay, client, server):
         relay.links[1].heartbeats_pass = False
         send_frame(client, running)

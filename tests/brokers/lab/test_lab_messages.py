@@ -1,0 +1,126 @@
+"""The plans for traces with separate messages and an operator's steps. No Java."""
+
+from __future__ import annotations
+
+from functools import cache
+
+import pytest
+from lab_traces import (
+    CANCELLED,
+    DROPPED_DIRECTORY,
+    FORGOTTEN,
+    MESSAGES,
+    OVERTAKEN,
+    RAISED_MIN_ISR,
+    RE_ELECTION_BY_MESSAGES,
+    STALE_OFFSETS,
+    loss,
+    shipped,
+    walk,
+)
+
+from tidegauge.checker.brokers.lab._schedule import rescheduled
+from tidegauge.checker.brokers.lab.plan import plan_for
+from tidegauge.checker.brokers.lab.predictions import view_of
+from tidegauge.model.errors import UsageError
+
+stored = cache(shipped)
+
+
+def planned(name, **controls):
+    return plan_for(stored(name), "4.3", controls)
+
+
+def calls(move):
+    return [(each.func.__name__, *each.keywords.values()) for each in move.operations]
+
+
+def only(plan, action):
+    (move,) = (each for each in plan.moves if each.action == action)
+    return move
+
+
+def actions(plan):
+    return [move.action for move in plan.moves]
+
+
+@pytest.mark.parametrize("name", [FORGOTTEN, OVERTAKEN])
+def test_a_reordered_trace_is_a_counterexample_that_needs_no_further_change(name):
+    trace, note = rescheduled(stored(name).trace)
+    assert trace.is_counterexample
+    assert (trace.steps != stored(name).trace.steps, bool(note)) == (True, True)
+    assert rescheduled(trace) == (trace, "")
+
+
+def test_the_leader_reads_its_first_change_only_after_it_has_asked_for_the_second():
+    plan = planned(FORGOTTEN)
+    order = actions(plan)
+    shrunk, asked = order.index("controller_alters_isr"), order.index("propose_expansion")
+    assert calls(only(plan, "leader_replays_known_change"))[-1] == ("deliver_metadata", 1, shrunk + 1)
+    between = plan.moves[shrunk : order.index("leader_replays_known_change")]
+    assert not [call for move in between for call in calls(move) if "metadata" in call[0] and call[1] == 1]
+    # Kafka would commit m0 on the response if C had reported it by then, and B could not join.
+    assert plan.moves[asked].state["replicas"]["A"]["positions"] == {"A": None, "B": 0, "C": 0}
+    assert plan.moves[order.index("propose_shrink")].state["replicas"]["A"]["positions"]["C"] == 0
+
+
+def test_a_follower_is_unfenced_while_its_leader_asks_to_add_it():
+    plan = planned(OVERTAKEN)
+    order = actions(plan)
+    fenced = [only(plan, each).state["quorum"]["fenced"] for each in ("propose_expansion", "controller_refuses_isr")]
+    assert fenced == [[], ["C"]]
+    assert order[order.index("advance_high_watermark") - 1].startswith("fetch_")  # a refusal does not advance it
+    assert calls(only(plan, "retry_alter_partition")) == [("_interrupt_isr_request", 1, {3})]
+    assert calls(only(plan, "controller_accepts_late_copy")) == [("_deliver_late_isr_request", {3})]
+    control = planned(OVERTAKEN, **{"late-requests": "dropped"})
+    assert calls(only(control, "controller_accepts_late_copy")) == []
+    assert control.settings.topic == plan.settings.topic
+
+
+def test_the_leader_reads_a_lower_min_isr_and_not_the_higher_one():
+    plan = planned(RAISED_MIN_ISR)
+    assert [calls(move) for move in plan.moves if move.action == "set_min_insync"] == [
+        [("_set_min_isr", 1), ("_send_metadata", 1)],
+        [("_set_min_isr", 2)],
+    ]
+    control = planned(RAISED_MIN_ISR, metadata="on-time")
+    assert {calls(move)[-1] for move in control.moves} == {("_deliver_all_metadata",)}
+
+
+def test_only_the_broker_whose_directory_fails_has_two():
+    plan = planned(DROPPED_DIRECTORY)
+    first, second = (plan.settings.properties(node, 1, {1: 1, 2: 2, 100: 3}, _disks="xy") for node in (1, 2))
+    assert ("log.dirs=broker-1\n" in first, "log.dirs=x,y\n" in second) == (True, True)
+    control = planned(DROPPED_DIRECTORY, **{"failed-directory": "replaced"})
+    dropped, replaced = (calls(only(each, "drop_directory")) for each in (plan, control))
+    assert (dropped, replaced) == ([("_remove_failed_directory", 2, False)], [("_remove_failed_directory", 2, True)])
+
+
+def test_only_the_reassignment_that_is_cancelled_waits_for_a_spare_broker():
+    plan = planned(CANCELLED)
+    assigned = [calls(move)[0] for move in plan.moves if move.action == "assign_replica"]
+    assert (assigned, plan.settings._spare) == ([("_begin_long_reassignment", 2), ("reassign", 2)], 4)
+    assert view_of(only(plan, "cancel_reassignment").state).elr == ("B",)
+
+
+def test_the_re_election_loss_keeps_its_order_with_separate_messages():
+    plan = plan_for(loss(STALE_OFFSETS, *RE_ELECTION_BY_MESSAGES, features=MESSAGES, epochs=4), "4.3", {})
+    assert (len(plan.moves), plan._notes) == (len(RE_ELECTION_BY_MESSAGES), ())
+    assert [calls(move) for move in plan.moves[1:5]] == [
+        [("_serve_fetch", 2, 1, False)],
+        [("_answer_fetch", 2, 1)],
+        [("_delay_fetch", 2, 1)],
+        [("_deliver_late_fetch", 2)],
+    ]
+    assert calls(only(plan, "begin_shutdown_and_elect")) == [("prefer", 1), ("_begin_shutdown", 3)]
+
+
+def test_a_leader_reads_one_record_at_a_time():
+    replay = "leader_replays_partition(leader=A)"
+    moves = plan_for(walk(FORGOTTEN, "fence(replica=B)", "fence(replica=C)", replay, replay), "4.3", {}).moves
+    assert [calls(move) for move in moves[2:]] == [[("deliver_metadata", 1, 1)], [("deliver_metadata", 1, 2)]]
+
+
+def test_a_setting_cannot_overtake_a_record_of_the_partition():
+    with pytest.raises(UsageError, match=r"Step 2, set_min_insync\(1\)"):
+        plan_for(walk(RAISED_MIN_ISR, "fence(replica=B)", "set_min_insync(value=1)"), "4.3", {})
