@@ -11,6 +11,7 @@ from tidegauge.model.kafka.core import controller, fetch, follower, invariants, 
 from tidegauge.model.kafka.mechanisms.clients import _batched, consumers, ledger, reads, retries
 from tidegauge.model.kafka.mechanisms.controller import (
     _cancellation,
+    _completion,
     _min_insync,
     alter_partition,
     custom_elections,
@@ -20,8 +21,10 @@ from tidegauge.model.kafka.mechanisms.controller import (
     reassignment,
 )
 from tidegauge.model.kafka.mechanisms.failures import (
+    _checkpoints,
     _clean_stops,
     _directories,
+    _offline,
     _page_cache,
     crashes,
     flush,
@@ -32,6 +35,8 @@ from tidegauge.model.kafka.mechanisms.failures import (
 )
 from tidegauge.model.kafka.mechanisms.replication import (
     _late_requests,
+    _leftovers,
+    _long_responses,
     _messages,
     cache_cleaning,
     epoch_caches,
@@ -86,6 +91,11 @@ MODULES: Final = (
     _clean_stops,
     _directories,
     _page_cache,
+    _completion,
+    _offline,
+    _checkpoints,
+    _long_responses,
+    _leftovers,
 )
 
 SHIPPED_FEATURES: Final[dict[str, Feature]] = in_order(

@@ -78,16 +78,17 @@ MUTATIONS = (
 )
 TOPICS = {
     "Truncation": """truncation truncates truncates_for truncation_fencing epoch_cache cache_cleaning fetched_epoch
-        diverging_fetch""",
-    "Fetching": "synchrony positions fetch_fencing fetch_answers answer_fencing fetch_requests fetch_recording",
+        diverging_fetch empty_epoch""",
+    "Fetching": """synchrony positions outsider_offsets fetch_fencing fetch_answers answer_fencing response_records
+        fetch_requests late_fetches fetch_recording""",
     "The ISR": """isr_change isr_expansion isr_members isr_shrink admission request_check isr_messages known_metadata
         isr_refusal""",
     "Commits, acknowledgements and reads": """commit_waits_for commit_allowed min_insync_change min_insync_fencing acks
         acknowledges reads latest_offset""",
     "Elections and reassignment": """controller start election election_by_hand election_order reassignment removal
-        reassignment_completes reassignment_cancels""",
+        reassignment_completes reassignment_cancels reassignment_ends log_deletion""",
     "Crashes and restarts": """crash flush page_cache failed_directory checkpoint recovery restart request_fencing
-        shutdown clean_stops""",
+        shutdown clean_stops offline_replicas""",
     "Retention and batches": """retention retention_limit restarted_high_watermark response_log_start batches
         overlapping_batch batch_restart""",
     "Compaction": "compaction cleaning_limit tombstone_removal last_batch",
@@ -113,6 +114,14 @@ IN_KAFKA = {
     "reassignment_cancels": "any-time",
     "page_cache": "survives",
     "failed_directory": "dropped",
+    "offline_replicas": "unfenced",
+    "checkpoint": "periodic",
+    "reassignment_ends": "with-other-changes",
+    "log_deletion": "when-read",
+    "response_records": "several",
+    "late_fetches": "three",
+    "outsider_offsets": "kept",
+    "empty_epoch": "kept",
     "retention": "delete",
     "consumer_reset": "latest",
     "retries": "idempotent",

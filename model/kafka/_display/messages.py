@@ -94,21 +94,21 @@ def draw_replay_known(before: Snapshot, after: Snapshot, leader: str) -> tuple[D
     return (*draw_replay_record(before, after, leader), *forgets)
 
 
-def tell_delay_fetch(before: Snapshot, after: Snapshot, follower: str) -> str:
+def tell_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int = 0) -> str:
     own = before.replicas[follower]
     return f"{follower} sends {own.leader} a fetch from offset {len(own.log)} in epoch {own.leader_epoch}, delayed."
 
 
-def draw_delay_fetch(before: Snapshot, after: Snapshot, follower: str) -> tuple[Drawn, ...]:
+def draw_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int = 0) -> tuple[Drawn, ...]:
     return (Note((follower,), f"sends a fetch from offset {len(before.replicas[follower].log)}"),)
 
 
-def tell_late_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def tell_late_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str, slot: int = 0) -> str:
     offset = after.replicas[leader].positions[follower]
     return f"{follower}'s delayed fetch reaches {leader}, which records offset {offset}."
 
 
-def draw_late_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
+def draw_late_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str, slot: int = 0) -> tuple[Drawn, ...]:
     return (Message(follower, leader, f"delayed fetch from offset {after.replicas[leader].positions[follower]}"),)
 
 

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from tidegauge.model.kafka._display.controller import draw_delete_log, tell_delete_log
 from tidegauge.model.kafka._display.phrases import CONTROLLER, decision_note, isr_text, leader_text, why_it_matters
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
 
 def tell_set_min_insync(before: Snapshot, after: Snapshot, value: int) -> str:
+    if value == before.quorum.min_insync:
+        return f"An operator sets min.insync.replicas to {value} again."
     return f"An operator changes min.insync.replicas from {before.quorum.min_insync} to {value}."
 
 
@@ -56,3 +59,65 @@ def tell_drop_directory(before: Snapshot, after: Snapshot, replica: str) -> str:
 
 def draw_drop_directory(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
     return (Note((replica,), "stops cleanly; failed directory dropped"),)
+
+
+def tell_complete_reassignment(before: Snapshot, after: Snapshot, added: str, replica: str, successor: object) -> str:
+    return f"The controller adds {added} to the ISR and removes {replica} from the partition; {leader_text(after)}."
+
+
+def draw_complete_reassignment(
+    before: Snapshot, after: Snapshot, added: str, replica: str, successor: object
+) -> tuple[Drawn, ...]:
+    return decision_note(after, f"replaces {replica} with {added}")
+
+
+def tell_remove_and_elect(before: Snapshot, after: Snapshot, replica: str, successor: object) -> str:
+    return f"{replica} is removed from the partition and must delete its log; {leader_text(after)}."
+
+
+def draw_remove_and_elect(before: Snapshot, after: Snapshot, replica: str, successor: object) -> tuple[Drawn, ...]:
+    return decision_note(after, f"removes {replica} from the partition")
+
+
+def tell_delete_log_late(before: Snapshot, after: Snapshot, replica: str, epoch: int) -> str:
+    return f"Reading of its removal in epoch {epoch}, {tell_delete_log(before, after, replica)}"
+
+
+def draw_delete_log_late(before: Snapshot, after: Snapshot, replica: str, epoch: int) -> tuple[Drawn, ...]:
+    return draw_delete_log(before, after, replica)
+
+
+def tell_remove_offline_follower(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"{replica} reports its failed log directory: the ISR is now {isr_text(after)}."
+
+
+def tell_remove_offline_leader(before: Snapshot, after: Snapshot, replica: str, successor: object) -> str:
+    return f"{replica} reports its failed log directory; {leader_text(after)}."
+
+
+def tell_depose_offline_leader(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"The controller finds that {replica}'s log directory is offline; {leader_text(after)}."
+
+
+def draw_remove_offline(before: Snapshot, after: Snapshot, replica: str, successor: object = None) -> tuple[Drawn, ...]:
+    return decision_note(after, f"{replica}'s directory is offline")
+
+
+def tell_repeat_election(before: Snapshot, after: Snapshot) -> str:
+    return f"The controller repeats its change for a failed log directory; {leader_text(after)}."
+
+
+def draw_repeat_election(before: Snapshot, after: Snapshot) -> tuple[Drawn, ...]:
+    return decision_note(after, "repeats its change")
+
+
+def tell_unfence_offline(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"A heartbeat unfences {replica}, although its replica is offline."
+
+
+def draw_unfence_offline(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
+    return (Note((CONTROLLER,), f"unfences {replica}"),)
+
+
+def tell_checkpoint(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"{replica} writes high watermark {after.replicas[replica].checkpointed} to its checkpoint file."

@@ -26,9 +26,8 @@ MinInsync: TypeAlias = Number
 
 @action(describe=text.tell_set_min_insync, draws=text.draw_set_min_insync)
 def set_min_insync(state: State, value: MinInsync, *, _reconfigured: Callable[[State], None]) -> None:
-    """The topic gets another value, and the controller forgets the ELR and the last known leader."""
+    """The topic gets a value, even the same, and the controller forgets the ELR and the last known leader."""
     quorum = state.quorum
-    require(value != quorum.min_insync)
     quorum.min_insync = value
     reset(quorum, *(name for name in ("eligible", "last_leader") if declares(quorum, name)))
     epoch = quorum.leader_epoch
@@ -55,6 +54,12 @@ def lower_at_followers(state: State, value: MinInsync) -> None:
     for replica in state.replicas:
         own = state.replicas[replica]
         own.min_insync = where(presumes_leadership(state, replica), own.min_insync, minimum(own.min_insync, value))
+
+
+def lower_with_epoch(state: State, follower: Replica) -> None:
+    """So may a leader once it has stepped down."""
+    own = state.replicas[follower]
+    own.min_insync = minimum(own.min_insync, state.first_min_insync[own.leader_epoch])
 
 
 def start_with_bound(state: State, *, min_insync: int) -> None:
@@ -124,5 +129,6 @@ def install(model: Model) -> None:
     model.add(set_min_insync, leader_reads_min_insync)
     if not is_fenced:
         model.after(set_min_insync, lower_at_followers)
+        model.on("become_follower", lower_with_epoch)
     if model.features.election == "longest-log" or is_user_rule(model.features.election):
         _add_optional(model, elect_when_possible)  # such a rule may only have waited for the ELR to be empty

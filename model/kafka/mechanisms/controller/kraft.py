@@ -19,6 +19,7 @@ from tidegauge.model.kafka.core.state import (
     Replica,
     Request,
     State,
+    _has_messages,
     enter_epoch,
     is_active,
     is_down,
@@ -206,7 +207,18 @@ def _lead(state: State, successor: Replica, epochs: int) -> None:
 
 
 def has_successor(state: State, succession: Succession) -> Truth:
+    if _has_offline_replicas(state):
+        return any_of(succession.follows(state, each) & ~_may_be_offline(state, each) for each in state.replicas)
     return ~all_of(~succession.follows(state, replica) for replica in state.replicas)
+
+
+def _has_offline_replicas(state: State) -> bool:
+    return _has_messages(state) and declares(state.quorum, "lost_directories")
+
+
+def _may_be_offline(state: State, replica: Replica) -> Truth:
+    """The controller may pass over it in an election: see `offline_replicas`."""
+    return state.quorum.lost_directories.has(replica) if _has_offline_replicas(state) else any_of()
 
 
 # The ISR, as the controller and the metadata log store it

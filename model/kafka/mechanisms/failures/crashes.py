@@ -117,6 +117,11 @@ def no_checkpoint(_state: State, _replica: Replica) -> int:
     return 0
 
 
+def _last_checkpoint(state: State, replica: Replica) -> Number:
+    checkpointed: Number = state.replicas[replica].checkpointed
+    return checkpointed
+
+
 def drop_beyond_end(state: State, replica: Replica) -> None:
     """Loading the cache drops entries at or beyond the recovered log end."""
     own = state.replicas[replica]
@@ -147,7 +152,11 @@ RECOVERY: Final[dict[str, Recovery]] = {
     "rebuild-skipping-epoch-zero": rebuild_skipping_epoch_zero,
 }
 CRASHES: Final = {"process": crash, "power": lose_power}
-CHECKPOINTS: Final[dict[str, Checkpoint]] = {"exact": exact_checkpoint, "lost": no_checkpoint}
+CHECKPOINTS: Final[dict[str, Checkpoint]] = {
+    "exact": exact_checkpoint,
+    "lost": no_checkpoint,
+    "periodic": _last_checkpoint,
+}
 
 _CRASH: Final = Feature(
     "crash",

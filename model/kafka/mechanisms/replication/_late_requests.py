@@ -1,7 +1,7 @@
 """Fetch requests that take effect late: delayed in the network, or stalled inside the leader.
 
 Only the offset that the leader records matters. If the follower still waits for the response, that is an ordinary
-fetch. The state has room for one delayed request of each follower, and one stalled thread for each.
+fetch. The state has room for one or three delayed requests of each follower, and one stalled thread for each.
 
 A leader applies a metadata record in one step. Kafka updates its metadata cache just before its partitions, and in
 between does not check the broker epoch of a follower that the record fences. The model leaves that race out.
@@ -12,7 +12,7 @@ Source: Partition.fetchRecords and updateFollowerFetchState, Replica.updateFetch
 from __future__ import annotations
 
 from functools import partial
-from typing import Final
+from typing import Any, Final, TypeAlias
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._display import messages as text
@@ -29,13 +29,14 @@ from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import (
     Bool,
     Map,
+    Number,
     Option,
+    Range,
     Record,
     action,
     declares,
     late,
     none,
-    record,
     require,
     reset,
     where,
@@ -43,31 +44,60 @@ from tidegauge.model.language import (
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.reductions import Late
 
+FetchSlot: TypeAlias = Number
+
 
 @action(describe=text.tell_delay_fetch, draws=text.draw_delay_fetch)
 def delay_fetch(state: State, follower: Replica, *, truncation_policy: Policy) -> None:
     """A follower sends a fetch that is delayed, perhaps to a leader that has yet to start the epoch."""
+    _delay(state, follower, state.replicas[follower].late_fetch, truncation_policy)
+
+
+@action(describe=text.tell_delay_fetch, draws=text.draw_delay_fetch)
+def delay_further_fetch(state: State, follower: Replica, slot: FetchSlot, *, truncation_policy: Policy) -> None:
+    """As `delay_fetch`, while other fetches may be delayed."""
+    _delay(state, follower, state.replicas[follower].further_fetches[slot], truncation_policy)
+
+
+def _delay(state: State, follower: Replica, fetch: Any, policy: Policy) -> None:
     own = state.replicas[follower]
     require(own.leader != none, own.leader != follower)
-    last_epoch = truncation_policy.epoch_asked_by(own)
+    last_epoch = policy.epoch_asked_by(own)
     is_unknown = (last_epoch == UNDEFINED) | (declares(own, "idle") and own.idle)
-    own.late_fetch.epoch = own.leader_epoch
-    own.late_fetch.offset = own.log.length
-    own.late_fetch.last_epoch = where(is_unknown, none, last_epoch)
-    own.late_fetch.restarted = False
+    fetch.epoch = own.leader_epoch
+    fetch.offset = own.log.length
+    fetch.last_epoch = where(is_unknown, none, last_epoch)
+    fetch.restarted = False
 
 
 @action(describe=text.tell_late_fetch, draws=text.draw_late_fetch)
 def late_fetch_arrives(state: State, follower: Replica, leader: Replica, *, truncation_policy: Policy) -> None:
     """The leader of that epoch records the offset, whatever the follower has done since. One of an earlier broker epoch
     matters only while the leader counts the follower in its ISR."""
-    fetch, source = state.replicas[follower].late_fetch, state.replicas[leader]
+    _arrive(state, follower, leader, state.replicas[follower].late_fetch, truncation_policy)
+
+
+@action(describe=text.tell_late_fetch, draws=text.draw_late_fetch)
+def further_fetch_arrives(
+    state: State, follower: Replica, leader: Replica, slot: FetchSlot, *, truncation_policy: Policy
+) -> None:
+    """As `late_fetch_arrives`. Delayed fetches may arrive in any order."""
+    _arrive(state, follower, leader, state.replicas[follower].further_fetches[slot], truncation_policy)
+
+
+def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any, policy: Policy) -> None:
+    source = state.replicas[leader]
     require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)
     require(~fetch.restarted | counts_earlier_life(state, leader, follower))
-    require(truncation_policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset).served)
+    require(policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset).served)
     require(fetch.offset <= source.log.length)
     source.positions[follower] = fetch.offset
-    reset(state.replicas[follower], "late_fetch")
+    reset(fetch, "epoch", "offset", "last_epoch", "restarted")
+
+
+def _delayed(own: ReplicaState) -> list[Any]:
+    further = own.further_fetches.values() if declares(own, "further_fetches") else []
+    return [own.late_fetch, *further]
 
 
 def flush_first(state: State, follower: Replica, *, _recovers: bool) -> None:
@@ -75,15 +105,16 @@ def flush_first(state: State, follower: Replica, *, _recovers: bool) -> None:
 
 
 def note_restart(state: State, replica: Replica) -> None:
-    fetch = state.replicas[replica].late_fetch
-    fetch.restarted = fetch.epoch.is_some
+    for fetch in _delayed(state.replicas[replica]):
+        fetch.restarted = fetch.epoch.is_some
 
 
 def fence_earlier_life(state: State, leader: Replica, follower: Replica) -> None:
     """KAFKA-15221: a leader that asks to add a follower knows its broker epoch, and refuses fetches of earlier ones."""
-    own = state.replicas[follower]
-    is_fenced = own.late_fetch.restarted & (own.late_fetch.epoch == state.replicas[leader].leader_epoch)
-    own.late_fetch = where(is_fenced, record(epoch=none, offset=0, last_epoch=none, restarted=False), own.late_fetch)
+    for fetch in _delayed(state.replicas[follower]):
+        is_fenced = fetch.restarted & (fetch.epoch == state.replicas[leader].leader_epoch)
+        for name, blank in (("epoch", none), ("offset", 0), ("last_epoch", none), ("restarted", False)):
+            setattr(fetch, name, where(is_fenced, blank, getattr(fetch, name)))
 
 
 @action(describe=text.tell_stall_fetch, draws=text.draw_stall_fetch)
@@ -133,6 +164,12 @@ FEATURES: Final = (
         (f"{_NEEDS} with fetch_fencing=leader-epoch",),
     ),
     Feature(
+        "late_fetches",
+        ("one", "three"),
+        "how many fetch requests of one follower can be delayed at a time",
+        ("fetch_requests=may-be-late",),
+    ),
+    Feature(
         "fetch_recording",
         ("with-check", "after-check"),
         "whether a leader can record a fetch offset long after it has checked the epoch",
@@ -162,9 +199,15 @@ def install(model: Model) -> None:
             if model.features.isr_messages == "separate":
                 model.after("propose_expansion", fence_earlier_life)
         model.add(delay_fetch, late_fetch_arrives, *_late_in_old_epochs(delay_fetch, late_fetch_arrives))
+        if has_further := model.features.late_fetches == "three":
+            slot = model.domains["FetchSlot"] = Range(0, 1)
+            model.replica_variables(further_fetches=(Map(slot, fetch), "Its other delayed fetch requests."))
+            further = (delay_further_fetch, further_fetch_arrives)
+            model.add(*further, *_late_in_old_epochs(*further))
         if model.features.flush == "before-it-counts":
             model.provide(_recovers=model.features.page_cache == "survives")
-            model.before(delay_fetch, flush_first)
+            for delay in (delay_fetch, delay_further_fetch)[: 1 + has_further]:
+                model.before(delay, flush_first)
     if model.features.fetch_recording == "after-check":
         model.deferred.append(
             partial(_want_shipped, model, "fetch_recording=after-check", "positions.fetched", fetched)
