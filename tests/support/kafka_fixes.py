@@ -44,16 +44,23 @@ FIXES = {
     ],
     # Only assigned replicas are eligible. This also fixes the cancelled reassignment.
     "replaced-replica": [(BUILDER, "targetElr = candidateSet.stream()", "….filter(targetReplicas::contains)")],
-    # A change starts a new partition epoch, so the leader cannot shrink the ISR until it has read the change. It then
-    # takes the value from the metadata cache, because the log's configuration is updated only after makeLeader.
+    # A change starts a new partition epoch, so the leader cannot shrink the ISR until it has read the change.
+    # makeLeader takes the value from the metadata cache, because the log's configuration is updated only afterwards.
+    # If it were read at each commit, a deposed leader could use a lower value until makeFollower has run.
     "raised-min-isr": [
         (REPLICATION, HAS_ELR, "{"),
         (TOPIC_DELTA, HAS_ELR, "{"),
+        (PARTITION, "private def effectiveMinIsr(", "@volatile private var topicMinIsr: Option[Int] = None\n…"),
+        (
+            PARTITION,
+            "val isNewLeader = !isLeader\n",
+            """…topicMinIsr = Option(metadataCache.topicConfig(topic).getProperty("min.insync.replicas"))
+                .map(_.toInt)\n""",
+        ),
         (
             PARTITION,
             "leaderLog.config.minInSyncReplicas.min(",
-            """Option(metadataCache.topicConfig(topic).getProperty("min.insync.replicas"))
-                .fold(leaderLog.config.minInSyncReplicas)(_.toInt).min(""",
+            "topicMinIsr.getOrElse(leaderLog.config.minInSyncReplicas).min(",
         ),
     ],
 }
