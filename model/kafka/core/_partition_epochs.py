@@ -55,8 +55,14 @@ def counts_earlier_life(state: State, leader: Replica, follower: Replica) -> Tru
     a follower into the ISR (KIP-903), so the model drops those that could serve for nothing else."""
     if not _has_messages(state):
         return any_of()
-    views = (state.replicas[leader], *unread(state, leader))
-    return ~is_true_leader(state, leader) | any_of(each.isr.has(follower) for each in views)
+    return ~is_true_leader(state, leader) | may_wait_for(state, leader, follower)
+
+
+def may_wait_for(state: State, leader: Replica, follower: Replica) -> Truth:
+    """The follower is in the leader's ISR, or in that of a record which the leader has yet to apply."""
+    if not _has_messages(state):
+        return any_of()
+    return any_of(each.isr.has(follower) for each in (state.replicas[leader], *unread(state, leader)))
 
 
 def new_partition_epoch(state: State, when: Truth | bool = True) -> None:

@@ -16,13 +16,13 @@ from typing import Any, Final, TypeAlias
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._display import messages as text
-from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._extension.assembly import Model, _structural
 from tidegauge.model.kafka._extension.features import Feature, is_user_rule
 from tidegauge.model.kafka._proofs.reductions import follows_old_epoch, leads_old_epoch
-from tidegauge.model.kafka.core._partition_epochs import counts_earlier_life
+from tidegauge.model.kafka.core._partition_epochs import counts_earlier_life, may_wait_for
 from tidegauge.model.kafka.core.fetch import checked, fetched, fetches
 from tidegauge.model.kafka.core.rules import FetchFencing
-from tidegauge.model.kafka.core.state import Replica, ReplicaState, State, presumes_leadership
+from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State, presumes_leadership
 from tidegauge.model.kafka.epoch_cache import UNDEFINED
 from tidegauge.model.kafka.mechanisms.failures.flush import _counted
 from tidegauge.model.kafka.truncation.policy import Policy
@@ -33,10 +33,15 @@ from tidegauge.model.language import (
     Option,
     Range,
     Record,
+    Truth,
     action,
+    all_of,
+    any_of,
     declares,
     late,
+    lemma,
     none,
+    normaliser,
     require,
     reset,
     where,
@@ -88,7 +93,7 @@ def further_fetch_arrives(
 def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any, policy: Policy) -> None:
     source = state.replicas[leader]
     require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)
-    require(~fetch.restarted | counts_earlier_life(state, leader, follower))
+    require(~fetch.restarted | may_wait_for(state, leader, follower))
     require(policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset).served)
     require(fetch.offset <= source.log.length)
     source.positions[follower] = fetch.offset
@@ -151,6 +156,26 @@ def drop_earlier_life(state: State, replica: Replica) -> None:
         stalled[replica] = where(counts_earlier_life(state, leader, replica), stalled[replica], none)
 
 
+@lemma
+def late_fetches_are_past(state: State) -> Truth:
+    """A delayed request is not of a later epoch than its follower has adopted, or can adopt after a restart."""
+
+    def is_past(own: ReplicaState, epoch: Epoch) -> Truth:
+        is_forgotten = (~own.up | (epoch <= own.registration)) if declares(own, "up") else any_of()
+        return (epoch <= state.quorum.leader_epoch) & ((epoch <= own.leader_epoch) | is_forgotten)
+
+    followers = (state.replicas[follower] for follower in state.replicas)
+    return all_of(is_past(own, fetch.epoch) for own in followers for fetch in _delayed(own))
+
+
+@normaliser(late_steps="skipped")
+def old_late_fetches(state: State, follower: Replica) -> None:
+    """Only a request of the current epoch ever arrives."""
+    own = state.replicas[follower]
+    require(own.late_fetch.epoch < state.quorum.leader_epoch)
+    reset(own, "late_fetch")
+
+
 def _late_in_old_epochs(of_follower: ActionFunction, of_leader: ActionFunction) -> tuple[Late, Late]:
     return late(of_follower)(follows_old_epoch.function), late(of_leader)(leads_old_epoch.function)
 
@@ -204,6 +229,7 @@ def install(model: Model) -> None:
             model.replica_variables(further_fetches=(Map(slot, fetch), "Its other delayed fetch requests."))
             further = (delay_further_fetch, further_fetch_arrives)
             model.add(*further, *_late_in_old_epochs(*further))
+        model.add(*_structural(late_fetches_are_past), old_late_fetches)
         if model.features.flush == "before-it-counts":
             model.provide(_recovers=model.features.page_cache == "survives")
             for delay in (delay_fetch, delay_further_fetch)[: 1 + has_further]:
