@@ -19,15 +19,20 @@ from tidegauge.model.language.protocol import Protocol
 _HARMLESS: Final = (Stopped.ANSWERED, Stopped.FAIL_FAST, Stopped.MAX_STATES, Stopped.DEPTH, Stopped.MEMORY_LIMIT)
 
 
-def require_compatible(options: Options) -> None:
-    """Raise `UsageError` for an option that is about the complete search."""
+def needing_search(options: Options) -> list[str]:
+    """The given options that are about the complete search."""
     given = {
         "--coverage": options.coverage,
         "--symmetry=audit": options.symmetry == "audit",
         "--checkpoint": options.checkpoint is not None,
         "--resume": options.resume is not None,
     }
-    for option in (name for name, is_given in given.items() if is_given):
+    return [name for name, is_given in given.items() if is_given]
+
+
+def require_compatible(options: Options) -> None:
+    """Raise `UsageError` for such an option."""
+    for option in needing_search(options):
         what = f"{option} needs the complete search, which the method {AUTO} avoids"
         raise UsageError(what, instead="Use --method search")
 

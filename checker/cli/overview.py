@@ -31,7 +31,7 @@ from tidegauge.model.kafka.releases import CURRENT
 @output_options
 def command(model: ModelChoice, options: Options, output: Path, json_file: str | None, quiet: bool) -> ExitCode:
     """Prove or refute both main invariants under each truncation policy, and for the current Kafka release with and
-    without the re-election bug, and name the release's losses that these rows leave out. This is what `make check`
+    without the proposed fixes, and name the release's losses that these rows leave out. This is what `make check`
     runs.
 
     Proofs are for 8 epochs and 8 crashes, and counterexamples are searched at the smallest bounds known to have them.

@@ -20,8 +20,8 @@ from tidegauge.model.kafka.releases import CURRENT
 _Stored: TypeAlias = Mapping[str, Mapping[str, Path]]
 
 _WIDEST_CELL: Final = len("holds, not exercised")
-_POLICY_RULES: Final = "Assumes KRaft, ELR without last known leader election, re-election bug fixed."
-_FIX: Final = '"fixed" is without the re-election bug. No release has that fix.'
+_POLICY_RULES: Final = "Assumes KRaft with ELR, no last known leader, no known bug, merged ISR messages."
+_FIX: Final = "No release has the fixes: re-election, forgotten-expansion, overtaken-request."
 
 
 class Overview:

@@ -14,7 +14,7 @@ from tidegauge.checker.report._suggestion import suggestion_lines
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
-from tidegauge.checker.spec.wording import bounds_text, rules_text
+from tidegauge.checker.spec.wording import bounds_text, merges_text, rules_text
 from tidegauge.checker.text import (
     BLANK,
     Line,
@@ -92,6 +92,7 @@ def _summary(found: Certification, width: int) -> Iterator[Line]:
     spec, search = found.spec, found.search
     yield from labelled("rules", spec.title, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
+    yield from labelled("merges", merges_text(spec), width)
     yield from labelled("bounds", bounds_text(spec), width)
     if found.steps:
         proved = sum(each.is_proved for each in found.lemmas)

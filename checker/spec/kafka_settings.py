@@ -70,6 +70,12 @@ def _unclean_election(name: str, value: str, current: Mapping[str, str]) -> dict
     return _switch(name, value, current)
 
 
+def _controlled_shutdown(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
+    """KRaft lets a leader without a successor stop too."""
+    is_kraft = value.lower() == "true" and current["controller"] == "kraft"
+    return _switch(name, value, current) | ({"clean_stops": "any"} if is_kraft else {})
+
+
 def _eligible_replicas(name: str, value: str, current: Mapping[str, str]) -> dict[str, str]:
     """The rules in which Kafka 4 differs with and without ELR. Unclean elections stay enabled."""
     if value not in ("0", "1"):
@@ -108,7 +114,7 @@ _ELR_ELECTIONS: Final = ("eligible", "last-known", "longest-log", "longest-log-o
 _TO_FEATURES: Final[dict[str, Callable[[str, str, Mapping[str, str]], dict[str, str]]]] = {
     "eligible.leader.replicas.version": _eligible_replicas,
     "unclean.leader.election.enable": _unclean_election,
-    "controlled.shutdown.enable": _switch,
+    "controlled.shutdown.enable": _controlled_shutdown,
     "log.flush.interval.messages": _flush,
     "flush.messages": _flush,
 }

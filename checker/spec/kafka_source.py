@@ -14,6 +14,7 @@ from tidegauge.checker.spec.kafka_settings import canonical_rule
 from tidegauge.checker.spec.kafka_size import estimate
 from tidegauge.checker.spec.kafka_vocabulary import HELPERS, kafka_vocabulary
 from tidegauge.checker.spec.protocol_source import Vocabulary, option_of, require_use_for, unknown_code, vocabulary_of
+from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.checker.spec.table import Table, blaming, shown
 from tidegauge.checker.spec.user_mechanisms import (
     MECHANISMS,
@@ -29,6 +30,7 @@ from tidegauge.model.kafka._extension.features import is_user_rule, user_file
 from tidegauge.model.kafka._extension.loader import rephrase
 from tidegauge.model.kafka.core.initial import want_possible
 from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.kafka.registry import _HIDEABLE
 from tidegauge.model.kafka.variant import named_variant
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
@@ -287,10 +289,21 @@ def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
             raise table.error(f"the feature {shown(feature)} is {shown(rule)}", feature, instead="Give a string")
         if _is_own(rule) and table.folder(feature) != _folder(top):  # from an extended spec in another folder
             rules[feature] = os.path.relpath(table.folder(feature) / rule, _folder(top))
-    try:
-        return mechanisms.setting(named_variant(name), rules)
-    except UsageError as error:
-        raise table.error(error.what, error.key, why=error.why, instead=error.instead) from error
+    while True:
+        try:
+            return mechanisms.setting(named_variant(name), rules)
+        except UsageError as error:
+            if not (error.key in rules and _is_inherited_addition(table, error.key)):
+                raise table.error(error.what, error.key, why=error.why, instead=error.instead) from error
+            del rules[error.key]
+
+
+def _is_inherited_addition(table: Table, feature: str) -> bool:
+    """A shipped spec may have gained the feature after a spec that extends it was written."""
+    place = table.place(feature)
+    if feature not in _HIDEABLE or place is None or place.file == str(table.document.files[0]):
+        return False
+    return bool(shipped_name(Path(place.file)))
 
 
 def _folder(top: Table) -> Path:

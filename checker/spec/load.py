@@ -8,14 +8,15 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker.options import AUTO, METHODS, SEARCH
+from tidegauge.checker.spec._messages import fitted, merged_name
 from tidegauge.checker.spec.expectations import expectations, expected_counts, wants_exact_counts
 from tidegauge.checker.spec.initial import INITIAL
-from tidegauge.checker.spec.kafka_source import VARIANT, kafka_source, kafka_source_of
+from tidegauge.checker.spec.kafka_source import FEATURES, VARIANT, kafka_source, kafka_source_of
 from tidegauge.checker.spec.proof import proof_request
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside
 from tidegauge.checker.spec.query import queries_of
 from tidegauge.checker.spec.shipped import EXAMPLES, reading_order, shipped_name, shipped_specs
-from tidegauge.checker.spec.spec import Spec
+from tidegauge.checker.spec.spec import _OLDER_RULES, Spec
 from tidegauge.checker.spec.sweep import SWEEP, swept_bounds
 from tidegauge.checker.spec.table import Table, blaming, shown
 from tidegauge.checker.spec.toml_file import (
@@ -99,13 +100,15 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
 
 
 def _with_method(top: Table, spec: Spec) -> Spec:
-    """Only the complete search counts states. So `auto` inherits no counts, and may state none."""
+    """Only the complete search counts states. So `auto` inherits no counts, and stated ones inherit no `auto`."""
     method = top.text("method", SEARCH)
     if method not in METHODS:
         raise top.error(f"there is no method {shown(method)}", "method", instead=f'Write "{SEARCH}" or "{AUTO}"')
     if method == SEARCH:
         return spec
     if any(spec._is_own(*key) for key in spec.document.lines if key[:2] in ((EXPECT, COUNTS), ("gate", COUNTS))):
+        if not spec._is_own("method"):
+            return spec
         what = f"the method {AUTO} does not count states, but the spec expects counts"
         raise top.error(what, "method", instead=f'Remove the counts, or write method = "{SEARCH}"')
     return replace(spec, method=method, counts=None, exact_counts=False)
@@ -156,7 +159,8 @@ def _expected_beyond_base(top: Table, vocabulary: Vocabulary) -> list[str]:
 def _protocol_source(top: Table) -> ProtocolSource:
     source: ProtocolSource = user_source(top) if PROTOCOL in top.values else kafka_source(top)
     bounds = top.table("bounds")
-    return _begun(source if bounds is None else source.with_bounds_table(bounds), top)
+    begun = _begun(source if bounds is None else source.with_bounds_table(bounds), top)
+    return fitted(begun, stated=top.values.get(FEATURES, ()))
 
 
 def _begun(source: ProtocolSource, top: Table) -> ProtocolSource:
@@ -232,15 +236,21 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     if spec is not None:
         notes = spec.notes if spec.all_bounds() == blank.all_bounds() else spec._general_notes
         notes = notes if spec.all_features() == blank.all_features() else ""  # they describe its own rules
-        blank = replace(blank, title=spec.title, source=spec.source, notes=notes)
+        is_older = spec._before_messages().protocol_source != spec.protocol_source and not _names_messages(document)
+        blank = replace(blank, title=spec.title, source=spec.source, notes=_OLDER_RULES if is_older else notes)
     vocabulary, own = blank.vocabulary(), (NO_DEADLOCK,) if document.get("invariant") == NO_DEADLOCK else ()
     return blank.changed(invariants=(*vocabulary.invariants, *own, *vocabulary.progress))
+
+
+def _names_messages(document: Mapping[str, Any]) -> bool:
+    """A trace lists every feature that its release has."""
+    return "isr_messages" in document.get(FEATURES, ())
 
 
 def _want_same_variant(document: Mapping[str, Any], spec: Spec) -> None:
     """A spec may have been renamed or changed since the trace was stored, but one of another variant does not apply."""
     variant, known = document.get(VARIANT), spec.model_document().get(VARIANT)
-    if None not in (variant, known) and variant != known:
+    if variant is not None and known is not None and variant not in (known, merged_name(known)):
         what = f"the trace uses the variant {variant}, but the spec uses {known}"
         raise TraceError(what, instead="Pass the spec that produced the trace")
 

@@ -97,6 +97,7 @@ _MESSAGES: Final = {
     "isr_messages": "separate",
     "known_metadata": "drops-request",
     "isr_refusal": "same-partition-epoch",
+    "fetch_requests": "may-be-late",
 }
 
 NAMED_VARIANTS: Final[dict[str, Variant]] = {

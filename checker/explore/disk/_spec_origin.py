@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 from dataclasses import asdict
+from pathlib import Path
 from typing import Any
 
 from tidegauge.checker.cache import key_of, version_of
@@ -26,6 +28,16 @@ def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[
         # Hashed again, because an identity that contains the hash itself is taken for that of an unreduced search.
         "unreduced": key_of(watched.content_hash),
     }
+
+
+def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
+    """The spec with the rules that its search began with. A checkpoint without an origin is older than the messages."""
+    if checkpoint is not None:
+        with suppress(OSError, ValueError, TypeError, RecursionError):  # resuming reports the damage
+            files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
+            if any("origin" not in json.loads(file.read_bytes()) for file in files if file.is_file()):
+                return spec._before_messages()
+    return spec
 
 
 def _subject_of(spec: Spec | None, protocol: Protocol) -> Subject:

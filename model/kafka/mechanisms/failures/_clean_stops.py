@@ -52,3 +52,4 @@ FEATURES: Final = (
 def install(model: Model) -> None:
     if model.features.clean_stops == "any":
         model.add(begin_shutdown_of_last_leader, stop_unannounced)
+        model.optional |= {"begin_shutdown_of_last_leader", "stop_unannounced"}

@@ -230,6 +230,7 @@ def install(model: Model) -> None:
             further = (delay_further_fetch, further_fetch_arrives)
             model.add(*further, *_late_in_old_epochs(*further))
         model.add(*_structural(late_fetches_are_past), old_late_fetches)
+        model.optional |= {"delay_fetch", "late_fetch_arrives"}
         if model.features.flush == "before-it-counts":
             model.provide(_recovers=model.features.page_cache == "survives")
             for delay in (delay_fetch, delay_further_fetch)[: 1 + has_further]:

@@ -145,16 +145,18 @@ def leader_learns_isr(state: State, leader: Replica, *, positions: Positions) ->
     """The response to an accepted request arrives before its record, and the leader adopts the ISR."""
     own = state.replicas[leader]
     require(own.isr_response == "accepted")
-    _adopt(state, leader, own.proposal.isr, positions)
-    if declares(own, "known_record"):
-        own.known_record = True
+    with as_step_of("leader_replays_partition", state, leader):
+        _adopt(state, leader, own.proposal.isr, positions)
+        if declares(own, "known_record"):
+            own.known_record = True
 
 
 @action(describe=text.tell_isr_refusal, draws=text.draw_isr_refusal, fair="weak")
 def leader_gives_up_request(state: State, leader: Replica) -> None:
     """After INELIGIBLE_REPLICA the leader returns to its committed ISR."""
     require(state.replicas[leader].isr_response == "ineligible")
-    _drop_request(state.replicas[leader])
+    with as_step_of("leader_replays_partition", state, leader):
+        _drop_request(state.replicas[leader])
 
 
 @action(describe=text.tell_replay_record, draws=text.draw_replay_record, fair="weak")
@@ -171,9 +173,10 @@ def leader_replays_known_change(state: State, leader: Replica) -> None:
     overwrites a request that is pending by then and remains valid."""
     own = state.replicas[leader]
     require(own.known_record)
-    _leave_copy(state, own)
-    _drop_request(own)
-    own.known_record = False
+    with as_step_of("leader_replays_partition", state, leader):
+        _leave_copy(state, own)
+        _drop_request(own)
+        own.known_record = False
 
 
 def _adopt(state: State, leader: Replica, isr: SetValue, positions: Positions) -> None:
@@ -234,6 +237,13 @@ FEATURES: Final = (
     Feature("isr_refusal", tuple(REFUSALS), "whether INELIGIBLE_REPLICA invalidates copies of the request", SEPARATE),
 )
 
+#: Specs that extend a preset may be older than these actions. The last two only serve other rules than the presets'.
+_OPTIONAL: Final = {
+    *("propose_shrink_of_several", "retry_alter_partition", "controller_refuses_isr", "controller_accepts_late_copy"),
+    *("change_partition_otherwise", "leader_learns_isr", "leader_gives_up_request", "leader_replays_known_change"),
+    *("fetch_out_of_range", "register_uncleanly_and_elect"),
+}
+
 
 def _declare(model: Model) -> None:
     replicas, bounds = Set(model.replica), model.bounds
@@ -283,4 +293,5 @@ def install(model: Model) -> None:
         model.add(leader_replays_known_change)
     model.add(propose_shrink_of_several, retry_alter_partition)
     model.add(controller_refuses_isr, controller_accepts_late_copy, change_partition_otherwise)
+    model.optional |= _OPTIONAL
     proofs.install(model)

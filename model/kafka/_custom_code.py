@@ -1,0 +1,52 @@
+"""Custom code that was written for merged steps, and that Kafka's separate messages would bypass."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Final
+
+from tidegauge.model.kafka._extension.assembly import Model, name_of
+from tidegauge.model.kafka._extension.handlers import OF_ACTIONS
+from tidegauge.model.language import Protocol
+from tidegauge.model.language.marks import ActionFunction
+from tidegauge.model.language.source_location import definition
+
+_FETCHES: Final = ("fetch_record_if_matching", "fetch_nothing_if_matching", "fetch_unanswered", "send_fetch")
+_ISR_CHANGES: Final = ("propose_shrink", "propose_expansion", "controller_alters_isr", "leader_replays_partition")
+_ISR_VARIABLES: Final = (("quorum", "isr"), ("replicas", "isr"), ("replicas", "proposal"))
+
+
+def misses_late_fetches(model: Model) -> bool:
+    """A late fetch runs no handler of an ordinary one, which could read the follower as it is by then."""
+    if model.features.fetch_requests == "arrive" or _extends(model, ["late_fetch_arrives"]):
+        return False
+    return any(map(_is_custom, model.hooks["fetch"])) or _extends(model, _FETCHES)
+
+
+def misses_isr_messages(model: Model, staged: Protocol) -> bool:
+    """Code that changes an ISR or a request itself leaves no record or response, and a late copy has no request that
+    the controller's custom checks could read."""
+    if model.features.isr_messages == "merged" or _extends(model, ["controller_accepts_late_copy"]):
+        return False
+    actions = (part for part in model.parts if isinstance(part, ActionFunction))
+    shipped = {name_of(part) for part in actions if not _is_custom(part.function)}
+    updates = (update for step in staged.steps for update in step.updates if update.place and not update.place.is_ours)
+    return (
+        not shipped.issuperset(_ISR_CHANGES if model.features.isr_shrink != "leader-epoch" else _ISR_CHANGES[:2])
+        or _extends(model, ["controller_alters_isr", "controller_expands_isr"])
+        or any(_is_custom(model.rule(f"membership.{name}")) for name in ("stands", "hears"))
+        or any(staged.cells[update.cell].path.names[:2] in _ISR_VARIABLES for update in updates)
+    )
+
+
+def _extends(model: Model, actions: Collection[str]) -> bool:
+    """Whether custom code handles or replaces one of the actions."""
+    named = (part for part in model.parts if isinstance(part, ActionFunction) and name_of(part) in actions)
+    is_handled = any(action in actions for _, action, _ in model.rules[OF_ACTIONS])
+    return is_handled or any(_is_custom(part.function) for part in named)
+
+
+def _is_custom(function: object) -> bool:
+    """By its file: a custom wrapper may have copied the name and module of a shipped function."""
+    place = definition(function)
+    return place is not None and not place.is_ours
