@@ -236,15 +236,16 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     if spec is not None:
         notes = spec.notes if spec.all_bounds() == blank.all_bounds() else spec._general_notes
         notes = notes if spec.all_features() == blank.all_features() else ""  # they describe its own rules
-        is_older = spec._before_messages().protocol_source != spec.protocol_source and not _names_messages(document)
-        blank = replace(blank, title=spec.title, source=spec.source, notes=_OLDER_RULES if is_older else notes)
+        notes = _OLDER_RULES if _is_older(blank, spec, document) else notes
+        blank = replace(blank, title=spec.title, source=spec.source, notes=notes)
     vocabulary, own = blank.vocabulary(), (NO_DEADLOCK,) if document.get("invariant") == NO_DEADLOCK else ()
     return blank.changed(invariants=(*vocabulary.invariants, *own, *vocabulary.progress))
 
 
-def _names_messages(document: Mapping[str, Any]) -> bool:
-    """A trace lists every feature that its release has."""
-    return "isr_messages" in document.get(FEATURES, ())
+def _is_older(traced: Spec, spec: Spec, document: Mapping[str, Any]) -> bool:
+    """Whether the spec has gained features since the trace was stored. A newer trace without them would name them."""
+    has_gained = spec._before_messages() is not spec and traced._before_messages() is traced
+    return has_gained and "isr_messages" not in document.get(FEATURES, ())
 
 
 def _want_same_variant(document: Mapping[str, Any], spec: Spec) -> None:

@@ -1,0 +1,162 @@
+"""What was written or stored while the presets still merged Kafka's messages."""
+
+import json
+import tarfile
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+from source_tree import ROOT
+
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check, options_for
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._messages import merged_steps
+from tidegauge.checker.spec.spec import _OLDER_RULES
+from tidegauge.checker.trace.trace_file import load
+from tidegauge.model.errors import TidegaugeError
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+PRESET, LOSS = "releases/kafka-4.3", "NoAcknowledgedLoss"
+SMALL = "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\nepochs = 2\ncrashes = 0\nlosses = 0\n"
+HEAD = "from tidegauge.model.language import *\n\n"
+SEPARATE, LATE = ("isr_messages", "separate"), ("fetch_requests", "may-be-late")
+
+
+def extending(text="", base=PRESET, mechanism=None):
+    if mechanism:
+        Path("mine.py").write_text(HEAD + mechanism)
+    files = 'mechanisms = ["mine.py"]\n' if mechanism else ""
+    Path("mine.toml").write_text(f'title = "Mine"\nextends = "{base}"\n{files}{text}\n{SMALL}')
+    return load_spec("mine.toml")
+
+
+def messages_of(spec):
+    return {SEPARATE, LATE} & set(spec.all_features().items())
+
+
+def noting(call, parameters):
+    return (
+        f"def note(state, {parameters}):\n    state.seen = True\n\n"
+        f"def install(model):\n    model.variables(seen=Bool())\n    model.{call}, note)\n"
+    )
+
+
+EVICTS = """
+@action
+def evict(state, replica: Replica):
+    require(state.quorum.leader != replica, state.quorum.isr.has(replica))
+    state.quorum.isr = state.quorum.isr.without(replica)
+
+def install(model):
+    model.add(evict)
+"""
+UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: lambda *all: rule(*all))\n'
+
+
+@pytest.mark.parametrize(
+    ("mechanism", "kept"),
+    [
+        pytest.param(noting('on("commit"', "leader, offset"), {SEPARATE, LATE}, id="unrelated"),
+        pytest.param(noting('after("delay_fetch"', "follower"), {SEPARATE, LATE}, id="written for them"),
+        pytest.param(noting('on("fetch"', "follower, leader"), {SEPARATE}, id="fetch hook"),
+        pytest.param(UNFENCED, {SEPARATE}, id="fetch rule"),
+        pytest.param(noting('before("controller_alters_isr"', "leader"), {LATE}, id="controller"),
+        pytest.param(EVICTS, {LATE}, id="assigns the ISR"),
+        pytest.param("def install(model):\n    model.variables(unread=Bool())\n", {LATE}, id="same name"),
+    ],
+)
+def test_a_mechanism_keeps_the_messages_that_do_not_bypass_it(mechanism, kept):
+    spec = extending(mechanism=mechanism)
+    assert messages_of(spec) == kept
+    assert len(list(merged_steps(spec.protocol_source))) == 2 - len(kept)
+
+
+def test_messages_that_a_spec_states_stay():
+    assert SEPARATE in messages_of(extending('[features]\nisr_messages = "separate"', mechanism=EVICTS))
+    with pytest.raises(TidegaugeError, match="fetch_fencing"):
+        extending('[features]\nfetch_requests = "may-be-late"', mechanism=UNFENCED).protocol()
+
+
+def test_a_handler_runs_however_the_leader_learns_its_isr():
+    protocol = extending(mechanism=noting('after("leader_replays_partition"', "leader")).protocol()
+    seen = next(number for number, cell in enumerate(protocol.cells) if cell.path.names == ("seen",))
+    noted = {step.action for step in protocol.steps if any(each.cell == seen for each in step.updates)}
+    assert noted == {each.name for each in protocol.actions if each.name.startswith("leader_")}
+
+
+@pytest.mark.parametrize(
+    ("features", "kept"),
+    [
+        ({"request_check": "leader-epoch"}, {LATE}),
+        ({"truncates": "by-asking", "fetch_answers": "arrive"}, {SEPARATE}),
+        ({"fetch_fencing": "none"}, {SEPARATE}),
+        ({"positions": "reset"}, {SEPARATE, LATE}),
+    ],
+)
+def test_a_feature_switches_off_the_messages_that_it_rules_out(features, kept):
+    written = extending("[features]\n" + "".join(f'{name} = "{rule}"\n' for name, rule in features.items()))
+    assert messages_of(written) == messages_of(load_spec(PRESET).changed(features=features)) == kept
+
+
+def test_a_spec_may_rule_out_a_feature_that_its_base_has_gained():
+    text = 'invariants = ["NoAcknowledgedLoss"]\n[features]\nshutdown = "none"\n'
+    assert extending(text, "kraft/controlled-shutdown").all_features()["clean_stops"] == "with-handover"
+    with pytest.raises(TidegaugeError, match="clean_stops"):
+        extending(text + 'clean_stops = "any"', "kraft/controlled-shutdown")
+
+
+def test_a_spec_with_its_own_variant_inherits_no_messages():
+    assert messages_of(extending('variant = "kraft/kafka-4"')) == set()
+
+
+def test_what_needs_the_complete_search_gets_it():
+    assert extending("[expect.counts]\ndistinct = 5").method == "search"
+    asked = [Options(coverage=True), Options(checkpoint=Path("kept")), Options(symmetry="audit"), Options()]
+    assert [options_for(load_spec(PRESET), each).method for each in asked] == ["search"] * 3 + ["auto"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("method", ["", 'method = "search"'])
+def test_the_new_actions_do_not_fail_a_list_of_actions_that_are_never_enabled(method):
+    idle = list(check(extending('variant = "kraft/kafka-4"\nmethod = "search"')).never_enabled)
+    extending(f'{method}\ninvariants = {[LOSS]}\nnever_enabled = {idle}\n[expect]\n{LOSS} = "holds"\n')
+    assert idle
+    assert tidegauge("gate", "mine.toml").code == 0
+
+
+@pytest.mark.slow
+def test_a_stored_trace_opens_on_its_rules_and_says_so():
+    name = f"releases-kafka-4.3-{LOSS}.json"
+    with tarfile.open(ROOT / "tests/data/releases/4490167/files.tar.xz") as archive:
+        Path(name).write_bytes(archive.extractfile(f"counterexamples/{name}").read())
+    older, today = load(Path(name)).spec, load(ROOT / "counterexamples" / name).spec
+    assert (messages_of(older), older.notes) == (set(), _OLDER_RULES)
+    assert (messages_of(today), today.notes) == ({SEPARATE, LATE}, load_spec(PRESET).notes)
+    assert tidegauge("replay", name, "--spec", PRESET).code == 0
+
+
+@pytest.mark.slow
+def test_a_checkpoint_resumes_on_its_rules_and_says_so():
+    bounds = ["--replicas=2", "--log-size=1", "--records=1", "--epochs=2", "--crashes=0", "--losses=0", "--workers=1"]
+    older = ["--set", "isr_messages=merged", "--set", "fetch_requests=arrive", "--checkpoint", "kept"]
+    tidegauge("check", PRESET, *bounds, *older, "--max-states=100")
+    assert tidegauge("check", PRESET, *bounds, "--resume", "kept").code == 2
+    identity = json.loads(Path("kept/identity").read_bytes())
+    Path("kept/identity").write_text(json.dumps({k: v for k, v in identity.items() if k not in ("origin", "checksum")}))
+    ended = tidegauge("check", PRESET, *bounds, "--resume", "kept", "--json", "out.json")
+    result = json.loads(Path("out.json").read_bytes())
+    schema("result").validate(result)
+    assert (result["variant"], len(result["merged_steps"])) == ("kraft/kafka-4", 2)
+    assert result["explored"]["complete"]
+    assert _OLDER_RULES in " ".join(ended.out.split())
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_search_finds_the_forgotten_expansion_in_the_preset():
+    bounds = {"log_size": 1, "records": 1, "epochs": 2, "crashes": 0, "losses": 0}
+    spec = load_spec(PRESET).changed(bounds, invariants=[LOSS])
+    (found,) = check(spec, Options(method="search", fail_fast=True)).invariants
+    assert (found.steps, "leader_replays_known_change" in {each.action for each in found.trace.steps}) == (13, True)
