@@ -81,6 +81,7 @@ final class Broker {
         var logs = new LogManagerBuilder().setLogDirs(List.of(directory)).setConfigRepository(resource -> new Properties())
             .setInitialDefaultConfig(CONFIG_BY_MIN_ISR.get(0)).setCleanerConfig(new CleanerConfig(false)).setScheduler(new FileDeleter())
             .setBrokerTopicStats(Follower.STATS).setLogDirFailureChannel(new LogDirFailureChannel(1)).setTime(cluster.clock).build();
+        Disk.skipRecoveryPoints(logs);
         AlterPartitionListener metrics = Common.proxy(AlterPartitionListener.class, (self, method, given) -> null);
         channel = new Channel(this, cluster);
         link = new Link(this, cluster);

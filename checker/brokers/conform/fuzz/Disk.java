@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.controller.Quorum;
@@ -16,6 +18,7 @@ import org.apache.kafka.storage.internals.epoch.LeaderEpochFileCache;
 import org.apache.kafka.storage.internals.log.EpochEntry;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
+import scala.collection.immutable.Map$;
 import tidegauge.Follower;
 
 /** What outlives a broker's process. The log stays open: deleting it and losing its tail are truncations. */
@@ -58,6 +61,17 @@ final class Disk {
             file.setAccessible(true);
             file.set(log.leaderEpochCache(), unwritten);
         } catch (ReflectiveOperationException changedByPatch) {
+            // Only slower.
+        }
+    }
+
+    /** Nor does anything read the recovery points, which LogManager would write after each truncation. */
+    static void skipRecoveryPoints(Object logManager) {
+        try {
+            Field files = logManager.getClass().getDeclaredField("recoveryPointCheckpoints");
+            files.setAccessible(true);
+            files.set(logManager, files.get(logManager) instanceof Map ? new ConcurrentHashMap<>() : Map$.MODULE$.empty());
+        } catch (ReflectiveOperationException | IllegalArgumentException changedByPatch) {
             // Only slower.
         }
     }
