@@ -34,6 +34,10 @@ COMMITTED_WHEN_DEPOSED = """fence A, heartbeat A, metadata A, metadata B, metada
     fetch-request A, fetch-request C, fetch-response C, fetch-request C, late-alter B, fence B, metadata A, metadata C,
     fetch-request C, write A, fetch-response C, clock, fetch-request C, fetch-response C, fetch-request C, fence A,
     metadata A, write B"""
+#: The last reassignment completes with D alone in the ISR, and D loses power.
+REASSIGNED_BELOW_MIN_ISR = """fence C, reassign B 0, reassign B 2, preferred-election, metadata B, write B, metadata A,
+    metadata D, fetch-request A, fetch-response A, fetch-request A, fetch-request D, fetch-response D, fetch-request D,
+    alter-request B, fence A, reassign A 0, power-loss D, fence D, restart D, heartbeat D, metadata D"""
 FIXED_BY = {**{fix: fix for fix in FIXES}, "cancelled-reassignment": "replaced-replica"}
 
 
@@ -127,6 +131,18 @@ class TestAsReleased:
         assert (controller["min_isr"], controller["elr"], controller["last_known_elr"]) == (2, [], [])
         assert run.recovery == "leaderless"
 
+    def test_setting_min_isr_lets_one_power_loss_lose_a_record(self, kafka):
+        committed = "fence C, metadata A, write A, fetch-request B, fetch-response B, fetch-request B, fence B"
+        loses_power = "power-loss A, fence A, restart A, heartbeat A, metadata A"
+        assert scripted(kafka, f"{committed}, {loses_power}").recovery == "caught-up"
+        assert scripted(kafka, f"{committed}, set-min-isr A 1, {loses_power}").violation.cause == "last-known-leader"
+
+    def test_a_directory_reported_after_unfencing_waits_for_the_next_election(self, kafka):
+        text = """fence C, fence B, crash B, restart B, heartbeat B, heartbeat C, fail-directory A, crash A, fence A,
+            restart A, heartbeat A, assign-directory A"""
+        assert scripted(kafka, text).recovery == "leaderless"
+        assert scripted(kafka, f"{text}, preferred-election").recovery == "caught-up"
+
     def test_a_run_is_reported_step_by_step(self, kafka, snapshot):
         assert text_of(run_lines(DEFAULT, _runs.replay(kafka, RUNS["overtaken-request"]), 80)) == snapshot
 
@@ -177,18 +193,23 @@ def test_a_planted_bug_is_reported_as_new_and_replays(tmp_path):
 
 
 def test_a_new_bug_that_resembles_a_known_one_does_not_get_its_name(tmp_path):
-    """A controller that keeps the ELR when min ISR changes, and elects the last known leader despite an ELR."""
+    """A controller that keeps the ELR when min ISR changes, takes every shutdown for unclean, and elects the last known
+    leader despite an ELR."""
     module, package = "kafka-metadata", "org.apache.kafka.controller"
     clearing = "record.name().equals(MIN_IN_SYNC_REPLICAS_CONFIG)) {\n                    if (Type.forId"
     mutant(tmp_path, module, f"{package}.ConfigurationControlManager", clearing, f"false && {clearing}")
+    is_clean = "storedBrokerEpoch == request.previousBrokerEpoch()"
+    mutant(tmp_path, module, f"{package}.ClusterControlManager", is_clean, "false")
     classes = mutant(
         tmp_path, module, f"{package}.PartitionChangeBuilder", "!targetElr.isEmpty() || !targetIsr", "!targetIsr"
     )
     committed = "fence C, metadata A, write A, fetch-request B, fetch-response B, fetch-request B, fence B"
     returns = "assign-directory A, heartbeat A, metadata A"
+    loses_power = "power-loss A, fence A, restart A, heartbeat A, metadata A"
     runs = {
         "raised-min-isr": "fence C, fence B, set-min-isr A 0, metadata A, write A, heartbeat B, fence A, metadata B",
-        "last-known-leader": f"{committed}, power-loss A, fence A, restart A, heartbeat A, metadata A",
+        "last-known-leader": f"{committed}, {loses_power}",
+        "last-known-leader with an empty ELR": f"{committed}, begin-shutdown B, stop B, restart B, {loses_power}",
         "dropped-directory": f"{committed}, fail-directory A, crash A, fence A, restart A 1, {returns}",
     }
     with _fuzz.cluster(DEFAULT, classes) as ask:
@@ -216,6 +237,7 @@ def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
     with _fuzz.cluster(DEFAULT, fixed_classes(tmp_path)) as ask:
         assert causes(ask) == {name: "caught-up" if name in FIXED_BY else name for name in RUNS}
         assert _runs.replay(ask, events_of(COMMITTED_WHEN_DEPOSED)).recovery == "caught-up"
+        assert scripted(ask, REASSIGNED_BELOW_MIN_ISR).violation.cause == "last-known-leader"
         search = _fuzz.Search(DEFAULT, SEED, ("network",))
         _fuzz.fuzz(ask, search, WALKS)
     assert (search.findings, search.recoveries) == ({}, {"caught-up": WALKS})

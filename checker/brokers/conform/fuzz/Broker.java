@@ -67,6 +67,7 @@ final class Broker {
     private KRaftMetadataCache cache;
     Status status;
     long epoch;
+    boolean startedClean;
     /** How many entries of the metadata log it has applied. */
     int read;
     /** How many of them its log's configuration reflects: fewer while it applies a batch. */
@@ -107,6 +108,7 @@ final class Broker {
     void start() {
         status = Status.UP;
         epoch = cluster.quorum.epoch(id);
+        startedClean = disk.isMarkedClean;
         disk.isMarkedClean = false;
         cache = new KRaftMetadataCache(id, () -> KRaftVersion.KRAFT_VERSION_1);
         newPartition = process.get();

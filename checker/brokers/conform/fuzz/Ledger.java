@@ -63,6 +63,8 @@ final class Ledger {
     private final Map<Integer, Channel.Proposal> acceptedByEpoch = new HashMap<>();
     /** By leader epoch. */
     private final TreeMap<Integer, Term> terms = new TreeMap<>();
+    /** A bit for each broker that has left the ISR and the ELR although it should have remained a candidate. */
+    private int overlooked;
 
     Ledger(Cluster cluster) {
         this.cluster = cluster;
@@ -155,6 +157,13 @@ final class Ledger {
                 candidacies[id] = new Candidacy();
             }
         }
+        for (int id = 0; id < candidacies.length; id++) {
+            if (isCandidate(partition, id) || mayLeave(id, event)) {
+                overlooked &= ~(1 << id);
+            } else if (isCandidate(before, id)) {
+                overlooked |= 1 << id;
+            }
+        }
         while (leaders.size() <= partition.leaderEpoch) {
             leaders.add(partition.leader);
         }
@@ -172,14 +181,24 @@ final class Ledger {
         return Replicas.contains(state.isr, id) || Replicas.contains(state.elr, id);
     }
 
-    /** Whether this is the election that KIP-966 allows: of the previous leader, once no other candidate is left. */
+    /** The reasons for which a broker may cease to be a candidate. */
+    private boolean mayLeave(int id, Event event) {
+        return partition.isr.length >= cluster.quorum.minIsr() || event.kind() == Kind.SET_MIN_ISR
+            || !Replicas.contains(partition.replicas, id) || isUncleanRestart(event, id);
+    }
+
+    private boolean isUncleanRestart(Event event, int id) {
+        return event.kind() == Kind.RESTART && event.broker() == id && !cluster.brokers[id].startedClean;
+    }
+
+    /** Whether this is the election that KIP-966 allows: of the previous leader, once all other candidates had to leave. */
     private boolean isLastKnownLeaderElected(PartitionRegistration before, Event event) {
-        if (before.hasLeader() || partition.leaderRecoveryState != LeaderRecoveryState.RECOVERING) {
+        if (before.hasLeader() || partition.leaderRecoveryState != LeaderRecoveryState.RECOVERING || overlooked != 0) {
             return false;
         }
         int previous = leaders.stream().filter(id -> id != Common.NOBODY).reduce((first, second) -> second).orElseThrow();
         return partition.leader == previous && Arrays.stream(partition.replicas)
-            .noneMatch(id -> isCandidate(before, id) && !(event.kind() == Kind.RESTART && event.broker() == id));
+            .noneMatch(id -> isCandidate(before, id) && !isUncleanRestart(event, id));
     }
 
     /** Why the broker could become leader without the record. */
