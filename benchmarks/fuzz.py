@@ -39,7 +39,7 @@ class Search:
 
     def __init__(self, ask: Ask, seed: int, groups: Sequence[str], expected: set[str]) -> None:
         ask([{"do": "start", "seed": seed, "groups": groups}])
-        self.ask, self.seed, self.expected = ask, seed, {*expected, "caught-up", "elr-cleared"}
+        self.ask, self.seed, self.expected = ask, seed, {*expected, "caught-up", "elr-cleared", "late-directory"}
         self.jvm = next(each for each in psutil.Process().children(recursive=True) if each.name() == "java")
         self.started = sum(self.jvm.cpu_times()[:2])
         self.events = self.peak = 0
@@ -59,7 +59,7 @@ class Search:
                 print(f"seed {self.seed}: {self.events:,} events in {self.seconds():.0f} s", file=sys.stderr)
 
     def note(self, walk: Mapping[str, Any]) -> None:
-        name = ending(walk)
+        name = ending(self.ask, walk)
         self.events += walk["length"]
         self.endings[name] += 1
         if self.endings[name] == 1 and walk["violation"]:
@@ -79,7 +79,7 @@ class Search:
         print(f"seed {self.seed}: {self.endings.total():,} walks: {endings}", flush=True)
 
 
-def ending(walk: Mapping[str, Any]) -> str:
+def ending(ask: Ask, walk: Mapping[str, Any]) -> str:
     """The cause of a violation, the known reason why there is no leader, or else the outcome of the recovery."""
     if walk["violation"]:
         return str(walk["violation"]["cause"])
@@ -89,7 +89,19 @@ def ending(walk: Mapping[str, Any]) -> str:
             return "elr-cleared"
         if state["elr"] and set(state["elr"]).isdisjoint(state["replicas"]):
             return "elr-unassigned"
+        if has_late_directory(ask, [_runs.Event(**each) for each in walk["events"]]):
+            return "late-directory"
     return str(walk["recovery"])
+
+
+def has_late_directory(ask: Ask, events: Sequence[_runs.Event]) -> bool:
+    """Whether a preferred election ends the outage, with a broker that reported its directory once it was unfenced."""
+    run = _runs.replay(ask, [*events, _runs.Event("preferred-election")])
+    if run.recovery != "caught-up":
+        return False
+    leader = run.steps[-1].state["controller"]["leader"]
+    own = [each.event for each in events if each.broker == leader and each.event in ("heartbeat", "assign-directory")]
+    return own[-1:] == ["assign-directory"]
 
 
 def speed() -> None:
