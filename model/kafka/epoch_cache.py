@@ -15,6 +15,7 @@ from typing import Any, Final
 from tidegauge.model.kafka.core.rules import EpochCache, nothing
 from tidegauge.model.kafka.core.state import ReplicaState
 from tidegauge.model.language import MapValue, Number, Truth, all_of, any_of, first, maximum, none, where
+from tidegauge.model.language._sizeless import key_count
 from tidegauge.model.language.scalars import as_truth
 
 UNDEFINED: Final = -1
@@ -47,12 +48,12 @@ def is_empty(cache: MapValue) -> Truth:
 
 def latest(cache: MapValue) -> Number:
     """The largest epoch with an entry, or UNDEFINED."""
-    return floor(cache, len(list(cache)))
+    return floor(cache, key_count(cache))
 
 
 def floor(cache: MapValue, epoch: Number | int) -> Number:
     """The largest epoch with an entry that is not above `epoch`, or UNDEFINED."""
-    return maximum(UNDEFINED, *(where(cache[known].is_some & (known <= epoch), known, UNDEFINED) for known in cache))
+    return maximum(UNDEFINED, (where(cache[known].is_some & (known <= epoch), known, UNDEFINED) for known in cache))
 
 
 def next_start(cache: MapValue, epoch: Number | int) -> Any:

@@ -17,7 +17,7 @@ from typing import Any, NoReturn
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._arguments import is_argument
-from tidegauge.model.language.draft import draft_of
+from tidegauge.model.language.draft import _or_symbolic, draft_of
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.marks import ActionFunction
@@ -56,6 +56,7 @@ def moves(step: Step, cells: tuple[Cell, ...]) -> Expr:
     return ex.conjunction((step.enabled, step.fair_where, ex.disjunction(changes)))
 
 
+@_or_symbolic
 def enabled(action: ActionFunction | str, /, *unnamed: object, **parameters: Any) -> Truth:
     """Whether an action, which may be given by its name, can be taken: with these parameters, and any others."""
     asked = _asked("enabled()")
@@ -86,6 +87,7 @@ def _enabled_with(step: Step, declared: tuple[Parameter, ...], given: Mapping[st
     return ex.conjunction((*same, step.enabled))
 
 
+@_or_symbolic
 def quiet() -> Truth:
     """Whether nothing that the system does by itself would change anything: no action marked as fair."""
     asked = _asked("quiet()")

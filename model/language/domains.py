@@ -13,6 +13,7 @@ cell for each leaf.
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -35,10 +36,11 @@ class Scalar:
     low: int
     high: int
     _member: ClassVar[Callable[..., Any]]
+    _members: ClassVar[Callable[..., Iterator[Any]]]
 
     def __iter__(self) -> Iterator[Any]:
         """Its members, as symbolic constants: `all_of(state.up[node] for node in Node)`."""
-        return map(self._member, self.codes())
+        return self._members(sys._getframe(1))
 
     def __getitem__(self, value: Json) -> Any:
         """One member: `Role["leader"]`."""

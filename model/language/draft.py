@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+import functools
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import Any
+from types import FrameType
+from typing import Any, TypeVar, cast
 
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
@@ -46,6 +48,8 @@ class Draft(Source):
     `reads` are those that may look where there is nothing. They give the lowest value or, if the draft `shows_gaps`, a
     gap (see `gaps`). `staged` is what conditions may ask about (see `asking`).
     """
+
+    is_symbolic = False
 
     def __init__(self, cells: list[Expr], shows_gaps: bool = False, staged: object = None) -> None:
         self.cells = cells
@@ -159,6 +163,34 @@ class Impossible(Exception):  # not an error: this choice of parameters has no s
 
 
 _drafts: list[Draft] = []  # the draft being staged, innermost last; empty outside `protocol(...)`
+
+
+_Function = TypeVar("_Function", bound=Callable[..., Any])
+
+
+def _symbolic_draft() -> Any:
+    """The draft being staged, if it is one of `_symbolic`."""
+    return _drafts[-1] if _drafts and _drafts[-1].is_symbolic else None
+
+
+def _or_symbolic(function: _Function) -> _Function:
+    """A symbolic draft has its own version of this function, under the same name."""
+
+    @functools.wraps(function)
+    def either(*arguments: Any, **keywords: Any) -> Any:
+        chosen = getattr(_drafts[-1], function.__name__) if _drafts and _drafts[-1].is_symbolic else function
+        return chosen(*arguments, **keywords)
+
+    return cast(_Function, either)
+
+
+def _members(domain: Scalar, frame: FrameType) -> Iterator[Any]:
+    draft = _symbolic_draft()
+    members: Iterator[Any] = draft.members(domain, frame) if draft else map(domain._member, domain.codes())
+    return members
+
+
+Scalar._members = _members
 
 
 def require(*conditions: Any) -> None:

@@ -4,6 +4,8 @@
 names and values of its loop variables, so that a violated invariant can say for which replica and offset it fails:
 
     all_of(agree(leader, follower, offset) for follower in state.replicas for offset in log.offsets)
+
+A generator among several arguments stands for its items, as if written with `*`.
 """
 
 from __future__ import annotations
@@ -21,7 +23,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language.composites import Composite, Value, _Either, _strays, lift_composite, load
 from tidegauge.model.language.containers import copy_of, view
 from tidegauge.model.language.domains import INT, Bool, Option, Range, Scalar, Set
-from tidegauge.model.language.draft import note_choice
+from tidegauge.model.language.draft import _or_symbolic, note_choice
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.runs import Claim
 from tidegauge.model.language.scalars import Choice, Number, Scalarlike, Truth, as_truth, lift, none, number, wrap
@@ -30,16 +32,19 @@ from tidegauge.model.language.source_location import here
 from tidegauge.model.language.sources import Computed
 
 
+@_or_symbolic
 def all_of(*conditions: Any) -> Truth:
     """Whether every condition holds (true of none). Of temporal formulas, it gives their conjunction."""
     return _junction(Shape.ALL, conditions)
 
 
+@_or_symbolic
 def any_of(*conditions: Any) -> Truth:
     """Whether some condition holds (false of none)."""
     return _junction(Shape.ANY, conditions)
 
 
+@_or_symbolic
 def implies(condition: Any, consequence: Any) -> Truth:
     """Whether `consequence` holds wherever `condition` does."""
     left, right = as_truth(condition), as_truth(consequence)
@@ -47,6 +52,7 @@ def implies(condition: Any, consequence: Any) -> Truth:
     return Truth(Formula(Shape.IMPLIES, expr, (left.formula, right.formula), place=here()), left.fixed and right.fixed)
 
 
+@_or_symbolic
 def count(*conditions: Any) -> Number:
     """How many of the conditions hold."""
     total = ex.constant(0)
@@ -55,6 +61,7 @@ def count(*conditions: Any) -> Number:
     return number(total)
 
 
+@_or_symbolic
 def where(condition: Any, then: Value, otherwise: Value) -> Value:
     """`then` in the states where the condition holds, `otherwise` in the others."""
     note_choice(as_truth(condition).expr, 0)
@@ -85,6 +92,7 @@ def _choose(test: ex.Expr, in_order: bool, value: ex.Expr, other: ex.Expr) -> ex
     return ex.choose(test, value, other) if in_order else ex.choose(test, other, value)
 
 
+@_or_symbolic
 def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
     """The value of the first case whose condition holds, else `otherwise`."""
     listed, none_before = list(cases), ex.TRUE
@@ -98,11 +106,13 @@ def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
     return result
 
 
+@_or_symbolic
 def minimum(*values: Any) -> Number:
     """The smallest of the integers given, or of one iterable of them."""
     return _extreme(ex.minimum_of, values)
 
 
+@_or_symbolic
 def maximum(*values: Any) -> Number:
     """The largest of the integers given, or of one iterable of them."""
     return _extreme(ex.maximum_of, values)
@@ -110,7 +120,7 @@ def maximum(*values: Any) -> Number:
 
 def _extreme(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, ...]) -> Number:
     only_one = len(values) == 1 and not isinstance(values[0], Scalarlike | int)
-    items = list(values[0]) if only_one else list(values)
+    items = list(values[0] if only_one else _spread(values))
     if not items:
         raise ModelError("minimum() and maximum() need at least one value", where=here(), instead="Give one value")
     result = lift(items[0], Range(0, 0))
@@ -146,7 +156,12 @@ def _items(conditions: tuple[Any, ...]) -> Iterator[tuple[Any, tuple[Binding, ..
     elif len(conditions) == 1 and not isinstance(conditions[0], Scalarlike | bool | Claim):
         yield from ((condition, ()) for condition in conditions[0])
     else:
-        yield from ((condition, ()) for condition in conditions)
+        yield from ((condition, ()) for condition in _spread(conditions))
+
+
+def _spread(values: tuple[Any, ...]) -> Iterator[Any]:
+    for value in values:
+        yield from value if isinstance(value, GeneratorType) else (value,)
 
 
 def _bindings(generator: GeneratorType[Any, Any, Any]) -> tuple[Binding, ...]:

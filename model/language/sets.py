@@ -11,7 +11,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._strays import Stray, stray, strays_of
 from tidegauge.model.language.composites import Composite, Value, _strays, lift_composite, load
 from tidegauge.model.language.domains import Bool, Scalar, Set, shown_outside
-from tidegauge.model.language.draft import Reliance, draft_of, read_nothing
+from tidegauge.model.language.draft import Reliance, _or_symbolic, draft_of, read_nothing
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.lacking import lacks
@@ -226,14 +226,17 @@ def _never_in(value: Expr, domain: Scalar) -> bool:
     return value.high < domain.low or domain.high < value.low
 
 
+@_or_symbolic
 def empty_set(element: Scalar) -> SetValue:
     return SetValue(Set(element), Computed((ex.FALSE,) * element.size), 0)
 
 
+@_or_symbolic
 def full_set(element: Scalar) -> SetValue:
     return SetValue(Set(element), Computed((ex.TRUE,) * element.size), 0)
 
 
+@_or_symbolic
 def subsets(element: Scalar) -> list[SetValue]:
     """Every subset of a domain, to quantify over."""
     if Set(element).element.size >= MOST_SUBSETS.bit_length():

@@ -12,9 +12,9 @@ from contextlib import contextmanager
 from typing import Any, Final
 
 from tidegauge.model.kafka._extension.handlers import _with_rules, announce
+from tidegauge.model.language._conditional import as_they_were, snapshot
 from tidegauge.model.language.draft import draft_of
 from tidegauge.model.language.marks import Function
-from tidegauge.model.language.shapes import leaves_of
 
 #: The rule that has the bundles of the action being staged, and the cells that it began with.
 _NOTIFIED: Final = "_notified"
@@ -39,7 +39,7 @@ def notifies(*bundles: str) -> Callable[[Function], Function]:
             draft = draft_of(function.__name__)
             outer: Any = draft.mechanisms.get(_NOTIFIED) or [{}]
             known = {**draft.mechanisms, **outer[0], **dict(zip(own, arguments, strict=False)), **rules}
-            with _with_rules(**{_NOTIFIED: ({name: known[name] for name in bundles}, list(draft.cells))}):
+            with _with_rules(**{_NOTIFIED: ({name: known[name] for name in bundles}, snapshot())}):
                 function(*arguments, **{name: rules[name] for name in rules if name in own or name not in bundles})
 
         return _requesting(function, step, *bundles)
@@ -80,18 +80,8 @@ def passed_on(hook: str, *arguments: Any, **details: Any) -> Iterator[None]:
         for name, earlier, *given in _calls(hook, *arguments, **details) if notified and arguments[1:] else ():
             (bundles, before), (bundle, _, part) = notified, name.partition(".")
             if bundle in bundles:
-                with _as_they_were(before, arguments[0], earlier.split()):
+                with as_they_were(before, arguments[0], earlier.split()):
                     (getattr(bundles[bundle], part) if part else bundles[bundle])(*given)
         for offset in details.get("_gaps", ()):
             announce(hook, *arguments[:2], offset)
         yield
-
-
-@contextmanager
-def _as_they_were(before: list[Any], state: Any, variables: list[str]) -> Iterator[None]:
-    cells, leaves = draft_of("a bundle").cells, leaves_of(state._domain)
-    changed = (at for at, now in enumerate(cells) if now is not before[at])
-    after = {at: cells[at] for at in changed if any(name in variables for name in leaves[at].path.names)}
-    cells[:] = [before[at] if at in after else each for at, each in enumerate(cells)]
-    yield
-    cells[:] = [after.get(at, each) for at, each in enumerate(cells)]

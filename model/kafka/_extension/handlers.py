@@ -12,8 +12,8 @@ from typing import Any, Final
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._extension.loader import is_custom
 from tidegauge.model.language._conditional import only_if, unless_it_needs_its_guard
+from tidegauge.model.language._sizeless import is_false
 from tidegauge.model.language.draft import draft_of
-from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.scalars import Truth, as_truth
 from tidegauge.model.language.signature import mechanisms_for
@@ -92,7 +92,7 @@ def announce(hook: str, *arguments: Any, when: Truth | bool = True) -> None:
     installed: Any = draft_of(hook).mechanisms.get("hooks", {})
     condition = as_truth(when)
     for handler in filter(is_custom, installed.get(hook, ())):
-        if condition.expr is not FALSE:
+        if not is_false(condition):
             with only_if(condition):
                 run_handler(handler, *arguments)
 

@@ -29,6 +29,7 @@ from tidegauge.model.language import (
     reset,
     where,
 )
+from tidegauge.model.language._sizeless import is_symbolic
 from tidegauge.model.language.domains import Field, Leaf, leaves
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction
 from tidegauge.model.language.reductions import Reduction, Refund
@@ -292,4 +293,5 @@ def install(model: Model) -> None:
         found = reductions(features, [part for part in model.parts if isinstance(part, ActionFunction)])
         model.parts[:0] = [each for each in found if isinstance(each, Reduction)]
 
-    model.deferred.append(add_first)
+    if not is_symbolic(model.bounds.epochs):  # reductions are for searches
+        model.deferred.append(add_first)

@@ -15,7 +15,7 @@ from typing import Any, Final
 
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka._extension.features import Features
-from tidegauge.model.kafka._extension.handlers import announce, as_step_of, run_handler
+from tidegauge.model.kafka._extension.handlers import OF_ACTIONS, announce, as_step_of, run_handler
 from tidegauge.model.kafka._extension.loader import is_custom
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.rules import Brokers, Positions
@@ -190,6 +190,7 @@ def _error(key: str, what: str, instead: str) -> UsageError:
 
 #: The rule that has the variables of the shipped mechanisms.
 _SHIPPED: Final = "_shipped_variables"
+_ADOPTING: Final = (("brokers", "adopted"), ("positions", "start_epoch"))
 
 
 # The events that led to an initial state. Custom handlers get them after the hook `start`, without their guards.
@@ -197,11 +198,20 @@ _SHIPPED: Final = "_shipped_variables"
 
 def _announce_epoch_zero(state: State, leader: Replica) -> None:
     """The leader was elected and adopted epoch 0, and then the others did."""
+    if not _is_observed(draft_of("epoch 0").mechanisms):
+        return
     with unguarded(state):
         announce("elect", state, leader)
         for replica in (leader, *(each for each in state.replicas if each != leader)):
             if state.replicas[replica].leader == leader:  # unless a `start` handler has changed that
                 run_handler(_adopt_epoch_zero, state, replica, leader)
+
+
+def _is_observed(rules: Any) -> bool:
+    """Whether a custom handler or rule would hear of epoch 0."""
+    handlers = [each for listed in rules.get("hooks", {}).values() for each in listed]
+    bundled = [getattr(rules[name], part) for name, part in _ADOPTING if rules.get(name) is not None]
+    return bool(rules.get(OF_ACTIONS)) or any(map(is_custom, handlers)) or not all(map(_is_shipped, bundled))
 
 
 def _adopt_epoch_zero(

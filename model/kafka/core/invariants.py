@@ -32,6 +32,7 @@ from tidegauge.model.language import (
     situation,
 )
 from tidegauge.model.language import SequenceValue as Log
+from tidegauge.model.language._sizeless import all_pairs, listed, numbered
 
 _Serves: TypeAlias = Callable[[ReplicaState], Truth]
 
@@ -98,7 +99,7 @@ class _Logs:
 
     deletes = False
 
-    def cases(self, value: Number, _values: Iterable[Number]) -> list[tuple[Number, Truth]]:
+    def cases(self, value: Number, _values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:
         """What an entry of the ledger may be, each with the condition under which it is."""
         return [(value, value.is_some)]
 
@@ -151,13 +152,12 @@ def leader_in_isr(state: State) -> Truth:
 def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers, logs: _Logs) -> Truth:
     """If the replica leads, every member that is up holds what it counts as committed."""
     leads, is_up = presumes_leadership(state, leader), partial(brokers.works, state)
-    below = {offset: logs.has_committed(state, leader, offset) for offset in state.replicas[leader].log.offsets}
+    below = listed(partial(logs.has_committed, state, leader), state.replicas[leader].log.offsets)
 
     def has_all(member: Replica, *given: Truth | bool) -> Truth:
-        is_committed = {at: all_of(leads, each, *given) if given else each for at, each in below.items()}
         return all_of(
-            implies(is_committed[offset], logs.has_copy(state, leader, member, offset))
-            for offset in state.replicas[leader].log.offsets
+            implies(all_of(leads, each, *given) if given else each, logs.has_copy(state, leader, member, offset))
+            for offset, each in numbered(below)
         )
 
     if logs.deletes:
@@ -207,18 +207,18 @@ def no_acknowledged_loss(state: State, *, _logs: _Logs = _WHOLE) -> Truth:
 @invariant(exercised_by=DIVERGENCE)
 def no_divergence_below_high_watermark(state: State, *, _logs: _Logs = _WHOLE) -> Truth:
     """Two replicas that have truncated for the same leader epoch hold the same records below both high watermarks."""
-    return all_of(_do_not_diverge(state, one, other, _logs) for one, other in combinations(state.replicas, 2))
+    return all_pairs(state.replicas, lambda one, other: _do_not_diverge(state, one, other, _logs))
 
 
 def _do_not_diverge(state: State, one: Replica, other: Replica, logs: _Logs) -> Truth:
     left, right = state.replicas[one], state.replicas[other]
     same_epoch, ends = left.leader_epoch == right.leader_epoch, (left.high_watermark, right.high_watermark)
-    agree = {offset: logs.agree_at(state, one, other, offset) for offset in left.log.offsets}
+    agree = numbered(listed(partial(logs.agree_at, state, one, other), left.log.offsets))
     if logs.deletes:
         settled = left.leader_epoch.is_some & ~left.truncating & right.leader_epoch.is_some & ~right.truncating
-        return implies(settled & same_epoch, all_of(implies(offset < minimum(ends), agree[offset]) for offset in agree))
+        return implies(settled & same_epoch, all_of(implies(offset < minimum(ends), each) for offset, each in agree))
     settled = left.leader_epoch.is_some & same_epoch & ~left.truncating & ~right.truncating
-    return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), agree[offset])) for offset in agree)
+    return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), each)) for offset, each in agree)
 
 
 @invariant

@@ -29,7 +29,8 @@ from tidegauge.model.kafka.core.state import (
     presumes_leadership,
 )
 from tidegauge.model.kafka.hooks import fire
-from tidegauge.model.language import Truth, action, record, require
+from tidegauge.model.language import Truth, action, full_set, record, require
+from tidegauge.model.language._sizeless import in_turn
 
 
 @action(describe=text.tell_become_leader, draws=text.draw_become_leader, fair="weak")
@@ -142,7 +143,7 @@ def epoch_zero_led(state: State, leader: Replica, *, crashes: int, losses: int, 
     _fill_isr(state)
     everyone = state.quorum.isr
     enter_epoch(state, 1, leader, everyone)
-    for name in state.replicas:
+    for name in in_turn(state.replicas):
         replica = state.replicas[name]
         replica.leader_epoch = 0
         replica.leader = leader
@@ -153,8 +154,7 @@ def epoch_zero_led(state: State, leader: Replica, *, crashes: int, losses: int, 
 
 
 def _fill_isr(state: State) -> None:
-    for replica in state.replicas:
-        state.quorum.isr.add(replica)
+    state.quorum.isr = full_set(state.quorum.isr._domain.element)
 
 
 STARTS: Final[dict[str, Callable[..., None]]] = {"nobody-elected": nobody_elected, "epoch-0-led": epoch_zero_led}

@@ -28,6 +28,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
+from tidegauge.model.language._sizeless import in_turn, key_count
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.scalars import Nothing
 from tidegauge.model.language.typed_state import Field, Table
@@ -174,7 +175,7 @@ def is_enough(state: State, isr: SetValue, min_insync: int) -> Truth:
     wanted = state.quorum.min_insync if _changes_min_insync(state) else min_insync
     if not declares(state.quorum, "removed"):
         return isr.size >= wanted
-    assigned = len(list(state.replicas)) - state.quorum.removed.size
+    assigned = key_count(state.replicas) - state.quorum.removed.size
     return isr.size >= minimum(wanted, assigned)
 
 
@@ -214,7 +215,7 @@ def enter_epoch(state: State, epochs: int, leader: Any, isr: Any) -> None:
 def _outdate_requests(state: State, when: Truth | bool = True) -> None:
     """A partition epoch begins, so every copy of an earlier AlterPartition request will be refused."""
     state.quorum.late_copies = where(when, set(), state.quorum.late_copies)
-    for leader in state.replicas:
+    for leader in in_turn(state.replicas):
         proposal = state.replicas[leader].proposal
         proposal.stands = where(when, False, proposal.stands)
 

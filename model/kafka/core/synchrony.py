@@ -17,6 +17,7 @@ from tidegauge.model.kafka.core.fetch import in_epoch_of
 from tidegauge.model.kafka.core.rules import CaughtUp, Commitment, FetchFencing, IsrExpansion, TruncationFencing, always
 from tidegauge.model.kafka.core.state import Epoch, Replica, State, follows, is_enough_for, presumes_leadership
 from tidegauge.model.language import Number, SetValue, Truth, none, where
+from tidegauge.model.language._sizeless import by_parameters
 
 
 def by_leader(state: State, follower: Replica, leader: Replica, offset: Number | int) -> Truth:
@@ -49,10 +50,9 @@ def _both_reach(state: State, follower: Replica, leader: Replica, offset: Number
 
 def by_position(state: State, follower: Replica, leader: Replica, offset: Number | int) -> Truth:
     """What brokers do: the leader remembers from which offset the follower fetched last, in this epoch."""
-    if follower == leader:
-        return state.replicas[leader].log.length >= offset
     position = state.replicas[leader].positions[follower]
-    return (position != none) & (position >= offset)
+    has_fetched = (position != none) & (position >= offset)
+    return by_parameters(follower == leader, state.replicas[leader].log.length >= offset, has_fetched)
 
 
 # What else it takes to join the ISR

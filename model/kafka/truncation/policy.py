@@ -16,6 +16,7 @@ from tidegauge.model.kafka.bounds import LARGEST_BOUND
 from tidegauge.model.kafka.core.state import ReplicaState
 from tidegauge.model.kafka.epoch_cache import NOT_KNOWN, UNDEFINED, EpochEnd, _compare
 from tidegauge.model.language import MapValue, Number, Truth, where
+from tidegauge.model.language._sizeless import is_symbolic
 from tidegauge.model.user_code import definition, line_in
 
 
@@ -85,6 +86,8 @@ class Policy:
         log_end = follower.log.length
         given = (_read_only(follower.epoch_cache), log_end, follower.high_watermark, answer)
         cut = _cut(self.cut, _called(self.cut, *given))
+        if is_symbolic(log_end):  # which has no range
+            return _inside(cut, log_end)
         low, high = _range_of(cut.offset)
         if high < 0 or low > log_end.domain.high:
             shown = low if low == high else f"{low}..{high}"

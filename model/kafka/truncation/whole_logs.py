@@ -36,7 +36,7 @@ def matching_prefix(follower: ReplicaState, leader: ReplicaState) -> Number:
     """KIP-279 as published: one past the last offset at which both logs hold the identical record."""
     return maximum(
         0,
-        *(where(holds_the_same(follower, leader, offset), offset + 1, 0) for offset in follower.log.offsets),
+        (where(holds_the_same(follower, leader, offset), offset + 1, 0) for offset in follower.log.offsets),
     )
 
 

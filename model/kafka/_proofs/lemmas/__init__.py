@@ -21,7 +21,7 @@ from tidegauge.model.language.marks import PredicateFunction
 def rules_of(variant: Features, bounds: Bounds, policy: Policy) -> Rules:
     """What the lemmas ask for as `rules`."""
     flushes_first = variant.flush == "before-it-counts"
-    loses_nothing = variant.crash in ("none", "process") or (variant.counts_losses and bounds.losses == 0)
+    loses_nothing = variant.crash in ("none", "process") or (variant.counts_losses and (bounds.losses == 0) is True)
     smallest_isr = 0 if variant.commit_allowed == "always" else bounds.min_insync
     delays_fetches = variant.fetch_requests == "may-be-late"
     return Rules(policy, smallest_isr, loses_nothing or flushes_first, flushes_first, delays_fetches)

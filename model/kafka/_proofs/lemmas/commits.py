@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, View, each_broker, first_view
-from tidegauge.model.kafka.core.state import Epoch, Replica, State, is_true_leader
+from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State, is_true_leader
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
+from tidegauge.model.language._sizeless import listed, numbered
 
 
 @lemma
@@ -24,7 +27,7 @@ def high_watermarks_cover_commits(state: State, *, rules: Rules) -> Truth:
         implies(entry.exists & (offset < mark), entry.id == state.visible[offset])
         for replica, broker in each_broker(state, rules)
         for mark in (broker.own.high_watermark, *(each.high_watermark for each in broker.responses))
-        for offset, entry in enumerate(broker.log)
+        for offset, entry in numbered(broker.log)
     )
 
 
@@ -34,25 +37,26 @@ def candidates_keep_commits(state: State, *, rules: Rules) -> Truth:
     everyone = each_broker(state, rules)
     return all_of(
         implies(broker.intact & broker.is_candidate, keeps)
-        for offset in range(len(list(state.visible)))
+        for offset in state.visible
         for (replica, broker), keeps in zip(everyone, _keepers(state, everyone, offset), strict=True)
     )
 
 
-def _keepers(state: State, everyone: list[tuple[Replica, Broker]], offset: int) -> list[Truth]:
+def _keepers(state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int) -> list[Truth]:
     """For each broker, that it cannot lose what is committed at this offset: it has the record and has reached some
     epoch, and so has every possible leader of that epoch or a later one."""
     committed = state.visible[offset]
     has = {broker: broker.stored[offset].is_record(committed) for _, broker in everyone}
-    ways = {broker: [committed.is_none] for broker in has}
-    for index, epoch in enumerate(state.requests):
+
+    def at(epoch: Epoch) -> dict[Broker, Truth]:
         settled = {broker: has[broker] & (broker.floor >= epoch) for broker in has}
         leaders_are = all_of(
-            [implies(any_of([may for _, may in broker.leaderships[index:]]), settled[broker]) for broker in has]
+            [implies(any_of(may for _, may in broker.leaderships[epoch:]), settled[broker]) for broker in has]
         )
-        for broker in has:
-            ways[broker].append(settled[broker] & leaders_are)
-    return [any_of(each) for each in ways.values()]
+        return {broker: settled[broker] & leaders_are for broker in has}
+
+    ways = listed(at, state.requests)
+    return [any_of(committed.is_none, (way[broker] for way in ways)) for broker in has]
 
 
 @lemma
@@ -68,36 +72,32 @@ def joining_takes_every_commit(state: State, *, rules: Rules) -> Truth:
     )
 
 
-def _possible_commits(everyone: list[tuple[Replica, Broker]]) -> list[tuple[Replica, Broker, int, Truth]]:
-    """For each leader and offset, that every follower it waits for has fetched past the offset or still can."""
-    return [
-        (
-            leader,
-            ahead,
-            offset,
-            ahead.has_enough
-            & all_of(
-                [
-                    implies(
-                        ahead.maximal_isr.has(follower),
-                        (ahead.own.positions[follower] > offset) | behind.may_fetch(ahead.epoch, ahead, offset),
-                    )
-                    for follower, behind in everyone
-                    if behind is not ahead
-                ]
-            ),
+def _can_commit(everyone: list[tuple[Replica, Broker]], ahead: Broker) -> Iterable[tuple[int, Truth]]:
+    """For each offset, that every follower the leader waits for has fetched past it or still can."""
+
+    def at(offset: int) -> Truth:
+        return ahead.has_enough & all_of(
+            [
+                implies(
+                    ahead.maximal_isr.has(follower),
+                    (ahead.own.positions[follower] > offset) | behind.may_fetch(ahead.epoch, ahead, offset),
+                )
+                for follower, behind in everyone
+                if behind is not ahead
+            ]
         )
-        for leader, ahead in everyone
-        for offset in ahead.own.log.offsets
-    ]
+
+    return numbered(listed(at, ahead.own.log.offsets))
 
 
 @lemma
 def commits_never_conflict(state: State, *, rules: Rules) -> Truth:
     """A leader that can still commit at an offset has the record that is already committed there, if any."""
+    everyone = each_broker(state, rules)
     return all_of(
         implies(possible & state.visible[offset].is_some, ahead.log[offset].is_record(state.visible[offset]))
-        for leader, ahead, offset, possible in _possible_commits(each_broker(state, rules))
+        for leader, ahead in everyone
+        for offset, possible in _can_commit(everyone, ahead)
     )
 
 
@@ -110,7 +110,8 @@ def counted_followers_keep_records(state: State, *, rules: Rules) -> Truth:
             possible & behind.intact & (ahead.own.positions[follower] > offset) & ahead.relies_on(behind),
             behind.stored[offset].matches(ahead.log[offset]),
         )
-        for leader, ahead, offset, possible in _possible_commits(everyone)
+        for leader, ahead in everyone
+        for offset, possible in _can_commit(everyone, ahead)
         for follower, behind in everyone
         if behind is not ahead
     )
@@ -129,7 +130,8 @@ def successors_get_every_commit(state: State, *, rules: Rules) -> Truth:
                 behind.stored[offset].matches(ahead.log[offset]),
             ),
         )
-        for leader, ahead, offset, possible in _possible_commits(everyone)
+        for leader, ahead in everyone
+        for offset, possible in _can_commit(everyone, ahead)
         for successor, behind in everyone
         if behind is not ahead
     )
@@ -165,10 +167,10 @@ def late_leaders_wait_for_successors(state: State, *, rules: Rules) -> Truth:
 def late_leaders_keep_commits(state: State, *, rules: Rules) -> Truth:
     """A leader that has yet to start its epoch, and could commit in it, keeps every committed record."""
     everyone = each_broker(state, rules)
-    could = [(epoch, _could_commit(state, everyone, epoch, rules)) for epoch in state.requests]
-    late = {broker: any_of([broker.may_start(epoch) & commits for epoch, commits in could]) for _, broker in everyone}
+    could = listed(lambda epoch: (epoch, _could_commit(state, everyone, epoch, rules)), state.requests)
+    late = {broker: any_of(broker.may_start(epoch) & commits for epoch, commits in could) for _, broker in everyone}
     return all_of(
         implies(late[broker], keeps)
-        for offset in range(len(list(state.visible)))
+        for offset in state.visible
         for (leader, broker), keeps in zip(everyone, _keepers(state, everyone, offset), strict=True)
     )

@@ -7,6 +7,7 @@ from functools import partial
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker, first_view, pairs
 from tidegauge.model.kafka.core.state import State, is_enough, is_true_leader
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma
+from tidegauge.model.language._sizeless import listed
 
 
 @lemma
@@ -40,7 +41,7 @@ def new_leader_will_wait_for_candidates(state: State, *, rules: Rules) -> Truth:
     """If a newly elected leader is sent an ISR that can commit, every candidate is in it."""
     everyone = each_broker(state, rules)
     is_large = partial(is_enough, state, min_insync=rules.smallest_isr)
-    views = [(epoch, first_view(state, epoch, is_large, rules)) for epoch in state.requests]
+    views = listed(lambda epoch: (epoch, first_view(state, epoch, is_large, rules)), state.requests)
     return all_of(
         implies(
             (state.quorum.leader_epoch == epoch)

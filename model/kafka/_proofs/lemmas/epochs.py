@@ -6,6 +6,7 @@ from tidegauge.model.kafka._proofs.lemmas import structure
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker
 from tidegauge.model.kafka.core.state import State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma
+from tidegauge.model.language._sizeless import numbered
 
 
 @lemma
@@ -41,7 +42,7 @@ def records_trail_their_broker(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(entry.exists, entry.epoch <= broker.floor)
         for replica, broker in each_broker(state, rules)
-        for offset, entry in enumerate(broker.log)
+        for offset, entry in numbered(broker.log)
     )
 
 
@@ -55,7 +56,7 @@ def unstarted_epochs_are_empty(state: State, *, rules: Rules) -> Truth:
             all_of(
                 implies(entry.exists, (entry.epoch != epoch) & ~broker.has_truncated_for(epoch))
                 for replica, broker in everyone
-                for offset, entry in enumerate(broker.log)
+                for offset, entry in numbered(broker.log)
             ),
         )
         for epoch in state.requests

@@ -5,6 +5,7 @@ from __future__ import annotations
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules, pairs
 from tidegauge.model.kafka.core.state import State
 from tidegauge.model.language import Truth, all_of, implies, lemma
+from tidegauge.model.language._sizeless import numbered
 
 
 @lemma
@@ -40,5 +41,5 @@ def positions_describe_followers(state: State, *, rules: Rules) -> Truth:
             & implies(ahead.own.positions[follower] > offset, behind.stored[offset].exists),
         )
         for leader, ahead, follower, behind in pairs(state, rules)
-        for offset, entry in enumerate(behind.log)
+        for offset, entry in numbered(behind.log)
     )

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from itertools import pairwise
-
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker, pairs
 from tidegauge.model.kafka.core.state import Epoch, State
 from tidegauge.model.kafka.epoch_cache import of_log
 from tidegauge.model.language import Truth, all_of, any_of, declares, implies, lemma, where
+from tidegauge.model.language._sizeless import numbered
 
 
 @lemma
@@ -16,7 +15,8 @@ def log_epochs_never_decrease(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(later.exists, earlier.epoch <= later.epoch)
         for replica, broker in each_broker(state, rules)
-        for earlier, later in pairwise(broker.log)
+        for offset, earlier in numbered(broker.log)
+        for later in broker.log[offset + 1 :]
     )
 
 
@@ -36,7 +36,7 @@ def epoch_start_splits_the_log(state: State, *, rules: Rules) -> Truth:
             & implies(entry.exists, (entry.epoch == broker.epoch) == (broker.own.epoch_start <= offset)),
         )
         for replica, broker in each_broker(state, rules)
-        for offset, entry in enumerate(broker.log)
+        for offset, entry in numbered(broker.log)
     )
 
 
@@ -66,11 +66,11 @@ def same_epoch_means_same_prefix(state: State, *, rules: Rules) -> Truth:
     """Two logs that have records of one epoch are equal up to the earlier of these records."""
     return all_of(
         implies(
-            entry.exists & any_of([later.exists & (later.epoch == entry.epoch) for later in right.log[offset:]]),
-            all_of(left.log[earlier].matches(right.log[earlier]) for earlier in range(offset + 1)),
+            entry.exists & any_of(later.exists & (later.epoch == entry.epoch) for later in right.log[offset:]),
+            all_of(left.log[earlier].matches(right.log[earlier]) for earlier in left.own.log.offsets[: offset + 1]),
         )
         for one, left, other, right in pairs(state, rules)
-        for offset, entry in enumerate(left.log)
+        for offset, entry in numbered(left.log)
     )
 
 
@@ -80,7 +80,7 @@ def leader_has_all_it_wrote(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(ahead.leads & entry.exists & (entry.epoch == ahead.epoch), entry.matches(ahead.log[offset]))
         for leader, ahead, follower, behind in pairs(state, rules)
-        for offset, entry in enumerate(behind.log)
+        for offset, entry in numbered(behind.log)
     )
 
 
@@ -90,7 +90,7 @@ def truncated_follower_is_a_prefix(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(ahead.leads & behind.has_truncated_for(ahead.epoch) & entry.exists, entry.matches(ahead.log[offset]))
         for leader, ahead, follower, behind in pairs(state, rules)
-        for offset, entry in enumerate(behind.log)
+        for offset, entry in numbered(behind.log)
     )
 
 
@@ -103,7 +103,7 @@ def truncated_followers_agree(state: State, *, rules: Rules) -> Truth:
             implies(entry.exists & right.log[offset].exists, entry.matches(right.log[offset])),
         )
         for one, left, other, right in pairs(state, rules)
-        for offset, entry in enumerate(left.log)
+        for offset, entry in numbered(left.log)
     )
 
 
@@ -113,7 +113,7 @@ def logs_hold_produced_records(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(entry.exists, entry.id < state.next_record)
         for replica, broker in each_broker(state, rules)
-        for offset, entry in enumerate(broker.log)
+        for offset, entry in numbered(broker.log)
     )
 
 
@@ -123,5 +123,5 @@ def records_keep_their_epoch(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(entry.exists & right.log[offset].is_record(entry.id), entry.matches(right.log[offset]))
         for one, left, other, right in pairs(state, rules)
-        for offset, entry in enumerate(left.log)
+        for offset, entry in numbered(left.log)
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import combinations, product
+from itertools import product
 
 from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.kafka.core.state import ReplicaState, State, presumes_leadership
@@ -21,8 +21,8 @@ def _is_latest_epoch(state: State) -> Truth:
     now = state.quorum.leader_epoch
     return all_of(
         state.next_epoch == now + 1,
-        *(implies(now == epoch, state.requests[epoch].leader == state.quorum.leader) for epoch in state.requests),
-        *(implies(now < epoch, state.requests[epoch].leader == none) for epoch in state.requests),
+        (implies(now == epoch, state.requests[epoch].leader == state.quorum.leader) for epoch in state.requests),
+        (implies(now < epoch, state.requests[epoch].leader == none) for epoch in state.requests),
     )
 
 
@@ -30,7 +30,7 @@ def _is_latest_epoch(state: State) -> Truth:
 def epochs_are_consecutive(state: State) -> Truth:
     """The current epoch is the last one given out, and its request names the current leader."""
     now, sent = state.quorum.leader_epoch, state.requests
-    return all_of(_is_latest_epoch(state), *(implies(now < epoch, sent[epoch].isr.is_empty) for epoch in sent))
+    return all_of(_is_latest_epoch(state), (implies(now < epoch, sent[epoch].isr.is_empty) for epoch in sent))
 
 
 @lemma
@@ -107,11 +107,12 @@ def records_have_one_offset(state: State) -> Truth:
     """Every record in a log has been written, and all its copies are at the same offset."""
     logs = [own.log for own in _replicas(state)]
     return all_of(
-        *(implies(log.has(offset), log[offset].id < state.next_record) for log in logs for offset in log.offsets),
-        *(
+        (implies(log.has(offset), log[offset].id < state.next_record) for log in logs for offset in log.offsets),
+        (
             implies(one.has(low) & other.has(high), one[low].id != other[high].id)
             for one, other in product(logs, logs)
-            for low, high in combinations(one.offsets, 2)
+            for low in one.offsets
+            for high in one.offsets[low + 1 :]
         ),
     )
 
@@ -121,8 +122,8 @@ def ledger_has_written_records(state: State) -> Truth:
     """Only a record that has been written is visible, acknowledged or waiting to be."""
     maps = [state.acknowledged, *(own.waiting for own in _replicas(state) if declares(own, "waiting"))]
     return all_of(
-        *(state.visible[offset] < state.next_record for offset in state.visible),
-        *(implies(offsets[record].is_some, record < state.next_record) for offsets in maps for record in offsets),
+        (state.visible[offset] < state.next_record for offset in state.visible),
+        (implies(offsets[record].is_some, record < state.next_record) for offsets in maps for record in offsets),
     )
 
 

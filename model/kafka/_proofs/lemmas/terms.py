@@ -22,6 +22,7 @@ from tidegauge.model.kafka.core.state import (
 from tidegauge.model.kafka.epoch_cache import EpochEnd
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, declares, first, maximum, where
+from tidegauge.model.language._sizeless import Listed, listed
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,9 +117,9 @@ class Broker:
     # Records
 
     @cached_property
-    def log(self) -> list[Entry]:
+    def log(self) -> Listed[Entry]:
         """Its log, extended by a record that a fetch response is bringing."""
-        return [self._entry(offset) for offset in self.own.log.offsets]
+        return listed(self._entry, self.own.log.offsets)
 
     def _entry(self, offset: int) -> Entry:
         log = self.own.log
@@ -130,14 +131,16 @@ class Broker:
         )
 
     @cached_property
-    def stored(self) -> list[Entry]:
+    def stored(self) -> Listed[Entry]:
         """The records that count: appended, flushed if that is required, and below any truncation on its way."""
         own = self.own
         ends = [own.log.length, *([own.flushed] if self._rules.flushes_first else [])]
         for each in self.responses:
             cut = self._rules.policy.cut_by(own, EpochEnd(each.epoch, each.diverges_at))
             ends.append(where(each.diverges_at >= 0, cut.offset, own.log.length))
-        return [Entry(all_of([at < end for end in ends]), own.log[at].id, own.log[at].epoch) for at in own.log.offsets]
+        return listed(
+            lambda at: Entry(all_of([at < end for end in ends]), own.log[at].id, own.log[at].epoch), own.log.offsets
+        )
 
     @cached_property
     def intact(self) -> Truth:
@@ -185,12 +188,12 @@ class Broker:
 
     def may_succeed(self, epoch: Epoch) -> Truth:
         """It may lead a later epoch with the log that it has."""
-        return any_of([self.intact & self.is_candidate, *(may & (later > epoch) for later, may in self.leaderships)])
+        return any_of(self.intact & self.is_candidate, (may & (later > epoch) for later, may in self.leaderships))
 
     @cached_property
-    def leaderships(self) -> list[tuple[Epoch, Truth]]:
+    def leaderships(self) -> Listed[tuple[Epoch, Truth]]:
         """Each epoch, with whether it `may_lead` it."""
-        return [(epoch, self.may_lead(epoch)) for epoch in self._state.requests]
+        return listed(lambda epoch: (epoch, self.may_lead(epoch)), self._state.requests)
 
     # Committing
 

@@ -55,6 +55,7 @@ from tidegauge.model.language import (
     situation,
     where,
 )
+from tidegauge.model.language._sizeless import in_turn
 from tidegauge.model.language.runs import Claim
 
 Rule: TypeAlias = Callable[..., Any]
@@ -183,7 +184,7 @@ def _optional(epoch: Number | int) -> Any:
 
 
 def _forget_from(position: Position, start: Offset | int) -> None:
-    for offset in position.read:
+    for offset in in_turn(position.read):
         entry = position.read[offset]
         entry.id, entry.epoch = (where(offset < start, each, none) for each in (entry.id, entry.epoch))
 

@@ -33,6 +33,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
+from tidegauge.model.language._sizeless import in_turn, numbered
 
 
 def acknowledge(state: State, record: Number | int, offset: Number | int, when: Truth | bool = True) -> None:
@@ -67,7 +68,7 @@ def acknowledge_by_offset(state: State, leader: Replica, *, commitment: Commitme
 
     require(presumes_leadership(state, leader))
     require(any_of(is_passed(own.waiting[written]) for written in own.waiting))
-    for written in own.waiting:
+    for written in in_turn(own.waiting):
         acknowledge(state, written, own.waiting[written], when=is_passed(own.waiting[written]) & enough)
     own.waiting = own.waiting.mapped(lambda _, offset: where(is_passed(offset), none, offset))
 
@@ -126,7 +127,7 @@ def producers_wait_for_their_record(state: State, *, rules: Rules) -> Truth:
         implies(broker.own.waiting[record] == offset, broker.leads & entry.is_record(record))
         for replica, broker in each_broker(state, rules)
         for record in state.acknowledged
-        for offset, entry in enumerate(broker.log)
+        for offset, entry in numbered(broker.log)
     )
 
 

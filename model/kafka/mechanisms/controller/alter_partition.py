@@ -27,6 +27,7 @@ from tidegauge.model.language import (
     lemma,
     require,
 )
+from tidegauge.model.language._sizeless import in_turn
 
 
 @action(describe=text.tell_propose_isr, draws=text.draw_propose_isr, fair="weak")
@@ -108,7 +109,7 @@ def outdating_proposals(store: Callable[[State, SetValue], None]) -> Callable[[S
 
     def store_and_outdate(state: State, isr: SetValue) -> None:
         store(state, isr)
-        for leader in state.replicas:
+        for leader in in_turn(state.replicas):
             state.replicas[leader].proposal.stands = False
 
     return store_and_outdate

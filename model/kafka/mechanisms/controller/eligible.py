@@ -21,9 +21,11 @@ from tidegauge.model.language import (
     implies,
     invariant,
     lemma,
+    minimum,
     none,
     where,
 )
+from tidegauge.model.language._sizeless import key_count, listed
 
 
 def eligible_at(min_insync: int) -> Callable[[State, SetValue], None]:
@@ -67,7 +69,7 @@ def eligible_if_needed(state: State, *, min_insync: int) -> Truth:
 def enough_may_lead(state: State, *, crashes: int, min_insync: int) -> Truth:
     """KIP-966: until a broker crashes, the ISR and the eligible replicas are together no fewer than
     min.insync.replicas."""
-    wanted = min(min_insync, len(list(state.replicas)))
+    wanted = minimum(min_insync, key_count(state.replicas))
     return implies(state.crashes_left == crashes, electable(state).size >= wanted)
 
 
@@ -83,9 +85,8 @@ def last_leader_is_known(state: State) -> Truth:
 
 
 def _is_last_led(state: State, epoch: Epoch) -> Truth:
-    epochs = list(state.requests)
-    later = epochs[epochs.index(epoch) + 1 :]
-    return state.requests[epoch].leader.is_some & all_of(state.requests[each].leader == none for each in later)
+    later = listed(state.requests.__getitem__, state.requests)[epoch + 1 :]
+    return state.requests[epoch].leader.is_some & all_of(each.leader == none for each in later)
 
 
 @lemma
@@ -110,7 +111,7 @@ def only_restarts_cost_candidates(state: State, *, crashes: int, min_insync: int
     replicas = [state.replicas[replica] for replica in state.replicas]
     crashed = count(~own.up & ~own.clean if declares(own, "clean") else ~own.up for own in replicas)
     restarts = crashes - state.crashes_left - crashed
-    return (restarts >= 0) & (electable(state).size + restarts >= min(min_insync, len(replicas)))
+    return (restarts >= 0) & (electable(state).size + restarts >= minimum(min_insync, len(replicas)))
 
 
 def install(model: Model) -> None:

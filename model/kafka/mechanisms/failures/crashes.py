@@ -32,6 +32,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
+from tidegauge.model.language._sizeless import in_turn
 
 
 @action(describe=text.tell_crash, draws=text.draw_crash)
@@ -91,8 +92,8 @@ def may_lead(state: State, replica: Replica) -> Truth:
 
 
 def start_brokers(state: State, *, initial: Initial | None = None) -> None:
-    for number, replica in enumerate(state.replicas):
-        state.replicas[replica].up = initial is None or initial.replicas[number].up
+    for replica in in_turn(state.replicas):
+        state.replicas[replica].up = initial is None or initial.replicas[replica.position].up
 
 
 def allow_crashes(state: State, *, crashes: int) -> None:

@@ -10,6 +10,7 @@ from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka.core.state import Offset, Replica, State
 from tidegauge.model.language import Range, Truth, any_of, require, where
+from tidegauge.model.language._sizeless import is_same
 from tidegauge.model.language.marks import ActionFunction
 
 
@@ -35,7 +36,7 @@ def _counting(crash: ActionFunction, *, limits_crashes: bool, limits_losses: boo
         logs = [(state.replicas[replica].log, state.replicas[replica].log.length) for replica in state.replicas]
         crashes_left = state.crashes_left
         result = crash.function(state, *parameters, **rules)
-        if limits_crashes and state.crashes_left.expr is crashes_left.expr:
+        if limits_crashes and is_same(state.crashes_left, crashes_left):
             require(crashes_left > 0)
             state.crashes_left = crashes_left - 1
         if limits_losses:
@@ -55,7 +56,9 @@ def install(model: Model) -> None:
         model.on("start", allow_losses)
     if is_custom:
         # Likewise, a rule that does not count its crashes needs no bound `crashes`, and a stated 0 is refused.
-        counted = _counting(model.rule("crash"), limits_crashes=model.bounds.crashes > 0, limits_losses=limits_losses)
+        counted = _counting(
+            model.rule("crash"), limits_crashes=bool(model.bounds.crashes > 0), limits_losses=limits_losses
+        )
         model.replace(model.rule("crash"), counted)
     elif limits_losses:
         model.on("power_loss", count_loss)

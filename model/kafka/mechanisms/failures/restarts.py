@@ -33,6 +33,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
+from tidegauge.model.language._sizeless import in_turn
 
 
 @action(describe=text.tell_restart, draws=text.draw_restart, fair="weak")
@@ -153,7 +154,7 @@ def forget_registration(own: ReplicaState) -> None:
 def forget_positions_of(state: State, replica: Replica) -> None:
     """KIP-903: what leaders remember of a follower's earlier life no longer counts once it has registered again, nor do
     requests that would take that life into the ISR."""
-    for leader in state.replicas:
+    for leader in in_turn(state.replicas):
         own = state.replicas[leader]
         own.positions[replica] = none
         if declares(own, "proposal"):

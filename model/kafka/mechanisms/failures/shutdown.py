@@ -15,6 +15,7 @@ from tidegauge.model.kafka.core.state import Replica, State, is_active, is_true_
 from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.kafka.mechanisms.failures.crashes import go_down
 from tidegauge.model.language import Set, SetValue, Truth, action, implies, invariant, none, require, where
+from tidegauge.model.language._sizeless import in_turn
 
 
 @action(describe=text.tell_begin_shutdown, draws=text.draw_begin_shutdown)
@@ -30,7 +31,7 @@ def begin_shutdown(state: State, replica: Replica, *, membership: Membership) ->
     quorum.shutting_down.add(replica)
     membership.store(state, quorum.isr.without(replica))
     state.requests[quorum.leader_epoch].isr = quorum.isr
-    for leader in state.replicas:
+    for leader in in_turn(state.replicas):
         own = state.replicas[leader]
         own.isr = where(is_true_leader(state, leader), own.isr.without(replica), own.isr)
 

@@ -46,6 +46,7 @@ from tidegauge.model.language import (
     reset,
     where,
 )
+from tidegauge.model.language._sizeless import in_turn
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.reductions import Late
 
@@ -151,7 +152,7 @@ def step_down(state: State, replica: Replica) -> None:
 
 
 def drop_earlier_life(state: State, replica: Replica) -> None:
-    for leader in state.replicas:
+    for leader in in_turn(state.replicas):
         stalled = state.replicas[leader].stalled_fetches
         stalled[replica] = where(counts_earlier_life(state, leader, replica), stalled[replica], none)
 

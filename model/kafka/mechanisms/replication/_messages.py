@@ -50,6 +50,7 @@ from tidegauge.model.language import (
     reset,
     where,
 )
+from tidegauge.model.language._sizeless import in_turn
 
 ReplicaSet: TypeAlias = SetValue
 RESPONSE: Final = Enum("Response", ("pending", "accepted", "ineligible"))
@@ -214,7 +215,7 @@ def outdate_earlier_life(state: State, replica: Replica) -> None:
     """KIP-903: a follower's earlier broker epoch cannot join the ISR. But a leader that has not yet heard that the
     follower left the ISR still counts the offset that it had."""
     state.quorum.late_copies.remove(replica)
-    for leader in state.replicas:
+    for leader in in_turn(state.replicas):
         own = state.replicas[leader]
         own.positions[replica] = where(counts_earlier_life(state, leader, replica), own.positions[replica], none)
         own.proposal.stands = own.proposal.stands & ~own.proposal.isr.has(replica)

@@ -17,7 +17,8 @@ from tidegauge.model.kafka.core.fetch import fetch_diverging
 from tidegauge.model.kafka.core.follower import ask_and_truncate, follow
 from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.mechanisms.replication.late_answers import receive_divergence
-from tidegauge.model.language import where
+from tidegauge.model.language import copy_of, where
+from tidegauge.model.language._sizeless import in_turn
 from tidegauge.model.language.marks import ActionFunction
 
 TRUNCATING: Final = (follow, ask_and_truncate, fetch_diverging, receive_divergence)
@@ -29,11 +30,11 @@ def leaving_entries(action: ActionFunction) -> ActionFunction:
     @functools.wraps(action.function)
     def act(state: State, follower: Replica, *others: Any, **mechanisms: Any) -> None:
         own = state.replicas[follower]
-        length, entries = own.log.length, [(epoch, own.epoch_cache[epoch]) for epoch in own.epoch_cache]
+        length, entries = own.log.length, copy_of(own.epoch_cache)
         with Unfinished() as truncation:
             action.function(state, follower, *others, **mechanisms)
-        for epoch, start in entries:
-            own.epoch_cache[epoch] = where(own.log.length == length, start, own.epoch_cache[epoch])
+        for epoch in in_turn(entries):
+            own.epoch_cache[epoch] = where(own.log.length == length, entries[epoch], own.epoch_cache[epoch])
         truncation.finish()
 
     return replace(action, function=act)

@@ -58,6 +58,7 @@ from tidegauge.model.language import (
     reset,
     where,
 )
+from tidegauge.model.language._sizeless import in_turn
 from tidegauge.model.language.domains import leaves
 
 
@@ -161,7 +162,7 @@ def forgetting(adopted: Callable[[ReplicaState], None]) -> Callable[[ReplicaStat
 
 def forget_answers(own: ReplicaState) -> None:
     """Whoever goes down waits for nothing."""
-    for leader in own.answers:
+    for leader in in_turn(own.answers):
         _forget(own.answers[leader])
 
 

@@ -17,6 +17,7 @@ from tidegauge.model.kafka.core import invariants as core
 from tidegauge.model.kafka.core import quiet
 from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.language import Number, Set, Truth, all_of, any_of, declares, implies, lemma, reachable, where
+from tidegauge.model.language._sizeless import listed
 from tidegauge.model.language.marks import PredicateFunction
 
 IsStored: TypeAlias = Callable[[State, Replica, Number | int], Truth]
@@ -81,9 +82,9 @@ class _WithDeletion(core._Logs):
     may_lack: _MayLack
     deletes = True
 
-    def cases(self, value: Number, values: Iterable[Number]) -> list[tuple[Number, Truth]]:
+    def cases(self, value: Number, values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:
         """One for each value, as the rules take constants."""
-        return [(each, value == each) for each in values]
+        return listed(lambda each: (each, value == each), values)
 
     def keeps(self, state: State, replica: Replica, offset: Number | int, record: Number) -> Truth:
         holds = self.is_stored(state, replica, offset) & (state.replicas[replica].log[offset].id == record)

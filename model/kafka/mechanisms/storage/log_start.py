@@ -49,6 +49,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
+from tidegauge.model.language._sizeless import in_turn
 from tidegauge.model.language.marks import Function
 
 AdvanceStart: TypeAlias = Callable[[ReplicaState, Number], None]
@@ -115,7 +116,7 @@ def fetch_during_deletion(
 
 def expire(state: State, own: ReplicaState, end: Number) -> None:
     """Only committed records may expire. With compaction, `expired_records` tells these deletions from its own."""
-    for offset in own.log.offsets:
+    for offset in in_turn(own.log.offsets):
         expires = (own.log_start <= offset) & (offset < minimum(end, own.high_watermark))
         note_deleted(state, own, offset, expires)
         if declares(state, "expired_records"):
@@ -137,7 +138,7 @@ def trimmed(cache: MapValue, start: Number | int) -> MapValue:
 def epoch_at(cache: MapValue, offset: Number | int) -> Number:
     """The epoch of an offset according to a cache, or UNDEFINED."""
     return maximum(
-        UNDEFINED, *(where(cache[epoch].is_some & (cache[epoch] <= offset), epoch, UNDEFINED) for epoch in cache)
+        UNDEFINED, (where(cache[epoch].is_some & (cache[epoch] <= offset), epoch, UNDEFINED) for epoch in cache)
     )
 
 
@@ -151,7 +152,7 @@ def begin_at(own: ReplicaState, history: Any, end: Number) -> None:
 def _announce_restart(state: State, replica: Replica) -> None:
     """A restarted log has grown from nothing to its end."""
     log = state.replicas[replica].log
-    for offset in state.visible:
+    for offset in in_turn(state.visible):
         announce("append", state, replica, offset, when=log.has(offset))
 
 

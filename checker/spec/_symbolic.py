@@ -1,0 +1,29 @@
+"""A spec's protocol in symbolic form."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+
+from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.spec.spec import Spec
+from tidegauge.checker.spec.user_invariants import _properties
+from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka._symbolic import symbolic_kafka, unknown_bounds
+from tidegauge.model.language._symbolic import Form
+
+
+def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[str, int]]:
+    """The form, and the least value of each bound that is unknown in it. The others, which include `fixed` and the
+    number of replicas, have the spec's values. Raises `UsageError` for a spec that has no such form."""
+    source = spec.window().protocol_source
+    if not isinstance(source, KafkaSource):
+        what = "a custom protocol has no symbolic form, because its bounds are plain numbers"
+        raise UsageError(what, instead="Use a variant of the Kafka model, with custom rules or mechanisms")
+    if source.initial is not None:
+        what = "a spec with [initial] has no symbolic form"
+        raise UsageError(what, where=spec.place("initial"), instead="Remove the table")
+    unknown = unknown_bounds(source.variant, source.size, fixed)
+    form = symbolic_kafka(source.variant, source.size, unknown, source.mechanisms.paths, source.mechanisms.chosen)
+    own = [] if spec.user_invariants is None else _properties(spec.user_invariants.path, ())
+    return replace(form, functions=[*form.functions, *own]), unknown

@@ -1,0 +1,250 @@
+"""Records, maps, sets and sequences that stand for terms, or for places in the state."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable, Iterator
+from functools import reduce
+from typing import Any
+
+from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.language import containers, sets
+from tidegauge.model.language._symbolic import loops
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.loops import Span
+from tidegauge.model.language._symbolic.scalars import CONTAINERS, Refused, Value, every, term_of, unsupported, wrap
+from tidegauge.model.language._symbolic.terms import Op, Term
+from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set
+from tidegauge.model.language.draft import _symbolic_draft
+from tidegauge.model.language.source_location import here
+
+
+class _Container(Value):
+    """A computed term, or a `Place` of the draft, which is read again each time."""
+
+    _source: Any = property(unsupported("this operation"))
+    _domain: Any
+    _held: Any
+    __hash__: Any
+
+    def __init__(self, held: Any) -> None:
+        object.__setattr__(self, "_held", held)
+        object.__setattr__(self, "_domain", held.domain)
+
+    @property
+    def _term(self) -> Term:  # type: ignore[override]  # never assigned here
+        term: Term = self._held if isinstance(self._held, Term) else self._held.read()
+        return term
+
+    def __copy__(self) -> Any:
+        return wrap(self._term)
+
+    def _get(self, step: str | Term, domain: Domain) -> Any:
+        if isinstance(self._held, Term):
+            return wrap(t.field(self._held, step) if isinstance(step, str) else t.entry(self._held, step))
+        place = self._held.part(step, domain)
+        return wrap(place.read()) if isinstance(domain, Scalar) else CONTAINERS[type(domain)](place)
+
+    @property
+    def _place(self) -> Any:
+        if isinstance(self._held, Term):
+            raise ModelError("this is a computed value, not a part of the state", where=here())
+        return self._held
+
+    def _set(self, step: str | Term, domain: Domain, value: object) -> None:
+        place = self._place.part(step, domain)
+        if not (isinstance(value, _Container) and not isinstance(value._held, Term) and value._held.is_at(place)):
+            place.write(term_of(value, domain), replaces=not isinstance(domain, Scalar))
+
+
+class RecordValue(_Container, containers.RecordValue):
+    def _declared(self, name: str) -> Domain:
+        fields: dict[str, Domain] = self._domain.fields
+        if name not in fields:
+            raise ModelError(f"there is no variable or field {name!r}", where=here(), instead=nearest(name, fields))
+        return fields[name]
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("__"):
+            raise AttributeError(name)
+        return self._get(name, self._declared(name))
+
+    def __setattr__(self, name: str, value: object) -> None:
+        self._set(name, self._declared(name), value)
+
+
+class MapValue(_Container, containers.MapValue):
+    def __iter__(self) -> Iterator[Any]:
+        return Span(every(self._domain.key)).iterated_by(sys._getframe(1))
+
+    def keys(self) -> Any:
+        return Span(every(self._domain.key))
+
+    def values(self) -> Any:
+        return Span(every(self._domain.key), self.__getitem__)
+
+    def items(self) -> Any:
+        return Span(every(self._domain.key), lambda key: (key, self[key]))
+
+    def __getitem__(self, key: object) -> Any:
+        return self._get(term_of(key, self._domain.key), self._domain.value)
+
+    def __setitem__(self, key: object, value: object) -> None:
+        self._set(term_of(key, self._domain.key), self._domain.value, value)
+
+    def get(self, key: object, default: object) -> Any:
+        return loops.where(wrap(t.has(every(self._domain.key), term_of(key, self._domain.key))), self[key], default)
+
+    def mapped(self, entry: Callable[[Any, Any], object]) -> Any:
+        domain, made = self._domain, t.lowest(self._domain)
+        for loop, key, value in loops.through(every(domain.key), lambda key: entry(key, self[key]), entry):
+            term = term_of(value, domain.value)
+            if loop is None:
+                made = t.updated(made, key, term)
+            else:
+                made = self._term if term is term_of(self[wrap(key)]) else loop.closed(Op.MAPPED, domain, term)
+        return wrap(made)
+
+
+class SequenceValue(_Container, containers.SequenceValue[Any]):
+    @property
+    def length(self) -> Any:
+        return wrap(t.length(self._term))
+
+    @property
+    def offsets(self) -> Any:
+        capacity = self._domain.capacity
+        return range(capacity) if isinstance(capacity, int) else Span(every(Range(0, capacity - 1)))
+
+    def has(self, offset: Any) -> Any:
+        return (wrap(term_of(offset, t.INTEGER)) >= 0) & (offset < self.length)
+
+    def __getitem__(self, offset: object) -> Any:
+        return wrap(t.node(Op.ELEMENT, self._domain.slot, self._term, term_of(offset, t.INTEGER)))
+
+    def _changed(self, op: Op, by: Term) -> Term:
+        return t.node(op, self._domain, self._term, by)
+
+    def append(self, element: object) -> None:
+        _symbolic_draft().check(term_of(self.length < self.capacity), "appends to a full sequence")
+        self._place.write(self._changed(Op.APPEND, term_of(element, self._domain.element)))
+
+    def truncate(self, to: object) -> None:
+        kept = term_of(to, t.INTEGER)
+        _symbolic_draft().check(t.compare(Op.AT_MOST, t.ZERO, kept), "truncates at a negative offset")
+        self._place.write(t.lowest(self._domain) if kept is t.ZERO else self._changed(Op.TAKE, kept))
+
+    def pop(self, offset: object = None) -> Any:
+        if not (offset is None or (isinstance(offset, int) and offset in (0, -1))):
+            raise Refused("pop() at this offset has no symbolic form", "Pop the first or the last element")
+        _symbolic_draft().check(term_of(self.length > 0), "pops from an empty sequence")
+        taken, rest = (self[0], self.drop(1)._term) if offset == 0 else (self.last, None)
+        self._place.write(rest or self._changed(Op.TAKE, term_of(self.length - 1)))
+        return taken
+
+    def _sliced(self, op: Op, count: object) -> Any:
+        if t.compare(Op.AT_MOST, t.ZERO, term_of(count)) is not t.TRUE and term_of(count).op is not Op.LENGTH:
+            raise Refused("this count may be negative", "Give a constant or a length", term_of(count))
+        return wrap(self._changed(op, term_of(count)))
+
+    def take(self, count: object) -> Any:
+        return self._sliced(Op.TAKE, count)
+
+    def drop(self, count: object) -> Any:
+        return self._sliced(Op.DROP, count)
+
+    def any(self, holds: Callable[[Any], Any]) -> Any:
+        return loops.any_of(self.has(offset) & holds(self[offset]) for offset in self.offsets)
+
+    def all(self, holds: Callable[[Any], Any]) -> Any:
+        return loops.all_of(loops.implies(self.has(offset), holds(self[offset])) for offset in self.offsets)
+
+
+class SetValue(_Container, sets.SetValue):
+    def members(self) -> Any:
+        domain = every(self._domain.element)
+        added = (item for each in t.walk([self._term]) if each.op is Op.SET for item in each.args)
+        if all(t.has(domain, each) is t.TRUE for each in added):
+            return Span(domain)
+        raise Refused("members() of a computed set has no symbolic form", "Write s.all(lambda x: ...) or s.any(...)")
+
+    def has(self, item: object) -> Any:
+        return wrap(t.has(self._term, term_of(item, self._domain.element)))
+
+    def just(self, item: object) -> Any:
+        return wrap(t.node(Op.SET, self._domain, term_of(item, self._domain.element)))
+
+    def _combined(self, op: Op, other: object) -> Any:
+        return wrap(t.combine(op, self._term, term_of(other, self._domain)))
+
+    def union(self, other: object) -> Any:
+        return self._combined(Op.UNION, other)
+
+    def minus(self, other: object) -> Any:
+        return self._combined(Op.MINUS, other)
+
+    def intersection(self, other: object) -> Any:
+        return self._combined(Op.INTERSECTION, other)
+
+    __or__ = __ror__ = union
+    __and__ = __rand__ = intersection
+    __sub__ = minus
+
+    def including(self, item: object) -> Any:
+        return self.union(self.just(item))
+
+    def without(self, item: object) -> Any:
+        return self.minus(self.just(item))
+
+    def _become(self, result: Any) -> Any:
+        if isinstance(self._held, Term):
+            return result
+        self._held.write(result._term)
+        return self
+
+    def add(self, item: object) -> None:
+        self._place.write(self.including(item)._term)
+
+    def remove(self, item: object) -> None:
+        self._place.write(self.without(item)._term)
+
+    def clear(self) -> None:
+        self._place.write(t.lowest(self._domain))
+
+    @property
+    def size(self) -> Any:
+        return wrap(t.node(Op.SIZE, t.INTEGER, self._term))
+
+    @property
+    def is_empty(self) -> Any:
+        return self == set()
+
+    def is_just(self, item: object) -> Any:
+        return self == self.just(item)
+
+    def _bound(self, op: Op, holds: Callable[[Any], Any]) -> Any:
+        over = self._term
+        if getattr(holds, "__code__", type(holds)) in _symbolic_draft().unrolled:
+            cases = [(each, self.has(each), holds(each)) for each in list(self.members())]
+            if op is Op.FILTER:
+                parts = (loops.where(there & held, self.just(each), set()) for each, there, held in cases)
+                return reduce(SetValue.union, parts)
+            if op is Op.ALL:
+                return loops.all_of([loops.implies(there, held) for _, there, held in cases])
+            return loops.any_of([there & held for _, there, held in cases])
+        ((loop, _, held),) = loops.through(over, holds, holds)
+        assert loop is not None
+        body = term_of(held, t.BOOLEAN)
+        return wrap(loop.closed(op, self._domain, body) if op is Op.FILTER else loops.quantified(op, [loop], body))
+
+    def all(self, holds: Callable[[Any], Any]) -> Any:
+        return self._bound(Op.ALL, holds)
+
+    def any(self, holds: Callable[[Any], Any]) -> Any:
+        return self._bound(Op.ANY, holds)
+
+    def filter(self, holds: Callable[[Any], Any]) -> Any:
+        return self._bound(Op.FILTER, holds)
+
+
+CONTAINERS.update({Record: RecordValue, Map: MapValue, Sequence: SequenceValue, Set: SetValue})

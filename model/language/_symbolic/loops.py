@@ -1,0 +1,242 @@
+"""Loops whose body runs once, with a variable, and the quantifiers that close it.
+
+Python must never see the number of turns, for it would be one. So a range of unknown size can be iterated only by a
+`for` clause of a generator expression that a quantifier itself is running. `list`, `enumerate`, `zip`, `*` and `for`
+statements get the members of a range of known size, and are refused otherwise.
+"""
+
+from __future__ import annotations
+
+import dis
+import sys
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from functools import cache, reduce
+from types import CodeType, FrameType, GeneratorType
+from typing import Any, Final
+
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.scalars import Refused, Value, pair, term_of, wrap
+from tidegauge.model.language._symbolic.terms import Op, Term
+from tidegauge.model.language.domains import Set
+from tidegauge.model.language.draft import _symbolic_draft
+from tidegauge.model.language.scalars import Scalarlike
+
+_GET_ITER: Final = dis.opmap["GET_ITER"]
+_QUANTIFY: Final = (
+    "Give a generator expression directly to all_of, any_of, count, first, minimum or maximum, without [ ], * or "
+    "enumerate. To change every entry of a map, write m.mapped(lambda key, value: ...)"
+)
+
+
+@dataclass
+class Loop:
+    variable: Term
+    over: Term
+    name: str = "each"
+
+    def closed(self, op: Op, domain: Any, *args: Term) -> Term:
+        term = t.bind(op, domain, self.variable, self.name, self.over, *args)
+        _symbolic_draft().note(term)
+        return term
+
+
+def listed(over: Term) -> list[Term] | None:
+    """The members of a range, unless they depend on a bound."""
+    if over.op is Op.EVERY:
+        return [t.constant(code, over.domain.element) for code in over.domain.element.codes()]
+    if over.op is Op.RANGE and all(each.op is Op.CONSTANT for each in over.args):
+        return [t.constant(code) for code in range(over.args[0].value, over.args[1].value)]
+    if over.op is Op.UNION and over.args[0].op is Op.EVERY and over.args[1].op is Op.SET:  # an option
+        return [*over.args[1].args, *(listed(over.args[0]) or ())]
+    return None
+
+
+class Span:
+    """`item(x)` for each x of a range: what `log.offsets` and the keys of a map are."""
+
+    def __init__(self, over: Term, item: Callable[[Any], Any] = lambda each: each) -> None:
+        self.over, self.item = over, item
+
+    def __iter__(self) -> Iterator[Any]:
+        return self.iterated_by(sys._getframe(1))
+
+    def iterated_by(self, frame: FrameType) -> Iterator[Any]:
+        if frame.f_code.co_code[frame.f_lasti] != _GET_ITER or not _symbolic_draft():
+            return self._unrolled()
+        return self._turns((frame.f_code, frame.f_lasti))
+
+    def _members(self) -> list[Term]:
+        members = listed(self.over)
+        if members is None:
+            raise Refused("this needs the number of values in a range that depends on the bounds", _QUANTIFY, self.over)
+        return members
+
+    def _unrolled(self) -> Iterator[Any]:
+        return (self.item(wrap(each)) for each in self._members())
+
+    def _turns(self, site: object) -> Iterator[Any]:
+        draft = _symbolic_draft()
+        frame, loops = draft.quantifying[-1] if draft.quantifying else (None, [])
+        if frame is not sys._getframe(1) or site in draft.unrolled:
+            yield from self._unrolled()
+            return
+        loops.append(draft.opened(self.over, site))
+        yield self.item(wrap(loops[-1].variable))
+        loops.pop()
+
+    def __len__(self) -> int:
+        return len(self._members())
+
+    def __reversed__(self) -> Iterator[Any]:
+        return iter(list(self._unrolled())[::-1])
+
+    def __getitem__(self, at: Any) -> Any:
+        if listed(self.over) is not None:
+            return list(self._unrolled())[at]
+        low, high = self.over.args
+        if low is not t.ZERO or (isinstance(at, slice) and at.step is not None):
+            self._members()
+        if not isinstance(at, slice):
+            return self.item(wrap(self._position(at)))
+        start, stop = self._position(0 if at.start is None else at.start), high
+        if at.stop is not None:
+            stop = self._position(at.stop)
+            variable, offset = t.split(stop)
+            is_inside = variable is not t.ZERO and offset <= 1 and _symbolic_draft().ranges[variable].args[1] is high
+            stop = stop if is_inside else t.arithmetic(Op.MINIMUM, stop, high)
+        return Span(t.node(Op.RANGE, self.over.domain, start, stop), self.item)
+
+    def _position(self, at: object) -> Term:
+        """Python counts a negative position from the end."""
+        rest, offset = t.split(term_of(at))
+        over = _symbolic_draft().ranges.get(rest)
+        if offset < 0 or not (rest is t.ZERO or (over and over.op is Op.RANGE and over.args[0] is t.ZERO)):
+            raise Refused("this position may be counted from an end that depends on the bounds", _QUANTIFY)
+        return term_of(at)
+
+
+def through(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[tuple[Loop | None, Term, Any]]:
+    """The function's result for a variable or, if `site` has asked for values, for each member of the range."""
+    draft, code = _symbolic_draft(), getattr(site, "__code__", type(site))
+    if code in draft.unrolled:
+        yield from ((None, each, function(wrap(each))) for each in Span(over)._members())
+        return
+    loop = draft.opened(over, code)
+    if getattr(code, "co_argcount", 0):
+        loop.name = code.co_varnames[0].strip("_") or loop.name
+    yield loop, loop.variable, function(wrap(loop.variable))
+
+
+def _items(values: tuple[Any, ...]) -> Iterator[tuple[tuple[Loop, ...], Any]]:
+    """What a quantifier is given, each with the loops around it."""
+    for value in values:
+        if isinstance(value, GeneratorType):
+            yield from _generated(value)
+        elif isinstance(value, Iterable) and not isinstance(value, Scalarlike):
+            yield from _generated(each for each in value)  # type: ignore[arg-type]  # it is a generator object
+        else:
+            yield (), value
+
+
+@cache
+def _keeps_nothing(code: CodeType) -> bool:
+    """A generator function, or an expression with `:=`, can carry values from one turn to the next."""
+    outer = (each for each in dis.get_instructions(code) if each.opname in ("STORE_DEREF", "STORE_GLOBAL"))
+    return code.co_name == "<genexpr>" and all(each.argval in code.co_cellvars for each in outer)
+
+
+def _generated(generator: GeneratorType[Any, Any, Any]) -> list[tuple[tuple[Loop, ...], Any]]:
+    draft, frame, found = _symbolic_draft(), generator.gi_frame, []
+    loops: list[Loop] = []
+    draft.quantifying.append((frame if _keeps_nothing(generator.gi_code) else None, loops))
+    for item in generator:
+        for name, value in frame.f_locals.items() if loops and frame else ():
+            for loop in loops:
+                if isinstance(value, Scalarlike) and getattr(value, "_term", None) is loop.variable:
+                    loop.name = name.strip("_") or loop.name
+        found.append((tuple(loops), item))
+    draft.quantifying.pop()
+    return found
+
+
+def quantified(op: Op, loops: Iterable[Loop], body: Term) -> Term:
+    for loop in reversed(list(loops)):
+        body = body if body is (t.TRUE if op is Op.ALL else t.FALSE) else loop.closed(op, t.BOOLEAN, body)
+    return body
+
+
+def all_of(*conditions: Any) -> Any:
+    parts = (quantified(Op.ALL, loops, term_of(each, t.BOOLEAN)) for loops, each in _items(conditions))
+    return wrap(t.junction(Op.AND, parts))
+
+
+def any_of(*conditions: Any) -> Any:
+    parts = (quantified(Op.ANY, loops, term_of(each, t.BOOLEAN)) for loops, each in _items(conditions))
+    return wrap(t.junction(Op.OR, parts))
+
+
+def implies(condition: Any, consequence: Any) -> Any:
+    return wrap(t.implies(term_of(condition, t.BOOLEAN), term_of(consequence, t.BOOLEAN)))
+
+
+def where(condition: Any, then: Any, otherwise: Any) -> Any:
+    if isinstance(then, dict) and isinstance(otherwise, dict):
+        return {name: where(condition, then[name], otherwise[name]) for name in then}
+    term = t.choose(term_of(condition, t.BOOLEAN), *pair(then, otherwise))
+    _symbolic_draft().note(term)
+    return wrap(term)
+
+
+def _only(loops: tuple[Loop, ...], what: str) -> Loop:
+    if len(loops) > 1:
+        needed = (each.variable for each in loops)
+        raise Refused(f"{what} over two ranges at once has no symbolic form", "Use one `for` clause", *needed)
+    return loops[0]
+
+
+def count(*conditions: Any) -> Any:
+    total = wrap(t.ZERO)
+    for loops, each in _items(conditions):
+        if loops:
+            loop = _only(loops, "count()")
+            members = loop.closed(Op.FILTER, Set(loop.over.domain.element), term_of(each, t.BOOLEAN))
+            total += wrap(t.node(Op.SIZE, t.INTEGER, members))
+        else:
+            total += where(each, 1, 0)
+    return total
+
+
+def first(cases: Iterable[tuple[Any, Any]], *, otherwise: Any) -> Any:
+    later: list[Term] = []
+    for loops, (condition, value) in reversed(list(_items((cases,)))):
+        if not loops:
+            otherwise = where(condition, value, otherwise)
+            continue
+        loop = _only(loops, "first()")
+        if loop.over.op is not Op.RANGE or loop.variable in later or isinstance(value, dict):
+            raise Refused("this first() has no symbolic form", "Give one value for each number", loop.variable)
+        later.append(loop.variable)
+        found, rest = pair(value, otherwise)
+        otherwise = wrap(loop.closed(Op.FIRST, found.domain, term_of(condition, t.BOOLEAN), found, rest))
+    return wrap(otherwise._term) if isinstance(otherwise, Value) else otherwise
+
+
+def _extreme(of_two: Op, of_all: Op, values: tuple[Any, ...]) -> Any:
+    terms = []
+    for loops, each in _items(values):
+        term = term_of(each, t.INTEGER)
+        for loop in reversed(loops):
+            if loop.over.op is Op.RANGE and t.compare(Op.LESS, *loop.over.args) is not t.TRUE:
+                raise Refused("this range may be empty", "Use the whole range, with where(...)", loop.variable)
+            term = loop.closed(of_all, t.INTEGER, term)
+        terms.append(term)
+    return wrap(reduce(lambda a, b: t.arithmetic(of_two, a, b), terms))
+
+
+def minimum(*values: Any) -> Any:
+    return _extreme(Op.MINIMUM, Op.SMALLEST, values)
+
+
+def maximum(*values: Any) -> Any:
+    return _extreme(Op.MAXIMUM, Op.LARGEST, values)

@@ -1,0 +1,195 @@
+"""Conditions, numbers and members that stand for terms, and the conversion of Python's values to terms."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from functools import partial
+from typing import Any, NoReturn
+
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language import composites, scalars
+from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.terms import Op, Term
+from tidegauge.model.language.domains import BOOL, INT, Domain, Option, Record, Scalar, Sequence, Set
+from tidegauge.model.language.draft import _symbolic_draft
+from tidegauge.model.language.source_location import here
+
+_CHOOSE = "Choose with where(condition, a, b), restrict with implies(...), and write minimum(...) or maximum(...)"
+
+
+class Refused(ModelError):
+    """Code that has no symbolic form. It may have one once the `variables` are replaced by each of their values."""
+
+    def __init__(self, what: str, instead: str, *needed: Term) -> None:
+        why = "Proofs for all sizes and the export to TLA+ run the model without values for its bounds"
+        super().__init__(what, where=here(), why=why, instead=instead)
+        self.variables = frozenset().union(*(each.free for each in needed))
+        if draft := _symbolic_draft():
+            draft.refusal = draft.refusal or self  # even if the function catches it
+
+
+def unsupported(what: str) -> Callable[..., NoReturn]:
+    def refuse(*values: object, **_: object) -> NoReturn:
+        needed = (each._term for each in values if isinstance(each, Value))
+        raise Refused(f"{what} has no symbolic form", "Write it with other operations of the language", *needed)
+
+    return refuse
+
+
+class Value:
+    """Anything that stands for a term."""
+
+    _term: Term
+
+    def __eq__(self, other: object) -> Any:
+        ours, theirs = pair(self, other)
+        return wrap(t.equal(ours, theirs))
+
+    def __ne__(self, other: object) -> Any:
+        return ~(self == other)
+
+    def __hash__(self) -> int:
+        raise Refused("a Python set or dictionary needs the value of this key", "Use a function of it", self._term)
+
+    def __repr__(self) -> str:
+        return "a symbolic value"
+
+
+def _operator(build: Callable[[Term, Term], Term], is_reflected: bool = False) -> Any:
+    def apply(self: Value, other: object) -> Any:
+        ours, theirs = self._term, term_of(other, self._term.domain)
+        return wrap(build(theirs, ours) if is_reflected else build(ours, theirs))
+
+    return apply
+
+
+class _Scalar(Value):
+    expr: Any = property(unsupported("the expression of a value"))
+    domain: Any = property(unsupported("the range of a value"))
+
+    def __init__(self, term: Term) -> None:
+        self._term = term
+
+    def __deepcopy__(self, _: object = None) -> _Scalar:
+        return self
+
+    __copy__ = __deepcopy__
+
+    def _code(self) -> int:
+        if self._term.op is not Op.CONSTANT:
+            raise Refused("Python needs a value here that depends on the bounds", _CHOOSE, self._term)
+        return int(self._term.value)
+
+    def __bool__(self) -> bool:
+        return bool(self._code())
+
+    @property
+    def is_none(self) -> Any:
+        return self == scalars.none
+
+
+class Truth(_Scalar, scalars.Truth):
+    __and__, __rand__ = _operator(t.both), _operator(t.both, True)
+    __or__ = _operator(lambda a, b: t.junction(Op.OR, (a, b)))
+    __ror__ = _operator(lambda a, b: t.junction(Op.OR, (b, a)))
+
+    def __invert__(self) -> Truth:
+        return Truth(t.negate(self._term))
+
+
+class Number(_Scalar, scalars.Number):
+    __add__ = __radd__ = _operator(partial(t.arithmetic, Op.ADD))
+    __mul__ = __rmul__ = _operator(partial(t.arithmetic, Op.MULTIPLY))
+    __sub__ = _operator(partial(t.arithmetic, Op.SUBTRACT))
+    __rsub__ = _operator(partial(t.arithmetic, Op.SUBTRACT), True)
+    __lt__, __gt__ = _operator(partial(t.compare, Op.LESS)), _operator(partial(t.compare, Op.LESS), True)
+    __le__, __ge__ = _operator(partial(t.compare, Op.AT_MOST)), _operator(partial(t.compare, Op.AT_MOST), True)
+    __floordiv__ = __mod__ = __pow__ = __rfloordiv__ = __rmod__ = __rpow__ = unsupported("//, % or **")
+
+    def __abs__(self) -> Number:
+        return Number(t.arithmetic(Op.MAXIMUM, self._term, term_of(-self)))
+
+    def __index__(self) -> int:
+        return self._code()
+
+
+class Member(_Scalar, scalars.Member):
+    @property
+    def position(self) -> int:
+        return self._code()
+
+
+#: The class for each kind of domain that is not scalar; `containers` fills it.
+CONTAINERS: dict[type, Callable[[Term], Value]] = {}
+
+
+def wrap(term: Term) -> Any:
+    if not isinstance(term.domain, Scalar):
+        return CONTAINERS[type(term.domain)](term)
+    return {BOOL: Truth, INT: Number}.get(term.domain.sort, Member)(term)
+
+
+def pair(one: object, other: object) -> tuple[Term, Term]:
+    """Two values of one domain, which at least one of them shows."""
+    typed = [each for each in (one, other) if isinstance(each, Value | scalars.Scalarlike | composites.Composite)]
+    domain = term_of(typed[0]).domain if typed else t.BOOLEAN if isinstance(one, bool) else t.INTEGER
+    return term_of(one, domain), term_of(other, domain)
+
+
+def term_of(value: Any, domain: Domain | None = None) -> Term:
+    """The term of anything that can stand for a value of the domain, which is a number unless the value says."""
+    if isinstance(value, Value):
+        term = value._term
+    elif isinstance(value, scalars.Scalarlike) and value.expr.is_constant:
+        want_plain_none(value.domain)
+        term = t.constant(value.expr.value, value.domain)
+    elif isinstance(value, composites.Composite) and isinstance(value._domain, Set):
+        element, flags = value._domain.element, composites.load(value)
+        codes = (code for code, flag in zip(element.codes(), flags, strict=True) if flag.value)
+        term = t.node(Op.SET, value._domain, *(t.constant(code, element) for code in codes))
+    else:
+        return _literal(value, domain or t.INTEGER)
+    if domain is not None and _sort(term.domain) != _sort(domain):
+        raise ModelError("these values are of different domains", where=here())
+    return term
+
+
+def _sort(domain: Domain) -> object:
+    return domain.sort if isinstance(domain, Scalar) else type(domain)
+
+
+def _literal(value: Any, domain: Domain) -> Term:
+    match domain:
+        case Scalar() if value is scalars.none:
+            return t.constant(-1, domain)
+        case Scalar():
+            return t.constant(scalars.lift(value, domain).value, domain)
+        case Record(fields=fields) if isinstance(value, Mapping) and value.keys() == fields.keys():
+            return t.node(Op.RECORD, domain, *(term_of(value[name], part) for name, part in fields.items()))
+        case Set(element) if isinstance(value, set | frozenset):
+            return t.node(Op.SET, domain, *sorted((term_of(each, element) for each in value), key=lambda x: x.value))
+        case Sequence(element) if isinstance(value, list | tuple):
+            return t.node(Op.SEQUENCE, domain, *(term_of(each, element) for each in value))
+    raise ModelError(f"{value!r} is not a value of this {type(domain).__name__}", where=here())
+
+
+def want_plain_none(domain: Scalar) -> None:
+    if isinstance(domain, Option) and domain.none != -1:
+        raise Refused("an option of numbers that do not begin at 0 has no symbolic form", "Let the range begin at 0")
+
+
+def every(domain: Scalar) -> Term:
+    """The set of a domain's values."""
+    if domain.sort == INT:
+        return t.node(Op.RANGE, Set(domain), term_of(domain.low), term_of(domain.high + 1))
+    if isinstance(domain, Option):
+        return t.node(Op.UNION, Set(domain), every(domain.inner), t.node(Op.SET, Set(domain), t.lowest(domain)))
+    return t.node(Op.EVERY, Set(domain))
+
+
+def member(domain: Scalar, code: int) -> Term:
+    if isinstance(domain, Subsets):
+        element = domain.element
+        return t.node(Op.SET, Set(element), *(t.constant(each, element) for each in domain.members_of(code)))
+    return t.constant(code, domain)

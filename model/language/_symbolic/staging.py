@@ -1,0 +1,184 @@
+"""From a protocol's functions to its symbolic form."""
+
+from __future__ import annotations
+
+import inspect
+import itertools
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import Any
+
+from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.containers import RecordValue
+from tidegauge.model.language._symbolic.draft import Check, Draft, Place
+from tidegauge.model.language._symbolic.loops import listed
+from tidegauge.model.language._symbolic.scalars import Refused, every, member, term_of, want_plain_none, wrap
+from tidegauge.model.language._symbolic.terms import Op, Term
+from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set
+from tidegauge.model.language.draft import Impossible, being_staged
+from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction
+from tidegauge.model.language.parts import Parameter
+from tidegauge.model.language.signature import compares_states, mechanisms_for, parameters_of
+from tidegauge.model.language.source_location import definition
+from tidegauge.model.language.staging import _located
+
+
+def bound(name: str, least: int) -> Any:
+    """An unknown integer, to declare domains with."""
+    return wrap(t.node(Op.BOUND, t.INTEGER, value=t.Bound(name, least)))
+
+
+@dataclass(frozen=True)
+class Case:
+    """`arguments` has a variable for each parameter, or a constant where Python needed its value. `updates` has the
+    new value of each variable that changes, in terms of the state before."""
+
+    arguments: tuple[Term, ...]
+    guard: tuple[Term, ...]
+    updates: Mapping[str, Term]
+    checks: tuple[Check, ...]
+
+
+@dataclass(frozen=True)
+class Action:
+    """It has one case unless Python needed the value of a parameter. Cases that are never enabled are left out."""
+
+    name: str
+    summary: str
+    place: SourceLocation | None
+    parameters: tuple[Parameter, ...]
+    cases: tuple[Case, ...]
+
+
+@dataclass(frozen=True)
+class Predicate:
+    name: str
+    summary: str
+    place: SourceLocation | None
+    term: Term
+
+
+@dataclass
+class Form:
+    """Each function is staged when it is asked for, and raises `ModelError` if it has no symbolic form.
+
+    `origins` names the function of the model that made a term, for some of the terms staged so far."""
+
+    variables: Mapping[str, Domain]
+    start: Function | None
+    action_functions: Iterable[ActionFunction]
+    functions: Iterable[PredicateFunction]  # invariants, witnesses and lemmas
+    domains: Mapping[str, Scalar]
+    mechanisms: Mapping[str, object]
+    meanings: Mapping[str, str] = field(default_factory=dict)
+    origins: dict[Term, str] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        self._record = Record(**self.variables)
+        for each in _scalars(self._record):
+            want_plain_none(each)
+
+    def initial(self) -> Action:
+        """Its `updates` have every variable, and read no state."""
+        return self._action(self.start or _lowest_state, t.lowest(self._record))
+
+    def actions(self) -> list[Action]:
+        return [self._action(each.function, self._state(Op.STATE)) for each in self.action_functions]
+
+    def predicate(self, marked: PredicateFunction) -> Predicate:
+        function = marked.function
+        after = [wrap(self._state(Op.NEXT))] if compares_states(function) else []
+        unrolled: set[object] = set()
+        while not (found := self._run(function, Draft(self._state(Op.STATE), self.mechanisms, unrolled), after)):
+            pass
+        return Predicate(marked.name, inspect.getdoc(function) or "", definition(function), found[0])
+
+    def _state(self, op: Op) -> Term:
+        parts = (t.node(op, domain, value=name) for name, domain in self.variables.items())
+        return t.node(Op.RECORD, self._record, *parts)
+
+    def _action(self, function: Function, state: Term) -> Action:
+        parameters = parameters_of(function, self.domains)
+        unrolled: set[object] = set()
+        while (cases := self._cases(function, state, parameters, unrolled)) is None:
+            pass
+        return Action(function.__name__, inspect.getdoc(function) or "", definition(function), parameters, cases)
+
+    def _cases(
+        self, function: Function, state: Term, parameters: tuple[Parameter, ...], unrolled: set[object]
+    ) -> tuple[Case, ...] | None:
+        """None if more has to be unrolled."""
+        cases = []
+        choices = [
+            [member(each.domain, code) for code in each.domain.codes()] if each.name in unrolled else [_variable(each)]
+            for each in parameters
+        ]
+        for arguments in itertools.product(*choices):
+            draft = Draft(state, self.mechanisms, unrolled)
+            for each, argument in zip(parameters, arguments, strict=True):
+                if not isinstance(each.domain, Subsets):
+                    draft.ranges[argument] = every(each.domain)
+                if isinstance(each.domain, Subsets) or listed(every(each.domain)) is not None:
+                    draft.sites[argument] = each.name
+            if not self._run(function, draft, [wrap(each) for each in arguments]):
+                return None
+            values = {name: t.field(draft.state, name) for name in self.variables}
+            updates = {name: new for name, new in values.items() if (new.op, new.value) != (Op.STATE, name)}
+            if not draft.is_ruled_out:
+                cases.append(Case(arguments, tuple(dict.fromkeys(draft.guard)), updates, tuple(draft.checks)))
+            elif draft.checks:
+                cases.append(Case(arguments, (t.FALSE,), updates, tuple(draft.checks)))
+        return tuple(cases)
+
+    def _run(self, function: Function, draft: Any, arguments: list[Any]) -> tuple[Term] | None:
+        """The result, or none after adding to what is unrolled."""
+        result = t.TRUE
+        try:
+            with _located(function), being_staged(draft), suppress(Impossible):
+                rules = mechanisms_for(function, self.mechanisms)
+                given = function(RecordValue(Place(draft, self._record)), *arguments, **rules)
+                result = result if given is None else term_of(given, t.BOOLEAN)
+            left = [result, draft.state, *draft.guard, *(each.holds for each in draft.checks)]
+            if escaped := [each for term in left for each in term.free if each.value.level]:
+                draft.refusal = Refused("a loop's variable is used after the loop", "Use a quantifier", *escaped)
+                draft.refusal.where = definition(function)
+        except ModelError:
+            if draft.refusal is None:
+                raise
+        if draft.refusal is None:
+            self.origins = draft.origins | self.origins
+            return (result,)
+        more = {draft.sites[each] for each in draft.refusal.variables if each in draft.sites} - draft.unrolled
+        if not more:
+            raise draft.refusal
+        draft.unrolled |= more
+        return None
+
+
+def _lowest_state(_state: object) -> None:
+    """Every variable has its lowest value."""
+
+
+def _variable(parameter: Parameter) -> Term:
+    domain = parameter.domain
+    if not isinstance(domain, Subsets):
+        want_plain_none(domain)
+    return t.node(
+        Op.VARIABLE, Set(domain.element) if isinstance(domain, Subsets) else domain, value=t.Name(parameter.name, 0)
+    )
+
+
+def _scalars(domain: Domain) -> Iterator[Scalar]:
+    match domain:
+        case Record(fields=fields):
+            for part in fields.values():
+                yield from _scalars(part)
+        case Map(key, value):
+            yield from (key, *_scalars(value))
+        case Set(element) | Sequence(element):
+            yield from _scalars(element)
+        case _:
+            yield domain

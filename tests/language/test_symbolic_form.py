@@ -1,0 +1,149 @@
+"""The symbolic form means what ordinary staging does, and code that could tell the two apart is refused."""
+
+import itertools
+import random
+
+import pytest
+
+from tests.support.symbolic_values import Meaning
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._symbolic import symbolic_form
+from tidegauge.model.language import (
+    Bool,
+    Map,
+    Option,
+    Range,
+    Record,
+    Scalarset,
+    Sequence,
+    Set,
+    action,
+    all_of,
+    any_of,
+    count,
+    evaluate,
+    first,
+    invariant,
+    maximum,
+    none,
+    protocol,
+    require,
+    successors,
+    where,
+)
+from tidegauge.model.language._symbolic import Form, Op, Refused, bound, walk
+
+Node = Scalarset("Node", 2)
+
+
+def walk_together(form, ordinary, bounds, steps):
+    """A seeded walk, on which both stagings have the same successors and the same values of invariants."""
+    whole, actions, rng = Record(**form.variables), form.actions(), random.Random(1)
+    known = {each.name: each.expr for each in ordinary.invariants if not each.name.startswith("Quiet")}
+    predicates = [form.predicate(each) for each in form.functions if each.name in known]
+    starts = list(Meaning(bounds).successors(form.initial()))
+    assert {Meaning(bounds).cells(whole, each) for each in starts} == set(ordinary.initial)
+    state = starts[0]
+    for _ in range(steps):
+        meaning = Meaning(bounds, state)
+        cells = meaning.cells(whole, state)
+        assert all(meaning(each.term) == evaluate(known[each.name], cells) for each in predicates)
+        ours = [(each.name, after) for each in actions for after in meaning.successors(each)]
+        theirs = sorted((step.action, after) for step, after in successors(ordinary, cells))
+        assert sorted((name, meaning.cells(whole, after)) for name, after in ours) == theirs
+        state = rng.choice([after for _, after in ours if after != state] or starts)
+
+
+@pytest.mark.parametrize("name", ["kraft/kip-966", "published/kip-320", "lifecycle/retention", "losses/late-offset"])
+def test_a_spec_has_the_same_steps_in_both_stagings(name):
+    spec = load_spec(name)
+    walk_together(symbolic_form(spec)[0], spec.protocol(), spec.all_bounds(), steps=25)
+
+
+def test_actions_run_once_and_name_no_replica():
+    form, _ = symbolic_form(load_spec("kraft/kip-966"))
+    for each in (form.initial(), *form.actions()):
+        (case,) = each.cases
+        terms = walk([*case.guard, *case.updates.values()])
+        assert all(term.value < 0 for term in terms if term.op is Op.CONSTANT and term.domain.sort == "Replica")
+
+
+def variables(size):
+    slot = Range(0, size - 1)
+    node = Record(queue=Sequence(slot, size), seen=Set(slot), best=Option(slot))
+    return {"nodes": Map(Node, node), "marks": Map(slot, Bool())}, {"Slot": slot}
+
+
+@action
+def send(state, node: Node, slot: "Slot"):  # noqa: F821  # a domain given by name
+    require(~state.nodes[node].queue.is_full, count(state.marks[each] for each in state.marks) <= slot)
+    state.nodes[node].queue.append(slot)
+
+
+@action
+def receive(state, node: Node, other: Node):
+    own, earlier = state.nodes[node], state.nodes[other].seen
+    require(~own.queue.is_empty)
+    slot = own.queue.pop(0)
+    own.seen = own.seen.including(slot).filter(lambda each: each >= slot)
+    own.best = first(((earlier.has(each), each) for each in state.marks), otherwise=none)
+    if node != other:
+        state.marks = state.marks.mapped(lambda each, old: where(each == slot, ~old, old))
+
+
+@invariant
+def is_quiet(state):
+    return all_of(
+        maximum(0, (where(state.marks[at], at, 0) for at in state.marks)) > own.best for own in state.nodes.values()
+    )
+
+
+def test_queues_sets_and_replaced_references_mean_the_same():
+    declared, domains = variables(bound("size", 1))
+    form = Form(declared, None, [send, receive], [is_quiet], domains, {})
+    declared, domains = variables(3)
+    ordinary = protocol("p", variables=declared, actions=[send, receive], invariants=[is_quiet], domains=domains)
+    walk_together(form, ordinary, {"size": 3}, steps=150)
+    assert [len(each.cases) for each in form.actions()] == [1, 4]
+
+
+def caught(marks):
+    try:
+        return len(list(marks)) > 20
+    except Exception:  # noqa: BLE001  # as careless code might
+        return False
+
+
+def counted(marks):
+    for number, _ in zip(itertools.count(), marks):
+        yield number > 20
+
+
+def carried(marks):
+    turns = 0
+    return any_of((turns := turns + 1) > 20 for _ in marks)
+
+
+@pytest.mark.parametrize(
+    "condition",
+    [
+        lambda marks: len(list(marks)) > 20,
+        lambda marks: len([each for each in marks]) > 20,  # noqa: C416  # the construct under test
+        lambda marks: sum(1 for _ in marks) > 20,
+        lambda marks: any_of(marks[each] for number, each in enumerate(marks) if number >= 20),
+        lambda marks: any_of(marks[each] for each in marks if each >= 20),
+        lambda marks: any_of(itertools.islice((marks[each] for each in marks), 20, None)),
+        lambda marks: any_of(marks.values()[-20] for _ in marks),
+        lambda marks: any_of({20: True}.get(each, False) for each in marks),
+        lambda marks: any_of(each.domain.high >= 20 for each in marks),
+        lambda marks: any_of(counted(marks)),
+        caught,
+        carried,
+    ],
+)
+def test_code_that_counts_the_turns_of_a_loop_is_refused(condition):
+    form = Form(variables(bound("size", 1))[0], None, [], [], {}, {})
+    with pytest.raises(Refused) as refused:
+        form.predicate(invariant(lambda state: condition(state.marks)))
+    assert refused.value.where.file == __file__
+    assert refused.value.instead
