@@ -18,6 +18,7 @@ from typing import Any, Final, TypeAlias
 from tidegauge.checker.brokers.lab import _fitting, _metadata
 from tidegauge.checker.brokers.lab._metadata import SERVED_FETCHES
 from tidegauge.checker.brokers.lab.predictions import ModelState
+from tidegauge.checker.text import listed
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.checker.trace._last_step import holds_on_arrival
 from tidegauge.checker.trace.trace_file import parameters_of
@@ -60,11 +61,9 @@ def rescheduled(trace: Trace) -> tuple[Trace, str]:
         if found.count(found[index]) > original.count(found[index]) and search.accepts(shorter):
             found = shorter
     again = replay(trace.protocol, trace.predicate, trace.states[0], [search.steps[text] for text in found])
-    added, dropped = (Counter(found) - Counter(original)).total(), (Counter(original) - Counter(found)).total()
-    return again, (
-        f"The trace postpones what Kafka does at once, so its steps were reordered ({added} added, {dropped} left "
-        "out). The model has the same violation in this order."
-    )
+    changes = {"added": Counter(found) - Counter(original), "left out": Counter(original) - Counter(found)}
+    how = listed(["reordered", *(f"{steps.total()} {word}" for word, steps in changes.items() if steps)])
+    return again, f"To match when Kafka acts, the trace's steps were {how}. The model has the same violation that way."
 
 
 def _with_detours(search: _Search, texts: Sequence[str]) -> Iterator[str]:

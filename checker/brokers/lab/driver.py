@@ -26,6 +26,7 @@ from tidegauge.checker.brokers.lab.settings import _RESET, CONTROLLER, FLUSH, TO
 __all__ = ["GRACE", "PATIENCE", "Driver", "Found"]
 
 _OFFSET_OUT_OF_RANGE: Final = 1
+_ASKING_SECONDS: Final = 2
 #: What Partition logs once it has handled an AlterPartition response. No request shows that.
 _HANDLED: Final = re.compile("ISR updated to|Failed to alter partition to")
 
@@ -295,6 +296,11 @@ class Driver(RunningCluster):
         """Wait until the leader asks for an ISR change; the request stays held."""
         if self.partition().leader == leader:
             self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER))
+
+    def _prompt_expansion(self, follower: int, leader: int) -> None:
+        """Kafka asks to add a follower while it serves a fetch. Unless it has just done so, it gets another one."""
+        if not self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER), _ASKING_SECONDS):
+            self.fetch(follower, leader, answered=False)
 
     def apply_isr_request(self, leader: int) -> None:
         """Let the leader's requests through until one is applied. Its response is held until `deliver_metadata`."""

@@ -348,8 +348,6 @@ def _of_leader(action: str, given: Mapping[str, Any], history: Sequence[ModelSta
 
 def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
     follower, leader, state = broker_id(given["follower"]), broker_id(given["leader"]), history[-1]
-    unanswered = partial(Driver.fetch, follower=follower, leader=leader, answered=False)
-    proposed = partial(Driver.await_isr_request, leader=leader)
     match action:
         case "follow":
             step = _metadata.steps_in(given["epoch"], history)[-1]
@@ -363,9 +361,10 @@ def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[M
         case "restart_log":
             return [partial(Driver._restart_log, follower=follower, leader=leader)]
         case "fetch_unanswered":
-            return [unanswered]
-        case "propose_expansion":  # Kafka decides this while it handles a fetch
-            return [*_refresh(state, given["leader"]), unanswered, proposed]
+            return [partial(Driver.fetch, follower=follower, leader=leader, answered=False)]
+        case "propose_expansion":
+            prompt = partial(Driver._prompt_expansion, follower=follower, leader=leader)
+            return [*_refresh(state, given["leader"]), prompt, partial(Driver.await_isr_request, leader=leader)]
     raise CannotForce(_NO_OPERATION)
 
 

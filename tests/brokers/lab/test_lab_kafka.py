@@ -16,16 +16,24 @@ from command_line import schema, started, tidegauge
 from kafka_sources import jars
 from lab_traces import (
     ACKS_1,
+    CANCELLED,
+    DROPPED_DIRECTORY,
+    FORGOTTEN,
     LAST_KNOWN,
     LAST_STANDING,
+    MESSAGES,
     MISSED_TRUNCATION,
+    OVERTAKEN,
+    RAISED_MIN_ISR,
     RE_ELECTION,
+    RE_ELECTION_BY_MESSAGES,
     REPLACED,
     STALE_OFFSETS,
     TRIMMED,
     TRIMMED_LOSS,
     UNCLEAN,
     UNCOMMITTED_READ,
+    loss,
     shipped,
     walk,
 )
@@ -120,11 +128,67 @@ def run(trace, version="4.3.1", *controls):
         (REPLACED, "eligible.leader.replicas.version=0", ("m0",)),
         (LAST_STANDING, "eligible.leader.replicas.version=1", ("m0",)),
         (ACKS_1, "acks=all", ()),
+        (DROPPED_DIRECTORY, "failed-directory=replaced", ("m0",)),
+        (OVERTAKEN, "late-requests=dropped", ("m0",)),
+        (CANCELLED, "eligible.leader.replicas.version=0", ("m0",)),
+        (FORGOTTEN, "metadata=on-time", ()),
+        (RAISED_MIN_ISR, "metadata=on-time", ()),
     ],
 )
 def test_a_control_run_loses_nothing(name, control, acknowledged):
     observed = run(name, "4.3.1", control).observed
     assert observed.acknowledged == observed.read_back == acknowledged
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    ("name", "needed"),
+    [
+        (FORGOTTEN, {"lost-message", "admin-request"}),
+        (DROPPED_DIRECTORY, {"failed-disk", "edited-file"}),
+        (OVERTAKEN, {"lost-message", "retry", "late-request", "admin-request"}),
+        (CANCELLED, {"admin-request"}),
+        (RAISED_MIN_ISR, {"admin-request"}),
+    ],
+)
+def test_a_known_loss_happens_and_the_report_says_what_it_needed(name, needed):
+    result = run(name)
+    assert (result.as_predicted, result.violation.outcome, result.observed.lost) == (True, "observed", ("m0",))
+    assert {each.kind for each in result.interventions} == needed
+
+
+@pytest.mark.thorough
+def test_late_fetches_and_a_controlled_shutdown():
+    result = run(loss(STALE_OFFSETS, *RE_ELECTION_BY_MESSAGES, features=MESSAGES, epochs=4))
+    assert (result.as_predicted, result.observed.lost) == (True, ("m0",))
+    assert (5, "late-request") in {(each.step, each.kind) for each in result.interventions}
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    "stops",
+    [
+        ["begin_shutdown(replica=B)", "stop(replica=B)", "begin_shutdown_of_last_leader(replica=A)", "stop(replica=A)"],
+        ["stop_unannounced(replica=B)", "fence(replica=B)", "fence_leader(replica=A)", "stop_unannounced(replica=A)"],
+    ],
+    ids=["controlled", "unannounced"],
+)
+def test_brokers_that_stopped_cleanly_stay_eligible(stops):
+    steps = *stops, "register_cleanly(replica=B)", "unfence_and_elect(replica=B)", "become_leader(leader=B, epoch=2)"
+    result = run(walk(STALE_OFFSETS, *steps, features=MESSAGES, replicas=2))
+    assert (result.as_predicted, result.steps[-3].observed.elr) == (True, ("A", "B"))
+
+
+@pytest.mark.thorough
+def test_a_leader_whose_directory_fails_is_not_eligible_with_a_new_one():
+    steps = [
+        "fail_directory(replica=A)",
+        "fence_leader_and_elect(replica=A, successor=B)",
+        "become_leader(leader=B, epoch=1)",
+        "register_uncleanly(replica=A)",
+    ]
+    result = run(walk(DROPPED_DIRECTORY, *steps))
+    assert (result.as_predicted, [step.observed.elr for step in result.steps]) == (True, [(), ("A",), ("A",), ()])
 
 
 @pytest.mark.thorough
