@@ -2,7 +2,7 @@
 
     python benchmarks/verdict.py [--beside CHECKOUT] [--repeat N] [CASE...]
 
-    kafka      the complete search of releases/kafka-4.3, with symmetry and reductions
+    kafka      the complete search of kafka-4-merged.toml, with symmetry and reductions
     kip-320    the complete search of published/kip-320 at (3,3,3,4), with symmetry
     overview   tidegauge overview
     edit       the spec of `tidegauge new --mechanism`, as after an edit: only the search loop is cached
@@ -31,7 +31,7 @@ from typing import Any, NamedTuple
 ROOT = Path(__file__).resolve().parents[1]
 KIP_320 = ("--log-size", "3", "--records", "3", "--epochs", "4", "--no-reductions")
 CASES = {
-    "kafka": ("check", str(ROOT / "specs/releases/kafka-4.3.toml"), "--json", "result.json"),
+    "kafka": ("check", str(ROOT / "benchmarks/kafka-4-merged.toml"), "--json", "result.json"),
     "kip-320": ("check", str(ROOT / "specs/published/kip-320.toml"), *KIP_320, "--json", "result.json"),
     "overview": ("overview",),
     "edit": ("check", "edited/edited.toml"),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import asdict
 from itertools import islice
 from pathlib import Path
 from typing import Any, Final, TypeAlias
@@ -101,12 +102,9 @@ def _pinned_bounds(spec: Spec) -> str:
 
 
 def _unmodelled() -> str:
-    names: dict[str, list[str]] = {}
-    for bug in CURRENT.unmodelled:
-        names.setdefault(bug.evidence.level, []).append(bug.name)
-    where = {"cluster": "on clusters", "classes": "on Kafka's classes", "model": "not run on Kafka"}
-    losses = "; ".join(f"{', '.join(each)} ({where[level]})" for level, each in names.items())
-    return f"No row covers the specs in losses/: {losses}."
+    rules = CURRENT.variant()
+    missing = (bug for bug in CURRENT.bugs if not bug.features or bug.features.items() - asdict(rules).items())
+    return f"No row covers these losses: {', '.join(bug.name for bug in missing)}."
 
 
 def _next_election(rows: Sequence[Row], width: int) -> Iterator[Line]:

@@ -278,7 +278,7 @@ def loss(bug):
     if not bug.spec:
         return f"{bug.summary}.\n\n{table(('', ''), rows)}"
     fix = " ".join(f"--set {name}={rule}" for name, rule in bug.fix.items())
-    spec = RELEASES["4.3"].preset if bug is RE_ELECTION else bug.spec  # whose own spec stops an epoch short of the loss
+    spec = "losses/re-election" if bug is RE_ELECTION else bug.spec  # whose own spec stops an epoch short of the loss
     rows.append(("Model", f"`tidegauge check {spec}`; without the loss, add `{fix}`"))
     if (ROOT / (run := f"tests/data/kafka-runs/{bug.name}.json")).exists():
         rows.append(("Kafka's classes", f"`tidegauge conform replay {run}`"))
