@@ -14,7 +14,7 @@ from tidegauge.checker.report._suggestion import suggestion_lines
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
-from tidegauge.checker.spec.wording import bounds_text, merges_text, rules_text
+from tidegauge.checker.spec.wording import bounds_text, merges_text, rules_text, weakened_text
 from tidegauge.checker.text import (
     BLANK,
     Line,
@@ -82,7 +82,8 @@ def _headline(found: Certification) -> str:
     names = listed([each.name for each in claims]) if len(claims) <= 2 else count_text(len(claims), "invariants")
     if found.is_proved:
         hold = agreeing(len(claims), "hold")
-        return f"PROVED: {found.spec.name}. {names} {hold} in every reachable state at these bounds."
+        proved = f"PROVED: {found.spec.name}. {names} {hold} in every reachable state at these bounds."
+        return f"{proved} {weakened_text(found.spec)}".rstrip()
     what = f"of {names}" if found.unproved else "that every value stays in its domain"
     stopped = f": {found.stopped.text}" if found.stopped else ""
     return f"NOT PROVED: {found.spec.name}. No inductive proof {what} was found{stopped}."

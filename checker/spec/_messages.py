@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 from typing import Final
 
+from tidegauge.checker.spec.kafka_size import estimate
 from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import ModelError, UsageError
@@ -18,18 +19,21 @@ _MERGED: Final = {"fetch_requests": "arrive", "isr_messages": "merged"}
 
 
 def fitted(source: ProtocolSource, stated: Collection[str]) -> ProtocolSource:
-    """Without the messages of its variant that its custom code cannot be combined with. `stated` features stay."""
-    if not isinstance(source, KafkaSource) or not source.code or not source.name.endswith(_SUFFIX):
+    """Without the messages of its variant that would bypass its custom code or make its states too large. `stated`
+    features stay."""
+    if not isinstance(source, KafkaSource) or not source.name.endswith(_SUFFIX):
         return source
     optional = {name: rule for name, rule in _MERGED.items() if name not in stated}
     for off in ({}, *({name: rule} for name, rule in optional.items()), optional):
         candidate = replace(source, rules=source.rules.changed(off))
         if not _has_conflict(candidate, optional):
             return candidate
-    return source  # an error in its code is reported when it is staged
+    return source  # staging reports what is wrong
 
 
 def _has_conflict(source: KafkaSource, about: Collection[str]) -> bool:
+    if not source.code:
+        return bool(estimate(source.variant, source.size).problems)
     try:
         staged = source.protocol()
         model = assemble(source.variant, source.size, source.initial, source.mechanisms.paths, source.mechanisms.chosen)
@@ -38,6 +42,13 @@ def _has_conflict(source: KafkaSource, about: Collection[str]) -> bool:
     if "fetch_requests" in about and misses_late_fetches(model):
         return True
     return "isr_messages" in about and misses_isr_messages(model, staged)
+
+
+def lacks_messages(source: ProtocolSource) -> bool:
+    """Whether messages that its variant has are switched off."""
+    if not isinstance(source, KafkaSource) or not source.name.endswith(_SUFFIX):
+        return False
+    return any(getattr(source.rules, name) == rule for name, rule in _MERGED.items())
 
 
 def merged_name(variant: str) -> str:

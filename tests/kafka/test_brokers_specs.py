@@ -143,7 +143,7 @@ def test_the_repair_holds_where_the_bug_shows(spec: Spec) -> None:
 
 @pytest.mark.parametrize("spec", extending(), ids=lambda spec: spec.name)
 def test_one_rule_makes_the_difference(spec: Spec) -> None:
-    assert len(changed_rules(spec)) == (2 if spec.name in TWO_RULES else 1)
+    assert len(changed_rules(spec).keys() - {"clean_stops"}) == (2 if spec.name in TWO_RULES else 1)
 
 
 def test_every_bug_extends_what_repairs_it() -> None:

@@ -12,7 +12,9 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, options_for
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._messages import merged_steps
+from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.spec import _OLDER_RULES
+from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.model.errors import TidegaugeError
 
@@ -98,6 +100,15 @@ def test_a_handler_runs_however_the_leader_learns_its_isr():
 def test_a_feature_switches_off_the_messages_that_it_rules_out(features, kept):
     written = extending("[features]\n" + "".join(f'{name} = "{rule}"\n' for name, rule in features.items()))
     assert messages_of(written) == messages_of(load_spec(PRESET).changed(features=features)) == kept
+
+
+@pytest.mark.parametrize(("size", "kept"), [(2, {SEPARATE, LATE}), (3, {LATE}), (4, set())])
+def test_bounds_that_are_too_large_with_the_messages_switch_them_off_except_in_proofs(size, kept):
+    bounds = {"replicas": 5, "log_size": size, "records": size, "epochs": max(4, size + 1)}
+    spec = load_spec(PRESET).changed(bounds)
+    assert (messages_of(spec), bool(weakened_text(spec))) == (kept, len(kept) < 2)
+    with sized_for_proofs():
+        assert messages_of(load_spec(PRESET).changed(bounds)) == {SEPARATE, LATE}
 
 
 def test_a_spec_may_rule_out_a_feature_that_its_base_has_gained():

@@ -379,7 +379,8 @@ def test_the_estimate_is_what_comes_out(name: str, bounds: tuple[int, int, int, 
 @pytest.mark.parametrize("replicas", range(1, 6))
 def test_five_replicas_are_not_too_many(replicas: int) -> None:
     bounds = Bounds(replicas, log_size=4, records=4, epochs=5)
-    assert not any(estimate(variant, bounds).problems for variant in NAMED_VARIANTS.values())
+    merged = (variant for variant in NAMED_VARIANTS.values() if variant.isr_messages == "merged")
+    assert not any(estimate(variant, bounds).problems for variant in merged)
 
 
 def test_huge_bounds_are_refused_before_anything_is_made(monkeypatch: pytest.MonkeyPatch) -> None:
