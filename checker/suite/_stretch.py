@@ -110,6 +110,8 @@ class _Stretcher:
         try:
             with self._options.clock(self._observer).phase("staging"):
                 found = replace(found, spec=found.spec.changed(found.changes, invariants=names))
+            if found.spec.changed_features != self._spec.changed_features:  # its messages no longer fit
+                return replace(found, reasons=(*found.reasons, "Not checked: these bounds would need other rules."))
             outcome = check(found.spec, self._options, self._observer)
         except KeyboardInterrupt as interruption:
             stopped = reason_of(interruption)
