@@ -7,8 +7,8 @@ from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any, Final
 
-from tidegauge.checker.brokers.conform._against import SIZES, Comparison, Model, Outcome
-from tidegauge.checker.brokers.conform._mapping import Epochs, Values
+from tidegauge.checker.brokers.conform._against import Comparison, Model, Outcome
+from tidegauge.checker.brokers.conform._mapping import Values, extra_epochs
 from tidegauge.checker.brokers.conform._runs import BROKERS
 from tidegauge.checker.brokers.conform.comparison import NOBODY
 from tidegauge.checker.report._conform_fuzz import _run_lines
@@ -18,7 +18,7 @@ from tidegauge.model.errors import ExitCode
 SCHEMA: Final = "tidegauge/fuzz-against/1"
 
 _REASONS: Final = {
-    "bounds": f"more than {SIZES[-1]} records, epochs or stops",
+    "bounds": "more records or leader epochs than the model is staged for",
     "search-limit": "the search for the model's steps reached its limit",
     "left-out": "an event is outside the spec's features",
     "exception": "Kafka threw an exception",
@@ -145,24 +145,24 @@ def _gap_lines(outcome: Outcome, width: int) -> Iterator[Line]:
 def _differences(outcome: Outcome) -> Iterator[dict[str, str]]:
     assert outcome.stuck is not None
     kafka, model = outcome.stuck.observation.compared, outcome.stuck.nearest
-    epochs = Epochs(outcome.run, sum(path[:2] == ("quorum", "isr") for path in kafka))
+    extra = extra_epochs(sum(path[:2] == ("quorum", "isr") for path in kafka))
     for variable in outcome.differences:
         name = _VARIABLES.get(variable[-1], variable[-1].replace("_", " "))
         paths = [path for path in kafka if path[: len(variable)] == variable]
         yield {
             "variable": f"{variable[1]}'s {name}" if variable[0] == "replicas" else name,
-            "kafka": _value_text(variable, paths, kafka, epochs),
-            "model": _value_text(variable, paths, model, epochs),
+            "kafka": _value_text(variable, paths, kafka, extra),
+            "model": _value_text(variable, paths, model, extra),
         }
 
 
-def _value_text(variable: tuple[str, ...], paths: list[tuple[str, ...]], values: Values, epochs: Epochs) -> str:
+def _value_text(variable: tuple[str, ...], paths: list[tuple[str, ...]], values: Values, extra: int) -> str:
     """`paths` are the variable's cells that are compared."""
     match variable[-1]:
         case "log":
             offsets = range(values.get((*variable[:2], "log_start"), 0), values[*variable, "length"])
             entries = ((values[*variable, str(at), "id"], values[*variable, str(at), "epoch"]) for at in offsets)
-            return f"[{', '.join(f'm{record} of epoch {epochs.in_kafka(epoch)}' for record, epoch in entries)}]"
+            return f"[{', '.join(f'm{record} of epoch {epoch - extra}' for record, epoch in entries)}]"
         case "acknowledged":
             return f"{{{', '.join(f'{path[-1]} at {values[path]}' for path in paths if values[path] != NOBODY)}}}"
         case "up":
@@ -174,4 +174,4 @@ def _value_text(variable: tuple[str, ...], paths: list[tuple[str, ...]], values:
         case "leader" | "last_leader":
             return BROKERS[values[variable]]
         case name:
-            return str(epochs.in_kafka(values[variable]) if name == "leader_epoch" else values[variable])
+            return str(values[variable] - extra if name == "leader_epoch" else values[variable])

@@ -9,7 +9,7 @@ from itertools import pairwise
 from typing import Final, Literal
 
 from tidegauge.checker.brokers.conform._follow import Follower, Stuck
-from tidegauge.checker.brokers.conform._mapping import Epochs, observations, outside
+from tidegauge.checker.brokers.conform._mapping import extra_epochs, observations, outside
 from tidegauge.checker.brokers.conform._runs import GROUP_OF, KINDS, Event, Replay, Step, replay_of
 from tidegauge.checker.brokers.conform.comparison import NOBODY, Ask
 from tidegauge.checker.observer import SILENT, Observer
@@ -18,12 +18,15 @@ from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka.bounds import LARGEST_BOUND
 from tidegauge.model.kafka.protocol import _stage, assemble
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Protocol
 
 #: The bound on records and epochs is the first of these that a run fits into.
 SIZES: Final = (4, 16, 32)
+#: Recorder.java keeps almost every walk within it. Staging the next size would take longer than thousands of walks.
+_SIZE_FOR_WALKS: Final = 16
 #: The limits of the search for the model's steps: for an attempt at shrinking, a walk, and the verdict on a single run.
 _STATES_FOR_AN_ATTEMPT: Final = 2_000
 STATES_FOR_A_WALK: Final = 30_000
@@ -91,14 +94,13 @@ class Model:
         self.name, self._source = spec.name, source
         self.outside = outside(spec.all_features())
         self.bounds: Bounds | None = None
-        self._followers: dict[int, tuple[int, Follower]] = {}
+        self._follower: Follower | None = None
 
-    def compare(self, run: Replay, most_states: int | None = None) -> Outcome:
-        """As far as the spec's features and the largest bounds go."""
-        replicas = 4 if "reassign" not in self.outside and any(map(_is_reassigned, run.steps)) else 3
-        sizes = list(_sizes(run, replicas))
-        length, reason = self._end(run, sizes)
-        follower = self._follower(replicas, max(sizes[:length], default=0))
+    def compare(self, run: Replay, most_states: int | None = None, largest: int = SIZES[-1]) -> Outcome:
+        """As far as the spec's features and the `largest` bounds go."""
+        replicas = self._replicas([run])
+        length, size, reason = self._end(run, replicas, largest)
+        follower = self._sized(replicas, size)
         delays_responses = "delayed-fetch-response" not in self.outside
         seen = observations(replace(run, steps=run.steps[:length]), replicas, delays_responses=delays_responses)
         if stuck := follower.follow(seen, most_states or STATES_FOR_A_RUN):
@@ -106,28 +108,46 @@ class Model:
             return Outcome(run, followed, stuck, None if stuck.is_proved else "search-limit")
         return Outcome(run, length, None, reason)
 
-    def _end(self, run: Replay, sizes: Sequence[int]) -> tuple[int, Reason | None]:
-        for length, (step, size) in enumerate(zip(run.steps, sizes, strict=True)):
-            if size > SIZES[-1]:
-                return length, "bounds"
-            # Recorder.java adds these two to avoid a case, and by themselves they change nothing.
-            if step.event.event in self.outside and step.event.event not in ("fetch-disconnect", "checkpoint"):
-                return length, "left-out"
-        return (
-            (len(run.steps) - 1, "exception") if run.violation and run.violation.exception else (len(run.steps), None)
-        )
+    def prepare(self, runs: Sequence[Replay], largest: int) -> None:
+        """Stage the model once for all these runs, instead of again for each that is larger."""
+        replicas = self._replicas(runs)
+        self._sized(replicas, max(self._end(run, replicas, largest)[1] for run in runs))
 
-    def _follower(self, replicas: int, needed: int) -> Follower:
+    def _replicas(self, runs: Sequence[Replay]) -> int:
+        if self.bounds and self.bounds.replicas == 4:
+            return 4
+        steps = (step for run in runs for step in run.steps)
+        return 4 if "reassign" not in self.outside and any(map(_is_reassigned, steps)) else 3
+
+    def _end(self, run: Replay, replicas: int, largest: int) -> tuple[int, int, Reason | None]:
+        """How many events can be compared, the most records or leader epochs in these, and why the rest cannot."""
+        records, size, first = 0, 0, extra_epochs(replicas) + 1
+        for length, step in enumerate(run.steps):
+            kind = step.event.event
+            records += kind == "write" and step.error == "NONE"
+            needed = max(size, records, step.state["controller"]["leader_epoch"] + first)
+            if needed > largest:
+                return length, size, "bounds"
+            # Recorder.java adds these two to avoid a case, and by themselves they change nothing.
+            if kind in self.outside and kind not in ("fetch-disconnect", "checkpoint"):
+                return length, size, "left-out"
+            size = needed
+        if run.violation and run.violation.exception:
+            return len(run.steps) - 1, size, "exception"
+        return len(run.steps), size, None
+
+    def _sized(self, replicas: int, needed: int) -> Follower:
         """Larger bounds change no verdict, so the largest protocol so far serves all smaller runs."""
-        if replicas not in self._followers or self._followers[replicas][0] < needed:
-            size = next(size for size in SIZES if size >= needed)
-            counts = dict.fromkeys(("log_size", "records", "epochs", "crashes", "losses"), size)
+        old = self.bounds
+        if self._follower is None or old is None or old.replicas < replicas or old.records < needed:
+            size = next(size for size in SIZES if size >= max(needed, old.records if old else 0))
+            counts = dict.fromkeys(("log_size", "records", "epochs"), size)
+            counts |= dict.fromkeys(("crashes", "losses"), LARGEST_BOUND)
             used = {name: count for name, count in counts.items() if name not in self._source.rules.unused_bounds}
             # A setting that can change starts at its highest value, and the model's first step lowers it.
             bounds = Bounds(replicas, min_insync=2 if "set-min-isr" in self.outside else 3, **used)
-            self._followers[replicas] = size, Follower(self._staged(bounds))
-            self.bounds = max(bounds, self.bounds or bounds, key=lambda each: (each.records, each.replicas))
-        return self._followers[replicas][1]
+            self._follower, self.bounds = Follower(self._staged(bounds)), bounds
+        return self._follower
 
     def _staged(self, bounds: Bounds) -> Protocol:
         """Without its properties, which can take longer to stage than the actions. Custom code may need them."""
@@ -141,15 +161,6 @@ class Model:
 
 def _is_reassigned(step: Step) -> bool:
     return step.event.event == "reassign" or step.event.broker == 3
-
-
-def _sizes(run: Replay, replicas: int) -> Iterator[int]:
-    """After each event, the largest count so far of records, leader epochs or stops."""
-    records, stops, epochs = 0, 0, Epochs(run, replicas)
-    for step in run.steps:
-        records += step.event.event == "write" and step.error == "NONE"
-        stops += step.event.event in ("crash", "power-loss", "stop", "fail-directory")
-        yield max(records, stops, epochs.in_model(step.state["controller"]["leader_epoch"]) + 1)
 
 
 @dataclass(slots=True)
@@ -193,22 +204,29 @@ class Comparison:
         return list(dict.fromkeys((*self.model.outside, *unwanted)))
 
 
+def outcomes(ask: Ask, comparison: Comparison, walks: int) -> Iterator[Outcome]:
+    """Of the comparison's next walks, up to that many in all. It does not record them."""
+    request = {"do": "record-walk", "seed": comparison.seed, "left_out": comparison.left_out}
+    for first in range(comparison.walks, walks, _BATCH):
+        numbers = range(first, min(walks, first + _BATCH))
+        runs = list(map(replay_of, ask([{**request, "number": number} for number in numbers])))
+        comparison.model.prepare(runs, _SIZE_FOR_WALKS)
+        for run in runs:
+            yield comparison.model.compare(run, STATES_FOR_A_WALK, _SIZE_FOR_WALKS)
+
+
 def compare_walks(ask: Ask, comparison: Comparison, walks: int, observer: Observer = SILENT) -> None:
     """Take that many walks and record them in `comparison`. Ctrl-C ends it early and keeps what was found."""
-    request = {"do": "record-walk", "seed": comparison.seed, "left_out": comparison.left_out}
     shrunk = Counter[str]()
     try:
         observer.phase("walking")
-        while comparison.walks < walks:
-            numbers = range(comparison.walks, min(walks, comparison.walks + _BATCH))
-            for response in ask([{**request, "number": number} for number in numbers]):
-                outcome = comparison.model.compare(replay_of(response), STATES_FOR_A_WALK)
-                shortest = _up_to_gap(outcome) if outcome.gap else None
-                if outcome.stuck and shrunk[outcome.kind] < _SHRUNK_OF_A_KIND:
-                    shrunk[outcome.kind] += 1
-                    shortest = shrink(ask, comparison, outcome)
-                _count(comparison, outcome, shortest)
-                observer.done(comparison.walks, walks, "walks")
+        for outcome in outcomes(ask, comparison, walks):
+            shortest = _up_to_gap(outcome) if outcome.gap else None
+            if outcome.stuck and shrunk[outcome.kind] < _SHRUNK_OF_A_KIND:
+                shrunk[outcome.kind] += 1
+                shortest = shrink(ask, comparison, outcome)
+            _count(comparison, outcome, shortest)
+            observer.done(comparison.walks, walks, "walks")
     except KeyboardInterrupt:
         comparison.is_interrupted = True
 

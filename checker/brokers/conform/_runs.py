@@ -88,13 +88,15 @@ def replay(ask: Ask, events: Sequence[Event]) -> Replay:
 
 
 def replay_of(response: Mapping[str, Any]) -> Replay:
-    """Recorder.java reports neither skipped events nor a recovery."""
-    steps = tuple(
-        Step(Event(each["event"], each["broker"], each["value"]), each["error"], each["state"])
-        for each in response["steps"]
-    )
+    """Recorder.java reports neither skipped events nor a recovery, and of each state only what has changed."""
+    steps, state = [], response["initial"]
+    for each in response["steps"]:
+        if changed := each["state"]:
+            brokers = zip(state["brokers"], changed.get("brokers", state["brokers"]), strict=True)
+            state = {**state, **changed, "brokers": [new or old for old, new in brokers]}
+        steps.append(Step(Event(each["event"], each["broker"], each["value"]), each["error"], state))
     violation = response["violation"] and Violation(**response["violation"])
-    return Replay(response["initial"], steps, response.get("skipped", 0), violation, response.get("recovery"))
+    return Replay(response["initial"], tuple(steps), response.get("skipped", 0), violation, response.get("recovery"))
 
 
 def run_document(version: str, run: Replay) -> dict[str, Any]:

@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 import org.apache.kafka.controller.Quorum;
 
 /**
- * Runs to compare with a model, with the state after each event. They are shorter than the walks of a search, because the
+ * Runs to compare with a model, with what each event changed. They are shorter than the walks of a search, because the
  * model's size grows with their records and epochs. The request's `left_out` names kinds of event, and these cases:
  *
  * <ul>
@@ -30,18 +30,20 @@ final class Recorder {
     private static final int EPISODE = 16;
     private static final int MOST_RECORDS = 16;
     /** From this leader epoch on there are no new faults, which leaves room for the elections that the old ones cause. */
-    private static final int LAST_DISTURBED_EPOCH = 12;
+    private static final int LAST_DISTURBED_EPOCH = 11;
 
     private final Cluster cluster;
     private final Set<String> leftOut = new HashSet<>();
     private final ObjectNode response = JSON.createObjectNode();
     private final ArrayNode steps = response.putArray("steps");
+    private ObjectNode state;
 
     Recorder(Cluster cluster, JsonNode request) {
         this.cluster = cluster;
         request.get("left_out").forEach(name -> leftOut.add(name.asText()));
         cluster.reset();
-        response.set("initial", States.of(cluster));
+        state = States.of(cluster);
+        response.set("initial", state);
     }
 
     /** Skips the events that cannot happen. */
@@ -127,8 +129,28 @@ final class Recorder {
         if (cluster.take(wanted)) {
             Event event = cluster.run.get(cluster.run.size() - 1);
             steps.addObject().put("event", States.label(event.kind())).put("broker", event.broker()).put("value", event.value())
-                .put("error", cluster.error.name()).set("state", States.of(cluster));
+                .put("error", cluster.error.name()).set("state", changes());
         }
+    }
+
+    /** The fields of the state that differ from the last one, with null for each broker that does not. */
+    private ObjectNode changes() {
+        ObjectNode before = state;
+        state = States.of(cluster);
+        ObjectNode changes = JSON.createObjectNode();
+        for (var field : state.properties()) {
+            if (!field.getValue().equals(before.get(field.getKey()))) {
+                changes.set(field.getKey(), field.getValue());
+            }
+        }
+        if (changes.has("brokers")) {
+            ArrayNode brokers = changes.putArray("brokers");
+            for (int id = 0; id < Quorum.BROKERS; id++) {
+                JsonNode broker = state.get("brokers").get(id);
+                brokers.add(broker.equals(before.get("brokers").get(id)) ? null : broker);
+            }
+        }
+        return changes;
     }
 
     private JsonNode finish() {

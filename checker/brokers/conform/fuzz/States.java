@@ -38,7 +38,7 @@ final class States {
         PartitionRegistration partition = quorum.partition();
         ObjectNode state = JSON.createObjectNode().put("leader", partition.leader).put("leader_epoch", partition.leaderEpoch)
             .put("partition_epoch", partition.partitionEpoch).put("min_isr", quorum.minIsr()).put("metadata", quorum.log.size());
-        state.set("replicas", JSON.valueToTree(partition.replicas));
+        IntStream.of(partition.replicas).forEach(state.putArray("replicas")::add);
         state.set("isr", sorted(IntStream.of(partition.isr)));
         state.set("elr", sorted(IntStream.of(partition.elr)));
         state.set("last_known_elr", sorted(IntStream.of(partition.lastKnownElr)));
