@@ -24,7 +24,7 @@ from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Protocol
 
 #: The bound on records and epochs is the first of these that a run fits into.
-SIZES: Final = (4, 16, 32)
+SIZES: Final = (4, 8, 16, 32)
 #: Recorder.java keeps almost every walk within it. Staging the next size would take longer than thousands of walks.
 _SIZE_FOR_WALKS: Final = 16
 #: The limits of the search for the model's steps: for an attempt at shrinking, a walk, and the verdict on a single run.

@@ -12,7 +12,7 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.conform import _against, _fuzz, _mapping, _runs
+from tidegauge.checker.brokers.conform import _against, _fuzz, _mapping, _moves, _runs
 from tidegauge.checker.spec import load_spec
 
 SPEC = "kraft/kafka-4"
@@ -105,9 +105,10 @@ def test_a_corrupted_run_is_rejected_at_the_wrong_value(number, path, value, var
     assert (outcome.gap.observation.length, outcome.differences) == (number, [variable])
 
 
-def test_verdicts_do_not_depend_on_the_table_of_actions(monkeypatch):
+def test_verdicts_do_not_depend_on_the_moves_or_the_table_of_actions(monkeypatch):
     for kind in _runs.KINDS:
-        monkeypatch.setitem(_mapping.ACTIONS, kind, "")
+        monkeypatch.setitem(_moves.ACTIONS, kind, "")
+    monkeypatch.setattr(_moves, "_move", lambda *_: ())
     runs = (_runs.replay_of(recorded(name)) for name in ("truncation", "forgotten-expansion"))
     outcomes = map(_against.Model(load_spec(SPEC)).compare, runs)
     assert [(each.length, each.cut_short, bool(each.gap)) for each in outcomes] == [(36, None, False), (8, None, True)]
@@ -172,7 +173,26 @@ def test_a_spec_of_another_cluster_is_refused_before_java_is_needed(spec, monkey
 
 def test_every_optional_event_needs_a_feature():
     assert set(_runs.OPTIONAL_KINDS) <= _mapping._NEEDS.keys()
-    assert _mapping.ACTIONS.keys() <= {"start", *_runs.KINDS}
+    assert _moves.ACTIONS.keys() <= {"start", *_runs.KINDS}
+
+
+@pytest.mark.parametrize("name", ["all-operations", "all-operations-fixed"])
+def test_the_specs_with_every_operation_leave_nothing_out(name):
+    assert _against.Model(load_spec(ROOT / f"benchmarks/specs/{name}.toml")).outside == ()
+
+
+def test_a_state_that_names_only_its_changes_is_completed():
+    whole, short = recorded("truncation"), recorded("truncation")
+    for step, before in zip(
+        short["steps"], [whole["initial"], *(each["state"] for each in whole["steps"])], strict=False
+    ):
+        state = step["state"] = {key: value for key, value in step["state"].items() if value != before[key]}
+        if "brokers" in state:
+            state["brokers"] = [
+                None if new == old else new for old, new in zip(before["brokers"], state["brokers"], strict=True)
+            ]
+    assert short != whole
+    assert _runs.replay_of(short) == _runs.replay_of(whole)
 
 
 def test_the_last_known_leader_is_compared():
@@ -206,10 +226,10 @@ def test_a_gap_survives_a_shorter_run_that_only_seemed_to_have_it(min_isr, monke
     stuck, compare = compared(gap).stuck, _against.Model.compare
     unproved = replace(stuck, is_proved=False, observation=replace(stuck.observation, length=8))
 
-    def giving_up(self, run, most_states=None):
+    def giving_up(self, run, most_states=None, *largest):
         if most_states == _against._STATES_FOR_AN_ATTEMPT and len(run.steps) == 8:
             return _against.Outcome(run, 7, unproved, "search-limit")
-        return compare(self, run, most_states)
+        return compare(self, run, most_states, *largest)
 
     monkeypatch.setattr(_against.Model, "compare", giving_up)
     walking(monkeypatch, gap, shorter)

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import json
+import subprocess
+import sys
 from functools import cache
 
 import pytest
@@ -14,6 +16,8 @@ from tidegauge.checker.brokers.conform.jars import DEFAULT
 from tidegauge.checker.spec import load_spec
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+
+RELEASED = ROOT / "benchmarks/specs/all-operations.toml"
 
 
 @pytest.fixture(scope="module")
@@ -71,9 +75,26 @@ def stored(kafka, name):
     return _runs.replay(kafka, _runs.stored_run(json.loads(path.read_text(encoding="utf-8")), path)[1])
 
 
-@pytest.mark.parametrize(
-    "name", ["forgotten-expansion", "overtaken-request", pytest.param("raised-min-isr", marks=pytest.mark.thorough)]
-)
+def test_the_model_with_every_operation_follows_each_stored_loss(kafka):
+    runs = {path.stem: stored(kafka, path.stem) for path in (ROOT / "tests/data/kafka-runs").glob("*.json")}
+    released = model(RELEASED)
+    released.prepare(list(runs.values()), _against.SIZES[-1])
+    outcomes = {name: released.compare(run) for name, run in runs.items()}
+    endings = {name: (each.stuck, each.length, each.run.violation.cause) for name, each in outcomes.items()}
+    assert endings == {name: (None, len(run.steps), name) for name, run in runs.items()}
+    assert len(runs) >= 8
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("rules", ["released", "fixed"])
+def test_the_models_with_every_operation_follow_walks(rules, tmp_path):
+    command = [sys.executable, ROOT / "benchmarks/against.py", rules, "0", "500"]
+    ended = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert ended.returncode == 0, ended.stdout + ended.stderr
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", ["forgotten-expansion", "overtaken-request", "raised-min-isr"])
 def test_the_spec_of_a_loss_follows_kafkas_run_to_the_loss(name, kafka):
     run = stored(kafka, name)
     outcome = model(f"losses/{name}").compare(run)
