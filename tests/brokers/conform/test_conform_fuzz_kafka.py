@@ -34,6 +34,11 @@ COMMITTED_WHEN_DEPOSED = """fence A, heartbeat A, metadata A, metadata B, metada
     fetch-request A, fetch-request C, fetch-response C, fetch-request C, late-alter B, fence B, metadata A, metadata C,
     fetch-request C, write A, fetch-response C, clock, fetch-request C, fetch-response C, fetch-request C, fence A,
     metadata A, write B"""
+#: C's expansion is accepted and its retry gets INVALID_UPDATE_VERSION, so it is pending with no request under way.
+FORGOTTEN_WHEN_ANSWERED = """fence B, heartbeat B, fence A, heartbeat A, metadata B, metadata C, metadata A,
+    fetch-request A, alter-request C, alter-response C, fetch-request B, alter-request C, alter-disconnect C,
+    alter-request C, alter-response C, preferred-election, metadata C 2, write C, fetch-wakeup A, clock,
+    fetch-response A, fetch-request A, fence A, metadata B"""
 #: The last reassignment completes with D alone in the ISR, and D loses power.
 REASSIGNED_BELOW_MIN_ISR = """fence C, reassign B 0, reassign B 2, preferred-election, metadata B, write B, metadata A,
     metadata D, fetch-request A, fetch-response A, fetch-request A, fetch-request D, fetch-response D, fetch-request D,
@@ -112,6 +117,9 @@ class TestAsReleased:
     def test_a_commit_by_a_deposed_leader_is_attributed_to_the_election_before_it(self, kafka):
         violation = scripted(kafka, COMMITTED_WHEN_DEPOSED).violation
         assert (violation.invariant, violation.cause) == ("NoDivergenceBelowHighWatermark", "forgotten-expansion")
+
+    def test_an_expansion_that_is_forgotten_after_its_response_is_attributed(self, kafka):
+        assert scripted(kafka, FORGOTTEN_WHEN_ANSWERED).violation.cause == "forgotten-expansion"
 
     def test_a_divergence_at_a_deleted_record_is_attributed(self, kafka):
         violation = scripted(
@@ -237,6 +245,7 @@ def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
     with _fuzz.cluster(DEFAULT, fixed_classes(tmp_path)) as ask:
         assert causes(ask) == {name: "caught-up" if name in FIXED_BY else name for name in RUNS}
         assert _runs.replay(ask, events_of(COMMITTED_WHEN_DEPOSED)).recovery == "caught-up"
+        assert _runs.replay(ask, events_of(FORGOTTEN_WHEN_ANSWERED)).recovery == "caught-up"
         assert scripted(ask, REASSIGNED_BELOW_MIN_ISR).violation.cause == "last-known-leader"
         search = _fuzz.Search(DEFAULT, SEED, ("network",))
         _fuzz.fuzz(ask, search, WALKS)

@@ -181,8 +181,11 @@ final class Broker {
     private void lead(PartitionRegistration state) {
         link.close();
         boolean isNew = create();
+        boolean wasPending = partition.partitionState().isInflight();
         partition.makeLeader(state, isNew, checkpoints(), TOPIC, Option.empty());
-        channel.noteIfAbandoned(Ledger.FORGOTTEN_EXPANSION);
+        if (wasPending) {
+            channel.noteIfAbandoned(Ledger.FORGOTTEN_EXPANSION);
+        }
     }
 
     private void follow(PartitionRegistration state) {

@@ -40,12 +40,15 @@ final class Channel {
     private final Broker own;
     private final Cluster cluster;
     private ControllerRequestCompletionHandler handler;
+    /** The last request. After some errors, the change stays pending although it has been answered. */
+    private Proposal latest;
 
     Channel(Broker own, Cluster cluster) {
         this.own = own;
         this.cluster = cluster;
         toController = Common.proxy(NodeToControllerChannelManager.class, (self, method, given) -> {
             proposal = new Proposal(((AlterPartitionRequest.Builder) given[0]).build((short) 3).data());
+            latest = proposal;
             handler = (ControllerRequestCompletionHandler) given[1];
             return null;
         });
@@ -83,7 +86,7 @@ final class Channel {
     }
 
     void noteIfAbandoned(String bug) {
-        noteIfAbandoned(proposal, bug);
+        noteIfAbandoned(latest, bug);
     }
 
     private void noteIfAbandoned(Proposal asked, String bug) {
@@ -103,6 +106,7 @@ final class Channel {
     void close() {
         disconnect();
         proposal = null;
+        latest = null;
         lastError = null;
     }
 
