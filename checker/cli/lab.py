@@ -34,7 +34,8 @@ def command() -> None:
     "controls",
     multiple=True,
     metavar="NAME=VALUE",
-    help="Apply the same faults with a protective Kafka setting, such as acks=all; repeatable.",
+    help="Apply the same faults with a protective Kafka setting, such as acks=all, or with metadata=on-time, "
+    "late-requests=dropped or failed-directory=replaced; repeatable.",
 )
 @click.option(
     "--pauses", is_flag=True, help="Force the re-election loss with signals and no relay, at default timeouts."

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import partial
+from typing import Final
 
 from tidegauge.checker.brokers.lab import _fitting, _metadata
 from tidegauge.checker.brokers.lab._position import CannotForce, Operations, Position
@@ -11,6 +12,8 @@ from tidegauge.checker.brokers.lab._schedule import SHRINKS, leaving
 from tidegauge.checker.brokers.lab.driver import Driver
 from tidegauge.checker.brokers.lab.predictions import ModelState
 from tidegauge.checker.brokers.lab.settings import _LATE_REQUESTS, broker_id
+
+_SENDS: Final = ("send_fetch", "send_diverging_fetch")
 
 
 def operations(at: Position) -> Operations | None:
@@ -20,7 +23,7 @@ def operations(at: Position) -> Operations | None:
 
 
 def preparations(at: Position) -> Iterator[partial[None]]:
-    """What a leader must have heard before the step, though the model does not tell."""
+    """What a leader must have heard before the step, which the model leaves out."""
     if not _metadata.has_messages(at.before):
         return
     if at.action == "write":
@@ -54,10 +57,11 @@ def _awaits_response(own: ModelState) -> bool:
 
 def _of_fetch(at: Position) -> Operations | None:
     match at.action:
-        case "send_fetch" | "send_diverging_fetch":
+        case action if action in _SENDS:
             follower, leader = at.broker("follower"), at.broker("leader")
-            return [partial(Driver._serve_fetch, follower=follower, leader=leader, diverges=at.action != "send_fetch")]
+            return [partial(Driver._serve_fetch, follower=follower, leader=leader, diverges=action != "send_fetch")]
         case "receive_record" | "receive_nothing" | "receive_divergence":
+            _require_same_fetcher(at)
             return [partial(Driver._answer_fetch, follower=at.broker("follower"), leader=at.broker("leader"))]
         case "delay_fetch":
             own = at.before["replicas"][at.given["follower"]]
@@ -68,6 +72,13 @@ def _of_fetch(at: Position) -> Operations | None:
             is_dropped = _LATE_REQUESTS in at.controls
             return [] if is_dropped else [partial(Driver._deliver_late_fetch, follower=at.broker("follower"))]
     return None
+
+
+def _require_same_fetcher(at: Position) -> None:
+    sent = (number for number, (action, given) in enumerate(at.earlier) if action in _SENDS and given == at.given)
+    since = at.states[max(sent) : at.number]
+    if any(state["replicas"][at.given["follower"]]["leader"] != at.given["leader"] for state in since):
+        raise CannotForce("with only one partition, a broker closes its fetcher when the leader changes")
 
 
 def _of_isr_change(at: Position) -> Operations | None:

@@ -55,7 +55,7 @@ def rescheduled(trace: Trace) -> tuple[Trace, str]:
         return trace, ""
     found = search.first(tuple(_with_detours(search, original)))
     if found is None:
-        return trace, "The trace postpones what Kafka does at once, and no other order of its steps has the violation."
+        return trace, "The trace postpones what Kafka does at once, and lab found no order of its steps without that."
     for index in reversed(range(len(found))):
         shorter = [*found[:index], *found[index + 1 :]]
         if found.count(found[index]) > original.count(found[index]) and search.accepts(shorter):

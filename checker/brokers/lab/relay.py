@@ -1,7 +1,8 @@
 """A TCP relay in front of every node, which holds messages until a step of the trace lets them through.
 
 Signals alone cannot order single fetches, or keep a running broker from reading the metadata log. The relay delays and
-drops messages, shortens metadata responses at a batch boundary and repeats heartbeats. It invents nothing.
+drops messages, shortens metadata responses at a batch boundary and repeats heartbeats. It can close a connection and
+deliver its request later. It invents nothing.
 """
 
 from __future__ import annotations

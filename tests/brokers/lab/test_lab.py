@@ -154,6 +154,7 @@ def test_pauses_leave_every_timeout_of_a_running_cluster_at_its_default():
     ("arguments", "named"),
     [
         (["late-deletion-broken-NoAcknowledgedLoss"], "delete_log("),
+        (["late-answers-truncate-broken-NoAcknowledgedLoss"], "receive_record("),
         ([ACKS_1, "--control", "late-requests=dropped"], "would change nothing"),
         ([ACKS_1, "--control", "failed-directory=replaced"], "drop_directory"),
         (["published-kip-279-WeakIsr"], "KRaft"),

@@ -52,6 +52,12 @@ def test_a_reordered_trace_is_a_counterexample_that_needs_no_further_change(name
     assert rescheduled(trace) == (trace, "")
 
 
+def test_a_search_that_finds_no_order_keeps_the_trace_and_says_so(monkeypatch):
+    monkeypatch.setattr("tidegauge.checker.brokers.lab._schedule._MOST_SCHEDULES", 1)
+    plan = planned(OVERTAKEN)
+    assert (actions(plan), len(plan._notes)) == ([step.action for step in stored(OVERTAKEN).trace.steps], 1)
+
+
 def test_the_leader_reads_its_first_change_only_after_it_has_asked_for_the_second():
     plan = planned(FORGOTTEN)
     order = actions(plan)
