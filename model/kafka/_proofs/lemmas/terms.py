@@ -21,7 +21,19 @@ from tidegauge.model.kafka.core.state import (
 )
 from tidegauge.model.kafka.epoch_cache import EpochEnd
 from tidegauge.model.kafka.truncation.policy import Policy
-from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, declares, first, maximum, where
+from tidegauge.model.language import (
+    Number,
+    SetValue,
+    Truth,
+    all_of,
+    any_of,
+    count,
+    declares,
+    first,
+    maximum,
+    minimum,
+    where,
+)
 from tidegauge.model.language._sizeless import Listed, listed
 
 
@@ -135,6 +147,8 @@ class Broker:
         """The records that count: appended, flushed if that is required, and below any truncation on its way."""
         own = self.own
         ends = [own.log.length, *([own.flushed] if self._rules.flushes_first else [])]
+        if declares(own, "recovered"):
+            ends[-1] = maximum(own.flushed, own.recovered)
         for each in self.responses:
             cut = self._rules.policy.cut_by(own, EpochEnd(each.epoch, each.diverges_at))
             ends.append(where(each.diverges_at >= 0, cut.offset, own.log.length))
@@ -143,10 +157,20 @@ class Broker:
         )
 
     @cached_property
+    def _is_durable(self) -> Truth | bool:
+        """A second crash may lose records that a restart left unflushed. Then the ELR must outlast the crashes."""
+        state = self._state
+        if not (declares(self.own, "recovered") and declares(state.quorum, "eligible")):
+            return self._rules.durable
+        down = count(~state.replicas[each].up for each in state.replicas)
+        known = count(electable(state).has(each) | ~state.replicas[each].up for each in state.replicas)
+        return minimum(known, self._rules.smallest_isr) <= down + state.crashes_left
+
+    @cached_property
     def intact(self) -> Truth:
         """It still has what leaders have counted on it for: no crash or reassignment may have taken any of it."""
         quorum = self._state.quorum
-        survived = any_of(self._rules.durable, self.up, self.own.clean if declares(self.own, "clean") else False)
+        survived = any_of(self._is_durable, self.up, self.own.clean if declares(self.own, "clean") else False)
         if not declares(quorum, "removed"):
             return survived
         return survived & ~quorum.removed.minus(quorum.deleting).has(self._name)
@@ -183,7 +207,7 @@ class Broker:
         if _has_messages(state):
             ways.append(state.quorum.late_copies.has(name))
         if self._rules.durable and declares(state.quorum, "last_leader"):
-            ways.append(state.quorum.last_leader == name)
+            ways.append(all_of(self._is_durable, state.quorum.last_leader == name))
         return any_of(ways)
 
     def may_succeed(self, epoch: Epoch) -> Truth:
