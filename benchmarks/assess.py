@@ -2,7 +2,7 @@
 
     python benchmarks/assess.py [--checkout CHECKOUT] [--kafka VERSION] [REPLICAS:MIN_ISR...]
 
-Each case is a new process with one worker. It is measured twice: when the five scenarios are decided, and at the end,
+Each case is a new process with one worker. It is measured twice: when the scenarios are decided, and at the end,
 after known bugs and fixes. The verdicts are in the order of the scenarios: h holds, V violated, ? inconclusive.
 """
 
@@ -20,7 +20,6 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 ROOT = Path(__file__).resolve().parents[1]
-SCENARIOS = ("elections", "process-crash", "power-loss", "power-loss-and-stop", "replaced-disk")
 LETTERS = {"holds": "h", "violated": "V", "inconclusive": "?"}
 
 
@@ -36,7 +35,7 @@ def row(checkout: Path, kafka: str, case: str) -> str:
         if ended.returncode not in (0, 3):
             sys.exit(f"{checkout}: tidegauge {' '.join(words)} failed\n{ended.stdout}{ended.stderr}")
         (group,) = json.loads(Path(folder, "result.json").read_text(encoding="utf-8"))["groups"]
-    verdicts = "".join(LETTERS[group["scenarios"][name]["verdict"]] for name in SCENARIOS)
+    verdicts = "".join(LETTERS[cell["verdict"]] for cell in group["scenarios"].values())
     figures = "".join(f"{float(each):10,.1f}" for each in ended.stdout.splitlines()[-1].split())
     return f"{case:5}{figures}  {verdicts:9} {ended.returncode}"
 
@@ -49,7 +48,7 @@ def main() -> None:
     arguments = parser.parse_args()
     if not (arguments.checkout / "tidegauge/checker").is_dir():  # the installed version would be measured instead
         parser.error(f"{arguments.checkout} is not a checkout of tidegauge")
-    print(f"{'':5}{'five scenarios':>20}{'whole report':>20}")
+    print(f"{'':5}{'scenarios':>20}{'whole report':>20}")
     print("case", 2 * f"{'CPU s':>10}{'MiB':>10}" + "  verdicts  exit", flush=True)
     for case in arguments.cases:
         print(row(arguments.checkout.resolve(), arguments.kafka, case), flush=True)
@@ -63,6 +62,7 @@ def measure(words: Sequence[str]) -> None:
 
     gc.set_threshold(WORTH_COLLECTING)
     from tidegauge.checker.brokers.assess.decide import Decider
+    from tidegauge.checker.brokers.assess.settings import SCENARIOS
     from tidegauge.checker.cli.application import run
 
     decide, decided = Decider.decide, dict[str, tuple[float, float]]()

@@ -14,12 +14,13 @@ from tidegauge.checker.brokers.assess.assessment import Assessment, GroupResult,
 from tidegauge.checker.brokers.assess.decide import _ONE_RECORD
 from tidegauge.checker.brokers.assess.groups import grouped, overrides_of
 from tidegauge.checker.brokers.assess.inputs import read_inputs
-from tidegauge.checker.brokers.assess.settings import LOSS, SCENARIOS
+from tidegauge.checker.brokers.assess.settings import LOSS, SCENARIOS, _released_spec, spec_for
 from tidegauge.checker.cli.emit import TraceFolder, emit, require_reportable, require_writable
 from tidegauge.checker.cli.options import PATH, output_options, search_options
 from tidegauge.checker.files import write_text
-from tidegauge.checker.options import Options
-from tidegauge.checker.report.assess import _finding_text, assess_document, assess_pages, assess_report
+from tidegauge.checker.options import AUTO, Options
+from tidegauge.checker.report._assess_words import finding_text
+from tidegauge.checker.report.assess import assess_document, assess_pages, assess_report
 from tidegauge.checker.report.console import _note, live_progress, warn
 from tidegauge.checker.spec.render import spec_text
 from tidegauge.checker.text import line
@@ -56,7 +57,8 @@ def _named(version: str) -> Release:
     metavar="SCENARIO",
     help=f"Exit 1 if the settings can lose data in this scenario: {', '.join(SCENARIOS)}. Repeatable.",
 )
-@click.option("--quick", is_flag=True, help="Skip known bugs and fixes; with --require, the other scenarios too.")
+@click.option("--as-released", is_flag=True, help="Make the release's known bugs count for --require and --spec.")
+@click.option("--quick", is_flag=True, help="Skip single bugs and fixes; with --require, the other scenarios too.")
 @click.option("--report", type=PATH, metavar="DIR", help="Also write the result and every counterexample as HTML.")
 @click.option("--spec", type=PATH, metavar="FILE", help="Also write a spec for `check`; further groups get FILE-2, ...")
 @search_options("max_states", "time_limit", "memory_limit", "cache", "workers")
@@ -66,6 +68,7 @@ def command(
     kafka: Release | None,
     settings: tuple[str, ...],
     require: tuple[str, ...],
+    as_released: bool,
     quick: bool,
     report: Path | None,
     spec: Path | None,
@@ -78,8 +81,8 @@ def command(
 
     Each FILE is a server.properties, producer properties, Strimzi resources, a Docker Compose or env file, or the
     output of `kafka-topics --describe`, `kafka-configs --describe` or `kafka-features describe`. Only the values of
-    modelled settings are printed or stored. The verdicts are about a model; the report ends with the known losses
-    that it does not have.
+    modelled settings are printed or stored. Each verdict is about a model, once of the release and once with its known
+    bugs fixed. The report ends with the known losses that the model does not have.
 
     Exit codes: 0 assessed, and no required scenario loses data; 1 one does; 2 bad or ambiguous input; 3 inconclusive.
     """
@@ -97,13 +100,11 @@ def command(
         def show(finding: _Finding) -> None:
             if not quiet:
                 with observer._hidden():
-                    _note(_finding_text(finding))
+                    _note(finding_text(finding))
 
-        found = assess(groups, kafka, require, options, observer, quick, show)
-    found, stored = replace(found, not_modelled=tuple(sorted(inputs.not_modelled))), TraceFolder()
-    for answer in (cell.answer for result in found.groups for cell in result.all_cells):
-        if answer.trace:
-            stored.add_texts(answer.spec, {LOSS: render(answer.trace, answer.spec)}, output)
+        found = assess(groups, kafka, require, options, observer, quick, show, _as_released=as_released)
+    found = replace(found, not_modelled=tuple(sorted(inputs.not_modelled)))
+    stored = _stored(found, output)
     more = [] if report is None else stored.add_report(report, assess_pages(found))
     more += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
     document = assess_document(found, stored.paths)
@@ -112,6 +113,18 @@ def command(
         write_text(file, _spec_text(found, result))
     stored.raise_failure()
     return found.exit_code
+
+
+def _stored(found: Assessment, output: Path) -> TraceFolder:
+    """Those of the release have their own folder, so that a scenario's name matches one file of a group."""
+    stored = TraceFolder()
+    for result in found.groups:
+        released = {cell.answer.spec.name for cell in result._released}
+        for name, answer in {cell.answer.spec.name: cell.answer for cell in result.all_cells}.items():
+            if answer.trace:
+                folder = output / "as-released" if name in released else output
+                stored.add_texts(answer.spec, {LOSS: render(answer.trace, answer.spec)}, folder)
+    return stored
 
 
 def _spec_files(first: Path | None, count: int) -> list[Path]:
@@ -129,8 +142,12 @@ def _require_outputs(outputs: Sequence[Path], inputs: Sequence[Path]) -> None:
 
 def _spec_text(found: Assessment, result: GroupResult) -> str:
     """Among the required scenarios, or else all: the first that is not safe, or else the last."""
-    answers = [cell.answer for cell in result.cells if cell.scenario.name in (found.required or SCENARIOS)]
-    answer = next((each for each in answers if each.verdict is not Verdict.HOLDS), answers[-1])
-    writes = sum(step.action == "write" for step in answer.trace.steps) if answer.trace else None
-    spec = answer.spec.changed(_ONE_RECORD) if writes == 1 else answer.spec  # far fewer states to search
-    return spec_text(spec, spec.title, {})
+    cells = [cell for cell in found._counted(result) if cell.scenario.name in (found.required or SCENARIOS)]
+    cell = next((each for each in cells if each.answer.verdict is not Verdict.HOLDS), cells[-1])
+    if trace := cell.answer.trace:
+        has_one_record = sum(step.action == "write" for step in trace.steps) == 1
+        spec = cell.answer.spec.changed(_ONE_RECORD) if has_one_record else cell.answer.spec  # far fewer states
+        return spec_text(spec, spec.title, {})
+    # The evidence may be of a larger model, and is seldom within reach of a search.
+    spec = (_released_spec if found._as_released else spec_for)(found.release, result.group.settings, cell.scenario)
+    return f'method = "{AUTO}"\n{spec_text(spec, spec.title, {})}'

@@ -1,13 +1,13 @@
-"""The table that begins the report of `assess`: groups by scenarios, worst first."""
+"""The table that begins the report of `assess`: each scenario of each group, as released and with the bugs fixed."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from tidegauge.checker.brokers.assess.assessment import Assessment, GroupResult
 from tidegauge.checker.report.check import STYLE_OF
-from tidegauge.checker.text import Line, Style, cut, faint, grid, plain
+from tidegauge.checker.text import BLANK, Line, Style, cut, faint, grid, plain
 from tidegauge.checker.verdict import Verdict
 
 #: The worst first; None is not checked.
@@ -17,36 +17,33 @@ WORDS: Final[Mapping[Verdict | None, str]] = {
     Verdict.HOLDS: "no loss",
     None: "-",
 }
+RULES: Final = ("released", "if fixed")
 
-_BUGS: Final = "modelled bugs"
-_HEADS: Final = {
-    "process-crash": ("process", "crash"),
-    "power-loss": ("power", "loss"),
-    "power-loss-and-stop": ("power loss", "and stop"),
-    "replaced-disk": ("replaced", "disk"),
-    _BUGS: ("modelled", "bugs"),
-}
-_SHORTEST_NAME: Final = 6
+_GAP: Final = "  "
+_PAIR_WIDTH: Final = len(_GAP.join(RULES))
 
 
-def columns(found: Assessment) -> list[str]:
-    return [*(cell.scenario.name for each in found.groups[:1] for cell in each.cells), _BUGS]
+def scenario_names(found: Assessment) -> list[str]:
+    return [cell.scenario.name for each in found.groups[:1] for cell in each.cells]
 
 
-def verdicts(result: GroupResult) -> list[Verdict | None]:
-    """One for each column. The last is the worst with any modelled bug."""
-    with_bugs = {cell.answer.verdict for bug in result.bugs for cell in bug.cells}
-    return [*(cell.answer.verdict for cell in result.cells), next((each for each in WORDS if each in with_bugs), None)]
+def verdicts(result: GroupResult) -> list[tuple[Verdict | None, Verdict]]:
+    """For each scenario, one for each of `RULES`."""
+    released = {cell.scenario: cell.answer.verdict for cell in result._released}
+    return [(released.get(cell.scenario), cell.answer.verdict) for cell in result.cells]
 
 
 def worst_first(found: Assessment) -> list[GroupResult]:
-    """By losses, then by open questions: in required scenarios, in all, with modelled bugs. Equals keep their order."""
+    """By losses, then by open questions: in required scenarios, with the bugs fixed, as released. Equals keep their
+    order."""
 
     def badness(result: GroupResult) -> list[int]:
-        *own, with_bugs = verdicts(result)
-        required = [cell.answer.verdict for cell in result.cells if cell.scenario.name in found.required]
-        bad = (Verdict.VIOLATED, Verdict.INCONCLUSIVE)
-        return [-part.count(verdict) for part in (required, own, [with_bugs]) for verdict in bad]
+        required = [cell for cell in found._counted(result) if cell.scenario.name in found.required]
+        return [
+            -sum(cell.answer.verdict is verdict for cell in cells)
+            for cells in (required, result.cells, result._released)
+            for verdict in (Verdict.VIOLATED, Verdict.INCONCLUSIVE)
+        ]
 
     return sorted(found.groups, key=badness)
 
@@ -57,14 +54,30 @@ def label_of(result: GroupResult) -> tuple[str, str]:
     return first, f" +{len(others):,}" if others else ""
 
 
-def table_lines(found: Assessment, width: int) -> list[Line]:
+def table_lines(found: Assessment, width: int) -> Iterator[Line]:
+    """As many groups side by side as fit, and the others below."""
+    names, results = scenario_names(found), worst_first(found)
+    room = width - max(map(len, ("scenario", *names)))
+    across = max(1, room // (_PAIR_WIDTH + len(_GAP)))
+    for start in range(0, len(results), across):
+        yield BLANK
+        yield from _band(names, results[start : start + across], room - len(_GAP))
+
+
+def _band(names: Sequence[str], results: Sequence[GroupResult], room: int) -> Iterator[Line]:
     """Topics' names are shortened to fit."""
-    heads = [_HEADS.get(name, ("", name)) for name in columns(found)]
-    room = width - sum(2 + max(map(len, (*head, *WORDS.values()))) for head in heads)
-    rows = [list(map(faint, row)) for row in zip(("", "group"), *heads, strict=True)]
-    for result in worst_first(found):
-        number, (name, more) = f"{result.number:>{len(str(len(found.groups)))}} ", label_of(result)
-        label = number + cut(name, max(room - len(number + more), _SHORTEST_NAME)) + more
-        cells = ((WORDS[each], STYLE_OF[each] if each else Style.FAINT) for each in verdicts(result))
-        rows.append([plain(label), *cells])
-    return grid(rows, margin="")
+    first = [faint(each.ljust(max(map(len, ("scenario", *names))))) for each in ("group", "scenario")]
+    *others, last = results
+    labels = [_label(each, _PAIR_WIDTH).ljust(_PAIR_WIDTH) for each in others]
+    labels.append(_label(last, max(_PAIR_WIDTH, room - len(others) * (_PAIR_WIDTH + len(_GAP)))))
+    yield from grid([[first[0], *map(plain, labels)]], margin="")
+    rows = [[first[1], *map(faint, RULES * len(results))]]
+    for name, *pairs in zip(names, *map(verdicts, results), strict=True):
+        cells = (each for pair in pairs for each in pair)
+        rows.append([plain(name), *((WORDS[each], STYLE_OF[each] if each else Style.FAINT) for each in cells)])
+    yield from grid(rows, margin="")
+
+
+def _label(result: GroupResult, width: int) -> str:
+    number, (name, more) = f"{result.number} ", label_of(result)
+    return number + cut(name, max(width - len(number + more), 1)) + more

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 
 from tidegauge.model.kafka.releases import KnownBug, Release
@@ -13,8 +14,8 @@ def evidence_text(bug: KnownBug, release: Release) -> str:
     return bug.evidence.text + (f"; inferred for {release.version}" if is_inferred else "")
 
 
-def unmodelled_document(release: Release) -> dict[str, Any]:
-    """The field `unmodelled_losses` of `docs/result.schema.json`."""
+def unmodelled_document(release: Release, bugs: Iterable[KnownBug] | None = None) -> dict[str, Any]:
+    """The field `unmodelled_losses` of `docs/result.schema.json`: `bugs`, or those that the preset leaves out."""
     return {
         bug.name: {
             "summary": bug.summary,
@@ -29,5 +30,5 @@ def unmodelled_document(release: Release) -> dict[str, Any]:
                 "this_release": bug.evidence_for(release.version),
             },
         }
-        for bug in release.unmodelled
+        for bug in (release.unmodelled if bugs is None else bugs)
     }

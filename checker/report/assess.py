@@ -3,24 +3,35 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from itertools import groupby
 from pathlib import Path, PurePath
 from typing import Any, Final
 
+from tidegauge.checker.brokers.assess._bugs import TRIGGERS, bugs_of, not_assessed
 from tidegauge.checker.brokers.assess._fixes import costs, instructions
-from tidegauge.checker.brokers.assess.assessment import Assessment, Cell, Fix, GroupResult, _Finding
+from tidegauge.checker.brokers.assess.assessment import Assessment, Cell, GroupResult
 from tidegauge.checker.brokers.assess.decide import Answer
 from tidegauge.checker.brokers.assess.settings import EPOCHS, LOSS, RECORDS
 from tidegauge.checker.export.page import page
 from tidegauge.checker.export.template import filled
 from tidegauge.checker.files import SIGN
-from tidegauge.checker.report._assess_table import WORDS, columns, label_of, table_lines, verdicts, worst_first
+from tidegauge.checker.report._assess_table import (
+    RULES,
+    WORDS,
+    label_of,
+    scenario_names,
+    table_lines,
+    verdicts,
+    worst_first,
+)
+from tidegauge.checker.report._assess_words import Row, assumptions, cost_text, pairs, sections, verdict_text
 from tidegauge.checker.report._unmodelled import evidence_text, unmodelled_document
 from tidegauge.checker.report.check import STYLE_OF
 from tidegauge.checker.spec.wording import bounds_text, explaining
-from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, listed, steps_text, wrapped
+from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, listed, wrapped
 from tidegauge.checker.trace.trace_file import StoredTrace, file_name
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.kafka.releases import KnownBug
+from tidegauge.model.kafka.releases import KnownBug, Release
 
 SCHEMA: Final = "tidegauge/assessment/1"
 TOPICS_NAMED: Final = 3
@@ -28,11 +39,13 @@ TOPICS_NAMED: Final = 3
 #: The files of counterexamples, by spec and invariant.
 Stored = Mapping[str, Mapping[str, Path]]
 
-_BOUNDS: Final = f"{RECORDS} records, {EPOCHS} leader epochs; any broker may be fenced at any time"
-_VERDICTS: Final = (
-    "The scenarios have the modelled bugs fixed. The last column adds them to the safe scenarios; - is not checked. "
-    'No verdict covers the losses under "Not assessed".'
+_BOUNDS: Final = (
+    f"{RECORDS} records, {EPOCHS} leader epochs; any broker may be fenced at any time. No verdict covers a "
+    "combination of scenarios."
 )
+_RELEASED: Final = "the release with its modelled bugs; - is not checked"
+_FIXED: Final = "what the settings allow, with proposed fixes that no release has"
+_NO_LOSS: Final = 'in the model, within the bounds, with no delayed fetch and nothing under "Not assessed"'
 _TOPICS_IN_COMMANDS: Final = 20
 _GATE: Final = {Verdict.HOLDS: "passed", Verdict.VIOLATED: "FAILED", Verdict.INCONCLUSIVE: "inconclusive"}
 
@@ -48,10 +61,11 @@ def assess_report(found: Assessment, stored: Stored, width: int) -> Iterator[Lin
     for result in results:
         yield BLANK
         yield from _group_lines(found, result, width)
-    lost = [(cell, path) for each in results for cell in each.all_cells if (path := _path(cell.answer, stored))]
-    if lost:
+    cells = (cell for each in results for cell in (*each._released, *each.all_cells))
+    if lost := [(cell, path) for cell in cells if (path := _path(cell.answer, stored))]:
+        folder = min((path.parent for _, path in lost), key=lambda each: len(each.parts))
         yield BLANK
-        yield line(f"Counterexamples are in {lost[0][1].parent}. To print the first:", Style.HEADING)
+        yield line(f"Counterexamples are in {folder}. To print the first:", Style.HEADING)
         yield line(f"  {explaining(lost[0][0].answer.spec, lost[0][1])}")
     yield BLANK
     yield line(f"Modelled bugs of Kafka {found.release.checked}", Style.HEADING)
@@ -62,18 +76,9 @@ def assess_report(found: Assessment, stored: Stored, width: int) -> Iterator[Lin
     for name, loss, evidence in _unmodelled(found):
         yield from wrapped(f"{name}: {loss.failures}", width, margin="  ")
         yield from wrapped(f"evidence: {evidence}", width, Style.FAINT, "    ")
-    yield line("  docs/data-loss.md describes each, as do --report and --json.", Style.FAINT)
+    yield line("  docs/losses.md describes each, as do --report and --json.", Style.FAINT)
     for text, verdict in _conclusions(found):
         yield from wrapped(text, width, STYLE_OF[verdict])
-
-
-def _finding_text(found: _Finding) -> str:
-    """One result, while the others are still open."""
-    cell = found.cell
-    bug = f" with {found.bug.name}" if found.bug else ""
-    return (
-        f"group {found.group}, {cell.scenario.name}{bug}: {_advice(cell) if cell.fix else _verdict_text(cell.answer)}"
-    )
 
 
 def _title(found: Assessment) -> str:
@@ -81,46 +86,23 @@ def _title(found: Assessment) -> str:
 
 
 def _group_lines(found: Assessment, result: GroupResult, width: int) -> Iterator[Line]:
-    """Scenarios that have the same fix are listed together."""
+    """Results that have the same advice are listed together."""
     yield from wrapped(_heading(result), width, Style.HEADING)
     for label, text in _facts(found, result):
         yield from labelled(label, text, width)
-    for verdict, names in _safe(result).items():
-        yield from wrapped(f"{verdict}: {', '.join(names)}", width, Style.GOOD, "  ")
-    for rows in _unsafe(result):
-        for title, cell in rows:
-            verdict = _verdict_text(cell.answer)
-            yield from wrapped(f"{title}: {verdict}", width, STYLE_OF[cell.answer.verdict], "  ")
-        cell = rows[0][1]
-        yield from wrapped(_advice(cell), width, margin="    ")
-        yield from wrapped(_cost(result, cell), width, margin="    ")
-        for text, lines in instructions(result.group, cell.fix.changes if cell.fix else {}, _TOPICS_IN_COMMANDS):
+    for section in sections(found.release, result):
+        yield from wrapped(section.heading, width, Style.HEADING, "  ")
+        for advice, rows in groupby(section.rows, lambda row: row.advice):
+            for row in rows:
+                answer = row.cell.answer
+                yield from wrapped(f"{row.title}: {verdict_text(answer)}", width, STYLE_OF[answer.verdict], "    ")
+            yield from wrapped(advice, width, margin="      ")
+            yield from wrapped(cost_text(result, row), width, margin="      ")
+            for text, lines in instructions(result.group, row.changes, _TOPICS_IN_COMMANDS):
+                yield from wrapped(text, width, Style.FAINT, "      ")
+                yield from (line(each, margin="      ") for each in lines)
+        for text in section.notes:
             yield from wrapped(text, width, Style.FAINT, "    ")
-            yield from (line(each, margin="      ") for each in lines)
-
-
-def _safe(result: GroupResult) -> dict[str, list[str]]:
-    """The scenarios without a loss, by their evidence."""
-    names: dict[str, list[str]] = {}
-    for suffix, cell in _all_cells(result):
-        if cell.answer.verdict is Verdict.HOLDS:
-            names.setdefault(_verdict_text(cell.answer) + suffix, []).append(cell.scenario.name)
-    return names
-
-
-def _all_cells(result: GroupResult) -> Iterator[tuple[str, Cell]]:
-    """Each with the words that name its bug, if it has one."""
-    yield from (("", cell) for cell in result.cells)
-    for each in result.bugs:
-        yield from ((f", with the {each.bug.name} bug", cell) for cell in each.cells)
-
-
-def _unsafe(result: GroupResult) -> list[list[tuple[str, Cell]]]:
-    rows: dict[str, list[tuple[str, Cell]]] = {}
-    for suffix, cell in _all_cells(result):
-        if cell.answer.verdict is not Verdict.HOLDS:
-            rows.setdefault(_advice(cell), []).append((cell.scenario.title + suffix, cell))
-    return list(rows.values())
 
 
 def _unmodelled_heading(found: Assessment) -> str:
@@ -129,7 +111,7 @@ def _unmodelled_heading(found: Assessment) -> str:
 
 def _unmodelled(found: Assessment) -> Iterator[tuple[str, KnownBug, str]]:
     """Those that need ELR are listed for every group, because a fix may enable it."""
-    for bug in found.release.unmodelled:
+    for bug in not_assessed(found.release):
         yield bug.name + (" (with ELR)" if bug.needs_elr else ""), bug, evidence_text(bug, found.release)
 
 
@@ -148,7 +130,9 @@ def _common_notes(found: Assessment) -> set[str]:
 
 def _common_facts(found: Assessment) -> list[tuple[str, str]]:
     facts = {
-        "verdicts": _VERDICTS,
+        RULES[0]: _RELEASED,
+        RULES[1]: _FIXED,
+        WORDS[Verdict.HOLDS]: _NO_LOSS,
         "bounds": _BOUNDS,
         "not modelled": ", ".join(found.not_modelled),
         "note": " ".join(sorted(_common_notes(found))),
@@ -159,60 +143,32 @@ def _common_facts(found: Assessment) -> list[tuple[str, str]]:
 def _facts(found: Assessment, result: GroupResult) -> list[tuple[str, str]]:
     group, settings = result.group, result.group.settings.as_kafka()
     facts = {
-        "settings": ", ".join(_pairs({name: value for name, value in settings.items() if name not in group.assumed})),
-        "assumed": ", ".join(_pairs(group.assumed)),
+        "settings": ", ".join(pairs({name: value for name, value in settings.items() if name not in group.assumed})),
+        "assumed": ", ".join(pairs(group.assumed)),
         "note": " ".join(sorted(group.notes - _common_notes(found))),
     }
     return [(label, text) for label, text in facts.items() if text]
 
 
-def _pairs(settings: Mapping[str, str]) -> list[str]:
-    return [f"{name}={value}" for name, value in settings.items()]
-
-
-def _verdict_text(answer: Answer) -> str:
-    if answer.trace:
-        return f"CAN LOSE DATA ({answer.method}, {steps_text(len(answer.trace.steps))})"
-    return f"no loss ({answer.method}) in the model" if answer.verdict is Verdict.HOLDS else "inconclusive"
-
-
-def _advice(cell: Cell) -> str:
-    fix = cell.fix
-    if fix is None:
-        return cell.answer.reason
-    if fix.answer is None:
-        return "no modelled setting prevents it" if fix.is_conclusive else "the search for a fix was inconclusive"
-    caveat = "" if fix.is_conclusive else "; a smaller change may do"
-    return f"fix in the model: {listed(_pairs(fix.changes))} ({fix.answer.method}){caveat}"
-
-
-def _cost(result: GroupResult, cell: Cell) -> str:
-    found = costs(result.group.settings, cell.fix.changes if cell.fix else {})
-    return f"cost: {'; '.join(found.values())}" if found else ""
-
-
 def _bug_texts(found: Assessment) -> Iterator[str]:
-    """Each modelled bug once, with the groups for which it was not checked."""
-    results: dict[KnownBug, dict[str, list[str]]] = {}
-    for result in found.groups:
-        for each in (each for each in result.bugs if each.bug.features):
-            results.setdefault(each.bug, {}).setdefault(each.reason, []).append(str(result.number))
-    for bug, by_reason in results.items():
-        text = f"{bug.name}: {bug.summary}."
-        for reason, numbers in by_reason.items():
-            which = "" if len(by_reason) == 1 else f" for group {listed(numbers)}"
-            text += f" Not checked{which}: {reason}." if reason else ""
-        yield f"{text} See {bug.spec}." if bug.spec else text
+    for bug in (bug for bug in bugs_of(found.release) if bug in TRIGGERS):
+        yield f"{bug.name}{' (with ELR)' * bug.needs_elr}: {bug.summary}."
 
 
 def _conclusions(found: Assessment) -> Iterator[tuple[str, Verdict]]:
     if found.stopped:
         yield f"The assessment is incomplete: {found.stopped.text}.", Verdict.INCONCLUSIVE
+    scope = "as released; what is not assessed aside" if found._as_released else "settings only; known bugs aside"
     for name in found.required:
         verdict = found.verdict(name)
-        yield f"--require {name}: {_GATE[verdict]} (settings only; known bugs and other losses aside).", verdict
-    assumed = sorted({pair for result in found.groups for pair in _pairs(result.group.assumed)})
-    if assumed and any(found.verdict(name) is Verdict.HOLDS for name in found.required):
+        yield f"--require {name}: {_GATE[verdict]} ({scope}).", verdict
+    passed = [name for name in found.required if found.verdict(name) is Verdict.HOLDS]
+    lost = {cell.scenario.name for result in found.groups for cell in result._released if cell.answer.trace}
+    if names := [name for name in passed if name in lost]:
+        text = f"As released, Kafka {found.release.version} CAN LOSE DATA in {listed(names)}."
+        yield f"{text} With --as-released, that fails.", Verdict.VIOLATED
+    assumed = sorted({pair for result in found.groups for pair in pairs(result.group.assumed)})
+    if assumed and passed:
         yield f"Passing assumes what no input states: {', '.join(assumed)}.", Verdict.INCONCLUSIVE
 
 
@@ -229,11 +185,14 @@ def assess_pages(found: Assessment) -> dict[str, str]:
         {
             "number": result.number,
             "label": label_of(result),
-            "summary": list(zip(columns(found), verdicts(result), strict=True)),
+            "summary": dict(zip(RULES, zip(*verdicts(result), strict=True), strict=True)),
             "heading": _heading(result),
             "facts": _facts(found, result),
             "topics": result.group.topics if len(result.group.topics) > TOPICS_NAMED else (),
-            "rows": [_page_row(result, suffix, cell) for suffix, cell in _all_cells(result)],
+            "sections": [
+                (each.heading, [_page_row(result, row) for row in each.rows], each.notes)
+                for each in sections(found.release, result)
+            ],
         }
         for result in worst_first(found)
     ]
@@ -242,7 +201,7 @@ def assess_pages(found: Assessment) -> dict[str, str]:
         "report/assess.html",
         sign=SIGN,
         title=_title(found),
-        columns=columns(found),
+        columns=scenario_names(found),
         words=WORDS,
         facts=_common_facts(found),
         groups=groups,
@@ -263,16 +222,17 @@ def _page_name(answer: Answer) -> str:
     return str(PurePath(file_name(answer.spec, LOSS)).with_suffix(".html")) if answer.trace else ""
 
 
-def _page_row(result: GroupResult, suffix: str, cell: Cell) -> dict[str, Any]:
+def _page_row(result: GroupResult, row: Row) -> dict[str, Any]:
+    answer = row.cell.answer
     return {
-        "title": cell.scenario.title + suffix,
-        "bounds": bounds_text(cell.answer.spec),
-        "verdict": cell.answer.verdict.value,
-        "text": _verdict_text(cell.answer),
-        "advice": _advice(cell),
-        "cost": _cost(result, cell),
-        "instructions": list(instructions(result.group, cell.fix.changes if cell.fix else {})),
-        "page": _page_name(cell.answer),
+        "title": row.title,
+        "bounds": bounds_text(answer.spec) if answer.trace else "",
+        "verdict": answer.verdict.value,
+        "text": verdict_text(answer),
+        "advice": row.advice,
+        "cost": cost_text(result, row),
+        "instructions": list(instructions(result.group, row.changes)),
+        "page": _page_name(answer),
     }
 
 
@@ -287,27 +247,34 @@ def assess_document(found: Assessment, stored: Stored) -> dict[str, Any]:
         "exit_code": found.exit_code,
         "stopped": found.stopped.text if found.stopped else None,
         "required": {name: found.verdict(name).value for name in found.required},
+        "required_as_released": found._as_released,
         "not_modelled": list(found.not_modelled),
-        "unmodelled_losses": unmodelled_document(found.release),
-        "groups": [_group(result, stored) for result in found.groups],
+        "unmodelled_losses": unmodelled_document(found.release, not_assessed(found.release)),
+        "groups": [_group(found.release, result, stored) for result in found.groups],
     }
 
 
-def _group(result: GroupResult, stored: Stored) -> dict[str, Any]:
-    def scenarios(cells: tuple[Cell, ...]) -> dict[str, Any]:
-        return {cell.scenario.name: {**_answer(cell.answer, stored), "fix": _fix(result, cell.fix)} for cell in cells}
+def _group(release: Release, result: GroupResult, stored: Stored) -> dict[str, Any]:
+    def evidence(cell: Cell) -> dict[str, Any]:
+        return {**_answer(cell.answer, stored), "assumes": assumptions(release, cell)}
 
+    def scenarios(cells: tuple[Cell, ...]) -> dict[str, Any]:
+        return {cell.scenario.name: {**evidence(cell), "fix": _fix(release, result, cell)} for cell in cells}
+
+    released = {cell.scenario: {**evidence(cell), "by_elections": cell._by_elections} for cell in result._released}
     return {
         "topics": result.group.topics,
         "settings": result.group.settings.as_kafka(),
         "assumed": result.group.assumed,
         "notes": sorted(result.group.notes),
+        "as_released": {cell.scenario.name: released.get(cell.scenario) for cell in result.cells},
         "scenarios": scenarios(result.cells),
         "known_bugs": {
             each.bug.name: {
                 "summary": each.bug.summary,
                 "spec": each.bug.spec or None,
                 "not_checked": each.reason or None,
+                "protection": each._protection,
                 "scenarios": scenarios(each.cells),
             }
             for each in result.bugs
@@ -327,10 +294,10 @@ def _answer(answer: Answer, stored: Stored) -> dict[str, Any]:
     }
 
 
-def _fix(result: GroupResult, fix: Fix | None) -> dict[str, Any] | None:
-    if fix is None:
+def _fix(release: Release, result: GroupResult, cell: Cell) -> dict[str, Any] | None:
+    if (fix := cell.fix) is None:
         return None
-    evidence = _answer(fix.answer, {}) if fix.answer else None
+    evidence = {**_answer(fix.answer, {}), "assumes": assumptions(release, cell, fix.answer)} if fix.answer else None
     return {
         "changes": dict(fix.changes),
         "conclusive": fix.is_conclusive,

@@ -38,25 +38,30 @@ def losses(group):
 
 def test_a_single_replica_with_every_output():
     server = "ssl.key.password=hunter2\nbroker.rack=hunter2\nlog.flush.interval.messages=1\n"
-    ended, group = assessed("--kafka 4.3 --quick --report pages --spec next.toml", server)
-    assert ended.code == 0
-    assert [name for name, cell in group["scenarios"].items() if cell["verdict"] != "holds"] == ["replaced-disk"]
+    names = ("power-loss", "power-loss-and-stop", "rolling-restart")
+    required = " ".join(f"--require {name}" for name in names)
+    ended, group = assessed(f"--kafka 4.3 --quick {required} --report pages --spec next.toml", server)
+    assert ended.code == 1
+    for cells in (group["scenarios"], group["as_released"]):
+        assert [cells[name]["verdict"] for name in names] == ["holds", "violated", "holds"]
+        assert tidegauge("explain", cells["power-loss-and-stop"]["trace"]).code == 0
+    assert len(list(Path("tidegauge-out").glob("*power-loss-and-stop*"))) == 1
     written = [path for path in Path().rglob("*.*") if path.suffix != ".properties"]
     assert not any("hunter2" in text for text in (ended.out, ended.err, *map(Path.read_text, written)))
     assert "broker.rack" in ended.out
-    assert len(list(Path("pages").glob("*.html"))) == 2
-    assert tidegauge("explain", group["scenarios"]["replaced-disk"]["trace"]).code == 0
+    assert len(list(Path("pages").glob("*.html"))) == 3
     spec = load_spec("next.toml")
     assert (spec.bounds.records, spec.bounds.losses, spec.invariants) == (1, 1, ("NoAcknowledgedLoss",))
 
 
-@pytest.mark.parametrize(("kafka", "count"), [("3.9", 4), ("4.2", 7)])
-def test_every_output_names_the_losses_that_a_passed_gate_does_not_cover(kafka, count):
-    ended, group = assessed(f"--kafka {kafka} --quick --require elections --report pages", "node.id=1")
+@pytest.mark.parametrize(("kafka", "names"), [("3.9", ["late-offset"]), ("4.0", ["fenced-leader", "late-offset"])])
+def test_every_output_names_the_losses_that_a_passed_gate_does_not_cover(kafka, names):
+    ended, group = assessed(f"--kafka {kafka} --quick --require elections --report pages --spec s.toml", "node.id=1")
     unmodelled = json.loads(Path("out.json").read_text())["unmodelled_losses"]
-    assert (ended.code, group["scenarios"]["elections"]["verdict"], len(unmodelled)) == (0, "holds", count)
-    assert unmodelled["forgotten-expansion"]["evidence"]["this_release"] == ("run" if kafka == "3.9" else "inferred")
-    assert unmodelled.keys() <= group["known_bugs"].keys()
+    assert (ended.code, group["scenarios"]["elections"]["verdict"], list(unmodelled)) == (0, "holds", names)
+    assert group["as_released"]["elections"]["assumes"]["not_assessed"] == ["late-offset"]
+    assert (load_spec("s.toml").method, load_spec("s.toml").bounds.crashes) == ("auto", 0)
+    assert "late-offset" in group["known_bugs"]
     for text in (ended.out, Path("pages/index.html").read_text()):
         assert all(name in text for name in unmodelled)
         assert text.count("no loss (") == len(re.findall(r"no loss \(\w+\) in the model", text)) > 0
@@ -68,6 +73,9 @@ def test_every_output_names_the_losses_that_a_passed_gate_does_not_cover(kafka, 
         ("--require elections", 0),
         ("--require elections --require power-loss", 1),
         ("--require elections --set acks=0", 3),
+        ("--require elections --as-released", 0),
+        ("--require elections --as-released --set acks=0", 3),
+        ("--require dropped-directory", 1),
         ("--require elections --time-limit 0.001s", 3),
         ("--require elections --set replication.factor=9", 3),
     ],
@@ -107,7 +115,7 @@ def test_a_result_is_shown_before_the_next_is_worked_out(monkeypatch):
     monkeypatch.setattr(decide, "replayed", watched)
     arguments = "--kafka 3.9 --quick --require elections --require power-loss"
     ended, _ = assessed(arguments, "node.id=1")
-    assert (shown[0], "power-loss" in shown[1], len(ended.err.splitlines())) == ("", True, 2)
+    assert (shown[0], "power-loss" in shown[1], len(ended.err.splitlines())) == ("", True, 4)
     assert assessed(f"{arguments} --quiet", "node.id=1")[0].err == ""
 
 
@@ -119,10 +127,23 @@ def test_usage_errors_leave_the_input_alone(arguments):
 
 
 @pytest.mark.slow
-def test_on_4_3_a_loss_takes_a_second_stop_or_a_known_bug():
+def test_a_gate_that_the_settings_pass_fails_as_released():
+    arguments, server = "--kafka 4.3 --quick --require elections --spec s.toml", "default.replication.factor=2"
+    ended, group = assessed(arguments, server)
+    assert (ended.code, group["as_released"]["elections"]["verdict"]) == (0, "violated")
+    assert assessed(f"{arguments} --as-released", server)[0].code == 1
+    assert load_spec("s.toml").all_features()["known_metadata"] == "drops-request"
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_on_4_3_a_loss_takes_a_second_stop_a_dropped_directory_or_a_known_bug():
     ended, group = assessed("--kafka 4.3 --require power-loss")
     assert ended.code == 0
-    assert losses(group) == {"power-loss-and-stop": {"flush.messages": "1"}}
+    assert losses(group) == {"power-loss-and-stop": {"flush.messages": "1"}, "dropped-directory": {}}
+    assert all(cell["verdict"] == "violated" for cell in group["as_released"].values())
+    expansion = group["known_bugs"]["forgotten-expansion"]["scenarios"]["elections"]
+    assert expansion["fix"]["changes"] == {"min.insync.replicas": "3"}
     bug = group["known_bugs"]["re-election"]["scenarios"]["elections"]
     assert bug["steps"] == 12
     assert bug["fix"] == {"changes": {}, "conclusive": True, "evidence": None, "costs": {}, "apply": []}
@@ -133,7 +154,7 @@ def test_on_4_3_a_loss_takes_a_second_stop_or_a_known_bug():
 @pytest.mark.parametrize(
     ("arguments", "more", "code"),
     [
-        ("--kafka 4.3 --require elections", "", 0),
+        ("--kafka 3.9 --require power-loss-and-stop --set flush.messages=1", "min.insync.replicas=2", 1),
         ("--kafka 3.9 --require power-loss", "min.insync.replicas=2", 1),
         ("--kafka 4.3 --require elections --set acks=1", "", 1),
         ("--kafka 4.3 --require elections", "unclean.leader.election.enable : True", 1),
@@ -146,12 +167,19 @@ def test_settings_that_lose_data_with_two_replicas(arguments, more, code):
 
 
 @pytest.mark.parametrize(
-    ("kafka", "name", "count"), [("4.0", ELR, 1), ("4.2", ELR, 1), ("4.3", ELR, 2), ("4.3", FLUSH, 0)]
+    ("kafka", "name", "bugs"),
+    [
+        ("4.0", ELR, {"fenced-leader", "raised-min-isr"}),
+        ("4.2", ELR, {"raised-min-isr"}),
+        ("4.3", ELR, {"replaced-replica", "raised-min-isr"}),
+        ("4.3", FLUSH, set()),
+    ],
 )
-def test_a_fix_comes_with_the_known_bugs_that_it_brings(kafka, name, count):
+def test_a_fix_comes_with_the_known_bugs_that_it_brings(kafka, name, bugs):
     group = Group(Durability(3, 2, "all", unclean=False, flushes=False, elr=False))
     result = GroupResult(1, group, (Cell(SCENARIOS["power-loss"], None, Fix({name: "1"})),))
-    assert len(with_warnings(result, release(kafka)).group.notes) == count
+    notes = "".join(with_warnings(result, release(kafka)).group.notes)
+    assert set(re.findall("fenced-leader|replaced-replica|raised-min-isr", notes)) == bugs
 
 
 @pytest.mark.parametrize("elr", [True, False])
@@ -172,8 +200,9 @@ spec:
 """
 
 
-def test_on_ephemeral_storage_a_process_crash_loses_flushed_data():
-    ended, group = assessed("--quick --require process-crash", STRIMZI)
+@pytest.mark.parametrize("scenario", ["process-crash", "rolling-restart"])
+def test_on_ephemeral_storage_any_stop_loses_flushed_data(scenario):
+    ended, group = assessed(f"--quick --require {scenario}", STRIMZI)
     assert (ended.code, group["settings"]["storage"]) == (1, "ephemeral")
     assert "hunter2" not in ended.out + ended.err + Path("out.json").read_text()
 

@@ -10,13 +10,13 @@ import pytest
 from operator_files import USUAL, groups
 
 from tidegauge.checker.brokers.assess._fixes import costs, instructions
-from tidegauge.checker.brokers.assess.assessment import Assessment, BugResult, Cell, Fix, GroupResult
+from tidegauge.checker.brokers.assess.assessment import Assessment, Cell, Fix, GroupResult
 from tidegauge.checker.brokers.assess.decide import Answer
 from tidegauge.checker.brokers.assess.groups import Group
 from tidegauge.checker.brokers.assess.settings import ELR, FLUSH, SCENARIOS, Durability, spec_for, stricter
 from tidegauge.checker.report.assess import assess_pages, assess_report
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.kafka.releases import RE_ELECTION, release
+from tidegauge.model.kafka.releases import release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -144,14 +144,14 @@ def test_every_change_has_a_cost_and_an_instruction():
 
 
 def result(number, letters, name="t"):
-    """`letters` are the verdicts of the scenarios, and then with a bug."""
+    """`letters` are the verdicts of five scenarios, and then of elections as released."""
     verdicts = {"h": Verdict.HOLDS, "V": Verdict.VIOLATED, "?": Verdict.INCONCLUSIVE}
-    scenarios = [*SCENARIOS.values(), SCENARIOS["elections"]]
+    scenarios = [*list(SCENARIOS.values())[:5], SCENARIOS["elections"]]
     *cells, with_bug = (
         Cell(scenario, Answer(verdicts[letter], spec_for(KAFKA, USUAL, scenario)), Fix() if letter == "V" else None)
         for scenario, letter in zip(scenarios, letters, strict=True)
     )
-    return GroupResult(number, Group(USUAL, [name, "u"]), tuple(cells), (BugResult(RE_ELECTION, (with_bug,)),))
+    return GroupResult(number, Group(USUAL, [name, "u"]), tuple(cells), _released=(with_bug,))
 
 
 @pytest.mark.parametrize(("required", "order"), [((), "546321"), (("process-crash",), "654321")])
@@ -159,9 +159,12 @@ def test_the_report_begins_with_the_worst_group(required, order):
     rows = ["hhhhhh", "hhhhhV", "hh?hhh", "hhVVhh", "hhVVVh", "hVhhhh"]
     found = Assessment(KAFKA, tuple(result(n, row, "x" * 249) for n, row in enumerate(rows, 1)), required)
     lines = [each.text for each in assess_report(found, {}, 80)]
-    table = lines[3:9]
-    assert "".join(row[0] for row in table) == order
-    assert [row.count("LOSS") for row in table] == [rows[int(number) - 1].count("V") for number in order]
-    assert max(map(len, lines[:9])) <= 80
+    bands = [lines[2:9], lines[10:17]]
+    assert "".join(re.findall(r"(\d) x+… \+1", bands[0][0] + bands[1][0])) == order
+    assert max(map(len, lines[:17])) <= 80
+    words = {"h": "no loss", "V": "LOSS", "?": "unknown"}
+    columns = [each for band in bands for each in zip(*(re.split("  +", row)[1:] for row in band[2:]), strict=True)]
+    for number, released, fixed in zip(order, columns[::2], columns[1::2], strict=True):
+        assert (*fixed, *released) == (*map(words.get, rows[int(number) - 1]), *"----")
     assert "".join(re.findall(r"(?m)^Group (\d)", "\n".join(lines))) == order
     assert "".join(re.findall(r'"#group-(\d)"', assess_pages(found)["index.html"])) == order

@@ -4,6 +4,7 @@ import pytest
 from operator_files import USUAL
 
 from tidegauge.checker.brokers.assess import decide
+from tidegauge.checker.brokers.assess._bugs import TRIGGERS
 from tidegauge.checker.brokers.assess.settings import SCENARIOS, Durability, spec_for
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
@@ -38,12 +39,15 @@ def slow(*values):
         slow("replaced-disk", 5, 3, {"elr": False}),
         slow("power-loss", 4, 3, {"unclean": True, "flushes": True}),
         slow("process-crash", 4, 2, {"ephemeral": True}),
+        slow("power-loss-and-stop", 4, 3, {"elr": False, "flushes": True}),
+        slow("dropped-directory", 4, 4, {}),
+        slow("rolling-restart", 3, 3, {"ephemeral": True}),
         slow("elections", 5, 3, {"acks": "1"}),
         slow("elections", 5, 3, {"bug": RE_ELECTION}),
         slow("elections", 4, 4, {"bug": RE_ELECTION}),
     ],
 )
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(1)
 def test_a_run_of_three_replicas_is_replayed_with_fewer_or_more(
     scenario, replicas, min_isr, more, monkeypatch, tmp_path
 ):
@@ -52,6 +56,32 @@ def test_a_run_of_three_replicas_is_replayed_with_fewer_or_more(
     assert (found.verdict, found.method) == (Verdict.VIOLATED, "replay")
     stored = load(save(found.trace, found.spec, tmp_path))
     assert (stored.warning, stored.trace.is_counterexample, stored.spec.bounds.replicas) == ("", True, replicas)
+
+
+CAUSES = {
+    "re-election": "fetch_diverging",
+    "forgotten-expansion": "leader_replays_known_change",
+    "overtaken-request": "leader_gives_up_request",
+    "replaced-replica": "delete_log",
+    "cancelled-reassignment": "cancel_reassignment",
+    "raised-min-isr": "set_min_insync",
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("bug", TRIGGERS, ids=lambda bug: bug.name)
+def test_each_modelled_bug_has_a_run_that_needs_it(bug, monkeypatch):
+    monkeypatch.delattr(decide, "check")
+    needs_three = bug is RE_ELECTION or bug.needs_reassignment
+    found = answer(TRIGGERS[bug].scenario, *((3, 2) if needs_three else (2, 1)), bug)
+    assert CAUSES[bug.name] in {step.action for step in found.trace.steps}
+
+
+@pytest.mark.slow
+def test_with_elr_flushing_is_proved_safe_although_a_crash_leaves_records_unflushed():
+    found = answer("power-loss-and-stop", 2, 2, flushes=True)
+    assert (found.verdict, found.method) == (Verdict.HOLDS, "proof")
+    assert found.spec.all_features()["page_cache"] == "survives"
 
 
 def test_a_run_that_loses_nothing_under_these_settings_gives_no_verdict():

@@ -23,12 +23,13 @@ from tidegauge.checker.trace import Trace, replay
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 from tidegauge.model.language.protocol import Protocol, State, Step
 
-#: Steps as `step_text` writes them, from the initial state in which A leads.
+#: Steps as `step_text` writes them, from the initial state in which A leads. `_losses.txt` explains two marks.
 Run: TypeAlias = tuple[str, ...]
 #: For each replica of a run, the protocol's replicas that take its steps.
 _Cast: TypeAlias = Mapping[str, Sequence[str]]
 
-_REPLICA: Final = re.compile(r"(?<==)([A-Z])\b")
+_REPLICA: Final = re.compile(r"(?<=[={])([A-Z])\b")
+_NEEDED, _REPEATED = "!", "*"
 
 
 def run_of(trace: Trace) -> Run:
@@ -37,19 +38,22 @@ def run_of(trace: Trace) -> Run:
 
 @cache
 def stored_runs() -> tuple[Run, ...]:
-    """Those of `_losses.txt` and the shipped counterexamples of the releases, the shorter first."""
+    """Those of `_losses.txt`, then the shipped counterexamples of the releases."""
     blocks = Path(__file__).with_name("_losses.txt").read_text(encoding="utf-8").split("\n\n")
     runs = [tuple(line for line in block.splitlines() if not line.startswith("#")) for block in blocks]
     shipped = sorted(counterexamples_folder().glob(f"releases-*-{LOSS}.json"))
     runs += [tuple(json.loads(path.read_bytes())["steps"]) for path in shipped]
-    return tuple(sorted(dict.fromkeys(filter(None, runs)), key=len))
+    return tuple(dict.fromkeys(filter(None, runs)))
 
 
 def replayed(protocol: Protocol, replicas: int, runs: Iterable[Run]) -> Trace | None:
     """A counterexample of the protocol's first invariant along the first run that has one, without needless steps."""
     steps, invariant = {step_text(protocol, step): step for step in protocol.steps}, protocol.invariants[0]
     start = protocol.initial[0]
+    actions = {step.action for step in protocol.steps}
     for run in runs:
+        if any(text[1:].partition("(")[0] not in actions for text in run if text.startswith(_NEEDED)):
+            continue
         for cast in _casts(run, replicas):
             want_time()
             taken, end = _followed(protocol, start, (steps[text] for text in _lifted(run, cast) if text in steps))
@@ -70,8 +74,11 @@ def _casts(run: Run, replicas: int) -> Iterator[_Cast]:
 
 def _lifted(run: Run, cast: _Cast) -> Iterator[str]:
     """Each step once for every choice of actors."""
+    replicas = sum(map(len, cast.values()))
     for text in run:
-        yield from map("".join, product(*(cast.get(part, [part]) for part in _REPLICA.split(text))))
+        parts = _REPLICA.split(text.lstrip(_NEEDED + _REPEATED))
+        steps = list(map("".join, product(*(cast.get(part, [part]) for part in parts))))
+        yield from steps * (replicas if text.startswith(_REPEATED) else 1)
 
 
 def _followed(protocol: Protocol, state: State, steps: Iterable[Step]) -> tuple[list[Step], State]:

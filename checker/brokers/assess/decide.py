@@ -1,11 +1,12 @@
 """Decide whether a spec can lose an acknowledged record, from earlier answers, by replay, or by the method `auto`.
 
 A loss is always a counterexample replayed on that spec's rules. No loss is always an inductive proof or a complete
-search, at the spec's bounds or with more crashes.
+search, of that spec or of one that only adds crashes, epochs or operations.
 """
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, replace
 from typing import Final
 
@@ -26,7 +27,16 @@ MOST_REPLICAS: Final = 6
 
 #: After any other limit, a smaller question may still be answered.
 _FINAL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
-_BUDGETS: Final = ("crashes", "losses")
+_BUDGETS: Final = ("crashes", "losses", "epochs")
+#: A feature, its rule without the operation, and the features that have an effect only with it. Another rule only adds
+#: steps that need not be taken.
+_OPTIONAL: Final = (
+    ("shutdown", "none", ("clean_stops",)),
+    ("reassignment", "none", ("removal", "reassignment_completes", "reassignment_cancels")),
+    ("min_insync_change", "none", ("min_insync_fencing",)),
+    ("failed_directory", "none", ()),
+    ("page_cache", "lost-or-flushed", ()),
+)
 _ONE_RECORD: Final = {"records": 1, "log_size": 1}
 
 
@@ -51,30 +61,38 @@ class Decider:
         self._options = replace(options, max_states=options.max_states or MOST_STATES, _exercised=False)
         self._observer = observer
         self._answers: dict[object, Answer] = {}
+        self._in_vain: set[object] = set()
 
     def decide(self, spec: Spec) -> Answer:
         if spec.protocol_source not in self._answers:
-            self._answers[spec.protocol_source] = self._implied(spec) or self._worked_out(spec)
+            self._answers[spec.protocol_source] = self._implied(spec) or self._worked_out(spec, self._settled)
         answer = self._answers[spec.protocol_source]
         return replace(answer, spec=replace(answer.spec, name=spec.name, title=spec.title))
 
-    def _implied(self, spec: Spec) -> Answer | None:
-        """Crashes are optional, so what holds with a larger budget holds with a smaller one."""
-        wanted = spec.all_bounds()
-        for answer in self._answers.values():
-            if answer.verdict is Verdict.HOLDS and answer.spec.all_features() == spec.all_features():
-                had = answer.spec.all_bounds()
-                if had == {**wanted, **{name: max(had[name], wanted[name]) for name in _BUDGETS}}:
-                    return answer
-        return None
+    def _knows(self, spec: Spec) -> bool:
+        return spec.protocol_source in self._answers or self._implied(spec) is not None
 
-    def _worked_out(self, spec: Spec) -> Answer:
+    def _without_search(self, spec: Spec, *, proves: bool) -> Answer | None:
+        """The answer, if it is known or a replay gives it, or the lemmas do."""
+        if not self._knows(spec) and (spec.protocol_source, proves) not in self._in_vain:
+            answer = self._worked_out(spec, self._replayed_or_proved if proves else self._replayed)
+            if answer.verdict is Verdict.INCONCLUSIVE:
+                self._in_vain.add((spec.protocol_source, proves))
+            else:
+                self._answers[spec.protocol_source] = answer
+        return self.decide(spec) if self._knows(spec) else None
+
+    def _implied(self, spec: Spec) -> Answer | None:
+        safe = (each for each in self._answers.values() if each.verdict is Verdict.HOLDS)
+        return next((each for each in safe if _includes(each.spec, spec)), None)
+
+    def _worked_out(self, spec: Spec, method: Callable[[Spec], Answer | None]) -> Answer:
         if spec.all_bounds()["replicas"] > MOST_REPLICAS:
             return Answer(Verdict.INCONCLUSIVE, spec, reason=f"assess handles at most {MOST_REPLICAS} replicas")
         if self.stopped is None and self._options.seconds_left == 0:
             self.stopped = Stopped.TIME_LIMIT
         try:
-            if self.stopped is None and (answer := self._settled(spec)) is not None:
+            if self.stopped is None and (answer := method(spec)) is not None:
                 return answer
         except KeyboardInterrupt as interruption:
             if (stopped := reason_of(interruption)) not in _FINAL:
@@ -83,22 +101,31 @@ class Decider:
         reason = self.stopped.text if self.stopped else "no proof was found, and the search reached its limit"
         return Answer(Verdict.INCONCLUSIVE, spec, reason=reason)
 
-    def _settled(self, spec: Spec) -> Answer | None:
-        """The cheapest method first. One record is enough for most losses, but says nothing about safety."""
-        from tidegauge.checker._auto.induction import proved_names
-
+    def _replayed(self, spec: Spec) -> Answer | None:
         clock = self._options.clock(self._observer)
         with clock.phase("staging"):
-            whole = spec.full_protocol()
-            protocol = whole.selecting(spec.invariants, spec.reachable)
+            protocol = spec.full_protocol().selecting(spec.invariants, spec.reachable)
         with clock.phase("replaying"):
             trace = replayed(protocol, spec.bounds.replicas, self._runs())
-        if trace:
-            return Answer(Verdict.VIOLATED, spec, "replay", trace)
-        # The lemmas alone. A second round is slow where it fails, and `check` has it.
-        rounds = proved_names(whole, protocol.invariants, self._options, clock)
-        if next(rounds, None) and all(rounds):  # the result is cached once they are exhausted
-            return Answer(Verdict.HOLDS, spec, PROOF)
+        return Answer(Verdict.VIOLATED, spec, "replay", trace) if trace else None
+
+    def _replayed_or_proved(self, spec: Spec) -> Answer | None:
+        """By the lemmas alone. A second round is slow where it fails, and `check` has it."""
+        from tidegauge.checker._auto.induction import proved_names
+
+        is_unprovable = spec.all_features()["positions"] == "kept" and spec.bounds.replicas > 1  # stale offsets
+        if (answer := self._replayed(spec)) or is_unprovable:
+            return answer
+        whole = spec.full_protocol()
+        goals = whole.selecting(spec.invariants, spec.reachable).invariants
+        rounds = proved_names(whole, goals, self._options, self._options.clock(self._observer))
+        is_proved = next(rounds, None) and all(rounds)  # the result is cached once they are exhausted
+        return Answer(Verdict.HOLDS, spec, PROOF) if is_proved else None
+
+    def _settled(self, spec: Spec) -> Answer | None:
+        """The cheapest method first. One record is enough for most losses, but says nothing about safety."""
+        if answer := self._replayed_or_proved(spec):
+            return answer
         if spec.bounds.replicas < USUAL_REPLICATION and (answer := self._checked(spec, SEARCH)):  # few states
             return answer
         answer = None if self.stopped else self._checked(spec.changed(_ONE_RECORD))
@@ -119,3 +146,15 @@ class Decider:
         if outcome.verdict is Verdict.INCONCLUSIVE or (found.unexercised and found.method != PROOF):
             return None
         return Answer(found.verdict, spec, found.method, found.trace)
+
+
+def _includes(wide: Spec, narrow: Spec) -> bool:
+    """Whether `wide` has every run of `narrow`, because crashes, elections and operations are optional."""
+    had, wanted = wide.all_bounds(), narrow.all_bounds()
+    if had != {**wanted, **{name: max(had[name], wanted[name]) for name in _BUDGETS}}:
+        return False
+    rules, own = wide.all_features(), narrow.all_features()
+    unused = {name for feature, off, others in _OPTIONAL if own[feature] == off for name in (feature, *others)}
+    if (own["shutdown"], own["restart"], rules["restart"]) == ("none", "leaves-isr-and-elr", "as-stopped"):
+        unused.add("restart")  # without a clean stop, every restart is unclean
+    return all(rules.get(name) == own.get(name) for name in (rules.keys() | own.keys()) - unused)

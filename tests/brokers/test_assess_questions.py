@@ -1,0 +1,141 @@
+"""Which questions `assess` asks, and when one answer stands for another."""
+
+import random
+from dataclasses import replace
+from functools import cache
+from types import SimpleNamespace
+
+import pytest
+from command_line import schema
+from operator_files import USUAL
+
+from tidegauge.checker.brokers.assess.assessment import assess
+from tidegauge.checker.brokers.assess.decide import Answer, Decider, _includes
+from tidegauge.checker.brokers.assess.groups import Group
+from tidegauge.checker.brokers.assess.settings import SCENARIOS, _combined, _released_spec, spec_for
+from tidegauge.checker.report.assess import assess_document, assess_report
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model.kafka.releases import RE_ELECTION, release
+from tidegauge.model.language.evaluate import apply, enabled, step_text
+
+KAFKA = release("4.3")
+
+
+@cache
+def spec(name, settings=USUAL):
+    combined = _combined(settings, SCENARIOS["process-crash"], SCENARIOS.values())
+    return spec_for(KAFKA, settings, SCENARIOS.get(name, combined))
+
+
+def test_a_proof_covers_only_scenarios_with_fewer_failures_and_operations():
+    covered = {
+        wide: {name for name in SCENARIOS if name != wide and _includes(spec(wide), spec(name))} - {"elections"}
+        for wide in (*SCENARIOS, "combined")
+    }
+    assert {name: others for name, others in covered.items() if others} == {
+        "power-loss-and-stop": {"process-crash", "power-loss"},
+        "replaced-disk": {"power-loss"},
+        "dropped-directory": {"power-loss"},
+        "combined": {"process-crash", "rolling-restart", "reassignment", "min-isr-change"},
+    }
+
+
+def test_a_proof_covers_no_other_settings_and_no_bug():
+    wide, elections = spec("combined"), SCENARIOS["elections"]
+    changes = [{"acks": "1"}, {"elr": False}, {"unclean": True}, {"min_isr": 1}, {"replicas": 2}]
+    others = [spec("elections", replace(USUAL, **each)) for each in changes]
+    others += [spec_for(KAFKA, USUAL, elections, RE_ELECTION), _released_spec(KAFKA, USUAL, elections)]
+    assert _includes(wide, spec("elections"))
+    assert not any(_includes(wide, each) for each in others)
+    assert not _includes(spec("power-loss", replace(USUAL, flushes=True)), spec("power-loss"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("wide", "narrow", "replicas"),
+    [
+        ("combined", "process-crash", 2),
+        ("power-loss-and-stop", "power-loss", 2),
+        ("replaced-disk", "elections", 2),
+        *(("combined", each, 3) for each in ("process-crash", "rolling-restart", "reassignment", "min-isr-change")),
+    ],
+)
+@pytest.mark.sampled(1)
+def test_the_covering_model_follows_random_walks_of_the_covered_one(wide, narrow, replicas):
+    settings = replace(USUAL, replicas=replicas, flushes=True)
+    assert _includes(spec(wide, settings), spec(narrow, settings))
+    large, small = (spec(name, settings).full_protocol() for name in (wide, narrow))
+    twins = {step_text(large, step): step for step in large.steps}
+    places = {str(cell.path): place for place, cell in enumerate(large.cells)}
+    shared = {at: places[str(cell.path)] for at, cell in enumerate(small.cells) if "_left" not in str(cell.path)}
+    choose = random.Random(1)
+    for _ in range(10):
+        state, twin_state = small.initial[0], large.initial[0]
+        for _ in range(30):
+            step = next((each for each in choose.sample(small.steps, len(small.steps)) if enabled(each, state)), None)
+            if step is None:
+                break
+            twin = twins[step_text(small, step)]
+            assert enabled(twin, twin_state)
+            state, twin_state = apply(small, step, state), apply(large, twin, twin_state)
+            assert [state[at] for at in shared] == [twin_state[at] for at in shared.values()]
+
+
+@pytest.fixture
+def proofs(monkeypatch):
+    """In place of the model, what it gives for three replicas and ELR. Collects the specs that it calls safe."""
+    safe = []
+
+    def worked_out(_decider, spec, _method):
+        rules, size = spec.all_features(), spec.bounds
+        has_spare = size.min_insync < size.replicas
+        losses = (
+            rules["positions"] == "kept",
+            has_spare and rules["known_metadata"] == "drops-request",
+            has_spare and rules["isr_refusal"] == "same-partition-epoch",
+            rules["removal"] == "leaves-isr" or rules["min_insync_fencing"] == "none",
+            rules["failed_directory"] == "dropped",
+            size.losses and size.crashes >= size.min_insync and rules["flush"] == "never",
+        )
+        if any(losses):
+            return Answer(Verdict.VIOLATED, spec, "replay", SimpleNamespace(steps=()))
+        safe.append(spec)
+        return Answer(Verdict.HOLDS, spec, "proof")
+
+    monkeypatch.setattr(Decider, "_worked_out", worked_out)
+    return safe
+
+
+@pytest.mark.parametrize(("min_isr", "expansions", "count"), [(2, "stricter-settings", 4), (3, "current-settings", 3)])
+def test_each_bug_says_which_settings_protect(proofs, min_isr, expansions, count):
+    document = assess_document(assess([Group(replace(USUAL, min_isr=min_isr))], KAFKA), {})
+    schema("result").validate(document)
+    assert {name: bug["protection"] for name, bug in document["groups"][0]["known_bugs"].items()} == {
+        "re-election": "none",
+        **dict.fromkeys(("forgotten-expansion", "overtaken-request"), expansions),
+        **dict.fromkeys(("replaced-replica", "cancelled-reassignment", "raised-min-isr"), "no-elr"),
+        "late-offset": "unknown",
+    }
+    assert len(proofs) == count
+
+
+@pytest.mark.usefixtures("proofs")
+def test_no_loss_names_the_fixes_that_its_scenario_needs():
+    found = assess([Group(USUAL)], KAFKA, quick=True)
+    cells = assess_document(found, {})["groups"][0]["scenarios"]
+    fixed = {name: cell["assumes"] and cell["assumes"]["fixed"] for name, cell in cells.items()}
+    assert fixed["elections"] == fixed["rolling-restart"] == ["re-election", "forgotten-expansion", "overtaken-request"]
+    assert fixed["reassignment"][3:] == ["replaced-replica", "cancelled-reassignment"]
+    assert (fixed["min-isr-change"][3:], fixed["dropped-directory"]) == (["raised-min-isr"], None)
+    assert max(len(each.text) for each in assess_report(found, {}, 80)) <= 80
+
+
+@pytest.mark.usefixtures("proofs")
+@pytest.mark.parametrize("quick", [False, True])
+def test_known_bugs_count_only_as_released_but_are_always_shown(quick):
+    def outcome(name, as_released):
+        found = assess([Group(USUAL)], KAFKA, [name], quick=quick, _as_released=as_released)
+        return found.exit_code, assess_document(found, {})["groups"][0]["as_released"][name]["verdict"]
+
+    assert outcome("power-loss", False) == (0, "violated")
+    assert outcome("power-loss", True) == outcome("dropped-directory", False) == (1, "violated")
