@@ -43,7 +43,14 @@ from tidegauge.model.kafka.mechanisms.replication import (
     late_answers,
     positions,
 )
-from tidegauge.model.kafka.mechanisms.storage import _delayed, batches, compaction, log_start, tiered_storage
+from tidegauge.model.kafka.mechanisms.storage import (
+    _delayed,
+    _fetch_range,
+    batches,
+    compaction,
+    log_start,
+    tiered_storage,
+)
 
 #: In order of installation: a module may wrap or replace what an earlier one added, and steps are numbered in this
 #: order. A new mechanism goes last.
@@ -96,6 +103,7 @@ MODULES: Final = (
     _checkpoints,
     _long_responses,
     _leftovers,
+    _fetch_range,
 )
 
 SHIPPED_FEATURES: Final[dict[str, Feature]] = in_order(

@@ -5,6 +5,7 @@ import pytest
 import tidegauge
 from tidegauge.checker.prove.induction import prove_inductive, with_consequences
 from tidegauge.checker.spec import load_spec
+from tidegauge.model.kafka.releases import RELEASES
 
 LOSS, DIVERGENCE = "NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark"
 NAMES = ("replicas", "log_size", "records", "epochs", "crashes", "min_insync", "losses")
@@ -30,13 +31,26 @@ ROWS = [
     (ZOOKEEPER, "isr_change=in-flight commit_waits_for=maximal-isr", LARGE[:6]),
     ("brokers/kip-966-repaired", "", LARGE[:6]),
 ]
+RETENTION = "retention=delete fetch_at_log_start=out-of-range"
+REASSIGNMENT = """reassignment=fenced reassignment_cancels=any-time reassignment_ends=with-other-changes
+    log_deletion=when-read"""
+DETAILS = """failed_directory=replaced offline_replicas=unfenced checkpoint=periodic empty_epoch=kept
+    response_records=several late_fetches=three"""
+OPERATIONS = [
+    (RETENTION, (3, 4, 4, 8, 1, 2, 1)),
+    (f"{RETENTION} {DETAILS}", (3, 2, 2, 4, 1, 2, 1)),
+    (f"{RETENTION} {REASSIGNMENT}", (3, 3, 3, 5, 5, 2, 0)),
+    (f"{RETENTION} min_insync_change=any", (3, 2, 2, 4, 4, 2, 0)),
+]
+
+
+def features_of(rules):
+    return dict(rule.split("=") for rule in rules.split())
 
 
 def certified(name, rules, size, invariants=(LOSS, DIVERGENCE)):
-    features = dict(rule.split("=") for rule in rules.split())
-    return tidegauge.certify(
-        name, bounds=dict(zip(NAMES, size, strict=False)), features=features, invariants=invariants
-    )
+    bounds = dict(zip(NAMES, size, strict=False))
+    return tidegauge.certify(name, bounds=bounds, features=features_of(rules), invariants=invariants)
 
 
 def small(size):
@@ -68,21 +82,28 @@ def test_both_invariants_are_proved_at_the_documented_bounds(name, rules, size):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("name", "rules"),
+    ("name", "rules", "size"),
     [
-        ("releases/kafka-4.3", ""),
-        *(pytest.param(f"releases/kafka-{each}", "", marks=pytest.mark.thorough) for each in (3.9, 4.0, 4.1, 4.2, 4.4)),
-        pytest.param("kraft/kafka-3", "election=unclean", marks=pytest.mark.thorough),
+        ("releases/kafka-4.3", "fetch_answers=may-be-late", small(LARGE)),
+        *(pytest.param(f"releases/kafka-{each}", "", LARGE, marks=pytest.mark.thorough) for each in RELEASES),
+        pytest.param("kraft/kafka-3", "election=unclean", LARGE, marks=pytest.mark.thorough),
     ],
 )
-def test_logs_never_diverge_even_where_records_are_lost(name, rules):
-    assert certified(name, rules, LARGE, [DIVERGENCE]).proved
-
-
-@pytest.mark.slow
-def test_the_first_two_steps_prove_that_released_logs_never_diverge():
-    late = {"fetch_requests": "may-be-late", "fetch_answers": "may-be-late"}
-    made = load_spec("releases/kafka-4.3").changed(features=late).full_protocol()
+def test_the_first_two_steps_prove_that_logs_never_diverge_even_where_records_are_lost(name, rules, size):
+    made = load_spec(name).changed(dict(zip(NAMES, size, strict=True)), features_of(rules)).full_protocol()
     proof = prove_inductive(made, [stage() for stage in made._shortcuts[DIVERGENCE]], symmetry=True)
     assert (proof.dropped, proof.in_domains) == ((), True)
     assert DIVERGENCE in with_consequences(made, proof, made.selecting([DIVERGENCE]).invariants).names
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("rules", "size"),
+    [
+        (f"{RETENTION} {DETAILS} late_fetches=one", (2, 2, 2, 3, 1, 2, 1)),
+        (f"{RETENTION} {REASSIGNMENT}", (2, 1, 2, 3, 1, 2, 0)),
+        *(pytest.param(*each, marks=pytest.mark.thorough) for each in OPERATIONS),
+    ],
+)
+def test_the_fixes_are_proved_with_further_operations(rules, size):
+    assert certified("losses/all-fixed-with-stops", rules, size).proved

@@ -107,6 +107,25 @@ def test_a_delayed_fetch_from_before_a_restart_counts_until_the_leader_knows_the
     assert run(model(), [*steps, arrives]) is None
 
 
+@pytest.mark.parametrize("rule", ["served", "out-of-range"])
+def test_a_fetch_from_the_log_start_that_names_an_epoch_restarts_the_log_with_the_fix(rule):
+    made = model(2, retention="delete", fetch_at_log_start=rule)
+    steps = [*COMMIT_WITH_B, "advance_high_watermark(leader=A)", "delay_fetch(follower=B)"]
+    steps.append("delete_records(replica=A, offset=1)")
+    served = [COMMIT_WITH_B[-1], "late_fetch_arrives(follower=B, leader=A)"]
+    assert [run(made, [*steps, each]) is not None for each in served] == [rule == "served"] * 2
+    restarted = run(made, [*steps, "restart_log(follower=B, leader=A)", COMMIT_WITH_B[-1]])
+    assert (restarted and restarted.replicas["B"].log_start) == (None if rule == "served" else 1)
+
+
+def test_a_delayed_fetch_below_the_log_start_is_out_of_range():
+    made = model(2, retention="delete", fetch_at_log_start="served")
+    steps = ["delay_fetch(follower=B)", *COMMIT_WITH_B, "advance_high_watermark(leader=A)"]
+    arrives = "late_fetch_arrives(follower=B, leader=A)"
+    assert run(made, [*steps, arrives]).replicas["A"].positions["B"] == 0
+    assert run(made, [*steps, "delete_records(replica=A, offset=1)", arrives]) is None
+
+
 def test_the_whole_cluster_stops_cleanly():
     steps = ["begin_shutdown(replica=B)", "begin_shutdown(replica=C)", "begin_shutdown_of_last_leader(replica=A)"]
     stopped = run(model(), steps + [f"stop(replica={each})" for each in "ABC"])

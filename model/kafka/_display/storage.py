@@ -51,7 +51,8 @@ def tell_delete_records(before: Snapshot, after: Snapshot, replica: str, offset:
 
 def tell_restart_log(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     own = after.replicas[follower]
-    cause = f"{follower} fetches below {leader}'s log start"
+    place = "at" if len(before.replicas[follower].log) == own.log_start else "below"
+    cause = f"{follower} fetches {place} {leader}'s log start"
     return f"{cause}, and restarts its log at {own.log_start} with high watermark {own.high_watermark}."
 
 

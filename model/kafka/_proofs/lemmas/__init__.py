@@ -1,17 +1,28 @@
 """Why Kafka's replication is safe, as lemmas that together are inductive.
 
 Read the modules in this order: `epochs`, `logs`, `fetches`, `elections`, `commits`. The first two steps imply
-NoDivergenceBelowHighWatermark, even with unclean elections; all five imply NoAcknowledgedLoss. `late_fetches` extends
-them to delayed fetch requests. No lemma is trusted: `tidegauge certify` proves them for each variant and size, and
-drops those that fail. An optional mechanism adds the lemmas about its own variables in its own module. Those of
-`structure` are tagged as assumptions of the reductions.
+NoDivergenceBelowHighWatermark, even with unclean elections; all five imply NoAcknowledgedLoss. The other modules extend
+them to delayed fetch requests, retention and so on. No lemma is trusted: `tidegauge certify` proves them for each
+variant and size, and drops those that fail. An optional mechanism may add the lemmas about its own variables in its own
+module. Those of `structure` are tagged as assumptions of the reductions.
 """
 
 from __future__ import annotations
 
 from tidegauge.model.kafka._extension.assembly import Model, _structural
 from tidegauge.model.kafka._extension.features import Features
-from tidegauge.model.kafka._proofs.lemmas import commits, elections, epochs, fetches, late_fetches, logs, structure
+from tidegauge.model.kafka._proofs.lemmas import (
+    commits,
+    elections,
+    empty_epochs,
+    epochs,
+    fetches,
+    known_commits,
+    late_fetches,
+    logs,
+    removals,
+    structure,
+)
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.truncation.policy import Policy
@@ -23,14 +34,25 @@ def rules_of(variant: Features, bounds: Bounds, policy: Policy) -> Rules:
     flushes_first = variant.flush == "before-it-counts"
     loses_nothing = variant.crash in ("none", "process") or (variant.counts_losses and (bounds.losses == 0) is True)
     smallest_isr = 0 if variant.commit_allowed == "always" else bounds.min_insync
-    delays_fetches = variant.fetch_requests == "may-be-late"
-    return Rules(policy, smallest_isr, loses_nothing or flushes_first, flushes_first, delays_fetches)
+    return Rules(
+        policy,
+        smallest_isr,
+        durable=loses_nothing or flushes_first,
+        flushes_first=flushes_first,
+        late_fetches=0 if variant.fetch_requests == "arrive" else {"one": 1, "three": 3}[variant.late_fetches],
+        long_responses=variant.response_records == "several",
+        keeps_empty_epochs=variant.empty_epoch == "kept",
+        checkpoints=variant.checkpoint == "periodic",
+    )
 
 
 def rules_out_divergence(each: PredicateFunction) -> bool:
     """The lemmas of the first two steps. They hold with Kafka's known bugs, which break most of the others."""
     of_mechanisms = ("LeaderIsUnfenced", "LeadersRegisterFirst", "ResponsesAreAwaited")
-    return each.function.__module__ in (epochs.__name__, logs.__name__) or each.name in of_mechanisms
+    return (
+        each.function.__module__ in (epochs.__name__, logs.__name__, empty_epochs.__name__)
+        or each.name in of_mechanisms
+    )
 
 
 def install(model: Model) -> None:
@@ -41,10 +63,16 @@ def install(model: Model) -> None:
     model.provide(rules=rules_of(features, model.bounds, model.rule("truncation_policy")))
     if features.controller == "kraft":
         model.add(structure.leader_is_unfenced)
-    steps = [epochs, logs, fetches, elections]
+    steps = [epochs, logs, *([empty_epochs] if features.empty_epoch == "kept" else []), fetches, elections]
     if features.acks != "unobserved":
         steps += [commits, late_fetches] if features.fetch_requests == "may-be-late" else [commits]
+        if features.checkpoint == "periodic" or features.fetch_at_log_start == "out-of-range":
+            steps.append(known_commits)
     for step in steps:
         model.add(*(each for each in vars(step).values() if isinstance(each, PredicateFunction)))
     if late_fetches in steps:  # which does without it: only possible successors need to keep records
         model.replace(commits.counted_followers_keep_records)
+    if features.reassignment != "none" and features.fetch_requests == "may-be-late":
+        model.add(removals.removed_replicas_fetch_no_more)
+    if features.log_deletion == "when-read":
+        model.add(removals.unread_removals_keep_replicas_out)

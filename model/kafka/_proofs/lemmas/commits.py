@@ -22,11 +22,11 @@ def acknowledged_means_committed(state: State) -> Truth:
 
 @lemma
 def high_watermarks_cover_commits(state: State, *, rules: Rules) -> Truth:
-    """Every record below a high watermark, or below one that a response is bringing, is committed."""
+    """Every record below a high watermark, or below one in a response or a checkpoint, is committed."""
     return all_of(
         implies(entry.exists & (offset < mark), entry.id == state.visible[offset])
         for replica, broker in each_broker(state, rules)
-        for mark in (broker.own.high_watermark, *(each.high_watermark for each in broker.responses))
+        for mark in broker.high_watermarks
         for offset, entry in numbered(broker.log)
     )
 
@@ -46,17 +46,18 @@ def _keepers(state: State, everyone: list[tuple[Replica, Broker]], offset: Offse
     """For each broker, that it cannot lose what is committed at this offset: it has the record and has reached some
     epoch, and so has every possible leader of that epoch or a later one."""
     committed = state.visible[offset]
-    has = {broker: broker.stored[offset].is_record(committed) for _, broker in everyone}
+    ways = listed(lambda epoch: _settled(state, everyone, offset, epoch), state.requests)
+    return [
+        any_of(committed.is_none, (has[broker] & leaders_are for has, leaders_are in ways)) for _, broker in everyone
+    ]
 
-    def at(epoch: Epoch) -> dict[Broker, Truth]:
-        settled = {broker: has[broker] & (broker.floor >= epoch) for broker in has}
-        leaders_are = all_of(
-            [implies(any_of(may for _, may in broker.leaderships[epoch:]), settled[broker]) for broker in has]
-        )
-        return {broker: settled[broker] & leaders_are for broker in has}
 
-    ways = listed(at, state.requests)
-    return [any_of(committed.is_none, (way[broker] for way in ways)) for broker in has]
+def _settled(
+    state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int, epoch: Epoch
+) -> tuple[dict[Broker, Truth], Truth]:
+    """Whether each broker has reached the epoch with the committed record, and all that may lead from it on."""
+    has = {each: each.stored[offset].is_record(state.visible[offset]) & (each.floor >= epoch) for _, each in everyone}
+    return has, all_of([implies(any_of(may for _, may in each.leaderships[epoch:]), has[each]) for each in has])
 
 
 @lemma

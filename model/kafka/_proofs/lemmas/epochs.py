@@ -54,7 +54,10 @@ def unstarted_epochs_are_empty(state: State, *, rules: Rules) -> Truth:
         implies(
             any_of([broker.may_start(epoch) for _, broker in everyone]),
             all_of(
-                implies(entry.exists, (entry.epoch != epoch) & ~broker.has_truncated_for(epoch))
+                implies(
+                    entry.exists,
+                    (entry.epoch != epoch) & (broker.has_deleted(offset) | ~broker.has_truncated_for(epoch)),
+                )
                 for replica, broker in everyone
                 for offset, entry in numbered(broker.log)
             ),

@@ -7,9 +7,18 @@ only serve the request with records that some log has today.
 from __future__ import annotations
 
 from tidegauge.model.kafka._proofs.lemmas.commits import _first_view, _keepers
-from tidegauge.model.kafka._proofs.lemmas.terms import Broker, LateFetch, Rules, each_broker, pairs
+from tidegauge.model.kafka._proofs.lemmas.terms import (
+    Broker,
+    LateFetch,
+    Rules,
+    View,
+    each_broker,
+    is_empty_epoch,
+    pairs,
+)
 from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State
-from tidegauge.model.language import SetValue, Truth, all_of, any_of, implies, lemma, where
+from tidegauge.model.language import Truth, all_of, any_of, declares, implies, lemma, where
+from tidegauge.model.language._sizeless import listed, numbered
 
 
 @lemma
@@ -21,7 +30,8 @@ def late_fetches_trail_their_broker(state: State, *, rules: Rules) -> Truth:
             all_of(
                 fetch.epoch <= broker.floor,
                 fetch.last_epoch <= fetch.epoch,
-                fetch.last_epoch.is_some == (fetch.offset > 0),
+                rules.keeps_empty_epochs or implies(fetch.last_epoch.is_some, fetch.offset > 0),
+                declares(broker.own, "log_start") or fetch.last_epoch.is_some | (fetch.offset == 0),
             ),
         )
         for replica, broker in each_broker(state, rules)
@@ -47,7 +57,7 @@ def late_fetches_name_written_records(state: State, *, rules: Rules) -> Truth:
 
 def _reaches(broker: Broker, epoch: Epoch, end: Offset) -> Truth:
     """It leads the epoch, or has records of it up to this end offset or beyond."""
-    has = any_of([entry.exists & (entry.epoch == epoch) & (end <= at + 1) for at, entry in enumerate(broker.log)])
+    has = any_of(entry.exists & (entry.epoch == epoch) & (end <= at + 1) for at, entry in numbered(broker.log))
     return has | broker.leads & (broker.epoch == epoch)
 
 
@@ -60,7 +70,8 @@ def responses_come_from_leaders(state: State, *, rules: Rules) -> Truth:
             ~ahead.may_start(behind.epoch)
             & implies(
                 ahead.leads & (ahead.epoch == behind.epoch),
-                any_of([entry.exists & ~entry.matches(ahead.log[at]) for at, entry in enumerate(behind.log)]),
+                any_of(entry.exists & ~entry.matches(ahead.log[at]) for at, entry in numbered(behind.log))
+                | any_of(behind.has_leftover(epoch) for epoch in state.requests),
             ),
         )
         for leader, ahead, follower, behind in pairs(state, rules)
@@ -83,12 +94,17 @@ def late_fetches_describe_followers(state: State, *, rules: Rules) -> Truth:
             all_of(
                 implies(entry.exists, entry.matches(ahead.log[offset]))
                 & implies(fetch.offset > offset, behind.stored[offset].exists)
-                for offset, entry in enumerate(behind.log)
+                for offset, entry in numbered(behind.log)
             ),
         )
         for leader, ahead, follower, behind in pairs(state, rules)
         for fetch in behind.late_fetches
     )
+
+
+def _names_empty_epoch(state: State, fetch: LateFetch, rules: Rules) -> Truth:
+    everyone = each_broker(state, rules)
+    return any_of((fetch.last_epoch == epoch) & is_empty_epoch(everyone, epoch) for epoch in state.requests)
 
 
 @lemma
@@ -97,10 +113,10 @@ def early_fetches_describe_followers(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(
             _still_holds(behind, fetch) & ahead.may_start(fetch.epoch),
-            behind.can_serve(fetch)
+            (behind.can_serve(fetch) | (rules.keeps_empty_epochs and _names_empty_epoch(state, fetch, rules)))
             & all_of(
                 where(fetch.offset > offset, behind.stored[offset].exists, ~entry.exists)
-                for offset, entry in enumerate(behind.log)
+                for offset, entry in numbered(behind.log)
             ),
         )
         for leader, ahead, follower, behind in pairs(state, rules)
@@ -108,50 +124,57 @@ def early_fetches_describe_followers(state: State, *, rules: Rules) -> Truth:
     )
 
 
-def _early_commits(
-    state: State, everyone: list[tuple[Replica, Broker]], rules: Rules
-) -> list[tuple[Epoch, SetValue, Broker, int, Truth]]:
-    """For each epoch, log and offset, that a leader that started the epoch with this log could commit the offset."""
-    views = [(epoch, _first_view(state, epoch, rules)) for epoch in state.requests]
-    return [
-        (
-            epoch,
-            view.members,
-            source,
-            offset,
-            any_of([broker.may_start(epoch) for _, broker in everyone])
-            & view.is_enough
-            & all_of(
-                [implies(view.members.has(name), each.may_fetch(epoch, source, offset)) for name, each in everyone]
-            ),
-        )
-        for epoch, view in views
-        for _, source in everyone
-        for offset in source.own.log.offsets
-    ]
+def _is_unstarted(everyone: list[tuple[Replica, Broker]], epoch: Epoch) -> Truth:
+    return any_of([broker.may_start(epoch) for _, broker in everyone])
+
+
+def _could_commit(
+    everyone: list[tuple[Replica, Broker]], epoch: Epoch, view: View, source: Broker, offset: int
+) -> Truth:
+    """A leader that started the epoch with this view, and with the log that `source` has, could commit the offset."""
+    fetch = [implies(view.members.has(name), each.may_fetch(epoch, source, offset)) for name, each in everyone]
+    return view.is_enough & all_of(fetch)
 
 
 @lemma
 def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
     """A leader that can commit a record once it starts will wait for each possible successor, or that has it."""
     everyone = each_broker(state, rules)
-    return all_of(
-        implies(
-            possible & behind.may_succeed(epoch),
-            where(behind.floor <= epoch, members.has(successor), behind.stored[offset].matches(source.log[offset])),
+
+    def get_them(epoch: Epoch) -> Truth:
+        view = _first_view(state, epoch, rules)
+        successors = [(name, each, each.may_succeed(epoch)) for name, each in everyone]
+        return all_of(
+            implies(
+                _could_commit(everyone, epoch, view, source, offset),
+                all_of(
+                    implies(may, where(each.floor <= epoch, view.members.has(name), each.stored[offset].matches(entry)))
+                    for name, each, may in successors
+                ),
+            )
+            for replica, source in everyone
+            for offset, entry in numbered(source.log)
         )
-        for epoch, members, source, offset, possible in _early_commits(state, everyone, rules)
-        for successor, behind in everyone
-    )
+
+    return all_of(implies(_is_unstarted(everyone, epoch), get_them(epoch)) for epoch in state.requests)
 
 
 @lemma
 def early_commits_never_conflict(state: State, *, rules: Rules) -> Truth:
     """A leader that can commit at an offset once it starts will have the record already committed there, if any."""
     everyone = each_broker(state, rules)
-    keepers = [_keepers(state, everyone, offset) for offset in range(len(list(state.visible)))]
-    return all_of(
-        implies(possible & ahead.may_start(epoch), keeps | source.log[offset].is_record(state.visible[offset]))
-        for epoch, _, source, offset, possible in _early_commits(state, everyone, rules)
-        for (leader, ahead), keeps in zip(everyone, keepers[offset], strict=True)
-    )
+    views = listed(lambda epoch: (epoch, _first_view(state, epoch, rules)), state.requests)
+
+    def agrees(offset: int) -> Truth:
+        keepers = list(zip(everyone, _keepers(state, everyone, offset), strict=True))
+        return all_of(
+            implies(
+                any_of([ahead.may_start(epoch) & ~keeps for (_, ahead), keeps in keepers])
+                & _could_commit(everyone, epoch, view, source, offset),
+                source.log[offset].is_record(state.visible[offset]),
+            )
+            for epoch, view in views
+            for replica, source in everyone
+        )
+
+    return all_of(agrees(offset) for offset in everyone[0][1].own.log.offsets)

@@ -53,8 +53,7 @@ def _cache_is_right(broker: Broker) -> Truth:
     def is_right(epoch: Epoch) -> Truth:
         start = own.epoch_cache[epoch]
         expected = where(broker.leads & (broker.epoch == epoch), own.epoch_start, scanned[epoch])
-        # A leader that stops cleanly keeps the entry of an epoch without records until its next epoch.
-        left_over = all_of(broker.epoch.is_none, scanned[epoch].is_none, start == own.log.length, epoch <= broker.floor)
+        left_over = all_of(broker.may_keep_empty(epoch), scanned[epoch].is_none, start == own.log.length)
         return any_of(start == expected, left_over)
 
     is_whole = own.log_start == 0 if declares(own, "log_start") else True  # deletion trims the cache

@@ -34,7 +34,7 @@ from tidegauge.model.language import (
     minimum,
     where,
 )
-from tidegauge.model.language._sizeless import Listed, listed
+from tidegauge.model.language._sizeless import Listed, listed, numbered
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +45,10 @@ class Rules:
     smallest_isr: int  # below this size the high watermark stands still
     durable: bool  # no crash loses a record that a leader has counted
     flushes_first: bool  # a record counts only once it is flushed
-    delays_fetches: bool = False
+    late_fetches: int = 0  # how many fetch requests of one follower can be delayed
+    long_responses: bool = False  # a delayed response can have several records
+    keeps_empty_epochs: bool = False  # a follower may have the cache entry of an epoch without records
+    checkpoints: bool = False  # a crash restores an earlier high watermark
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,7 +107,9 @@ class Broker:
         self.leads = presumes_leadership(state, name)
         self.up = own.up if declares(own, "up") else all_of()
         self.responses = [_in_flight(own)] if declares(own, "answers") else []
-        self.late_fetches: list[LateFetch] = [own.late_fetch] if rules.delays_fetches else []
+        self.late_fetches: list[LateFetch] = [own.late_fetch] if rules.late_fetches else []
+        if rules.late_fetches > 1:
+            self.late_fetches += own.further_fetches.values()
 
     # Epochs
 
@@ -126,20 +131,36 @@ class Broker:
     def has_truncated_for(self, epoch: Epoch) -> Truth:
         return (self.epoch == epoch) & ~self.own.truncating
 
+    def may_keep_empty(self, epoch: Epoch) -> Truth:
+        """It may have a cache entry left from leading this epoch without writing, if only after a clean stop."""
+        return (~self.leads if self._rules.keeps_empty_epochs else self.epoch.is_none) & (epoch <= self.floor)
+
+    def has_leftover(self, epoch: Epoch) -> Truth:
+        """It has such an entry where a fetch may name it."""
+        if not self._rules.keeps_empty_epochs:
+            return any_of()
+        log = self.own.log
+        is_last = any_of((log.length == offset + 1) & (log[offset].epoch == epoch) for offset in log.offsets)
+        return all_of(~self.leads, self.own.epoch_cache[epoch] == log.length, ~is_last)
+
     # Records
 
     @cached_property
     def log(self) -> Listed[Entry]:
-        """Its log, extended by a record that a fetch response is bringing."""
+        """Its log, extended by the records that a fetch response is bringing."""
         return listed(self._entry, self.own.log.offsets)
 
     def _entry(self, offset: int) -> Entry:
         log = self.own.log
-        coming = [((each.record >= 0) & (log.length == offset), each) for each in self.responses]
+        coming = [((each.record >= 0) & (log.length == offset), each.record, each.epoch) for each in self.responses]
+        if self._rules.long_responses:
+            rest, (response,) = self.own.fetched_log, self.responses
+            is_later = all_of(response.record >= 0, log.length < offset, rest.has(offset))
+            coming.append((is_later, rest[offset].id, rest[offset].epoch))
         return Entry(
-            any_of(log.has(offset), *(here for here, _ in coming)),
-            first(((here, each.record) for here, each in coming), otherwise=log[offset].id),
-            first(((here, each.epoch) for here, each in coming), otherwise=log[offset].epoch),
+            any_of(log.has(offset), *(here for here, _, _ in coming)),
+            first(((here, record) for here, record, _ in coming), otherwise=log[offset].id),
+            first(((here, epoch) for here, _, epoch in coming), otherwise=log[offset].epoch),
         )
 
     @cached_property
@@ -152,9 +173,20 @@ class Broker:
         for each in self.responses:
             cut = self._rules.policy.cut_by(own, EpochEnd(each.epoch, each.diverges_at))
             ends.append(where(each.diverges_at >= 0, cut.offset, own.log.length))
+            if declares(own, "log_start"):  # trimming its own cache may bring the cut down this far
+                ends.append(where(each.diverges_at >= 0, each.diverges_at, own.log.length))
         return listed(
             lambda at: Entry(all_of([at < end for end in ends]), own.log[at].id, own.log[at].epoch), own.log.offsets
         )
+
+    @cached_property
+    def high_watermarks(self) -> list[Number]:
+        """Its own, and those that a response or a crash may give it."""
+        on_disk = [self.own.checkpointed] if self._rules.checkpoints else []
+        return [self.own.high_watermark, *(each.high_watermark for each in self.responses), *on_disk]
+
+    def has_deleted(self, offset: int) -> Truth:
+        return offset < self.own.log_start if declares(self.own, "log_start") else any_of()
 
     @cached_property
     def _is_durable(self) -> Truth | bool:
@@ -179,8 +211,15 @@ class Broker:
 
     def can_serve(self, fetch: LateFetch) -> Truth:
         """Its log has the record with which the follower's ended."""
-        has = [entry.exists & (entry.epoch == fetch.last_epoch) for entry in self.log]
-        return (fetch.offset == 0) | any_of([(fetch.offset == at + 1) & is_last for at, is_last in enumerate(has)])
+        ends_alike = any_of(
+            all_of(fetch.offset == at + 1, entry.exists, entry.epoch == fetch.last_epoch)
+            for at, entry in numbered(self.log)
+        )
+        if not declares(self.own, "log_start"):
+            return (fetch.offset == 0) | ends_alike
+        visible = self._state.visible  # a follower without a last epoch has deleted its records, so they were committed
+        has_commits = all_of((fetch.offset <= at) | entry.is_record(visible[at]) for at, entry in numbered(self.log))
+        return where(fetch.last_epoch.is_none, has_commits, ends_alike)
 
     def may_arrive(self, fetch: LateFetch) -> Truth:
         """Only a leader with unread records accepts a fetch of an earlier broker epoch."""
@@ -277,6 +316,12 @@ def each_broker(state: State, rules: Rules) -> list[tuple[Replica, Broker]]:
 def pairs(state: State, rules: Rules) -> list[tuple[Replica, Broker, Replica, Broker]]:
     """Every two different replicas, in both orders."""
     return [(*one, *other) for one, other in permutations(each_broker(state, rules), 2)]
+
+
+def is_empty_epoch(everyone: list[tuple[Replica, Broker]], epoch: Epoch) -> Truth:
+    """No log has a record of the epoch, and nobody may write one."""
+    is_written = any_of(entry.exists & (entry.epoch == epoch) for _, broker in everyone for entry in broker.log)
+    return ~is_written & ~any_of([broker.may_lead(epoch) for _, broker in everyone])
 
 
 def electable(state: State) -> SetValue:

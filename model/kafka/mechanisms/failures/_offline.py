@@ -16,12 +16,12 @@ from tidegauge.model.kafka._display import operations as text
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import Feature
 from tidegauge.model.kafka.core.rules import Membership, Succession
-from tidegauge.model.kafka.core.state import Replica, State, enter_epoch
+from tidegauge.model.kafka.core.state import Replica, State, enter_epoch, is_active
 from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.kafka.mechanisms.controller._completion import Successor, hand_over
 from tidegauge.model.kafka.mechanisms.controller.custom_elections import _add_optional, elect_when_possible
 from tidegauge.model.kafka.mechanisms.controller.kraft import has_successor
-from tidegauge.model.language import Option, Set, action, none, require
+from tidegauge.model.language import Option, Set, Truth, action, lemma, none, require
 
 
 @action(describe=text.tell_remove_offline_follower, draws=text.draw_remove_offline)
@@ -75,6 +75,12 @@ def note_lost_directory(state: State, replica: Replica) -> None:
     state.quorum.lost_directories.add(replica)
 
 
+@lemma
+def isr_stays_active(state: State) -> Truth:
+    """No member of the ISR is fenced, shutting down or removed, even while the controller passes over all of them."""
+    return state.quorum.isr.all(lambda member: is_active(state, member))
+
+
 FEATURES: Final = (
     Feature(
         "offline_replicas",
@@ -96,3 +102,5 @@ def install(model: Model) -> None:
     model.add(remove_offline_follower, remove_offline_leader, depose_offline_leader, repeat_election, unfence_offline)
     _add_optional(model, elect_when_possible)
     model.replace("LedIfPossible")  # an election may now wait for the next partition change
+    if model.features.has_eligible_replicas:
+        model.replace("LeaderlessIsrIsMinimal", isr_stays_active)

@@ -245,20 +245,21 @@ FEATURES: Final = (
 def responses_are_awaited(state: State, *, rules: Rules) -> Truth:
     """A response in flight is from the follower's leader, for its log end, with a record or a divergence, not both."""
     return all_of(
-        _is_well_formed(broker, replica, leader)
+        _is_well_formed(broker, replica, leader, rules)
         for replica, broker in each_broker(state, rules)
         for leader in state.replicas
     )
 
 
-def _is_well_formed(broker: Broker, replica: Replica, leader: Replica) -> Truth:
+def _is_well_formed(broker: Broker, replica: Replica, leader: Replica, rules: Rules) -> Truth:
     own, response = broker.own, broker.own.answers[leader]
     is_blank = all_of(getattr(response, leaf.path.names[0]) == leaf.domain.low for leaf in leaves(response._domain))
     return is_blank | all_of(
         replica != leader,
         own.leader == leader,
         response.fetched_from == own.log.length,
-        own.truncating == response.diverges_at.is_some,
+        implies(own.truncating, response.diverges_at.is_some),
+        rules.keeps_empty_epochs or implies(response.diverges_at.is_some, own.truncating),
         implies(response.diverges_at.is_some, response.record.is_none & (response.high_watermark == 0)),
         implies(response.record.is_some, response.epoch.is_some & ~own.log.is_full),
     )

@@ -72,6 +72,11 @@ def delete_records(
     advance_start(own, offset)
 
 
+def _is_below_start(state: State, follower: Replica, leader: Replica) -> Truth:
+    start: Number = state.replicas[leader].log_start
+    return state.replicas[follower].log.length < start
+
+
 @action(describe=text.tell_restart_log, draws=text.draw_restart_log, fair="weak")
 def restart_log(
     state: State,
@@ -81,11 +86,12 @@ def restart_log(
     fetch_fencing: FetchFencing,
     restarted_high_watermark: OffsetRule,
     advance_start: AdvanceStart,
+    _is_out_of_range: Callable[[State, Replica, Replica], Truth] = _is_below_start,
 ) -> None:
     """OFFSET_OUT_OF_RANGE: the leader's log starts after the follower's ends, so the follower restarts there."""
     fetches(state, follower, leader, fetch_fencing)
     own, source = state.replicas[follower], state.replicas[leader]
-    require(own.log.length < source.log_start)
+    require(_is_out_of_range(state, follower, leader))
     high_watermark = restarted_high_watermark(state, follower, source.log_start)
     begin_at(own, source.log, source.log_start)
     advance_start(own, source.log_start)

@@ -1,0 +1,73 @@
+"""The argument with retention. A log keeps the entries below its start, so the other lemmas stay as they are.
+
+A follower that has deleted all its records fetches without an epoch, and the leader compares nothing. That is safe
+because those records were committed, so with retention, step 2 rests on step 5.
+"""
+
+from __future__ import annotations
+
+from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker
+from tidegauge.model.kafka.core.state import Epoch, State
+from tidegauge.model.language import Number, Truth, all_of, any_of, first, implies, lemma, maximum, none, where
+from tidegauge.model.language._sizeless import listed, numbered
+
+
+@lemma
+def epoch_cache_indexes_what_is_left(state: State, *, rules: Rules) -> Truth:
+    """From the log start on, the epoch cache has the first offset of each epoch, also of one that the broker leads."""
+    return all_of(
+        _is_indexed(broker, epoch) for replica, broker in each_broker(state, rules) for epoch in broker.own.epoch_cache
+    )
+
+
+def _is_indexed(broker: Broker, epoch: Epoch) -> Truth:
+    own, log = broker.own, broker.own.log
+    has = listed(lambda offset: log.has(offset) & (log[offset].epoch == epoch), log.offsets)
+    scanned = first(((here & (own.log_start <= at), at) for at, here in numbered(has)), otherwise=none)
+    expected = where(broker.leads & (broker.epoch == epoch), maximum(own.epoch_start, own.log_start), scanned)
+    # An entry without records is that of a former leader, or of the last record of a log that has expired.
+    was_last = any_of(here & (own.log_start == at + 1) for at, here in numbered(has))
+    may_stay = ~broker.leads & was_last | broker.may_keep_empty(epoch)
+    start = own.epoch_cache[epoch]
+    return any_of(start == expected, all_of(may_stay, scanned == none, start == log.length))
+
+
+@lemma
+def log_starts_cover_deletions(state: State, *, rules: Rules) -> Truth:
+    """What was committed below a log start, or below one that a response is bringing, was deleted on purpose."""
+    return all_of(
+        implies(offset < start, state.deleted_records.has(state.visible[offset]))
+        for replica, broker in each_broker(state, rules)
+        for start in (broker.own.log_start, *_starts_in_flight(broker))
+        for offset in state.visible
+    )
+
+
+def _starts_in_flight(broker: Broker) -> list[Number]:
+    return [broker.own.answers[leader].log_start for leader in broker.own.answers] if broker.responses else []
+
+
+@lemma
+def responses_start_below_commits(state: State, *, rules: Rules) -> Truth:
+    """The log start in a response is at most its high watermark and the fetch offset."""
+    return all_of(
+        (start <= response.high_watermark) & (start <= broker.own.log.length)
+        for replica, broker in each_broker(state, rules)
+        for response in broker.responses
+        for start in _starts_in_flight(broker)
+    )
+
+
+@lemma
+def commits_were_produced(state: State) -> Truth:
+    """Every committed record has been produced."""
+    return all_of(state.visible[offset] < state.next_record for offset in state.visible)
+
+
+def install(model: Model) -> None:
+    model.replace("EpochCacheIndexesTheLog", epoch_cache_indexes_what_is_left)
+    model.replace("TruncatedFollowersAgree")  # step 5 implies what is needed of it
+    model.add(log_starts_cover_deletions, commits_were_produced)
+    if model.features.fetch_answers == "may-be-late":
+        model.add(responses_start_below_commits)
