@@ -163,7 +163,7 @@ class Moves:
                 yield _move("register register_cleanly register_uncleanly", own)
                 if own not in step.state["controller"]["replicas"]:
                     yield _move("delete_log", own)
-            case "set-min-isr":
+            case "set-min-isr" if step.state["controller"] != self.states[number - 1]["controller"]:  # else no record
                 yield _move("set_min_insync", step.state["controller"]["min_isr"])
 
     def _going_down(self, kind: str, number: int, own: int) -> Move:
