@@ -1,6 +1,6 @@
 """CPU time and peak memory of `tidegauge assess`, from an empty cache.
 
-    python benchmarks/assess.py [--checkout CHECKOUT] [--kafka VERSION] [REPLICAS:MIN_ISR...]
+    python benchmarks/assess.py [--checkout CHECKOUT] [--kafka VERSION] [--quick] [REPLICAS:MIN_ISR...]
 
 Each case is a new process with one worker. It is measured twice: when the scenarios are decided, and at the end,
 after known bugs and fixes. The verdicts are in the order of the scenarios: h holds, V violated, ? inconclusive.
@@ -23,9 +23,9 @@ ROOT = Path(__file__).resolve().parents[1]
 LETTERS = {"holds": "h", "violated": "V", "inconclusive": "?"}
 
 
-def row(checkout: Path, kafka: str, case: str) -> str:
+def row(checkout: Path, kafka: str, case: str, quick: bool) -> str:
     replicas, _, min_isr = case.partition(":")
-    words = ["assess", "--kafka", kafka, "--workers", "1", "--json", "result.json"]
+    words = ["assess", "--kafka", kafka, "--workers", "1", "--json", "result.json", *["--quick"] * quick]
     words += ["--set", f"replication.factor={replicas}", "--set", f"min.insync.replicas={min_isr}"]
     with TemporaryDirectory(prefix="tidegauge-bench-") as folder:
         environment = os.environ | {"PYTHONPATH": str(checkout), "TIDEGAUGE_CACHE_DIR": f"{folder}/cache"}
@@ -45,13 +45,14 @@ def main() -> None:
     parser.add_argument("cases", nargs="*", default=["3:2", "4:2", "5:3"], metavar="REPLICAS:MIN_ISR")
     parser.add_argument("--checkout", type=Path, default=ROOT, help="measure this checkout of tidegauge instead")
     parser.add_argument("--kafka", default="4.3", metavar="VERSION")
+    parser.add_argument("--quick", action="store_true", help="stop after the scenarios")
     arguments = parser.parse_args()
     if not (arguments.checkout / "tidegauge/checker").is_dir():  # the installed version would be measured instead
         parser.error(f"{arguments.checkout} is not a checkout of tidegauge")
     print(f"{'':5}{'scenarios':>20}{'whole report':>20}")
     print("case", 2 * f"{'CPU s':>10}{'MiB':>10}" + "  verdicts  exit", flush=True)
     for case in arguments.cases:
-        print(row(arguments.checkout.resolve(), arguments.kafka, case), flush=True)
+        print(row(arguments.checkout.resolve(), arguments.kafka, case, arguments.quick), flush=True)
 
 
 def measure(words: Sequence[str]) -> None:

@@ -68,26 +68,29 @@ def assumptions(release: Release, cell: Cell, answer: Answer | None = None) -> d
     features = answer.spec.all_features()
     has_elr = features["restart"] != "leaves-isr"
     return {
-        "scenario": cell.scenario.title,
+        "scenario": cell.scenario.title + _extent(cell.scenario.name, answer),
         "fixed": assumed_fixes(features, release, has_elr, cell.scenario.name),
         "delayed_fetches": features["fetch_requests"] != "arrive",
         "not_assessed": [bug.name for bug in not_assessed(release) if has_elr or not bug.needs_elr],
     }
 
 
+def _extent(scenario: str, answer: Answer) -> str:
+    bounds = answer.spec.bounds
+    extents = {"reassignment": f" (among {bounds.replicas} brokers)", "min-isr-change": f" (up to {bounds.min_insync})"}
+    return extents.get(scenario, "")
+
+
 def sections(release: Release, result: GroupResult) -> list[Section]:
     """The release as it is comes first."""
-    unchecked = [cell.scenario.name for cell in result.cells if cell.scenario not in _scenarios(result._released)]
+    checked = {cell.scenario for cell in result._released}
+    unchecked = [cell.scenario.name for cell in result.cells if cell.scenario not in checked]
     skipped = [f"not checked with --quick, unless --as-released is given: {', '.join(unchecked)}"] if unchecked else []
     return [
         Section(f"Kafka {release.version} as released", list(_released_rows(result)), skipped),
         Section("Its known bugs, each alone", list(_bug_rows(result)), list(_bug_notes(result))),
         Section("If those bugs were fixed", list(_fixed_rows(release, result)), []),
     ]
-
-
-def _scenarios(cells: tuple[Cell, ...]) -> set[object]:
-    return {cell.scenario for cell in cells}
 
 
 def _safe_rows(cells: tuple[Cell, ...], prefix: str = "", advice: str = "") -> Iterator[Row]:
@@ -97,7 +100,8 @@ def _safe_rows(cells: tuple[Cell, ...], prefix: str = "", advice: str = "") -> I
         if cell.answer.verdict is Verdict.HOLDS:
             alike.setdefault(cell.answer.method, []).append(cell)
     for each in alike.values():
-        yield Row(prefix + ", ".join(cell.scenario.name for cell in each), each[0], advice)
+        names = (cell.scenario.name + _extent(cell.scenario.name, cell.answer) for cell in each)
+        yield Row(prefix + ", ".join(names), each[0], advice)
 
 
 def _released_rows(result: GroupResult) -> Iterator[Row]:

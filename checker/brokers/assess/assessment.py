@@ -69,9 +69,9 @@ class BugResult:
 
     @property
     def _protection(self) -> str:
-        """Which settings avoid the bug in the scenario that it needs; `docs/result.schema.json` lists the values."""
+        """Which settings avoid the bug in the checked scenarios; `docs/result.schema.json` lists the values."""
         cell = self.cells[0] if self.cells else None
-        if cell and cell.answer.verdict is Verdict.HOLDS:
+        if cell and all(each.answer.verdict is Verdict.HOLDS for each in self.cells):
             return "current-settings"
         if self.bug.needs_elr:
             return "no-elr"
