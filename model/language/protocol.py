@@ -102,7 +102,7 @@ class Protocol:
     lemma_sources: tuple[Callable[[], Predicate], ...] = field(default=(), compare=False, repr=False)
     #: For an invariant, some of the `lemma_sources` that usually prove it, and sooner than all of them.
     _shortcuts: Mapping[str, tuple[Callable[[], Predicate], ...]] = field(
-        default_factory=dict, compare=False, repr=False
+        default_factory=dict, compare=False, repr=False, kw_only=True
     )
     #: Stages the declared reductions on first use. Like lemmas, they are no part of the content hash.
     reductions: Callable[[], Declared] | None = field(default=None, compare=False, repr=False)
