@@ -9,6 +9,7 @@ from tidegauge.model.kafka._extension.assembly import Model, name_of
 from tidegauge.model.kafka._extension.handlers import OF_ACTIONS
 from tidegauge.model.language import Protocol
 from tidegauge.model.language.marks import ActionFunction
+from tidegauge.model.language.protocol import Step
 from tidegauge.model.language.source_location import definition
 
 _FETCHES: Final = ("fetch_record_if_matching", "fetch_nothing_if_matching", "fetch_unanswered", "send_fetch")
@@ -36,7 +37,14 @@ def misses_isr_messages(model: Model, staged: Protocol) -> bool:
         or _extends(model, ["controller_alters_isr", "controller_expands_isr"])
         or any(_is_custom(model.rule(f"membership.{name}")) for name in ("stands", "hears"))
         or any(staged.cells[update.cell].path.names[:2] in _ISR_VARIABLES for update in updates)
+        or any(_skips_partition_epoch(staged, step) for step in staged.steps)
     )
+
+
+def _skips_partition_epoch(staged: Protocol, step: Step) -> bool:
+    """Custom code may also assign the ISR through a shipped function, such as `store_isr`."""
+    assigned = {staged.cells[update.cell].path.names[:2] for update in step.updates}
+    return ("quorum", "isr") in assigned and ("quorum", "late_copies") not in assigned
 
 
 def _extends(model: Model, actions: Collection[str]) -> bool:
