@@ -10,6 +10,7 @@ from typing import Final
 from tidegauge.model.kafka._display import failures, operations
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import Feature
+from tidegauge.model.kafka._extension.handlers import as_step_of
 from tidegauge.model.kafka.core.rules import Checkpoint, Membership, Succession
 from tidegauge.model.kafka.core.state import Replica, State, enter_epoch
 from tidegauge.model.kafka.hooks import fire
@@ -35,8 +36,9 @@ def begin_shutdown_of_last_leader(
 def stop_unannounced(state: State, replica: Replica, *, checkpoint: Checkpoint) -> None:
     """A broker stops cleanly without the controller's consent: it is fenced already, or its shutdown times out."""
     require(~state.quorum.shutting_down.has(replica))
-    go_down(state, replica, checkpoint)
-    fire("stop", state, replica)
+    with as_step_of("stop", state, replica):
+        go_down(state, replica, checkpoint)
+        fire("stop", state, replica)
 
 
 FEATURES: Final = (

@@ -74,5 +74,5 @@ def install(model: Model) -> None:
     features = model.features
     if features.shutdown == "controlled" and features.controller == "kraft":
         model.add(*SHUTDOWNS)
-        if features.restart == "as-stopped" and features.clean_stops == "with-handover":
+        if features.restart == "as-stopped":  # also with clean_stops=any, which violates it: released specs select it
             model.add(stopped_means_fenced)
