@@ -2,53 +2,63 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator
 from dataclasses import replace
-from typing import Final
+from typing import Final, TypeAlias
 
 from tidegauge.checker.spec.kafka_size import estimate
-from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.spec.kafka_source import KafkaSource, differences
 from tidegauge.checker.spec.protocol_source import ProtocolSource
-from tidegauge.model.errors import ModelError, UsageError
+from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.kafka._custom_code import misses_isr_messages, misses_late_fetches
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.kafka.registry import _HIDEABLE, SHIPPED_FEATURES
+from tidegauge.model.kafka.variant import named_variant
+
+_Change: TypeAlias = Callable[[ProtocolSource], ProtocolSource]
 
 _SUFFIX: Final = "-messages"
 _MERGED: Final = {"fetch_requests": "arrive", "isr_messages": "merged"}
 
 
-def fitted(source: ProtocolSource, stated: Collection[str]) -> ProtocolSource:
-    """Without the messages of its variant that would bypass its custom code or make its states too large. `stated`
-    features stay."""
+def fitted(source: ProtocolSource, stated: Collection[str] = (), change: _Change = lambda same: same) -> ProtocolSource:
+    """After a change, and without the messages of its variant that would then bypass its custom code or make its states
+    too large. Each call decides that anew, except for features that are `stated` now or were before."""
     if not isinstance(source, KafkaSource) or not source.name.endswith(_SUFFIX):
-        return source
-    optional = {name: rule for name, rule in _MERGED.items() if name not in stated}
+        return change(source)
+    whole = replace(source, rules=source.rules.changed(dict(source._left_out)), _stated=source._stated.union(stated))
+    optional = {name: rule for name, rule in _MERGED.items() if name not in whole._stated}
+    failed: list[tuple[TidegaugeError, KafkaSource]] = []
     for off in ({}, *({name: rule} for name, rule in optional.items()), optional):
-        candidate = replace(source, rules=source.rules.changed(off))
-        if not _has_conflict(candidate, optional):
-            return candidate
-    return source  # staging reports what is wrong
+        rules = whole.rules.changed(off)
+        left_out = tuple(each for each in differences(whole.rules, rules).items() if each[0] not in stated)
+        candidate = replace(whole, rules=rules, _left_out=left_out)
+        try:
+            if isinstance(changed := change(candidate), KafkaSource) and not _has_conflict(changed, optional):
+                return changed
+        except (ModelError, UsageError) as error:  # such as a name that the messages use too
+            failed.append((error, candidate))
+    # Changing or staging it reports what is wrong. An error with a line is the user's, and no conflict with messages.
+    return change(next((each for error, each in failed if error.where), replace(whole, _left_out=())))
 
 
 def _has_conflict(source: KafkaSource, about: Collection[str]) -> bool:
     if not source.code:
         return bool(estimate(source.variant, source.size).problems)
-    try:
-        staged = source.protocol()
-        model = assemble(source.variant, source.size, source.initial, source.mechanisms.paths, source.mechanisms.chosen)
-    except (ModelError, UsageError):  # such as a name that the messages use too
-        return True
+    staged = source.protocol()
+    model = assemble(source.variant, source.size, source.initial, source.mechanisms.paths, source.mechanisms.chosen)
     if "fetch_requests" in about and misses_late_fetches(model):
         return True
     return "isr_messages" in about and misses_isr_messages(model, staged)
 
 
-def lacks_messages(source: ProtocolSource) -> bool:
-    """Whether messages that its variant has are switched off."""
-    if not isinstance(source, KafkaSource) or not source.name.endswith(_SUFFIX):
+def lacks_messages(source: ProtocolSource, written: ProtocolSource | None) -> bool:
+    """Whether messages are switched off that its variant has, or its spec as `written`."""
+    if not isinstance(source, KafkaSource):
         return False
-    return any(getattr(source.rules, name) == rule for name, rule in _MERGED.items())
+    expected = [named_variant(source.name), *([written.rules] if isinstance(written, KafkaSource) else [])]
+    merged = [(name, rule) for name, rule in _MERGED.items() if getattr(source.rules, name) == rule]
+    return any(getattr(rules, name) != rule for name, rule in merged for rules in expected)
 
 
 def merged_name(variant: str) -> str:

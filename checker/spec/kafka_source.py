@@ -60,6 +60,9 @@ class KafkaSource:
     mechanisms: UserMechanisms = field(default_factory=UserMechanisms)
     _states_losses: bool = field(default=False, compare=False, repr=False, kw_only=True)
     _states_crashes: bool = field(default=False, compare=False, repr=False, kw_only=True)
+    # For `_messages.fitted`: the features that the user chose, and the choices that it switched off.
+    _stated: frozenset[str] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
+    _left_out: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
 
     @property
     def features(self) -> dict[str, str]:

@@ -54,6 +54,12 @@ def evict(state, replica: Replica):
 def install(model):
     model.add(evict)
 """
+STORES = "from tidegauge.model.kafka.controller import store_isr\n" + EVICTS.replace(
+    "state.quorum.isr = state.quorum.isr.without(replica)", "store_isr(state, state.quorum.isr.without(replica))"
+)
+FENCING = (
+    "def ours(state, follower, leader):\n    return True\n\ndef typo(state, follower, leader):\n    return state.x\n"
+)
 UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: lambda *all: rule(*all))\n'
 
 
@@ -66,6 +72,7 @@ UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: la
         pytest.param(UNFENCED, {SEPARATE}, id="fetch rule"),
         pytest.param(noting('before("controller_alters_isr"', "leader"), {LATE}, id="controller"),
         pytest.param(EVICTS, {LATE}, id="assigns the ISR"),
+        pytest.param(STORES, {LATE}, id="has it assigned"),
         pytest.param("def install(model):\n    model.variables(unread=Bool())\n", {LATE}, id="same name"),
     ],
 )
@@ -109,6 +116,59 @@ def test_bounds_that_are_too_large_with_the_messages_switch_them_off_except_in_p
     assert (messages_of(spec), bool(weakened_text(spec))) == (kept, len(kept) < 2)
     with sized_for_proofs():
         assert messages_of(load_spec(PRESET).changed(bounds)) == {SEPARATE, LATE}
+
+
+def test_smaller_bounds_and_proofs_get_the_messages_back():
+    tables = "[bounds]\nreplicas = 5\nlog_size = 4\nrecords = 4\nepochs = 5\n[quick]\nreplicas = 2\n[certify]\n"
+    Path("large.toml").write_text(f'title = "Large"\nextends = "releases/kafka-4.4-fixed"\n{tables}')
+    spec, rules = load_spec("large.toml"), load_spec("releases/kafka-4.4-fixed").all_features()
+    assert messages_of(spec) == set()
+    for other in (spec.changed({"replicas": 2}), spec.at_quick_bounds(), spec.at_proof_bounds()):
+        assert other.all_features() == rules
+    assert messages_of(spec.changed(features={"isr_messages": "merged"}).changed({"replicas": 2})) == {LATE}
+
+
+def test_a_rule_that_is_set_later_switches_off_the_messages_while_it_applies():
+    Path("rule.py").write_text(FENCING)
+    spec = extending().changed(features={"fetch_fencing": "rule.py:ours"})
+    assert messages_of(spec) == {SEPARATE}
+    assert messages_of(spec.changed(features={"fetch_fencing": "leader-epoch"})) == {SEPARATE, LATE}
+
+
+def test_an_error_in_a_rule_is_not_blamed_on_the_messages():
+    Path("rule.py").write_text(FENCING)
+    with pytest.raises(TidegaugeError) as raised:
+        extending('[features]\nfetch_fencing = "rule.py:typo"')
+    assert raised.value.where.line == 5
+
+
+def test_messages_that_were_asked_for_stay_after_a_further_change():
+    spec = extending(mechanism=noting('on("fetch"', "follower, leader")).changed(features=dict([LATE]))
+    assert messages_of(spec.changed({"epochs": 3})) == {SEPARATE, LATE}
+
+
+def test_the_headline_says_when_a_feature_rules_out_the_messages_of_any_spec():
+    spec = load_spec("losses/all-fixed")
+    assert not weakened_text(spec)
+    assert weakened_text(spec.changed(features={"request_check": "leader-epoch"}))
+
+
+def test_a_clean_stop_keeps_its_handlers_and_its_invariant():
+    text = 'invariants = ["StoppedMeansFenced"]'
+    protocol = extending(text, "kraft/controlled-shutdown", noting('after("stop"', "replica")).protocol()
+    seen = next(number for number, cell in enumerate(protocol.cells) if cell.path.names == ("seen",))
+    noted = {step.action for step in protocol.steps if any(each.cell == seen for each in step.updates)}
+    assert noted == {"stop", "stop_unannounced"}
+
+
+@pytest.mark.slow
+def test_gate_accepts_the_idle_actions_of_a_preset_on_merged_steps_and_names_the_steps():
+    features = '[features]\nisr_messages = "merged"\nfetch_requests = "arrive"\n'
+    extending(f'method = "search"\ninvariants = {[LOSS]}\n{features}[expect]\n{LOSS} = "holds"\n')
+    path = Path("mine.toml")
+    path.write_text(path.read_text().replace("epochs = 2\ncrashes = 0\nlosses = 0", "epochs = 3"))
+    ended = tidegauge("gate", "mine.toml", "--json", "out.json")
+    assert (ended.code, len(json.loads(Path("out.json").read_bytes())["remarks"])) == (0, 1), ended.out
 
 
 def test_a_spec_may_rule_out_a_feature_that_its_base_has_gained():
