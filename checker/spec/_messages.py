@@ -39,7 +39,8 @@ def fitted(source: ProtocolSource, stated: Collection[str] = (), change: _Change
         except (ModelError, UsageError) as error:  # such as a name that the messages use too
             failed.append((error, candidate))
     # Changing or staging it reports what is wrong. An error with a line is the user's, and no conflict with messages.
-    return change(next((each for error, each in failed if error.where), replace(whole, _left_out=())))
+    fallback = failed[0][1] if failed and source.code else replace(whole, _left_out=())
+    return change(next((each for error, each in failed if error.where), fallback))
 
 
 def _has_conflict(source: KafkaSource, about: Collection[str]) -> bool:

@@ -142,6 +142,12 @@ def test_an_error_in_a_rule_is_not_blamed_on_the_messages():
     assert raised.value.where.line == 5
 
 
+def test_a_feature_of_the_messages_does_not_make_them_bypass_a_mechanism():
+    spec = extending(mechanism=noting('on("fetch"', "follower, leader"))
+    with pytest.raises(TidegaugeError, match="late_fetches"):
+        spec.changed(features={"late_fetches": "three"})
+
+
 def test_messages_that_were_asked_for_stay_after_a_further_change():
     spec = extending(mechanism=noting('on("fetch"', "follower, leader")).changed(features=dict([LATE]))
     assert messages_of(spec.changed({"epochs": 3})) == {SEPARATE, LATE}
