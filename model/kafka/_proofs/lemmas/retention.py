@@ -28,7 +28,7 @@ def _is_indexed(broker: Broker, epoch: Epoch) -> Truth:
     expected = where(broker.leads & (broker.epoch == epoch), maximum(own.epoch_start, own.log_start), scanned)
     # An entry without records is that of a former leader, or of the last record of a log that has expired.
     was_last = any_of(here & (own.log_start == at + 1) for at, here in numbered(has))
-    may_stay = ~broker.leads & was_last | broker.may_keep_empty(epoch)
+    may_stay = all_of(~broker.leads, was_last, own.log_start == log.length) | broker.may_keep_empty(epoch)
     start = own.epoch_cache[epoch]
     return any_of(start == expected, all_of(may_stay, scanned == none, start == log.length))
 
