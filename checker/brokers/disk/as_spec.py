@@ -22,6 +22,7 @@ from tidegauge.checker.brokers.disk.partitions import Block, Partition, Ranks
 from tidegauge.checker.brokers.disk.replicas import Epochs, loaded_epochs
 from tidegauge.checker.brokers.disk.wording import settings_text
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._messages import merged_name
 from tidegauge.checker.spec.kafka_settings import split_settings
 from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.spec.render import spec_text
@@ -77,7 +78,7 @@ def _variant(rules: Rules) -> tuple[str, Variant]:
     """The model's rules under the topic's settings."""
     base = restart_variant(rules.elr)
     features, _ = split_settings({UNCLEAN_ELECTION: str(rules.unclean)}, {}, base)
-    return CURRENT.variant_name(rules.elr), base.changed(features)
+    return merged_name(CURRENT.variant_name(rules.elr)), base.changed(features)
 
 
 def _bounds(initial: Initial, rules: Rules) -> Bounds:
