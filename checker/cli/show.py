@@ -2,34 +2,70 @@
 
 from __future__ import annotations
 
+import shlex
+from pathlib import Path
+
 import click
 
 from tidegauge.checker.cli import completion
+from tidegauge.checker.cli.emit import STANDARD_OUTPUT, require_writable
 from tidegauge.checker.cli.options import ModelChoice, model_options
 from tidegauge.checker.cli.specs import spec_of_one_size
+from tidegauge.checker.files import write_text
 from tidegauge.checker.report._show import part_report, protocol_report
 from tidegauge.checker.report.console import Console
+from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.checker.text import Line, line, wrapped
 from tidegauge.model.errors import ExitCode
 
 
 @click.command()
 @click.argument("spec", shell_complete=completion.specs)
 @click.argument("action", required=False)
+@click.option("--format", "form", type=click.Choice(["text", "tla"]), default="text", help="tla exports to TLA+.")
+@click.option("-o", "--output", metavar="DIR", help="Directory for the files of --format tla.")
 @model_options
-def command(spec: str, action: str | None, model: ModelChoice) -> ExitCode:
+def command(
+    spec: str, action: str | None, model: ModelChoice, form: str = "text", output: str | None = None
+) -> ExitCode:
     """Print the protocol of SPEC as it is checked: its variables, and the source of each action and property with the
     rules and handlers that SPEC selects.
 
     ACTION, the name of an action or a property, prints that one alone.
+
+    With --format tla, write the protocol as a TLA+ module and a configuration for TLC.
     """
+    if form == "tla" and output in (None, "", STANDARD_OUTPUT):
+        raise click.UsageError("--format tla writes two files; give their directory with -o DIR")
+    if form == "tla" and action is not None:
+        raise click.UsageError(f"--format tla exports the whole protocol; leave out {action}")
+    if form != "tla" and output is not None:
+        raise click.UsageError("-o requires --format tla")
     console = Console()
     with sized_for_proofs(), prints_aside():
         subject = spec_of_one_size(spec, model)
-        protocol = subject.window().full_protocol()
-        if action is None:
-            lines = list(protocol_report(subject, protocol, console.width))
+        if output is not None:
+            lines = _export(subject, Path(output), console.width)
+        elif action is None:
+            lines = list(protocol_report(subject, subject.window().full_protocol(), console.width))
         else:
-            lines = list(part_report(protocol, action, console.width))
+            lines = list(part_report(subject.window().full_protocol(), action, console.width))
     console.show(lines)
     return ExitCode.PASSED
+
+
+def _export(spec: Spec, folder: Path, width: int) -> list[Line]:
+    from tidegauge.checker._tla.export import exported
+
+    require_writable(folder, None)
+    files, left_out = exported(spec)
+    module, configuration = (folder / f"{files.name}.{each}" for each in ("tla", "cfg"))
+    write_text(module, files.module)
+    write_text(configuration, files.configuration)
+    return [
+        line(f"Wrote {module} and {configuration.name}."),
+        *wrapped(f"Left out: {'; '.join(left_out)}.", width),
+        line("To check it:"),
+        line(f"  java -cp tla2tools.jar tlc2.TLC -deadlock {shlex.quote(str(module))}"),
+    ]

@@ -28,7 +28,7 @@ checker/observer
 checker/options
 checker/_show  checker/mutants  checker/prove  checker/skeleton
 checker/coverage  checker/spec  checker/start
-checker/compile  checker/trace
+checker/_tla  checker/compile  checker/trace
 checker/outcome  checker/explore  checker/export
 checker/exercise  checker/search
 checker/_auto  checker/audit  checker/progress  checker/reduced  checker/simulate

@@ -1,0 +1,140 @@
+"""TLA+ as text: identifiers, strings and comments that no input can break, and lines that fit."""
+
+from __future__ import annotations
+
+import re
+import textwrap
+import unicodedata
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Final, NamedTuple
+from urllib.parse import quote
+
+WIDTH: Final = 80
+
+#: The keywords of TLA+ and of TLC's configuration files.
+KEYWORDS: Final = frozenset(
+    re.findall(
+        r"\w+",
+        """ACTION ACTIONS ACTION_CONSTRAINT ACTION_CONSTRAINTS ALIAS ASSUME ASSUMPTION AXIOM BOOLEAN BY CASE
+        CHECK_DEADLOCK CHOOSE CONSTANT CONSTANTS CONSTRAINT CONSTRAINTS COROLLARY DEF DEFINE DEFS DOMAIN ELSE ENABLED
+        EXCEPT EXTENDS FALSE HAVE HIDE IF IN INIT INSTANCE INVARIANT INVARIANTS LAMBDA LEMMA LET LOCAL MODULE NEW NEXT
+        OBVIOUS OMITTED ONLY OTHER PICK POSTCONDITION POSTCONDITIONS PROOF PROPERTIES PROPERTY PROPOSITION PROVE QED
+        RECURSIVE SPECIFICATION STATE STRING SUBSET SUFFICES SYMMETRY TAKE TEMPORAL THEN THEOREM TRUE TYPE
+        TYPE_CONSTRAINT UNCHANGED UNION USE VARIABLE VARIABLES VIEW WITH WITNESS""",
+    )
+)
+
+# Precedence. An operand of a lower level than its place needs is put in parentheses.
+OPEN, JUNCTION, NEGATION, RELATION, SETS, RANGE, SUM, PRODUCT, ATOM = range(9)
+
+
+def claim(text: str, taken: set[str]) -> str:
+    """An identifier like the text that is not yet taken, and then is."""
+    stem = re.sub(r"\W", "_", _ascii(text), flags=re.ASCII).strip("_")[:80]
+    stem = stem if re.match(r"(?![WS]F_)[A-Za-z]", stem) else f"x{stem}"
+    name, number = stem, 1
+    while name in taken or name in KEYWORDS:
+        number += 1
+        name = f"{stem}{'_' * stem[-1].isdigit()}{number}"
+    taken.add(name)
+    return name
+
+
+def camel(text: str) -> str:
+    """`kraft/kafka-4.3` gives `KraftKafka4_3`."""
+    words = re.findall(r"\d+(?:[\W_]\d+)+|[^\W_]+", text)
+    return "".join(word[0].upper() + word[1:] for word in words)
+
+
+def string(text: str) -> str:
+    """Different texts give different strings."""
+    return '"' + quote(text, safe=" !#$&'()+,/:;<>?@[]^{|}", errors="surrogatepass") + '"'
+
+
+def comment(text: str, indent: str = "", hang: str = "") -> list[str]:
+    lines = []
+    for paragraph in re.split(r"\n\s*\n", text.strip()):
+        plain = re.sub(r"\((?=\*)|\*(?=\))|\\(?=u)|---(?=-)|===(?==)", r"\g<0> ", _ascii(" ".join(paragraph.split())))
+        width = WIDTH - len(indent) - 3
+        lines += ["", *textwrap.wrap(plain, width, subsequent_indent=hang, break_on_hyphens=False)]
+    return [f"{indent}\\* {each}".rstrip() for each in lines[1:]]
+
+
+def _ascii(text: str) -> str:
+    letters = (each for each in unicodedata.normalize("NFKD", text) if not unicodedata.combining(each))
+    return "".join(each if " " <= each <= "~" else f"U+{ord(each):04X}" for each in letters)
+
+
+class Box(NamedTuple):
+    """An expression: `flat` on one line if it has such a form and that fits, else `rows` one below the other.
+
+    Every row begins in the box's own column, so nothing inside can end a bulleted list around it."""
+
+    flat: str
+    rows: Sequence[Sequence[Box | str]] = ()
+    level: int = ATOM
+
+    def at(self, level: int) -> Box:
+        return self if self.level >= level else row("(", self, ")")
+
+    def text(self, column: int = 0, after: int = 0) -> str:
+        if not self.rows or (self.flat and column + len(self.flat) + after <= WIDTH):
+            return self.flat
+        lines = []
+        for parts in self.rows:
+            line = " " * column
+            for at, part in enumerate(parts):
+                rest = sum(len(each) for each in parts[at + 1 :] if isinstance(each, str))
+                rest += after * (parts is self.rows[-1])
+                line += part if isinstance(part, str) else part.text(len(line) - line.rfind("\n") - 1, rest)
+            lines.append(line)
+        return "\n".join(lines)[column:]
+
+
+def _flat(parts: Iterable[Box | str], separator: str = "") -> str:
+    texts = [each if isinstance(each, str) else each.flat for each in parts]
+    return separator.join(texts) if all(texts) else ""
+
+
+def row(*parts: Box | str, level: int = ATOM) -> Box:
+    return Box(_flat(parts), [parts], level)
+
+
+def stack(*parts: Box, level: int = ATOM) -> Box:
+    return Box(_flat(parts, " "), [[each] for each in parts], level)
+
+
+def hanging(head: Box, body: Box, level: int = OPEN) -> Box:
+    return Box(_flat((head, body), " "), [[head], ["  ", body]], level)
+
+
+def commas(parts: Sequence[Box]) -> Box:
+    return stack(*(row(each, ",") for each in parts[:-1]), *parts[-1:])
+
+
+def enclosed(left: str, parts: Sequence[Box], right: str) -> Box:
+    return row(left, commas(parts), right) if parts else Box(left + right)
+
+
+def applied(name: str, *args: Box) -> Box:
+    return enclosed(f"{name}(", args, ")") if args else Box(name)
+
+
+def infix(left: Box, sign: str, right: Box, level: int) -> Box:
+    return hanging(left.at(min(level + 1, SUM) if level <= SUM else level), row(f"{sign} ", right.at(level + 1)), level)
+
+
+def quantified(sign: str, sets: Mapping[str, Box], body: Box) -> Box:
+    following = [*sets.values(), None][1:]
+    ranges = [
+        Box(name) if over == after else row(f"{name} \\in ", over.at(SETS))
+        for (name, over), after in zip(sets.items(), following, strict=True)
+    ]
+    return hanging(row(f"{sign} ", commas(ranges), " :"), body) if ranges else body
+
+
+def bullets(sign: str, parts: Sequence[Box], is_tall: bool = False) -> Box:
+    if len(parts) < 2:
+        return parts[0] if parts else Box("TRUE" if sign == "/\\" else "FALSE")
+    flat = "" if is_tall else _flat((each.at(NEGATION) for each in parts), f" {sign} ")
+    return Box(flat, [[f"{sign} ", each] for each in parts], JUNCTION)

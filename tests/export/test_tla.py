@@ -1,0 +1,155 @@
+"""`show --format tla`, as far as it can be tested without Java. test_tla_tlc.py has TLC search the modules."""
+
+import re
+import shutil
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from source_tree import ROOT
+from tla_values import walk_together
+
+from tidegauge.checker._tla import syntax
+from tidegauge.checker._tla.export import exported
+from tidegauge.checker.spec import load_spec
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+AWKWARD = ROOT / "tests/data/tla/awkward.toml"
+OWN = "from tidegauge.model.language import all_of, invariant\n@invariant\ndef short(state):\n"
+SPEC = 'title = "S"\nvariant = "published/kip-320"\nown_invariants = "own.py"\ninvariants = ["Short"]\n'
+
+
+def definitions(module):
+    return re.findall(r"(?m)^(\w+)(?:\([^=]*\))? ==", module)
+
+
+def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
+    spec = load_spec("kraft/kip-966")
+    files, left_out = exported(spec)
+    lines = files.module.splitlines()
+    assert len(lines) < 1000
+    assert max(map(len, lines)) <= 80
+    actions = {each.name.title().replace("_", "") for each in spec.protocol().actions}
+    assert {"Init", "Next", "Spec", "TypeOK", "IsTrueLeader", *actions, *spec.invariants} <= {
+        *definitions(files.module)
+    }
+    assert all(any(name in each for each in left_out) for name in spec.reachable)
+
+    bounds = {"replicas": 3, "log_size": 2, "records": 3, "epochs": 2, "crashes": 0, "losses": 0, "min_insync": 1}
+    other, _ = exported(spec.changed(bounds))
+    assert other.module == files.module
+    assert dict(re.findall(r"(\w+) = (.*)", other.configuration)) == {
+        "Replica": "{A, B, C}",
+        "None": "None",
+        "LogSize": "2",
+        "MaxRecords": "3",
+        "MaxEpochs": "2",
+        "MaxCrashes": "0",
+        "MaxLosses": "0",
+        "MinInsync": "1",
+    }
+
+
+@pytest.mark.parametrize(
+    ("name", "bounds"),
+    [
+        ("kraft/kip-966", {"replicas": 3, "log_size": 2, "records": 3}),
+        (str(AWKWARD), {}),
+        pytest.param("releases/kafka-4.3", {}, marks=pytest.mark.slow),
+    ],
+    ids=["kip-966", "awkward", "kafka-4.3"],
+)
+def test_rewriting_keeps_the_meaning_and_reads_nothing_undefined(name, bounds):
+    walk_together(load_spec(name).changed(bounds), steps=25)
+
+
+def test_names_and_text_of_users_stay_harmless():
+    shutil.copy(AWKWARD.with_suffix(".py"), ".")
+    shutil.copy(AWKWARD, "2 größen.toml")
+    ended = tidegauge("show", "2 größen.toml", "--format", "tla", "-o", "new/folder")
+    assert ended.code == 0, ended.err
+    configuration, module = sorted(Path("new/folder").iterdir())
+    text = module.read_text(encoding="ascii")
+    assert re.findall(r"----+ MODULE (\w+) ----", text) == [module.stem] == [configuration.stem]
+    plain = re.sub(r'"[^"\n]*"', "", text)
+    assert ("(*" in plain, "*)" in plain, len(re.findall("====+", plain))) == (False, False, 1)
+    names = definitions(text)
+    assert len(set(names)) == len(names)
+    assert not {"Seq", "Cardinality", "INIT"} & set(names)
+    assert configuration.read_text().split("INVARIANTS")[1].split() == [
+        "TypeOK",
+        "WeakIsr",
+        "TypeOK2",
+        "PROPERTIES",
+        "INIT2",
+    ]
+
+
+def test_identifiers_and_strings_are_valid_and_stay_distinct():
+    texts = [
+        "",
+        "_",
+        "1",
+        "IF",
+        "IF2",
+        "WF_a",
+        "_SF_a",
+        "é",
+        "e",
+        "大",
+        "小",
+        "a b",
+        "a\nb",
+        '"',
+        "%22",
+        "\\",
+        "\udcff",
+    ]
+    taken = set()
+    names = [syntax.claim(each, taken) for each in texts]
+    assert all(re.fullmatch(r"(?!IF$|[WS]F_)[A-Za-z]\w*", each, re.ASCII) for each in names)
+    strings = [syntax.string(each) for each in texts]
+    assert all(re.fullmatch(r'"[ !#-\[\]-~]*"', each) for each in strings)
+    assert len(set(names)) == len(set(strings)) == len(texts)
+
+
+def test_a_module_that_depends_on_the_number_of_replicas_lists_them():
+    Path("own.py").write_text(OWN + "    return state.quorum.isr.size <= len(list(state.replicas))\n")
+    Path("s.toml").write_text(SPEC)
+    files, _ = exported(load_spec("s.toml"))
+    assert ("Replica == {A, B, C}" in files.module, "Replica" in files.configuration) == (True, False)
+
+
+@pytest.mark.slow
+def test_liveness_is_named_as_left_out():
+    spec = load_spec("lifecycle/kafka-9212-broken")
+    files, _ = exported(spec)
+    (name,) = (each.name for each in spec.protocol().progress)
+    assert name in files.module.partition("EXTENDS")[0]
+    assert name not in files.configuration
+
+
+def test_code_that_needs_a_bound_is_refused_at_its_line():
+    Path("own.py").write_text(OWN + "    return all_of(state.next_epoch >= 0 for _ in list(state.requests))\n")
+    Path("s.toml").write_text(SPEC)
+    ended = tidegauge("show", "s.toml", "--format", "tla", "-o", "out")
+    assert (ended.code, "own.py:4" in ended.err, Path("out").exists()) == (2, True, False)
+
+
+@pytest.mark.parametrize(
+    "arguments",
+    [
+        "published/kip-320 --format tla",
+        "published/kip-320 --format tla -o -",
+        "published/kip-320 --format tla -o file",
+        "published/kip-320 write --format tla -o out",
+        "published/kip-320 -o out",
+        "kraft/last-eligible-lost --format tla -o out",
+        "examples/two-phase-commit --format tla -o out",
+    ],
+)
+def test_what_cannot_be_honoured_is_an_error(arguments):
+    Path("file").touch()
+    assert tidegauge("show", *arguments.split()).code == 2
+    assert [each.name for each in Path().iterdir()] == ["file"]
