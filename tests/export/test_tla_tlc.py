@@ -1,0 +1,88 @@
+"""TLC searches the exported modules, and finds what our search does without symmetry."""
+
+import re
+import shutil
+from pathlib import Path
+
+import pytest
+import tlc
+from source_tree import ROOT
+
+from tidegauge.checker._tla.export import exported
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check_protocol
+from tidegauge.checker.spec import load_spec
+
+pytestmark = [pytest.mark.slow, pytest.mark.peers, pytest.mark.usefixtures("elsewhere")]
+
+ONE_RECORD = {"replicas": 2, "log_size": 1, "records": 1}
+ONE_EPOCH = ONE_RECORD | {"epochs": 1}
+TWO_EPOCHS = ONE_RECORD | {"epochs": 2}
+NO_CRASH = {"crashes": 0, "losses": 0}
+
+# A spec, with other bounds, and the invariants if not all of its own.
+CASES = [
+    # ZooKeeper
+    ("published/kip-320", TWO_EPOCHS, None),
+    ("published/kip-101", ONE_RECORD | {"records": 2, "epochs": 3}, None),
+    ("published/kip-279", TWO_EPOCHS | {"replicas": 3}, None),
+    ("published/truncate-to-high-watermark", ONE_RECORD | {"epochs": 3}, None),
+    ("brokers/acks-1", {}, None),
+    ("brokers/kafka-6857-broken", {}, None),
+    ("brokers/kip-903-broken", {}, ["NoAcknowledgedLoss"]),
+    # KRaft
+    ("kraft/kip-966", {"epochs": 2, "crashes": 1}, None),
+    ("kraft/latest-offset-back-broken", {}, None),
+    ("kraft/unconfirmed-shrink-broken", {}, ["NoAcknowledgedLoss", "StrongIsr"]),
+    ("kraft/late-answers", TWO_EPOCHS | {"crashes": 0}, None),
+    ("kraft/reassigned", TWO_EPOCHS, None),
+    # isr_messages=separate
+    ("releases/kafka-4.3", ONE_EPOCH | NO_CRASH, None),
+    ("losses/all-fixed", ONE_EPOCH, None),
+    ("losses/forgotten-expansion", ONE_EPOCH, None),
+    ("losses/raised-min-isr", ONE_EPOCH, None),
+    ("losses/late-offset", ONE_EPOCH, None),
+    # Retention
+    ("lifecycle/retention", TWO_EPOCHS | {"crashes": 0}, ["NoAcknowledgedLoss", "LogStartInRange", "StrongIsr"]),
+    ("lifecycle/kafka-9491-broken", {}, None),
+    ("lifecycle/consumer-retention", ONE_EPOCH | {"crashes": 0}, None),
+    # A custom mechanism
+    (ROOT / "tests/data/tla/awkward.toml", {}, None),
+]
+
+
+def export(spec):
+    """The module's file, its names for the invariants, our counts, and the lengths of our counterexamples."""
+    files, _ = exported(spec)
+    module = Path(f"{files.name}.tla").resolve()
+    module.write_text(files.module)
+    module.with_suffix(".cfg").write_text(files.configuration)
+    protocol = spec.protocol().selecting(list(files.properties), ())
+    ours = check_protocol(protocol, Options(symmetry="off", reductions=False, max_states=50_000))
+    assert ours.explored.complete
+    lengths = {files.properties[each.name]: len(each.trace.steps) for each in ours.invariants if each.trace}
+    return module, set(files.properties.values()), (ours.explored.distinct, ours.explored.depth), lengths
+
+
+@pytest.mark.parametrize(("name", "bounds", "invariants"), CASES, ids=[Path(name).name for name, _, _ in CASES])
+def test_states_depth_and_counterexample_lengths_are_equal(name, bounds, invariants):
+    module, names, counts, lengths = export(load_spec(str(name)).changed(bounds, invariants=invariants))
+    assert tlc.counts(tlc.run(module, without=lengths)) == counts
+    assert {each: tlc.steps(tlc.run(module, without=names - {each}), each) for each in lengths} == lengths
+
+
+def test_a_deleted_guard_is_noticed():
+    module, _, counts, _ = export(load_spec("published/kip-320").changed(TWO_EPOCHS))
+    text, deleted = re.subn(r"(?m)^ +/\\ replicas\[leader\]\.leader_epoch < epoch\n", "", module.read_text(), count=1)
+    assert deleted
+    module.write_text(text)
+    assert tlc.counts(tlc.run(module, without=["WeakIsr", "StrongIsr"]))[0] > counts[0]
+
+
+@pytest.mark.skipif(not shutil.which("strace"), reason="no strace")
+def test_tlc_makes_no_network_connection():
+    module, _, counts, _ = export(load_spec("published/kip-320").changed(ONE_EPOCH))
+    watch = ["strace", "-f", "--seccomp-bpf", "-o", "calls", "-e", "trace=execve,connect,bind,sendto,sendmsg,sendmmsg"]
+    assert tlc.counts(tlc.run(module, prefix=watch)) == counts
+    calls = Path("calls").read_text()
+    assert ("execve" in calls, "AF_INET" in calls) == (True, False), calls
