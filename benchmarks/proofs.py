@@ -1,4 +1,4 @@
-"""CPU time and peak memory from command to verdict: plain search, reduced search and inductive proof.
+"""CPU time and peak memory from command to verdict: plain search, reduced search, and proofs at given and all sizes.
 
     python benchmarks/proofs.py [--keep FILE] [--plot docs/proofs.svg]
 
@@ -20,6 +20,8 @@ from command_cost import command_cost
 FLAGS = ("--replicas", "--log-size", "--records", "--epochs", "--crashes")
 SIZES = ("3,1,1,3,1", "3,2,2,3,1", "3,2,2,4,2", "3,3,3,6,3", "3,4,4,8,8", "5,3,3,6,6", "3,6,6,12,12", "5,4,4,8,8")
 INVARIANTS = ("--invariant", "NoAcknowledgedLoss", "--invariant", "NoDivergenceBelowHighWatermark")
+
+ALL_SIZES = ("certify", "kraft/kip-966", "--all-sizes")
 
 #: The command, how many of the sizes it is run at, and its colour.
 METHODS = {
@@ -86,6 +88,9 @@ def main() -> None:
             print(f"{method:15} {size:12} {found[size][0]:7.1f} s {found[size][1]:7,.0f} MiB", flush=True)
             if given.keep:
                 given.keep.write_text(json.dumps(figures), encoding="utf-8")
+    with TemporaryDirectory() as folder:
+        seconds, memory = command_cost([*ALL_SIZES, *INVARIANTS, "--workers", "1", "--quiet"], f"{folder}/cache")
+    print(f"{'proof':15} {'3,any':12} {seconds:7.1f} s {memory:7,.0f} MiB")
     share = figures["proof"]["3,4,4,8,8"][0] / figures["plain search"]["3,2,2,3,1"][0]
     print(f"The proof at 3,4,4,8,8 takes {share:.0%} of the CPU time of the plain search at 3,2,2,3,1.")
     if given.plot:

@@ -190,7 +190,7 @@ def check(
 class Proof:
     """What `certify` found. `proved` says that every selected invariant holds at these `bounds` and that no value
     leaves its domain. `invariants` and `lemmas` have the status of each: `proved`, `not inductive`, `false`, `unknown`
-    or `liveness`."""
+    or `liveness`. A proof for all sizes leaves out of `bounds` those that it holds for any value of."""
 
     spec: str
     proved: bool
@@ -219,14 +219,17 @@ def certify(
     symmetry: bool = True,
     workers: int = 1,
     progress: bool = False,
+    all_sizes: bool = False,
 ) -> Proof:
     """Prove a spec's invariants by induction. The arguments are those of `check`, with the spec's `[certify]` table for
     defaults; `max_states` limits the small search after a failed proof. `workers` are processes, so a script that wants
-    several needs `if __name__ == "__main__"`. Raises `TidegaugeError` for whatever is wrong in what was given."""
-    from tidegauge.checker.certify.run import certify as run_certify
+    several needs `if __name__ == "__main__"`. `all_sizes` is `--all-sizes`. Raises `TidegaugeError` for whatever is
+    wrong in what was given."""
+    from tidegauge.checker.certify._request import requested
 
     with sized_for_proofs():
-        subject = _spec(spec).at_proof_bounds().changed(bounds, features, invariants or None)
+        subject, run_certify = requested(_spec(spec), all_sizes, bounds or {})
+        subject = subject.changed(bounds, features, invariants or None)
     options = Options(
         max_states=max_states,
         time_limit=time_limit,
@@ -239,7 +242,8 @@ def certify(
     selected, lemmas = (
         {each.name: each.status.value for each in claims} for claims in (found.invariants, found.lemmas)
     )
-    return Proof(subject.name, found.is_proved, subject.used_bounds(), selected, lemmas, found)
+    fixed = {name: value for name, value in subject.used_bounds().items() if name not in found.any_size}
+    return Proof(subject.name, found.is_proved, fixed, selected, lemmas, found)
 
 
 def load_trace(path: str | Path, spec: str | Path | None = None) -> Trace:

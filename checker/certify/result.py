@@ -33,6 +33,7 @@ class Claim:
     summary: str = ""
     step: str = ""
     trace: Trace | None = field(default=None, repr=False)
+    reason: str = ""  # why it is unknown in a proof for all sizes
 
     @property
     def is_proved(self) -> bool:
@@ -80,6 +81,9 @@ class Certification:
     stopped: Stopped | None = None
     phases: Mapping[str, float] = field(default_factory=dict)
     suggestion: Suggestion | None = None  # only for a spec with custom code
+    #: Of a proof for all sizes: the bounds that it lifts. `spec` then has the small values at which it began.
+    any_size: tuple[str, ...] = ()
+    obstacle: str = ""  # why such a proof does not show that values stay in their domains
 
     @property
     def unproved(self) -> tuple[Claim, ...]:

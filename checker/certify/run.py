@@ -8,7 +8,7 @@ from tidegauge.checker.certify._lemma_search import LemmaSearch
 from tidegauge.checker.certify.diagnosis import counterexample, root_cause, tested
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import SILENT, Observer
+from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.prove._rounds import certificates
 from tidegauge.checker.prove.induction import InductionCertificate, Reason
@@ -26,24 +26,42 @@ def certify(
 ) -> Certification:
     """Try to prove the spec's invariants at its bounds. A limit or Ctrl-C gives what was established until then.
     Raises `ModelError` for a lemma that is not well formed and for a number with too many values to encode."""
-    if options.symmetry == "audit":
-        raise UsageError("--symmetry=audit compares two searches", instead="Use --no-symmetry to check every step")
+    _want_no_audit(options)
     if spec.unbounded:
         what = f"an inductive proof needs a number for {' and '.join(spec.unbounded)}"
-        raise UsageError(what, instead="Give one, or use `tidegauge check` for an unbounded search")
+        raise UsageError(what, instead="Give one, or use --all-sizes")
     clock = options.clock(observer)
     found = Certification(spec, tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants), phases=clock.seconds)
     try:
         with clock.phase("staging"), sized_for_proofs(), prints_aside():
             protocol = spec.full_protocol()
-            lemmas, goals = protocol.lemmas, protocol.selecting(spec.invariants).invariants
+            _, goals = protocol.lemmas, protocol.selecting(spec.invariants).invariants
         for certificate in certificates(protocol, goals, options, clock):
             found = _updated(found, protocol, certificate)
-        if diagnose and not found.is_proved and (cause := root_cause(certificate, lemmas, goals)):
+        if diagnose and not found.is_proved:
+            found = _diagnosed(found, protocol, certificate, options, clock)
+    except KeyboardInterrupt as interruption:
+        return replace(found, stopped=reason_of(interruption))
+    return found
+
+
+def _want_no_audit(options: Options) -> None:
+    if options.symmetry == "audit":
+        raise UsageError("--symmetry=audit compares two searches", instead="Use --no-symmetry to check every step")
+
+
+def _diagnosed(
+    found: Certification, protocol: Protocol, certificate: InductionCertificate, options: Options, clock: Clock
+) -> Certification:
+    """With the cause of a failed proof, as far as the limits allow."""
+    spec = found.spec
+    goals = protocol.selecting(spec.invariants).invariants
+    try:
+        if cause := root_cause(certificate, protocol.lemmas, goals):
             with clock.phase("minimising"):
                 found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause))
             with clock.phase("small search", to_the_end=True):  # which keeps to the limits by itself
-                found = tested(found, options, observer)
+                found = tested(found, options, clock.observer)
             if spec.code and _may_lack_a_lemma(found):
                 with clock.phase("guessing lemmas"):
                     search = LemmaSearch(protocol, goals, certificate, options)

@@ -22,22 +22,25 @@ from tidegauge.model.errors import ExitCode
 @click.argument("spec", shell_complete=completion.specs)
 @model_options
 @search_options("max_states", "time_limit", "memory_limit", "symmetry", "cache", "workers")
+@click.option("--all-sizes", is_flag=True, help="Prove for any number of epochs, records and crashes.")
 @click.option("--lemmas", is_flag=True, help="List every lemma with its statement.")
 @document_options
 def command(
-    spec: str, model: ModelChoice, options: Options, lemmas: bool, json_file: str | None, quiet: bool
+    spec: str, model: ModelChoice, options: Options, all_sizes: bool, lemmas: bool, json_file: str | None, quiet: bool
 ) -> ExitCode:
     """Prove the invariants of SPEC by induction, at bounds that no search can reach.
 
     Bounds and invariants default to the spec's [certify] table, if it has one. A failed proof shows a counterexample to
-    induction, and a small search (limited by --max-states) finds out which lemmas are false.
+    induction, and a small search (limited by --max-states) finds out which lemmas are false. With --all-sizes only the
+    replicas and min.insync.replicas keep their numbers, and crashes or losses that are 0 or given.
 
     Exit codes: 0 every selected invariant is proved for these bounds, 3 not proved.
     """
-    from tidegauge.checker.certify.run import certify
+    from tidegauge.checker.certify._request import requested
 
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
-        subject = changed(load_spec(spec).at_proof_bounds(), model)
+        subject, certify = requested(load_spec(spec), all_sizes, model.bounds)
+        subject = changed(subject, model)
     if subject.sweep:
         warn(one_size(subject))
     require_writable(None, json_file)

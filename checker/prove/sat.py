@@ -72,6 +72,23 @@ class SatSolver:
                 return answer
         return Proved()
 
+    def _fewest(self, claim: Literal, candidates: list[Literal]) -> list[Literal] | None:
+        """A minimal set of the candidates that implies the claim, the earlier ones preferred; none if all do not."""
+        named = {self._loaded(each): each for each in candidates}
+        needed, rest = [self._loaded(-claim)], list(named)
+        is_implied = self._satisfiable(needed + rest) is False
+        core = self._core(needed + rest) if is_implied else set()
+        while rest := [each for each in rest if each in core]:
+            last = rest.pop()
+            if self._satisfiable(needed + rest) is False:
+                core = self._core(needed + rest)
+            else:
+                needed.append(last)
+        return [named[each] for each in needed[1:]] if is_implied else None
+
+    def _core(self, question: list[int]) -> set[int]:
+        return set(pysolvers.cadical195_core(self._solver.cadical, question) or ())
+
     def _satisfiable(self, question: list[int]) -> bool | None:
         for spent in range(0, self._budget, _SLICE):
             want_time()

@@ -1,4 +1,4 @@
-"""Expressions as z3 formulas, and a solver that returns states. The only importer of z3.
+"""Expressions as z3 formulas, and a solver that returns states.
 
 Every cell is one z3 variable: a Bool, or a signed bit-vector. All bit-vectors of a protocol have one width, wide enough
 for the range of every expression in it, so that nothing wraps. Domains become side conditions.

@@ -14,7 +14,7 @@ from tidegauge.checker.report._suggestion import suggestion_lines
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
-from tidegauge.checker.spec.wording import bounds_text, merges_text, rules_text, weakened_text
+from tidegauge.checker.spec.wording import _sizes_text, bounds_text, merges_text, rules_text, weakened_text
 from tidegauge.checker.text import (
     BLANK,
     Line,
@@ -50,6 +50,8 @@ def certify_report(found: Certification, width: int, every_lemma: bool = False) 
     yield BLANK
     yield from _table(found.invariants, width)
     unproved = [each for each in found.lemmas if not each.is_proved]
+    if found.any_size:  # the others were only given up with these
+        unproved = [each for each in unproved if each.reason or each.status is not Status.UNKNOWN]
     if every_lemma and found.lemmas:
         yield from (BLANK, line("Lemmas", Style.HEADING))
         for each in found.lemmas:
@@ -80,13 +82,15 @@ def _refutation(found: Certification) -> Trace | None:
 def _headline(found: Certification) -> str:
     claims = found.unproved or found.invariants
     names = listed([each.name for each in claims]) if len(claims) <= 2 else count_text(len(claims), "invariants")
+    replicas = count_text(found.spec.all_bounds()["replicas"], "replicas") if found.any_size else ""
+    sizes = f" for all sizes with {replicas}" if replicas else ""
     if found.is_proved:
         hold = agreeing(len(claims), "hold")
-        proved = f"PROVED: {found.spec.name}. {names} {hold} in every reachable state at these bounds."
+        proved = f"PROVED: {found.spec.name}. {names} {hold}{sizes or ' in every reachable state at these bounds'}."
         return f"{proved} {weakened_text(found.spec)}".rstrip()
     what = f"of {names}" if found.unproved else "that every value stays in its domain"
     stopped = f": {found.stopped.text}" if found.stopped else ""
-    return f"NOT PROVED: {found.spec.name}. No inductive proof {what} was found{stopped}."
+    return f"NOT PROVED: {found.spec.name}. No inductive proof {what} was found{sizes}{stopped}."
 
 
 def _summary(found: Certification, width: int) -> Iterator[Line]:
@@ -94,16 +98,19 @@ def _summary(found: Certification, width: int) -> Iterator[Line]:
     yield from labelled("rules", spec.title, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
     yield from labelled("merges", merges_text(spec), width)
-    yield from labelled("bounds", bounds_text(spec), width)
+    yield from labelled("bounds", _sizes_text(spec, found.any_size), width)
     if found.steps:
         proved = sum(each.is_proved for each in found.lemmas)
         spare = "; the others are not needed" if found.is_proved and proved < len(found.lemmas) else ""
         yield from labelled(
             "lemmas", f"{proved} of {len(found.lemmas)} proved{spare}" if found.lemmas else "none", width
         )
-        rest = f"; the others follow by symmetry, {found.group}" if found.steps_checked < found.steps else ""
+        group = "" if found.any_size else f", {found.group}"
+        rest = f"; the others follow by symmetry{group}" if found.steps_checked < found.steps else ""
         yield from labelled("steps", f"{found.steps_checked:,} of {found.steps:,} checked{rest}", width)
         yield from labelled("domains", "no value leaves its domain" if found.in_domains else "not proved", width)
+    elif found.obstacle:
+        yield from labelled("domains", found.obstacle, width)
     if search:
         extent = f"{count_text(search.states, 'states')}, {'complete' if search.complete else 'not complete'}"
         result = f"model error: {search.fault}" if search.fault else extent
@@ -135,6 +142,8 @@ def _status(claim: Claim) -> str:
             return (
                 f"false in the search, after {steps_text(len(claim.trace.steps))}" if claim.trace else "false initially"
             )
+        case Status.UNKNOWN if claim.reason:
+            return claim.reason
         case Status.UNKNOWN:
             return "unknown: the solver's budget ran out" if claim.step else "unknown"
         case Status.LIVENESS:
@@ -173,6 +182,9 @@ def _advice(found: Certification, width: int) -> Iterator[Line]:
         advice = "To see the counterexample that the spec expects:"
     else:
         advice = "A failed proof is not a violation. To search for a real counterexample:"
+        if found.any_size and not found.counterexample and not found.stopped:
+            hint = "A fault may begin only at a large epoch, offset or count, or the solver may need another lemma."
+            yield from wrapped(hint, width)
         if found.counterexample and not _refutation(found):
             yield from wrapped("If the first state is unreachable, add a lemma that excludes it.", width)
         if found.suggestion:
@@ -211,6 +223,7 @@ def certification_document(found: Certification) -> dict[str, Any]:
         "spec": spec.name,
         **spec.model_document(),
         "bounds": spec.all_bounds(),
+        **({"all_sizes": list(found.any_size)} if found.any_size else {}),
         "proved": found.is_proved,
         "in_domains": found.in_domains,
         "invariants": [_claim_document(each) for each in found.invariants],
@@ -239,6 +252,7 @@ def _claim_document(claim: Claim) -> dict[str, Any]:
         "status": claim.status.value,
         "summary": claim.summary,
         "step": claim.step or None,
+        **({"reason": claim.reason} if claim.reason else {}),
         "false_after": steps if claim.status is Status.FALSE else None,
     }
 

@@ -6,11 +6,19 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.user_invariants import _properties
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka._symbolic import symbolic_kafka, unknown_bounds
 from tidegauge.model.language._symbolic import Form
+
+
+def lifted_bounds(spec: Spec, kept: Collection[str]) -> tuple[str, ...]:
+    """Those that a proof for all sizes lifts: the spec's crashes and losses stay if they are 0 or `kept`."""
+    used = spec.used_bounds()
+    counts = (name for name in COUNTS if name in spec.unbounded or (used.get(name) and name not in kept))
+    return tuple(name for name in (*SIZES, *counts) if name in used)
 
 
 def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[str, int]]:

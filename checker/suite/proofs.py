@@ -9,8 +9,9 @@ from tidegauge.checker.files import readable
 from tidegauge.checker.observer import Stoppable
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._symbolic import lifted_bounds
 from tidegauge.checker.spec.toml_file import CERTIFY
-from tidegauge.checker.spec.wording import bounds_text
+from tidegauge.checker.spec.wording import _sizes_text, bounds_text
 from tidegauge.checker.suite.judgement import About, Finding, Kind
 from tidegauge.checker.suite.result_cache import cheap_key, content_of
 from tidegauge.checker.text import listed
@@ -22,13 +23,26 @@ _PROVED: Final = "proved"
 
 def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
     """The finding, and the exit code of an error. Only a proof that succeeded is cached."""
-    from tidegauge.checker.certify.run import certify
-
-    subject, store = spec.at_proof_bounds(), options.kept()
+    request, facts = spec.proof, []
     options = replace(options, workers=1, symmetry="off" if options.symmetry == "off" else "on")
-    key = cheap_key(subject, options.symmetry)
-    content = _content(subject)
-    if key is None or store.load(_PROVED, key) != content:
+    for all_sizes in [False] * (request is None or request.is_bounded) + [True] * bool(request and request.all_sizes):
+        finding, code = _judged(spec, options, all_sizes)
+        if not finding.passed:
+            return finding, code
+        facts.append(finding.fact)
+    return replace(finding, fact="; ".join(facts)), code
+
+
+def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
+    from tidegauge.checker.certify._request import requested
+
+    (subject, certify), store = requested(spec, all_sizes, {}), options.kept()
+    lifted = lifted_bounds(subject, spec.proof.kept) if all_sizes and spec.proof else ()
+    mode = " ".join((options.symmetry, *lifted))
+    key = cheap_key(subject, mode)
+    # The staged protocol does not show what code does beyond its bounds.
+    content = b"" if all_sizes and subject.code else _content(subject)
+    if not content or key is None or store.load(_PROVED, key) != content:
         try:
             found = certify(subject, options, Stoppable(), diagnose=False)
         except TidegaugeError as error:
@@ -38,15 +52,11 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
             raise KeyboardInterrupt
         if not found.is_proved:
             missing = listed([each.name for each in found.unproved] or ["the range of every value"])
-            return unproved(
-                spec,
-                found.stopped.text
-                if found.stopped
-                else f"run `tidegauge certify` to see why {missing} could not be proved",
-            )
-        if content and key is not None and key == cheap_key(subject, options.symmetry):
+            why = f"run `tidegauge certify{' --all-sizes' * all_sizes}` to see why {missing} could not be proved"
+            return unproved(spec, found.stopped.text if found.stopped else why, _sizes_text(subject, lifted))
+        if content and key is not None and key == cheap_key(subject, mode):
             store.store(_PROVED, key, content)
-    fact = f"proved by induction ({bounds_text(subject)}): {listed(subject.invariants)}"
+    fact = f"proved by induction ({_sizes_text(subject, lifted)}): {listed(subject.invariants)}"
     return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED
 
 
@@ -58,7 +68,7 @@ def _content(subject: Spec) -> bytes:
         return b""
 
 
-def unproved(spec: Spec, why: str) -> tuple[Finding, ExitCode]:
+def unproved(spec: Spec, why: str, sizes: str = "") -> tuple[Finding, ExitCode]:
     """A missing proof is inconclusive, never a violation."""
-    fact = f"no inductive proof ({bounds_text(spec.at_proof_bounds())}): {why}"
+    fact = f"no inductive proof ({sizes or bounds_text(spec.at_proof_bounds())}): {why}"
     return Finding(About.SPEC, "proof", Kind.INCONCLUSIVE, fact, spec.place(CERTIFY)), ExitCode.PASSED

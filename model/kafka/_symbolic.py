@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.model.kafka._extension.features import is_user_rule
+from tidegauge.model.kafka._proofs.lemmas import logs
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.leader import STARTS
 from tidegauge.model.kafka.protocol import assemble, marked
@@ -49,4 +50,5 @@ def symbolic_kafka(
         model.domains,
         model.rules,
         model._meanings,
+        hint_functions=logs.HINTS if variant.uses_epoch_caches else (),
     )

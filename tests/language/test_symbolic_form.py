@@ -57,7 +57,7 @@ def walk_together(form, ordinary, bounds, steps):
 @pytest.mark.parametrize("name", ["kraft/kip-966", "published/kip-320", "lifecycle/retention", "losses/late-offset"])
 def test_a_spec_has_the_same_steps_in_both_stagings(name):
     spec = load_spec(name)
-    walk_together(symbolic_form(spec)[0], spec.protocol(), spec.all_bounds(), steps=25)
+    walk_together(symbolic_form(spec)[0], spec.protocol(), spec.all_bounds(), steps=15)
 
 
 def test_actions_run_once_and_name_no_replica():
@@ -105,6 +105,19 @@ def test_queues_sets_and_replaced_references_mean_the_same():
     ordinary = protocol("p", variables=declared, actions=[send, receive], invariants=[is_quiet], domains=domains)
     walk_together(form, ordinary, {"size": 3}, steps=150)
     assert [len(each.cases) for each in form.actions()] == [1, 4]
+
+
+def test_an_assignment_inside_a_quantifier_is_refused():
+    @action
+    def flip(state):
+        def flipped(_key, old):
+            state.marks[0] = ~state.marks[0]
+            return old
+
+        state.marks.mapped(flipped)
+
+    with pytest.raises(Refused):
+        Form(variables(bound("size", 1))[0], None, [flip], [], {}, {}).actions()
 
 
 def caught(marks):

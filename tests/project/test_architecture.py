@@ -62,7 +62,7 @@ DOORS: dict[str, tuple[str, ...]] = {
     "rich": ("checker.report.console",),
     "scipy": ("checker.progress.components",),
     "yaml": ("checker.brokers.assess._yaml",),
-    "z3": ("checker.prove.smt",),
+    "z3": ("checker.prove.smt", "checker.prove._all_sizes.solver"),
 }
 
 # What `import tidegauge` gives, once it is asked for.

@@ -157,8 +157,7 @@ class Draft:
         return t.both(*keys)
 
     def write(self, path: Path, value: Term, replaces: bool = False, touched: tuple[Path, ...] = ()) -> None:
-        if self.quantifying and self.quantifying[-1][1]:
-            variables = (each.variable for each in self.quantifying[-1][1])
+        if variables := [each.variable for _, opened in self.quantifying for each in opened]:
             raise Refused("the state changes inside a quantifier", "Assign outside it", *variables)
         value = t.choose(self._scope, value, self.at(self.state, path))
         self.writes.append(_Write(path, value, self._scope if replaces else t.FALSE, self.state, touched or (path,)))

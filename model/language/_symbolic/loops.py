@@ -125,7 +125,10 @@ def through(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[t
     loop = draft.opened(over, code)
     if getattr(code, "co_argcount", 0):
         loop.name = code.co_varnames[0].strip("_") or loop.name
-    yield loop, loop.variable, function(wrap(loop.variable))
+    draft.quantifying.append((None, [loop]))
+    result = function(wrap(loop.variable))
+    draft.quantifying.pop()
+    yield loop, loop.variable, result
 
 
 def _items(values: tuple[Any, ...]) -> Iterator[tuple[tuple[Loop, ...], Any]]:

@@ -75,6 +75,7 @@ class Form:
     mechanisms: Mapping[str, object]
     meanings: Mapping[str, str] = field(default_factory=dict)
     origins: dict[Term, str] = field(default_factory=dict)
+    hint_functions: Iterable[Function] = ()
 
     def __post_init__(self) -> None:
         self._record = Record(**self.variables)
@@ -95,6 +96,19 @@ class Form:
         while not (found := self._run(function, Draft(self._state(Op.STATE), self.mechanisms, unrolled), after)):
             pass
         return Predicate(marked.name, inspect.getdoc(function) or "", definition(function), found[0])
+
+    def hints(self) -> list[tuple[list[Term], Term]]:
+        """Conditions on a step, written `(before, after, parameter, …)`, each with the variables of its parameters."""
+        found = []
+        for function in self.hint_functions:
+            declared = list(inspect.signature(function).parameters.values())[2:]
+            variables = [_variable(Parameter(each.name, self.domains[each.annotation])) for each in declared]
+            draft = Draft(self._state(Op.STATE), self.mechanisms, set())
+            found += [
+                (variables, term)
+                for term in self._run(function, draft, [*map(wrap, [self._state(Op.NEXT), *variables])]) or ()
+            ]
+        return found
 
     def _state(self, op: Op) -> Term:
         parts = (t.node(op, domain, value=name) for name, domain in self.variables.items())

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker, pairs
-from tidegauge.model.kafka.core.state import Epoch, State
+from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.kafka.epoch_cache import of_log
 from tidegauge.model.language import Truth, all_of, any_of, declares, implies, lemma, where
 from tidegauge.model.language._sizeless import numbered
@@ -58,6 +60,39 @@ def _cache_is_right(broker: Broker) -> Truth:
 
     is_whole = own.log_start == 0 if declares(own, "log_start") else True  # deletion trims the cache
     return implies(is_whole, all_of(is_right(epoch) for epoch in own.epoch_cache))
+
+
+# Hints for proofs for all sizes: what the epoch cache means for one step of a follower. Where a hint is proved of a
+# step, the other lemmas can do without the cache. Where it is not, it is left out.
+
+
+def _shares(own: ReplicaState, source: ReplicaState, offset: int) -> Truth:
+    return own.log.has(offset) & source.log.has(offset) & (own.log[offset] == source.log[offset])
+
+
+def _had_a_prefix(before: State, _after: State, follower: Replica, leader: Replica) -> Truth:
+    old, source = before.replicas[follower], before.replicas[leader]
+    return all_of(implies(old.log.has(at), _shares(old, source, at)) for at in old.log.offsets)
+
+
+def _keeps_only_a_prefix(before: State, after: State, follower: Replica, leader: Replica) -> Truth:
+    old, new, source = before.replicas[follower], after.replicas[follower], before.replicas[leader]
+    return all_of(
+        implies(old.log.has(at) & new.log.has(at) & ~new.truncating, _shares(old, source, at)) for at in old.log.offsets
+    )
+
+
+def _keeps_everything(before: State, after: State, follower: Replica) -> Truth:
+    old, new = before.replicas[follower], after.replicas[follower]
+    return all_of(implies(old.log.has(at), new.log.has(at)) for at in old.log.offsets)
+
+
+def _keeps_what_the_leader_has(before: State, after: State, follower: Replica, leader: Replica) -> Truth:
+    old, new, source = before.replicas[follower], after.replicas[follower], before.replicas[leader]
+    return all_of(implies(_shares(old, source, at), new.log.has(at)) for at in old.log.offsets)
+
+
+HINTS: Final = (_had_a_prefix, _keeps_only_a_prefix, _keeps_everything, _keeps_what_the_leader_has)
 
 
 @lemma

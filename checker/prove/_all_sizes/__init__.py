@@ -1,0 +1,6 @@
+"""Induction with the bounds as unknown integers (docs/all-sizes.md).
+
+`lowering` turns the symbolic form into `formulas`, of which `system` makes steps and claims. `finite` compares these
+with ordinary staging at small bounds, and picks the premises of each goal there. `solver` gives z3 the `instances` of
+these premises that its models call for. `proof` runs the induction, for one step of each class that `symmetry` finds.
+"""

@@ -1,0 +1,113 @@
+"""The induction: every step preserves every claim, for all values of the bounds."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from tidegauge.checker.observer import Observer
+from tidegauge.checker.prove._all_sizes import formulas as f
+from tidegauge.checker.prove._all_sizes.finite import Finite
+from tidegauge.checker.prove._all_sizes.formulas import Formula
+from tidegauge.checker.prove._all_sizes.instances import has_fold, opened
+from tidegauge.checker.prove._all_sizes.lowering import Lowering, leaves
+from tidegauge.checker.prove._all_sizes.solver import Context, Solver
+from tidegauge.checker.prove._all_sizes.symmetry import Symmetry
+from tidegauge.checker.prove._all_sizes.system import Step
+from tidegauge.checker.prove.induction import IN_DOMAINS
+from tidegauge.model.language._symbolic import Predicate
+
+#: Rounds of instances: for a first attempt with the claim as its only premise, and for those with chosen premises.
+_FEW_ROUNDS: Final = 3
+_ROUNDS: Final = 400
+
+
+@dataclass(frozen=True, slots=True)
+class Failure:
+    """A claim, or `IN_DOMAINS`, that a step is not shown to preserve."""
+
+    name: str
+    step: str
+
+
+class _Goals:
+    """Proves consequences of some claims and a condition."""
+
+    def __init__(self, induction: Induction, claims: Mapping[str, Formula], condition: Formula) -> None:
+        self._finite, self._claims, self._condition = induction.finite, claims, condition
+        self._given = f.both(*claims.values())
+        self._symmetry, self._is_costly = induction.symmetry, induction.context.axioms.is_costly
+        self._solver = Solver(induction.context, self._given, induction.in_domains)
+        self._known = {*f.conjuncts(self._given), *f.conjuncts(induction.in_domains)} if claims else set()
+        self._facts = sorted((each for each in f.conjuncts(self._given) if each.height), key=lambda each: each.height)
+        self._adviser = self._finite.solver(condition, *(each for each in f.conjuncts(self._given) if not each.height))
+
+    def __enter__(self) -> _Goals:
+        return self
+
+    def __exit__(self, *raised: object) -> None:
+        self._adviser.__exit__(*raised)
+
+    def follow(self, claim: Formula, name: str = "") -> bool:
+        goals = [goal for goal in f.conjuncts(claim) if goal not in self._known]
+        return all(self._follows(goal, name) for goal in self._symmetry.distinct(goals, self._condition))
+
+    def _follows(self, goal: Formula, name: str) -> bool:
+        own, question = self._claims.get(name, f.TRUE), f.both(self._condition, f.negate(opened(goal)))
+        if name and self._solver.refutes(question, [own], f.TRUE, _FEW_ROUNDS):
+            return True
+        near = self._finite.premises(self._adviser, [each for each in self._facts if not self._is_costly(each)], goal)
+        near = self._finite.premises(self._adviser, self._facts, goal) if near is None else near
+        if near is None:
+            return False
+        question = f.both(question, *near)  # each is given, or was proved under this condition
+        attempts = (own, _ROUNDS, False), (self._given, _ROUNDS, True)
+        if not any(self._solver.refutes(question, near, *each) for each in attempts):
+            return False
+        if any(map(self._is_costly, near)):
+            self._facts.append(goal)  # which may spare later goals those premises
+        return True
+
+
+class Induction:
+    """The claims are assumed together, with every value in its domain."""
+
+    def __init__(self, finite: Finite, context: Context, claims: Sequence[Predicate], symmetry: bool) -> None:
+        self.finite, self.context, self._system, self._predicates = finite, context, finite.system, claims
+        self.in_domains = self._system.in_domains(self._system.before)
+        self._claims = {each.name: self._system.holds(each) for each in claims}
+        self.symmetry = Symmetry(
+            finite.protocol.scalarsets if symmetry else (), [self.in_domains, *self._claims.values()]
+        )
+        self.steps = self.symmetry.representatives([each.closed() for each in self._system.steps])
+
+    def implies(self, goal: Predicate) -> bool:
+        with _Goals(self, self._claims, f.TRUE) as goals:
+            return goals.follow(self._system.holds(goal))
+
+    def failures(self, observer: Observer, first: str = "") -> Iterator[Failure]:
+        """Nothing if the claims hold initially and every step preserves them. The step of that name comes `first`."""
+        starts = self.symmetry.representatives([each.closed() for each in self._system.starts])
+        steps = sorted([*starts, *self.steps], key=lambda each: str(each) != first)
+        for done, step in enumerate(steps):
+            observer.done(done, len(steps), "steps")
+            if observer.interrupted():
+                raise KeyboardInterrupt
+            yield from (Failure(name, str(step)) for name in self._broken(step, {} if step in starts else self._claims))
+
+    def _broken(self, step: Step, assumed: Mapping[str, Formula]) -> Iterator[str]:
+        if step.is_safe is not f.TRUE:
+            with _Goals(self, assumed, f.TRUE) as goals:
+                if not goals.follow(step.is_safe, IN_DOMAINS):
+                    yield IN_DOMAINS
+        with _Goals(self, assumed, step.guard) as goals:
+            if has_fold(step.guard) or any(has_fold(leaf) for _, leaf in leaves(step.after)):
+                for hint in self._system.hints(step):
+                    goals.follow(hint)
+            if not goals.follow(self._system.in_domains(step.after), IN_DOMAINS):
+                yield IN_DOMAINS
+            after = Lowering(step.after)
+            for each in self._predicates:
+                if not goals.follow(self._system.holds(each, after), each.name):
+                    yield each.name

@@ -1,0 +1,252 @@
+"""Proofs for all sizes of the Kafka model: what is proved, and above all what is not."""
+
+import json
+import random
+import re
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner
+
+import tidegauge
+from tidegauge.checker.certify._all_sizes import certify_all_sizes
+from tidegauge.checker.certify._request import requested
+from tidegauge.checker.certify.run import certify
+from tidegauge.checker.cli.certify import command
+from tidegauge.checker.cli.check import command as check_command
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check
+from tidegauge.checker.spec.load import load_shipped, load_spec
+from tidegauge.checker.suite.proofs import judge_proof
+from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
+from tidegauge.model.kafka import protocol as kafka
+from tidegauge.model.kafka.core import leader
+from tidegauge.model.language import draft
+from tidegauge.model.language._symbolic import Refused
+from tidegauge.model.language._symbolic import draft as symbolic_draft
+from tidegauge.model.language.source_location import here
+
+LOSS, DIVERGENCE = BOTH = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
+ONE = Options(workers=1)
+THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
+HEAD = f'title = "Mine"\nvariant = "brokers/kip-320"\ninvariants = ["{LOSS}"]\nnever_enabled = ["fetch_out_of_range"]\n'
+TWO = "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\n"
+
+
+def written(folder, spec, code=""):
+    (folder / "own.py").write_text(code, encoding="utf-8")
+    (folder / "spec.toml").write_text(spec, encoding="utf-8")
+    return str(folder / "spec.toml")
+
+
+def with_rule(folder, condition):
+    code = (
+        f"from tidegauge.model.language import any_of\n\ndef ours(state, leader, min_insync):\n    return {condition}\n"
+    )
+    return written(folder, f'{HEAD}[features]\ncommit_allowed = "own.py:ours"\n{TWO}', code)
+
+
+@pytest.fixture
+def restaged():
+    """For tests that change the shipped model."""
+    kafka._staged_once.cache_clear()
+    yield kafka._staged_once.cache_clear
+    kafka._staged_once.cache_clear()
+
+
+@pytest.mark.slow
+def test_a_custom_rule_is_proved_and_cvc5_agrees_with_every_goal(tmp_path):
+    import cvc5
+
+    goals = []
+    found = certify_all_sizes(load_spec(with_rule(tmp_path, "True")), ONE, on_refuted=goals.append)
+    assert found.is_proved
+    assert found.any_size == ("log_size", "records", "epochs")
+
+    def answer(text):
+        solver = cvc5.Solver(cvc5.TermManager())
+        parser = cvc5.InputParser(solver)
+        parser.setStringInput(cvc5.InputLanguage.SMT_LIB_2_6, text, "goal")
+        answers = ""
+        while not (each := parser.nextCommand()).isNull():
+            answers += each.invoke(solver, parser.getSymbolManager())
+        return answers.strip()
+
+    assert len(goals) > 100
+    assert not any("forall" in each for each in goals)
+    assert {answer(each) for each in goals} == {"unsat"}
+    assert answer(goals[-1][: goals[-1].rindex("(assert") // 2].rpartition("(assert")[0] + "(check-sat)") == "sat"
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        pytest.param(each, marks=THOROUGH)
+        for each in ("kraft/kip-966", "policies/truncation", "policies/truncation-on-fetch", "tutorial")
+    ],
+)
+@pytest.mark.parametrize("seed", range(5))
+def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
+    features = {}
+    if name == "tutorial":
+        page = (Path(__file__).parents[2] / "docs/getting-started.md").read_text(encoding="utf-8")
+        written(tmp_path, "", re.findall(r"file my_policy.py -->\n```python\n(.*?)```", page, flags=re.DOTALL)[1])
+        name, features = "policies/truncation", {"truncation": str(tmp_path / "own.py")}
+    assert certify_all_sizes(load_spec(name).changed({"replicas": 3}, features, BOTH), ONE, seed=seed).is_proved
+
+
+# Each of these loses every record, but only from some epoch, offset or crash on.
+LATE = """
+from tidegauge.model.language import where
+
+def lose(state, when):
+    for replica in state.replicas:
+        own = state.replicas[replica]
+        own.log.truncate(where(when, 0, own.log.length))
+        own.high_watermark = where(when, 0, own.high_watermark)
+
+def become_leader(state, replica):
+    lose(state, state.replicas[replica].leader_epoch >= {start})
+
+def commit(state, leader, offset):
+    lose(state, offset >= {start})
+
+def crash(state, replica, *, crashes):
+    lose(state, crashes - state.crashes_left >= {start})
+
+def install(model):
+    model.on("{hook}", {hook})
+"""
+
+
+@pytest.mark.parametrize("is_custom", [True, False], ids=["custom", "shipped"])
+@pytest.mark.parametrize("hook", [pytest.param(each, marks=THOROUGH) for each in ("become_leader", "commit", "crash")])
+def test_a_bug_that_begins_at_twenty_is_not_proved(hook, is_custom, tmp_path, monkeypatch, restaged):
+    def planted(start):
+        code, usual = LATE.format(start=start, hook=hook), leader.install
+        if not is_custom:
+            module = {"__name__": leader.__name__}
+            exec(code, module)
+            monkeypatch.undo()
+            usual = leader.install
+            monkeypatch.setattr(leader, "install", lambda model: (usual(model), module["install"](model)))
+            restaged()
+        head = HEAD.replace("brokers/kip-320", "kraft/kip-966") + 'mechanisms = ["own.py"]\n' * is_custom
+        return load_spec(written(tmp_path, f"{head}{TWO}crashes = 1\nlosses = 1\nmin_insync = 2\n", code))
+
+    assert check(planted(1).changed({"log_size": 2, "records": 2}), Options(fail_fast=True)).invariants[0].trace
+    late = planted(20)
+    assert certify(late, ONE, diagnose=False).is_proved
+    found = certify_all_sizes(late, ONE)
+    assert not found.is_proved
+    assert found.stopped is None
+    assert any(each.reason.startswith("not shown for all sizes") for each in found.lemmas)
+
+
+def violated(spec):
+    return [name for name, expected in spec.expect.items() if expected.steps is not None]
+
+
+@pytest.mark.parametrize(
+    "name", [pytest.param(each.name, marks=THOROUGH) for each in load_shipped(is_trusted=True) if violated(each)]
+)
+def test_no_expected_violation_is_proved(name):
+    spec = load_spec(name)
+    try:
+        found = certify_all_sizes(spec.changed(invariants=violated(spec)), ONE, diagnose=False)
+    except (ModelError, UsageError) as error:
+        assert isinstance(error, Refused | UsageError) or "all sizes" in error.what  # noqa: PT017  # either is no proof
+    else:
+        assert found.stopped is None
+        assert not any(each.is_proved for each in found.invariants)
+
+
+def without(monkeypatch, place):
+    """The shipped model without the `require` or the assignment on one line, in both stagings."""
+    for kind, name in (
+        (draft.Draft, "require"),
+        (draft.Draft, "store"),
+        (symbolic_draft.Draft, "require"),
+        (symbolic_draft.Draft, "write"),
+    ):
+        usual = getattr(kind, name)
+        monkeypatch.setattr(
+            kind, name, lambda *given, usual=usual, **more: None if place(here()) else usual(*given, **more)
+        )
+
+
+@pytest.mark.parametrize("seed", [pytest.param(each, marks=THOROUGH) for each in range(50)])
+def test_nothing_that_a_mutant_violates_is_proved(seed, monkeypatch, restaged):
+    spec = load_spec("kraft/kip-966").changed({"records": 2, "epochs": 3, "crashes": 1})
+    parts = (part for step in spec.protocol().steps for part in (*step.guard, *step.updates))
+    places = sorted({part.place for part in parts if part.place.is_ours}, key=str)
+    random.Random(1).shuffle(places)
+    without(monkeypatch, places[seed].__eq__)
+    restaged()
+    try:
+        outcome = check(spec.changed(), Options(max_states=100_000, symmetry="off", workers=1))
+    except ModelFault:
+        assert not certify_all_sizes(spec, ONE, diagnose=False).in_domains
+        return
+    except ModelError:
+        with pytest.raises(ModelError):
+            certify_all_sizes(spec, ONE, diagnose=False)
+        return
+    if false := [each.name for each in outcome.invariants if each.trace]:
+        found = certify_all_sizes(spec.changed(invariants=false), ONE, diagnose=False)
+        assert not any(each.is_proved for each in found.invariants)
+    print("violated" if false else "survived")  # noqa: T201  # for whoever runs it with -s
+
+
+def test_code_that_needs_a_bound_is_refused_with_its_line_and_works_elsewhere(tmp_path):
+    spec = with_rule(tmp_path, "len(list(state.requests)) < 20")
+    assert load_spec(spec).protocol().steps
+    with pytest.raises(Refused) as refused:
+        tidegauge.certify(spec, all_sizes=True)
+    assert (Path(refused.value.where.file).name, refused.value.where.line) == ("own.py", 4)
+
+
+@pytest.mark.slow
+def test_a_rule_that_tells_the_stagings_apart_fails_the_audit(tmp_path):
+    with pytest.raises(ModelError, match="advance_high_watermark"):
+        tidegauge.certify(with_rule(tmp_path, "'_symbolic' not in type(state).__module__"), all_sizes=True)
+
+
+@pytest.mark.slow
+def test_a_failed_proof_names_the_replicas_and_what_is_lifted(tmp_path):
+    """The published models have no lemmas."""
+    head = 'title = "Mine"\nvariant = "published/kip-320"\ninvariants = ["StrongIsr"]\n'
+    spec = written(tmp_path, f"{head}{TWO}[certify]\nall_sizes = true\n")
+    options = ["--workers", "1", "--max-states", "100", "--json", str(tmp_path / "out.json")]
+    result = CliRunner().invoke(command, [spec, *options])
+    document = json.loads((tmp_path / "out.json").read_text(encoding="utf-8"))
+    assert "for all sizes with 2 replicas" in " ".join(result.output.split())
+    assert (document["proved"], document["all_sizes"]) == (False, ["log_size", "records", "epochs"])
+    finding, _ = judge_proof(load_spec(spec), Options(cache=False))
+    assert not finding.passed
+    assert "any log size" in finding.fact
+
+
+def test_the_table_chooses_the_proof(tmp_path):
+    def chosen(table, all_sizes=False, **bounds):
+        subject, prove = requested(load_spec(written(tmp_path, f"{HEAD}{TWO}[certify]\n{table}")), all_sizes, bounds)
+        return prove is not certify, subject.all_bounds()["replicas"]
+
+    assert chosen("all_sizes = true\nbounds = { replicas = 3 }") == (True, 3)
+    assert chosen("all_sizes = true", epochs=5) == (False, 2)
+    assert chosen(f'all_sizes = ["{LOSS}"]') == (False, 2)
+    assert chosen("", all_sizes=True) == (True, 2)
+    for table in ("all_sizes = 1", 'all_sizes = ["Nothing"]', "all_sizes = true\nbounds = { epochs = 3 }"):
+        with pytest.raises(SpecError):
+            chosen(table)
+    with pytest.raises(UsageError):
+        tidegauge.certify("kraft/kip-966", bounds={"epochs": 5}, all_sizes=True)
+
+
+def test_an_unbounded_search_says_first_that_it_cannot_hold(tmp_path, monkeypatch):
+    monkeypatch.setattr("tidegauge.checker.cli.check._analysed", lambda *_: 1 / 0)
+    result = CliRunner().invoke(
+        check_command, [with_rule(tmp_path, "True"), "--epochs", "unbounded"], prog_name="check"
+    )
+    assert isinstance(result.exception, ZeroDivisionError), result.output
+    assert "certify --all-sizes" in result.output
