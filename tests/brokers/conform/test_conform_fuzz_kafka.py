@@ -39,6 +39,13 @@ FORGOTTEN_WHEN_ANSWERED = """fence B, heartbeat B, fence A, heartbeat A, metadat
     fetch-request A, alter-request C, alter-response C, fetch-request B, alter-request C, alter-disconnect C,
     alter-request C, alter-response C, preferred-election, metadata C 2, write C, fetch-wakeup A, clock,
     fetch-response A, fetch-request A, fence A, metadata B"""
+#: The last known leader writes m2 at an offset that A has deleted, so A joins its ISR and leads without m2.
+DELETED_OFFSET_REUSED = """fence A, metadata C, set-min-isr A, metadata B, write B, heartbeat A, metadata A,
+    metadata B, fetch-request A, fetch-request C, fetch-response A, fetch-response C, fetch-request A,
+    fetch-request C, fetch-response A, alter-request B, fetch-request A, fetch-response A, fence B, metadata A,
+    write A, power-loss C, delete-records A, fence A, power-loss B, fence C, restart C, heartbeat C, metadata C,
+    power-loss A, restart A, write C, heartbeat A, metadata C, fetch-request A, alter-request C, fence C,
+    metadata A"""
 #: The last reassignment completes with D alone in the ISR, and D loses power.
 REASSIGNED_BELOW_MIN_ISR = """fence C, reassign B 0, reassign B 2, preferred-election, metadata B, write B, metadata A,
     metadata D, fetch-request A, fetch-response A, fetch-request A, fetch-request D, fetch-response D, fetch-request D,
@@ -120,6 +127,10 @@ class TestAsReleased:
 
     def test_an_expansion_that_is_forgotten_after_its_response_is_attributed(self, kafka):
         assert scripted(kafka, FORGOTTEN_WHEN_ANSWERED).violation.cause == "forgotten-expansion"
+
+    def test_a_loss_below_a_log_start_has_the_cause_by_which_its_offset_was_reused(self, kafka):
+        violation = scripted(kafka, DELETED_OFFSET_REUSED).violation
+        assert (violation.invariant, violation.cause) == ("NoAcknowledgedLoss", "last-known-leader")
 
     def test_a_divergence_at_a_deleted_record_is_attributed(self, kafka):
         violation = scripted(

@@ -221,6 +221,16 @@ final class Ledger {
         } else if (!wasAwaited && commit.minIsr <= commit.isr.size() && commit.isr.size() < Math.min(commit.missedMinIsr, candidacy.eligibleUnder)) {
             return "raised-min-isr";
         }
+        return commit.offset < broker.disk.start ? causeOfReuse(record) : UNKNOWN;
+    }
+
+    /** A broker that has deleted a record never fetches another that a leader without it wrote at the same offset. */
+    private String causeOfReuse(int record) {
+        for (int earlier = 0; earlier < record; earlier++) {
+            if ((deleted & 1L << earlier) != 0 && causes[earlier] != null && commits[earlier].offset == commits[record].offset) {
+                return causes[earlier];
+            }
+        }
         return UNKNOWN;
     }
 
