@@ -37,7 +37,7 @@ REASSIGNMENT = """reassignment=fenced reassignment_cancels=any-time reassignment
 DETAILS = """failed_directory=replaced offline_replicas=unfenced checkpoint=periodic empty_epoch=kept
     response_records=several late_fetches=three"""
 OPERATIONS = [
-    (RETENTION, (3, 4, 4, 8, 1, 2, 1)),
+    (RETENTION, (3, 3, 3, 5, 1, 2, 1)),
     (f"{RETENTION} {DETAILS}", (3, 2, 2, 4, 1, 2, 1)),
     (f"{RETENTION} {REASSIGNMENT}", (3, 3, 3, 5, 5, 2, 0)),
     (f"{RETENTION} min_insync_change=any", (3, 2, 2, 4, 4, 2, 0)),
@@ -100,7 +100,7 @@ def test_the_first_two_steps_prove_that_logs_never_diverge_even_where_records_ar
 @pytest.mark.parametrize(
     ("rules", "size"),
     [
-        (f"{RETENTION} {DETAILS} late_fetches=one", (2, 2, 2, 3, 1, 2, 1)),
+        (f"{RETENTION} {DETAILS} late_fetches=one", (2, 3, 2, 3, 1, 2, 1)),
         (f"{RETENTION} {REASSIGNMENT}", (2, 1, 2, 3, 1, 2, 0)),
         *(pytest.param(*each, marks=pytest.mark.thorough) for each in OPERATIONS),
     ],

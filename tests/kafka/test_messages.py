@@ -161,7 +161,23 @@ def test_nothing_is_lost_with_the_fix(bug):
 def test_the_fixes_are_proved_and_a_complete_search_agrees():
     spec = load_spec("losses/all-fixed-with-stops")
     assert tidegauge.certify("losses/all-fixed-with-stops").proved
-    small = spec.changed(bounds={"log_size": 1, "records": 1, "epochs": 2, "crashes": 0, "losses": 0})
-    searched = check(small, Options(method="search", memory_limit=8 << 30))
-    assert searched.explored.complete
-    assert [each.verdict for each in searched.invariants] == [Verdict.HOLDS] * 2
+    small = spec.changed(bounds={"log_size": 1, "records": 1, "epochs": 2})
+    prompt = {"fetch_requests": "arrive", "fetch_answers": "may-be-lost"}  # three replicas are too many otherwise
+    for each in (small.changed({"replicas": 2}), small.changed({"crashes": 0, "losses": 0}, prompt)):
+        searched = check(each, Options(method="search", memory_limit=8 << 30))
+        assert searched.explored.complete
+        assert [each.verdict for each in searched.invariants] == [Verdict.HOLDS] * 2
+
+
+@pytest.mark.slow
+def test_the_proved_rules_commit_and_delete_but_lose_a_record_after_a_second_unclean_stop():
+    features = {"retention": "delete", "fetch_at_log_start": "out-of-range"}
+    made = load_spec("losses/all-fixed-with-stops").changed({"crashes": 2, "losses": 2}, features).protocol()
+    steps = ["write(leader=A)", "fence(replica=C)", "leader_replays_partition(leader=A)"]
+    steps += ["send_fetch(follower=B, leader=A)", "receive_record(follower=B, leader=A)", "delay_fetch(follower=B)"]
+    steps += ["late_fetch_arrives(follower=B, leader=A)", "advance_high_watermark(leader=A)"]
+    assert run(made, [*steps, "delete_records(replica=A, offset=1)"]).deleted_records == ["m0"]
+    steps += ["lose_power(replica=B, kept=0)", "fence(replica=B)", "register_uncleanly(replica=B)"]
+    steps += ["lose_power(replica=A, kept=0)", "fence_leader(replica=A)", "register_uncleanly(replica=A)"]
+    lost = run(made, [*steps, "unfence_and_elect(replica=A)", "become_leader(leader=A, epoch=2)"])
+    assert (lost.acknowledged["m0"], lost.replicas["A"].log) == (0, [])

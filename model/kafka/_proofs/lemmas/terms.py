@@ -219,7 +219,8 @@ class Broker:
             return (fetch.offset == 0) | ends_alike
         visible = self._state.visible  # a follower without a last epoch has deleted its records, so they were committed
         has_commits = all_of((fetch.offset <= at) | entry.is_record(visible[at]) for at, entry in numbered(self.log))
-        return where(fetch.last_epoch.is_none, has_commits, ends_alike)
+        is_served: Truth = where(fetch.last_epoch.is_none, has_commits, ends_alike)
+        return is_served
 
     def may_arrive(self, fetch: LateFetch) -> Truth:
         """Only a leader with unread records accepts a fetch of an earlier broker epoch."""

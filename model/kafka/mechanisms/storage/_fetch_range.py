@@ -28,7 +28,8 @@ def is_unverifiable(state: State, follower: Replica, leader: Replica) -> Truth:
     """The fetch is below the leader's log start, or at it with a last fetched epoch."""
     own, start = state.replicas[follower], state.replicas[leader].log_start
     names_epoch = ~is_empty(own.epoch_cache) & ~own.idle if declares(own, "idle") else ~is_empty(own.epoch_cache)
-    return (own.log.length < start) | (own.log.length == start) & names_epoch
+    is_refused: Truth = (own.log.length < start) | (own.log.length == start) & names_epoch
+    return is_refused
 
 
 def is_verifiable(state: State, follower: Replica, leader: Replica) -> None:
