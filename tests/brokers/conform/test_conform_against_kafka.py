@@ -85,6 +85,13 @@ def test_the_model_with_every_operation_follows_each_stored_loss(kafka):
     assert len(runs) >= 8
 
 
+@pytest.mark.parametrize(("number", "key", "value"), [(11, "isr", [1]), (21, "isr", [0, 1, 2]), (35, "elr", [])])
+def test_the_model_with_every_operation_stops_at_a_corrupted_value(number, key, value):
+    run = json.loads((ROOT / "tests/data/kafka-states/truncation.json").read_text(encoding="utf-8"))
+    run["steps"][number - 1]["state"]["controller"][key] = value
+    assert model(RELEASED).compare(_runs.replay_of(run), 300).stuck.observation.length == number
+
+
 @pytest.mark.thorough
 @pytest.mark.parametrize("rules", ["released", "fixed"])
 def test_the_models_with_every_operation_follow_walks(rules, tmp_path):
