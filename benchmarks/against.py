@@ -47,6 +47,8 @@ def store(outcome: _against.Outcome, name: str) -> None:
 def follow(ask: Ask, rules: str, seed: int, wanted: int) -> bool:
     model = _against.Model(load_spec(ROOT / "benchmarks/specs" / SPECS[rules]))
     comparison = _against.Comparison(DEFAULT, seed, model, _fuzz.GROUPS)
+    if comparison.left_out:
+        sys.exit(f"The spec leaves out {', '.join(comparison.left_out)}.")
     endings, kinds, causes = Counter[str](), Counter[str](), Counter[str]()
     acknowledged = elections = 0
     warm = 0.0
@@ -66,14 +68,14 @@ def follow(ask: Ask, rules: str, seed: int, wanted: int) -> bool:
             break
     jvm = next(each for each in psutil.Process().children(recursive=True) if each.name() == "java")
     rarest = min(_runs.KINDS, key=kinds.__getitem__)
-    print(f"{rules}, seed {seed}: {endings.total():,} walks: {dict(endings)}; left out: {comparison.left_out}")
+    print(f"{rules}, seed {seed}: {endings.total():,} walks: {dict(endings)}")
     print(f"counted: {kinds.total():,} events, {acknowledged:,} acknowledgements, {elections:,} elections")
     print(f"rarest event: {rarest}, {kinds[rarest]:,} times; followed to a violation: {dict(causes)}")
     print(f"CPU: {time.process_time():.0f} s in Python, {sum(jvm.cpu_times()[:2]):.0f} s in the JVM")
     if endings.total() > WARM_UP:
         rate = (endings.total() - WARM_UP) / (time.process_time() - warm)
         print(f"after the first {WARM_UP} walks, Python followed {rate:.0f} a second")
-    return not (endings["gap"] or endings["search-limit"] or comparison.left_out) and kinds[rarest] > 0
+    return not (endings["gap"] or endings["search-limit"]) and kinds[rarest] > 0
 
 
 def main(rules: str, seed: int, wanted: int = WALKS) -> bool:
