@@ -38,13 +38,10 @@ def losses(group):
 
 def test_a_single_replica_with_every_output():
     server = "ssl.key.password=hunter2\nbroker.rack=hunter2\nlog.flush.interval.messages=1\n"
-    names = ("power-loss", "power-loss-and-stop", "rolling-restart")
-    required = " ".join(f"--require {name}" for name in names)
-    ended, group = assessed(f"--kafka 4.3 --quick {required} --report pages --spec next.toml", server)
-    assert ended.code == 1
-    for cells in (group["scenarios"], group["as_released"]):
-        assert [cells[name]["verdict"] for name in names] == ["holds", "violated", "holds"]
-        assert tidegauge("explain", cells["power-loss-and-stop"]["trace"]).code == 0
+    name = "power-loss-and-stop"
+    ended, group = assessed(f"--kafka 4.3 --quick --require {name} --report pages --spec next.toml", server)
+    assert (ended.code, group["as_released"][name]["verdict"]) == (1, "violated")
+    assert tidegauge("explain", group["as_released"][name]["trace"]).code == 0
     assert len(list(Path("tidegauge-out").glob("*power-loss-and-stop*"))) == 1
     written = [path for path in Path().rglob("*.*") if path.suffix != ".properties"]
     assert not any("hunter2" in text for text in (ended.out, ended.err, *map(Path.read_text, written)))

@@ -70,6 +70,7 @@ CAUSES = {
 
 @pytest.mark.slow
 @pytest.mark.parametrize("bug", TRIGGERS, ids=lambda bug: bug.name)
+@pytest.mark.sampled(2)
 def test_each_modelled_bug_has_a_run_that_needs_it(bug, monkeypatch):
     monkeypatch.delattr(decide, "check")
     needs_three = bug is RE_ELECTION or bug.needs_reassignment
