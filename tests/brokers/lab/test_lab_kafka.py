@@ -159,6 +159,14 @@ def test_a_known_loss_happens_and_the_report_says_what_it_needed(name, needed):
 
 
 @pytest.mark.thorough
+@pytest.mark.parametrize("version", ["4.0.2", "4.2.2"])
+def test_earlier_releases_empty_the_elr_when_a_replica_moves_to_another_directory(version):
+    result = run(DROPPED_DIRECTORY, version)
+    step = result.steps[result.first_difference - 1]
+    assert (step.step, step.observed.elr, result.observed.read_back) == ("register_cleanly(B)", (), ("m0",))
+
+
+@pytest.mark.thorough
 def test_late_fetches_and_a_controlled_shutdown():
     result = run(loss(STALE_OFFSETS, *RE_ELECTION_BY_MESSAGES, features=MESSAGES, epochs=4))
     assert (result.as_predicted, result.observed.lost) == (True, ("m0",))
@@ -348,6 +356,13 @@ def test_a_paused_broker_does_not_outlive_sigkill(tmp_path):
         ("kafka-3.9-NoAcknowledgedLoss", "3.9.2", 1),
         (REPLACED, "4.4.0", 1),
         (TRIMMED_LOSS, "4.4.0", 1),
+        (DROPPED_DIRECTORY, "4.4.0", 1),
+        *((name, "3.9.2", 1) for name in (FORGOTTEN, OVERTAKEN)),
+        *(
+            (name, version, 1)
+            for name in (FORGOTTEN, OVERTAKEN, CANCELLED, RAISED_MIN_ISR)
+            for version in ("4.0.2", "4.2.2", "4.4.0")
+        ),
         *((RE_ELECTION, version, 1) for version in ("3.9.2", "4.0.2", "4.1.2", "4.2.2", "4.4.0")),
         *((name, "4.3.1", 3) for name in (ACKS_1, UNCLEAN, LAST_STANDING, LAST_KNOWN, REPLACED, RE_ELECTION)),
     ],
