@@ -104,7 +104,7 @@ _FORGOTTEN_EXPANSION: Final = KnownBug(
     features={"known_metadata": "drops-request"},
     fix={"known_metadata": "keeps-request"},
     failures="delayed messages and one election, no crash",
-    evidence=Evidence("cluster", ("3.9.2", "4.3.1", "4.4.0")),
+    evidence=Evidence("cluster", ("3.9.2", "4.0.2", "4.2.2", "4.3.1", "4.4.0")),
 )
 _DROPPED_DIRECTORY: Final = KnownBug(
     "dropped-directory",
@@ -115,7 +115,7 @@ _DROPPED_DIRECTORY: Final = KnownBug(
     needs_elr=True,
     failures="one failed disk, removed from log.dirs, and clean shutdowns",
     mitigation="put a new, formatted disk in its place",
-    evidence=Evidence("cluster", ("4.3.1", "4.4.0")),
+    evidence=Evidence("cluster", ("4.2.2", "4.3.1", "4.4.0")),
 )
 _OVERTAKEN_REQUEST: Final = KnownBug(
     "overtaken-request",
@@ -125,7 +125,7 @@ _OVERTAKEN_REQUEST: Final = KnownBug(
     features={"isr_refusal": "same-partition-epoch"},
     fix={"isr_refusal": "new-partition-epoch"},
     failures="a request that arrives after its retry, a fenced follower and one election",
-    evidence=Evidence("classes", ("4.3.1", "4.4.0")),
+    evidence=Evidence("cluster", ("3.9.2", "4.0.2", "4.2.2", "4.3.1", "4.4.0")),
 )
 _CANCELLED_REASSIGNMENT: Final = KnownBug(
     "cancelled-reassignment",
@@ -136,7 +136,7 @@ _CANCELLED_REASSIGNMENT: Final = KnownBug(
     needs_elr=True,
     needs_reassignment=True,
     failures="a reassignment is cancelled and repeated, then the leader fails",
-    evidence=Evidence("classes", ("4.2.2", "4.3.1", "4.4.0")),
+    evidence=Evidence("cluster", ("4.0.2", "4.2.2", "4.3.1", "4.4.0")),
 )
 _UNFLUSHED_RESTART: Final = KnownBug(
     "unflushed-restart",
@@ -155,7 +155,7 @@ _RAISED_MIN_ISR: Final = KnownBug(
     fix={"min_insync_fencing": "partition-epoch"},
     needs_elr=True,
     failures="min.insync.replicas is raised from 1 to 2, one election, no crash",
-    evidence=Evidence("classes", ("4.3.1", "4.4.0")),
+    evidence=Evidence("cluster", ("4.0.2", "4.2.2", "4.3.1", "4.4.0")),
 )
 _LATE_OFFSET: Final = KnownBug(
     "late-offset",

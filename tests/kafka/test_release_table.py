@@ -14,19 +14,17 @@ def unmodelled(version):
 
 def test_evidence_distinguishes_what_was_run_from_what_was_read_or_inferred():
     assert unmodelled("4.3") == {
-        "forgotten-expansion": ("cluster", "run"),
         "dropped-directory": ("cluster", "run"),
-        "overtaken-request": ("classes", "run"),
-        "cancelled-reassignment": ("classes", "run"),
+        "cancelled-reassignment": ("cluster", "run"),
         "unflushed-restart": ("model", "read"),
         "late-offset": ("model", "read"),
-        "raised-min-isr": ("classes", "run"),
+        "raised-min-isr": ("cluster", "run"),
     }
     assert {name for name, (_, how) in unmodelled("4.4").items() if how != "run"} == {
         "unflushed-restart",
         "late-offset",
     }
-    assert unmodelled("4.2")["cancelled-reassignment"] == ("classes", "run")
+    assert unmodelled("4.2")["cancelled-reassignment"] == ("cluster", "run")
     assert {how for _, how in unmodelled("4.1").values()} == {"inferred"}
 
 

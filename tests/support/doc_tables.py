@@ -282,6 +282,10 @@ def loss(bug):
     rows.append(("Model", f"`tidegauge check {spec}`; without the loss, add `{fix}`"))
     if (ROOT / (run := f"tests/data/kafka-runs/{bug.name}.json")).exists():
         rows.append(("Kafka's classes", f"`tidegauge conform replay {run}`"))
+    if bug.evidence.level == "cluster":
+        forced = RELEASES["4.3"].preset if bug is RE_ELECTION else spec
+        command = f"tidegauge lab run {forced.rpartition('/')[2]}-NoAcknowledgedLoss"
+        rows.append(("Real brokers", f"`{command}` ([results and control run](lab.md#results))"))
     trace = ROOT / f"counterexamples/{spec.replace('/', '-')}-NoAcknowledgedLoss.json"
     diagram = printed("export", str(trace), "--format", "mermaid", "-o", "-")
     diagram = re.sub(r"(?m)^ *rect .*\n.*Cause: .*\n *end\n|^ *Note over .* is violated in .*\n", "", diagram)
