@@ -70,7 +70,7 @@ def install(model: Model) -> None:
             steps.append(known_commits)
     for step in steps:
         model.add(*(each for each in vars(step).values() if isinstance(each, PredicateFunction)))
-    if late_fetches in steps:  # which does without it: only possible successors need to keep records
+    if late_fetches in steps and features.isr_messages == "merged":  # else it speaks of possible successors only
         model.replace(commits.counted_followers_keep_records)
     if features.reassignment != "none" and features.fetch_requests == "may-be-late":
         model.add(removals.removed_replicas_fetch_no_more)
