@@ -166,8 +166,17 @@ _LATE_OFFSET: Final = KnownBug(
     failures="a thread stalls across two elections, and a third follows",
     evidence=Evidence("model", read=("4.3.1",)),
 )
+_TRIMMED_EPOCH: Final = KnownBug(
+    "trimmed-epoch",
+    "A leader that has deleted up to a follower's log end cannot tell that the follower has diverged",
+    "Partition.readRecords, LeaderEpochFileCache.endOffsetFor",
+    "lifecycle/trimmed-epoch-loss",
+    fix={"fetch_at_log_start": "out-of-range"},
+    failures="deletion up to a diverged follower's log end, lost fetch responses and three elections, no crash",
+    evidence=Evidence("cluster", ("4.3.1", "4.4.0")),
+)
 
-_ALWAYS: Final = (_FORGOTTEN_EXPANSION, _OVERTAKEN_REQUEST, _UNFLUSHED_RESTART, _LATE_OFFSET)
+_ALWAYS: Final = (_FORGOTTEN_EXPANSION, _OVERTAKEN_REQUEST, _UNFLUSHED_RESTART, _LATE_OFFSET, _TRIMMED_EPOCH)
 _SINCE_ELR: Final = (*_ALWAYS, _DROPPED_DIRECTORY, _CANCELLED_REASSIGNMENT, _RAISED_MIN_ISR)
 
 

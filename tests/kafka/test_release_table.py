@@ -19,6 +19,7 @@ def test_evidence_distinguishes_what_was_run_from_what_was_read_or_inferred():
         "unflushed-restart": ("model", "read"),
         "late-offset": ("model", "read"),
         "raised-min-isr": ("cluster", "run"),
+        "trimmed-epoch": ("cluster", "run"),
     }
     assert {name for name, (_, how) in unmodelled("4.4").items() if how != "run"} == {
         "unflushed-restart",
