@@ -102,7 +102,7 @@ def test_a_command_is_given_where_no_file_can_make_the_change(texts, changes, wa
         ("Dynamic", "", {}, True),
         ("All", "DYNAMIC_BROKER_CONFIG", {}, True),
         ("All", "DYNAMIC_DEFAULT_BROKER_CONFIG", {}, False),
-        ("Dynamic", "", {ELR: "1"}, False),  # enabling ELR deletes it
+        ("Dynamic", "", {ELR: "1"}, True),  # or enabling ELR would raise min ISR
     ],
 )
 def test_a_brokers_own_value_must_go_for_the_default_to_apply(heading, source, changes, deleted):
@@ -110,7 +110,14 @@ def test_a_brokers_own_value_must_go_for_the_default_to_apply(heading, source, c
     (group,) = groups("".join(f"{heading} configs for broker {each} are:\n  {entry}\n" for each in (1, 2)))
     found = calls(instructions(group, {"min.insync.replicas": "2", **changes}))
     delete = "configs --alter --entity-type brokers --entity-name {} --delete-config min.insync.replicas"
-    assert found[len(changes) :] == [f"{DEFAULT}min.insync.replicas=2", *map(delete.format, "12" * deleted)]
+    wanted = [f"{DEFAULT}min.insync.replicas=2", *map(delete.format, "12" * deleted)]
+    assert found == wanted + [f"features upgrade --feature {ELR}=1"] * len(changes)
+
+
+def test_elr_is_enabled_after_the_changes_that_trigger_its_bugs():
+    (group,) = groups(topic("t", "1"))
+    found = calls(instructions(group, {ELR: "1", "replication.factor": "3", "min.insync.replicas": "2"}))
+    assert [each.split()[0] for each in found] == ["reassign-partitions", "configs", "features"]
 
 
 @pytest.mark.parametrize(("factor", "is_short"), [("2", False), ("3", True)])

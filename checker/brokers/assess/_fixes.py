@@ -76,9 +76,6 @@ def instructions(group: Group, changes: Mapping[str, str], most_topics: int | No
     if _STORAGE in changes:
         is_strimzi = not any(each.syntax in (Syntax.COMPOSE_MAPPING, Syntax.COMPOSE_LIST) for each in scope.nodes)
         yield Instruction(*_PERSISTENT[Syntax.STRIMZI if is_strimzi else Syntax.COMPOSE_MAPPING])
-    if ELR in changes:
-        lines = (f"kafka-features.sh {_SERVER} upgrade \\", f"  --feature {ELR}=1")
-        yield Instruction("For the whole cluster, with metadata version 4.0 or later:", lines)
     if factor and scope.running:
         yield from _reassignment(f"each partition of {_some(scope.running)}", scope.running[0], int(factor))
     elif MIN_ISR in changes and scope.capped:
@@ -88,9 +85,12 @@ def instructions(group: Group, changes: Mapping[str, str], most_topics: int | No
     if configs or factor:
         yield from _declarations(scope, configs, factor)
     if scope.defaults:
-        yield from _defaults(scope, configs, factor, group.settings.elr or ELR in changes)
-        # Enabling ELR deletes the brokers' own min ISR.
-        yield from _deletions(scope, [name for name in configs if name != MIN_ISR or ELR not in changes])
+        yield from _defaults(scope, configs, factor, group.settings.elr)
+        yield from _deletions(scope, list(configs))
+    if ELR in changes:  # last: under ELR, raising min ISR and reassigning can themselves lose records
+        lines = (f"kafka-features.sh {_SERVER} upgrade \\", f"  --feature {ELR}=1")
+        start = "Once those changes are complete, for" if configs or factor else "For"
+        yield Instruction(f"{start} the whole cluster, with metadata version 4.0 or later:", lines)
     if ACKS in changes:
         files = f"In {_some(scope.producers)} and every other" if scope.producers else "In every"
         yield Instruction(f"{files} producer's configuration:", (f"{ACKS}={changes[ACKS]}",))
