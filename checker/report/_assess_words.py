@@ -14,7 +14,7 @@ from tidegauge.checker.text import listed, steps_text
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka.releases import _DROPPED_DIRECTORY, Release
 
-_WITHOUT_ELR: Final = f"a setting protects: {ELR}=0, but then one failed disk can lose data"
+_WITHOUT_ELR: Final = f"a setting protects against this bug: {ELR}=0, but then one failed disk can lose data"
 
 
 class Row(NamedTuple):
@@ -81,6 +81,11 @@ def _extent(scenario: str, answer: Answer) -> str:
     return extents.get(scenario, "")
 
 
+def _extended(text: str, cell: Cell) -> str:
+    """A loss may need the further broker or the other min ISR, and not the operation itself."""
+    return text + _extent(cell.scenario.name, cell.answer)
+
+
 def sections(release: Release, result: GroupResult) -> list[Section]:
     """The release as it is comes first."""
     checked = {cell.scenario for cell in result._released}
@@ -100,7 +105,7 @@ def _safe_rows(cells: tuple[Cell, ...], prefix: str = "", advice: str = "") -> I
         if cell.answer.verdict is Verdict.HOLDS:
             alike.setdefault(cell.answer.method, []).append(cell)
     for each in alike.values():
-        names = (cell.scenario.name + _extent(cell.scenario.name, cell.answer) for cell in each)
+        names = (_extended(cell.scenario.name, cell) for cell in each)
         yield Row(prefix + ", ".join(names), each[0], advice)
 
 
@@ -110,7 +115,7 @@ def _released_rows(result: GroupResult) -> Iterator[Row]:
         yield Row("every scenario, by elections alone", inherited)
         return
     unsafe = (cell for cell in cells if cell.answer.verdict is not Verdict.HOLDS)
-    yield from (Row(cell.scenario.title, cell, cell.answer.reason) for cell in unsafe)
+    yield from (Row(_extended(cell.scenario.title, cell), cell, cell.answer.reason) for cell in unsafe)
     yield from _safe_rows(cells, advice='assumes that nothing under "Not assessed" happens')
 
 
@@ -118,14 +123,14 @@ def _bug_rows(result: GroupResult) -> Iterator[Row]:
     for each in result.bugs:
         yield from _safe_rows(each.cells, f"{each.bug.name}, in ", "the present settings protect there")
         for cell in (cell for cell in each.cells if cell.answer.verdict is not Verdict.HOLDS):
-            yield Row(f"{each.bug.name}, in {cell.scenario.name}", cell, _protection_text(each, cell))
+            yield Row(_extended(f"{each.bug.name}, in {cell.scenario.name}", cell), cell, _protection_text(each, cell))
 
 
 def _protection_text(result: BugResult, cell: Cell) -> str:
     if result.bug.needs_elr:
         return "; ".join(filter(None, (cell.answer.reason, _WITHOUT_ELR)))
     if cell.fix and cell.fix.answer:
-        return _fix_text(cell.fix, "a setting protects against this bug")
+        return _fix_text(cell.fix, "a setting protects against this bug in that scenario")
     if cell.fix:
         return "no stricter setting protects" if cell.fix.is_conclusive else "it is unknown whether a setting protects"
     return cell.answer.reason or "no other settings were tried"
@@ -145,9 +150,9 @@ def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
     unsafe: dict[str, list[Row]] = {}
     for cell in (cell for cell in result.cells if cell.answer.verdict is not Verdict.HOLDS):
         advice = _fix_text(cell.fix) if cell.fix else cell.answer.reason
-        if cell.scenario.name == _DROPPED_DIRECTORY.name and cell.answer.trace and _survives_replacement(result):
-            advice = "; ".join(filter(None, (advice, f"instead of dropping it, {_DROPPED_DIRECTORY.mitigation}")))
-        unsafe.setdefault(advice, []).append(Row(cell.scenario.title, cell, advice))
+        if cell.scenario.name == _DROPPED_DIRECTORY.name and cell.answer.trace:
+            advice = "; ".join(filter(None, (advice, _replacement_text(result))))
+        unsafe.setdefault(advice, []).append(Row(_extended(cell.scenario.title, cell), cell, advice))
     yield from (row for rows in unsafe.values() for row in rows)
     found = filter(None, (assumptions(release, cell) for cell in result.cells))
     fixed = ", ".join(dict.fromkeys(name for each in found for name in each["fixed"]))
@@ -155,8 +160,13 @@ def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
     yield from _safe_rows(result.cells, advice=advice)
 
 
-def _survives_replacement(result: GroupResult) -> bool:
-    return any(cell.scenario.name == "replaced-disk" and cell.answer.verdict is Verdict.HOLDS for cell in result.cells)
+def _replacement_text(result: GroupResult) -> str:
+    """Only where a replaced disk is safe, or has a fix."""
+    text = f"instead of dropping it, {_DROPPED_DIRECTORY.mitigation}"
+    cell = next((each for each in result.cells if each.scenario.name == "replaced-disk"), None)
+    if cell and cell.fix and cell.fix.answer:
+        return f"apply the fix for a replaced disk and, {text}"
+    return text if cell and cell.answer.verdict is Verdict.HOLDS else ""
 
 
 def _fix_text(fix: Fix, label: str = "fix in the model") -> str:

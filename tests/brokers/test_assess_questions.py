@@ -13,9 +13,10 @@ from tidegauge.checker.brokers.assess.assessment import assess
 from tidegauge.checker.brokers.assess.decide import Answer, Decider, _includes
 from tidegauge.checker.brokers.assess.groups import Group
 from tidegauge.checker.brokers.assess.settings import SCENARIOS, _combined, _released_spec, spec_for
+from tidegauge.checker.report._assess_words import sections
 from tidegauge.checker.report.assess import assess_document, assess_report
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.kafka.releases import RE_ELECTION, release
+from tidegauge.model.kafka.releases import _DROPPED_DIRECTORY, RE_ELECTION, release
 from tidegauge.model.language.evaluate import apply, enabled, step_text
 
 KAFKA = release("4.3")
@@ -52,17 +53,20 @@ def test_a_proof_covers_no_other_settings_and_no_bug():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("wide", "narrow", "replicas"),
+    ("wide", "narrow", "replicas", "elr"),
     [
-        ("combined", "process-crash", 2),
-        ("power-loss-and-stop", "power-loss", 2),
-        ("replaced-disk", "elections", 2),
-        *(("combined", each, 3) for each in ("process-crash", "rolling-restart", "reassignment", "min-isr-change")),
+        ("combined", "process-crash", 2, True),
+        ("combined", "process-crash", 2, False),
+        ("combined", "min-isr-change", 2, False),
+        ("power-loss-and-stop", "power-loss", 2, True),
+        ("replaced-disk", "elections", 2, True),
+        *(("combined", each, 3, True) for each in ("process-crash", "rolling-restart", "reassignment")),
+        ("combined", "min-isr-change", 3, True),
     ],
 )
 @pytest.mark.sampled(1)
-def test_the_covering_model_follows_random_walks_of_the_covered_one(wide, narrow, replicas):
-    settings = replace(USUAL, replicas=replicas, flushes=True)
+def test_the_covering_model_follows_random_walks_of_the_covered_one(wide, narrow, replicas, elr):
+    settings = replace(USUAL, replicas=replicas, flushes=True, elr=elr)
     assert _includes(spec(wide, settings), spec(narrow, settings))
     large, small = (spec(name, settings).full_protocol() for name in (wide, narrow))
     twins = {step_text(large, step): step for step in large.steps}
@@ -139,3 +143,20 @@ def test_known_bugs_count_only_as_released_but_are_always_shown(quick):
 
     assert outcome("power-loss", False) == (0, "violated")
     assert outcome("power-loss", True) == outcome("dropped-directory", False) == (1, "violated")
+
+
+@pytest.mark.usefixtures("proofs")
+def test_a_loss_says_when_its_model_has_more_replicas_than_the_group():
+    (result,) = assess([Group(replace(USUAL, replicas=2))], KAFKA).groups
+    rows = [row for each in sections(KAFKA, result) for row in each.rows if row.cell.answer.trace]
+    larger = [row for row in rows if row.cell.answer.spec.bounds.replicas == 3]
+    assert larger
+    assert larger == [row for row in rows if "3 brokers" in row.title]
+
+
+@pytest.mark.usefixtures("proofs")
+@pytest.mark.parametrize(("min_isr", "quick", "is_advised"), [(2, True, True), (1, False, True), (1, True, False)])
+def test_a_new_disk_is_advised_where_that_is_safe_or_has_a_fix(min_isr, quick, is_advised):
+    (result,) = assess([Group(replace(USUAL, min_isr=min_isr))], KAFKA, quick=quick).groups
+    (row,) = (row for row in sections(KAFKA, result)[-1].rows if row.cell.scenario.name == "dropped-directory")
+    assert (_DROPPED_DIRECTORY.mitigation in row.advice) == is_advised
