@@ -1,5 +1,6 @@
 """Proofs for all sizes of the Kafka model: what is proved, and above all what is not."""
 
+import inspect
 import json
 import random
 import re
@@ -24,7 +25,6 @@ from tidegauge.model.kafka.core import leader
 from tidegauge.model.language import draft
 from tidegauge.model.language._symbolic import Refused
 from tidegauge.model.language._symbolic import draft as symbolic_draft
-from tidegauge.model.language.source_location import here
 
 LOSS, DIVERGENCE = BOTH = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
 ONE = Options(workers=1)
@@ -163,39 +163,46 @@ def test_no_expected_violation_is_proved(name):
 
 def without(monkeypatch, place):
     """The shipped model without the `require` or the assignment on one line, in both stagings."""
-    for kind, name in (
-        (draft.Draft, "require"),
-        (draft.Draft, "store"),
-        (symbolic_draft.Draft, "require"),
-        (symbolic_draft.Draft, "write"),
-    ):
-        usual = getattr(kind, name)
-        monkeypatch.setattr(
-            kind, name, lambda *given, usual=usual, **more: None if place(here()) else usual(*given, **more)
-        )
+
+    def unless_there(usual):
+        def call(*given, **more):
+            frame = inspect.currentframe().f_back
+            while "/model/language/" in frame.f_code.co_filename:
+                frame = frame.f_back
+            if (frame.f_code.co_filename, frame.f_lineno) != (place.file, place.line):
+                usual(*given, **more)
+
+        return call
+
+    for kind, names in ((draft.Draft, ("require", "store")), (symbolic_draft.Draft, ("require", "write"))):
+        for name in names:
+            monkeypatch.setattr(kind, name, unless_there(getattr(kind, name)))
 
 
 @pytest.mark.parametrize("seed", [pytest.param(each, marks=THOROUGH) for each in range(50)])
 def test_nothing_that_a_mutant_violates_is_proved(seed, monkeypatch, restaged):
     spec = load_spec("kraft/kip-966").changed({"records": 2, "epochs": 3, "crashes": 1})
-    parts = (part for step in spec.protocol().steps for part in (*step.guard, *step.updates))
-    places = sorted({part.place for part in parts if part.place.is_ours}, key=str)
+    original = spec.protocol()
+    places = sorted({part.place for step in original.steps for part in (*step.guard, *step.updates)}, key=str)
     random.Random(1).shuffle(places)
-    without(monkeypatch, places[seed].__eq__)
-    restaged()
     try:
-        outcome = check(spec.changed(), Options(max_states=100_000, symmetry="off", workers=1))
+        for place in (places[seed], places[-1]):  # a line may have no effect
+            monkeypatch.undo()
+            without(monkeypatch, place)
+            restaged()
+            if spec.protocol().content_hash != original.content_hash:
+                break
+        assert spec.protocol().content_hash != original.content_hash
+        outcome = check(spec, Options(max_states=100_000, symmetry="off", workers=1))
     except ModelFault:
         assert not certify_all_sizes(spec, ONE, diagnose=False).in_domains
-        return
     except ModelError:
         with pytest.raises(ModelError):
             certify_all_sizes(spec, ONE, diagnose=False)
-        return
-    if false := [each.name for each in outcome.invariants if each.trace]:
-        found = certify_all_sizes(spec.changed(invariants=false), ONE, diagnose=False)
-        assert not any(each.is_proved for each in found.invariants)
-    print("violated" if false else "survived")  # noqa: T201  # for whoever runs it with -s
+    else:
+        if false := [each.name for each in outcome.invariants if each.trace]:
+            found = certify_all_sizes(spec.changed(invariants=false), ONE, diagnose=False)
+            assert not any(each.is_proved for each in found.invariants)
 
 
 def test_code_that_needs_a_bound_is_refused_with_its_line_and_works_elsewhere(tmp_path):
