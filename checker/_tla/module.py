@@ -72,6 +72,13 @@ class Module:
         self.scope = Scope(self.globals, self.globals.taken)
         self.sorts = self._sorts()
         self._name_globals()
+        start, actions, terms, helpers = self.rewritten = self._rewrite()
+        self.sections = {
+            "Types": [self._type_ok()],
+            "Helpers": [self._helper(*each) for each in helpers.items()],
+            "Actions": [self._init(start), *map(self._action, self.actions, actions), *self._next()],
+            "Invariants": list(map(self._invariant, self.invariants, terms)),
+        }
 
     def _sorts(self) -> dict[str, d.Scalar]:
         """The enumerations and scalarsets."""
@@ -100,7 +107,7 @@ class Module:
         for action in self.actions:
             name(("action", action.name), camel(action.name))
 
-    def rewritten(self) -> tuple[list[_Step], list[list[_Step]], list[Term], dict[Helper, Term]]:
+    def _rewrite(self) -> tuple[list[_Step], list[list[_Step]], list[Term], dict[Helper, Term]]:
         """The cases of Init and of each action, the invariants, and the bodies of the helpers that these call."""
         start, *actions = ([self._case(each, case) for case in each.cases] for each in (self.start, *self.actions))
         invariants = [self._rewritten(each.term, self.facts) for each in self.invariants]
@@ -110,14 +117,8 @@ class Module:
 
     def files(self, name: str, introduction: Sequence[str], bounds: Mapping[str, int], lists_replicas: bool) -> Files:
         self.globals.used |= {self._members("Replica")[0]} if lists_replicas else set()
-        start, actions, invariants, helpers = self.rewritten()
-        sections = {
-            "Types": [self._type_ok()],
-            "Helpers": [self._helper(*each) for each in helpers.items()],
-            "Actions": [self._init(start), *map(self._action, self.actions, actions), *self._next()],
-            "Invariants": list(map(self._invariant, self.invariants, invariants)),
-        }
-        sets, constants = self._sets(), self._constants(bounds)
+        sets, constants = self.sets(), self._constants(bounds)
+        sections = ([f"{'-' * s.WIDTH}\n\\* {title}", *parts] for title, parts in self.sections.items() if parts)
         name = s.claim(f"{camel(name)[:60]}Spec", set(self.globals.taken))
         blocks = [
             "\n".join([f" MODULE {name} ".center(s.WIDTH, "-"), *comment("\n\n".join(introduction))]),
@@ -126,7 +127,7 @@ class Module:
             *self._declarations(constants),
             *sets,
             *self._variables(),
-            *(each for title, parts in sections.items() if parts for each in (f"{'-' * s.WIDTH}\n\\* {title}", *parts)),
+            *(each for section in sections for each in section),
             "=" * s.WIDTH,
         ]
         properties = {each.name: self.globals.names["invariant", each.name] for each in self.invariants}
@@ -258,14 +259,14 @@ class Module:
     def _members(self, sort: str) -> list[str]:
         return [self.globals.names["member", sort, code] for code in self.sorts[sort].codes()]
 
-    def _is_listed(self, sort: str) -> bool:
+    def is_listed(self, sort: str) -> bool:
         """Whether the module, and not the configuration, lists the members."""
         return isinstance(self.sorts[sort], d.Enum) or not self.globals.used.isdisjoint(self._members(sort))
 
-    def _sets(self) -> list[str]:
+    def sets(self) -> list[str]:
         names, lines = self.globals.names, []
         for sort, domain in self.sorts.items():
-            if self._is_listed(sort):
+            if self.is_listed(sort):
                 members = [self.scope.box(t.constant(code, domain)) for code in domain.codes()]
                 lines.append(_defined(Box(names["domain", sort]), enclosed("{", members, "}")))
         for limits, name in self.globals.ranges.items():
@@ -279,7 +280,7 @@ class Module:
         for sort in (sort for sort, domain in self.sorts.items() if isinstance(domain, d.Scalarset)):
             members = self._members(sort)
             whole = {names["domain", sort]: "{" + ", ".join(members) + "}"}
-            constants |= {each: each for each in members} if self._is_listed(sort) else whole
+            constants |= {each: each for each in members} if self.is_listed(sort) else whole
         numbers = {"None": "None"} | {names["bound", each]: str(bounds[each]) for each in self.least}
         return constants | {name: value for name, value in numbers.items() if name in self.globals.used}
 

@@ -114,8 +114,9 @@ def test_identifiers_and_strings_are_valid_and_stay_distinct():
     assert len(set(names)) == len(set(strings)) == len(texts)
 
 
-def test_a_module_that_depends_on_the_number_of_replicas_lists_them():
-    Path("own.py").write_text(OWN + "    return state.quorum.isr.size <= len(list(state.replicas))\n")
+def test_custom_code_fixes_the_number_of_replicas():
+    """A majority is 2 of both two and three replicas, so comparing those would not show the dependence."""
+    Path("own.py").write_text(OWN + "    return state.quorum.isr.size >= len(list(state.replicas)) // 2 + 1\n")
     Path("s.toml").write_text(SPEC)
     files, _ = exported(load_spec("s.toml"))
     assert ("Replica == {A, B, C}" in files.module, "Replica" in files.configuration) == (True, False)

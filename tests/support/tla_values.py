@@ -56,7 +56,7 @@ def walk_together(spec, steps):
     (form, least), bounds, rng = symbolic_form(spec), spec.all_bounds(), random.Random(1)
     chosen = [each for each in form.functions if each.role is Role.INVARIANT and each.name in spec.invariants]
     module = Module(form, least, [each for each in chosen if not each.name.startswith("Quiet")])
-    start, actions, invariants, bodies = module.rewritten()
+    start, actions, invariants, bodies = module.rewritten
 
     def lowered(action, cases):
         variables = tuple(remade(_variable(each)) for each in action.parameters)
