@@ -135,6 +135,8 @@ class Helpers:
         code = frame.f_code
         if event not in ("call", "return") or code.co_filename.startswith(_LANGUAGE) or code.co_name[0] == "<":
             return
+        if frame.f_globals.get("__name__") in sys.stdlib_module_names:  # their names would vary with Python's version
+            return
         named = [each for name, value in frame.f_locals.items() for each in _terms(name.strip("_"), value)]
         if event == "call":
             self._arguments[frame] = named

@@ -122,6 +122,14 @@ def test_custom_code_fixes_the_number_of_replicas():
     assert ("Replica == {A, B, C}" in files.module, "Replica" in files.configuration) == (True, False)
 
 
+def test_definitions_are_not_named_after_variables_of_the_standard_library():
+    product = "(state.next_epoch * state.next_record + 1)"
+    Path("own.py").write_text(OWN.replace("all_of", "maximum") + f"    return maximum({product}, 2) > {product}\n")
+    Path("s.toml").write_text(SPEC)
+    files, _ = exported(load_spec("s.toml"))
+    assert re.search(r"Short ==\s+LET (\w+)", files.module)[1] != "instance"  # as `isinstance` calls its argument
+
+
 @pytest.mark.slow
 def test_liveness_is_named_as_left_out():
     spec = load_spec("lifecycle/kafka-9212-broken")
