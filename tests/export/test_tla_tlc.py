@@ -37,7 +37,7 @@ CASES = [
     ("kraft/late-answers", TWO_EPOCHS | {"crashes": 0}, None),
     ("kraft/reassigned", TWO_EPOCHS, None),
     # isr_messages=separate
-    ("releases/kafka-4.3", ONE_EPOCH | NO_CRASH, None),
+    (ROOT / "tests/data/tla/violated.toml", ONE_EPOCH | NO_CRASH, None),
     ("losses/all-fixed", ONE_EPOCH, None),
     ("losses/forgotten-expansion", ONE_EPOCH, None),
     ("losses/raised-min-isr", ONE_EPOCH, None),
