@@ -21,16 +21,14 @@ def exported(spec: Spec) -> tuple[Files, list[str]]:
     if not isinstance(spec.protocol_source, KafkaSource):
         what = "a custom protocol cannot be exported to TLA+, because its bounds are plain numbers"
         raise UsageError(what, where=spec.place("protocol"), instead="Use the Kafka model with custom mechanisms")
-    window = spec.window()
-    protocol, bounds = window.protocol(), window.all_bounds()
+    protocol, bounds = spec.protocol(), spec.all_bounds()
     module = _module(spec)
-    is_fixed, included = _depends_on_replicas(window, module), {each.name for each in module.invariants}
+    is_fixed, included = _depends_on_replicas(spec, module), {each.name for each in module.invariants}
     omitted = {
         "fairness and liveness": [each.name for each in protocol.progress],
         "other properties": [each.name for each in protocol.invariants if each.name not in included],
         "witnesses": [each.name for each in protocol.witnesses],
         "steps that change nothing, in step invariants": module.of_steps,
-        "values beyond the configuration's, of unbounded bounds": list(spec.unbounded),
     }
     left_out = [f"{what} ({', '.join(names)})" for what, names in omitted.items() if names]
     left_out = [*["fairness and liveness"] * (not protocol.progress), *left_out]

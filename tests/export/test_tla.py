@@ -122,6 +122,12 @@ def test_custom_code_fixes_the_number_of_replicas():
     assert ("Replica == {A, B, C}" in files.module, "Replica" in files.configuration) == (True, False)
 
 
+@pytest.mark.slow
+def test_separate_messages_fix_the_number_of_replicas():
+    files, _ = exported(load_spec("losses/raised-min-isr"))
+    assert ("Replica" in definitions(files.module), "Replica =" in files.configuration) == (True, False)
+
+
 def test_definitions_are_not_named_after_variables_of_the_standard_library():
     product = "(state.next_epoch * state.next_record + 1)"
     Path("own.py").write_text(OWN.replace("all_of", "maximum") + f"    return maximum({product}, 2) > {product}\n")
