@@ -13,6 +13,8 @@ from tidegauge.checker.brokers.assess.assessment import assess
 from tidegauge.checker.brokers.assess.decide import Answer, Decider, _includes
 from tidegauge.checker.brokers.assess.groups import Group
 from tidegauge.checker.brokers.assess.settings import SCENARIOS, _combined, _released_spec, spec_for
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.report._assess_words import sections
 from tidegauge.checker.report.assess import assess_document, assess_report
 from tidegauge.checker.verdict import Verdict
@@ -83,6 +85,14 @@ def test_the_covering_model_follows_random_walks_of_the_covered_one(wide, narrow
             assert enabled(twin, twin_state)
             state, twin_state = apply(small, step, state), apply(large, twin, twin_state)
             assert [state[at] for at in shared] == [twin_state[at] for at in shared.values()]
+
+
+def test_a_search_that_reached_its_limit_is_not_repeated(monkeypatch):
+    searched = []
+    monkeypatch.setattr(Decider, "_replayed", lambda *_: None)
+    monkeypatch.setattr(Decider, "_checked", lambda _decider, spec, *_: searched.append(spec.bounds.records))
+    answer = Decider(DEFAULTS, SILENT).decide(_released_spec(KAFKA, replace(USUAL, replicas=2), SCENARIOS["elections"]))
+    assert (answer.verdict, searched) == (Verdict.INCONCLUSIVE, [2, 1])
 
 
 @pytest.fixture

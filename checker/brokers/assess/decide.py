@@ -113,8 +113,7 @@ class Decider:
         """By the lemmas alone. A second round is slow where it fails, and `check` has it."""
         from tidegauge.checker._auto.induction import proved_names
 
-        is_unprovable = spec.all_features()["positions"] == "kept" and spec.bounds.replicas > 1  # stale offsets
-        if (answer := self._replayed(spec)) or is_unprovable:
+        if (answer := self._replayed(spec)) or _is_unprovable(spec):
             return answer
         whole = spec.full_protocol()
         goals = whole.selecting(spec.invariants, spec.reachable).invariants
@@ -126,13 +125,15 @@ class Decider:
         """The cheapest method first. One record is enough for most losses, but says nothing about safety."""
         if answer := self._replayed_or_proved(spec):
             return answer
-        if spec.bounds.replicas < USUAL_REPLICATION and (answer := self._checked(spec, SEARCH)):  # few states
+        is_small = spec.bounds.replicas < USUAL_REPLICATION
+        if is_small and (answer := self._checked(spec, SEARCH)):
             return answer
         answer = None if self.stopped else self._checked(spec.changed(_ONE_RECORD))
         if answer and answer.trace:
             return answer
         is_hopeless = not answer and spec.bounds.replicas > USUAL_REPLICATION
-        return None if self.stopped or is_hopeless else self._checked(spec)
+        would_repeat = is_small and _is_unprovable(spec)
+        return None if self.stopped or is_hopeless or would_repeat else self._checked(spec)
 
     def _runs(self) -> list[Run]:
         found = (each.trace for each in self._answers.values() if each.trace and each.method == SEARCH)
@@ -146,6 +147,11 @@ class Decider:
         if outcome.verdict is Verdict.INCONCLUSIVE or (found.unexercised and found.method != PROOF):
             return None
         return Answer(found.verdict, spec, found.method, found.trace)
+
+
+def _is_unprovable(spec: Spec) -> bool:
+    """The lemmas do not hold with stale follower offsets."""
+    return spec.all_features()["positions"] == "kept" and spec.bounds.replicas > 1
 
 
 def _includes(wide: Spec, narrow: Spec) -> bool:
