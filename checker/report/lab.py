@@ -158,6 +158,8 @@ def _verdict(result: LabResult) -> str:
     sentences = [_finding(result, loss)]
     if violation and violation.property != "NoAcknowledgedLoss" and (lost or result.settings.controls):
         sentences.append(loss[0].upper() + loss[1:])
+    if result.settings.controls and not result.observed.acknowledged:
+        sentences.append("This run acknowledged no record at all")
     if (consumer := result._history.consumer) and consumer.error:
         sentences.append(f"The Java consumer threw {consumer.error}")
     if not result._follows_trace:

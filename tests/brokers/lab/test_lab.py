@@ -302,6 +302,13 @@ def test_the_document_matches_the_schema():
         schema("result").validate(json.loads(json.dumps(lab_document(result))))
 
 
+def test_a_control_run_says_when_it_had_nothing_to_lose():
+    result = result_with()
+    control = replace(result, settings=replace(result.settings, controls={"acks": "all"}))
+    runs = (replace(control, observed=Records(records, records)) for records in ((), ("m0",)))
+    assert ["no record at all" in text_of(lab_lines(each, None, 300)) for each in runs] == [True, False]
+
+
 def test_a_control_run_passes_only_without_loss():
     result = result_with(leader=None)
     control = replace(result, settings=replace(result.settings, controls={"acks": "all"}))
