@@ -57,6 +57,7 @@ class RunningCluster:
         self._brokers = [node for node in nodes.ports if node != CONTROLLER]
         self._writes: dict[str, wire.Write] = {}
         self._producer_ids: dict[str, int] = {}
+        self._skipped: list[str] = []
         self._log_starts = dict.fromkeys(self._brokers, 0)
 
     def close(self) -> None:
@@ -80,6 +81,12 @@ class RunningCluster:
     def _note(self, kind: Kind, what: str) -> None:
         if (found := Intervention(len(self.marks), kind, what)) not in self._interventions:
             self._interventions.append(found)
+
+    def _skip(self, why: str) -> None:
+        """Most messages change nothing that is compared, so the report would not show that one was missing."""
+        where = f"Step {len(self.marks)}" if self.marks else "The setup"
+        if (note := f"{where} was not fully forced: {why}.") not in self._skipped:
+            self._skipped.append(note)
 
     # Waiting
 
@@ -244,6 +251,8 @@ class RunningCluster:
         if self.partition().is_reassigned:
             wire._cancel_reassignment(self._controller)
             self._note("admin-request", "reassignment cancelled")
+        else:
+            self._skip("there was no reassignment to cancel")
 
     def _reorder_replicas(self) -> None:
         self.prefer(self._target()[-1])

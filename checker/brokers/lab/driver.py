@@ -1,7 +1,7 @@
 """What can be done to the cluster and seen of it. Every operation returns once its effect has been observed.
 
 The driver does not know the model. An operation that does not apply to the cluster as it is, such as a fetch from a
-broker that does not lead, does nothing. A run can therefore continue after Kafka has departed from the trace.
+broker that does not lead, is skipped. A run can therefore continue after Kafka has departed from the trace.
 """
 
 from __future__ import annotations
@@ -153,6 +153,8 @@ class Driver(RunningCluster):
         self._wait(f"{name_of(broker)} to apply metadata", lambda: link.heartbeat and link.heartbeat.offset >= end - 1)
 
     def _deliver_all_metadata(self) -> None:
+        """With held AlterPartition responses. A leader that has read the record logs nothing about its response, so
+        `_answer_isr_request` would wait for longer than the lag time."""
         for broker in filter(self._nodes._is_running, self._brokers):
             self.deliver_metadata(broker)
 
@@ -216,6 +218,8 @@ class Driver(RunningCluster):
         """Let through the fetch that shows the follower that its log ends below the leader's log start."""
         if self._log_start(leader) > self._log_end(follower):
             self._fetch(follower, leader, error=_OFFSET_OUT_OF_RANGE)
+        else:
+            self._skip(f"the log of {name_of(follower)} did not end below the log start of {name_of(leader)}")
 
     def _log_end(self, broker: int) -> int:
         return max(self._stored(broker), default=self._log_start(broker) - 1) + 1
@@ -228,9 +232,9 @@ class Driver(RunningCluster):
         """The response stays held."""
         self._answer_fetch(follower, leader)  # one of an earlier epoch, which the follower ignores
         ours, theirs = self._view(follower), self._view(leader)
-        if not (ours and theirs and ours.leader == leader and ours.leader_epoch == theirs.leader_epoch):
-            return
-        if follower not in theirs.replicas:
+        agree = ours and theirs and ours.leader == leader and ours.leader_epoch == theirs.leader_epoch
+        if not (agree and theirs and follower in theirs.replicas):
+            self._skip(f"{name_of(follower)} was not a follower of {name_of(leader)} in the same epoch")
             return
 
         def succeeds() -> bool:
@@ -263,10 +267,14 @@ class Driver(RunningCluster):
 
     def _delay_fetch(self, follower: int, leader: int) -> None:
         """The first request may be left over from an earlier epoch, so the one after it is kept."""
+        self._late_fetches.pop(follower, None)
         for _ in range(2):
             if exchange := self.poll(lambda: self._relay.held(FETCH, follower, leader)):
                 exchange._abandon()
                 self._late_fetches[follower] = exchange
+        if follower not in self._late_fetches:
+            self._skip(f"{name_of(follower)} sent no fetch to {name_of(leader)}")
+            return
         self._note("lost-message", f"the connection of {name_of(follower)} to {name_of(leader)} broke during a fetch")
 
     def _deliver_late_fetch(self, follower: int) -> None:
@@ -274,6 +282,7 @@ class Driver(RunningCluster):
 
     def _deliver_late(self, exchange: Exchange | None, what: str) -> None:
         if exchange is None:
+            self._skip(f"{what} was to arrive late, but none had been kept")
             return
         self._pass_on(exchange)
         exchange.deliver.set()
@@ -294,8 +303,9 @@ class Driver(RunningCluster):
 
     def await_isr_request(self, leader: int) -> None:
         """Wait until the leader asks for an ISR change; the request stays held."""
-        if self.partition().leader == leader:
-            self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER))
+        leads = self.partition().leader == leader
+        if leads and not self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER)):
+            self._skip(f"{name_of(leader)} asked for no ISR change")
 
     def _prompt_expansion(self, follower: int, leader: int) -> None:
         """Kafka asks to add a follower while it serves a fetch. Unless it has just done so, it gets another one."""
@@ -323,6 +333,8 @@ class Driver(RunningCluster):
         """Let one request through, and hold its response."""
         if exchange := self.poll(lambda: self._forward(ALTER_PARTITION, leader, CONTROLLER)):
             self._isr_responses[leader] = exchange
+        else:
+            self._skip(f"{name_of(leader)} had no AlterPartition request to refuse")
 
     def _clear_isr_request(self, leader: int) -> None:
         if exchange := self._forward(ALTER_PARTITION, leader, CONTROLLER):
@@ -333,6 +345,8 @@ class Driver(RunningCluster):
             known = len(self._nodes._output(leader))
             response.deliver.set()
             self.poll(lambda: _HANDLED.search(self._nodes._output(leader), known))
+        else:
+            self._skip(f"no AlterPartition response to {name_of(leader)} was held")
 
     def _keep_isr_request(self, leader: int, changed: frozenset[int]) -> None:
         """Remember the held request, for which its leader is about to stop waiting."""
@@ -346,6 +360,8 @@ class Driver(RunningCluster):
             exchange._abandon()
             self._note("retry", f"the connection of {name_of(leader)} broke, and it sent AlterPartition again")
             self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER))
+        else:
+            self._skip(f"{name_of(leader)} had no AlterPartition request to retry")
 
     def _deliver_late_isr_request(self, changed: frozenset[int]) -> None:
         self._deliver_late(self._late_isr_requests.pop(changed, None), "an AlterPartition request")

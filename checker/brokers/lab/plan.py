@@ -17,6 +17,7 @@ from tidegauge.checker.brokers.lab.settings import (
     _LATE_REQUESTS,
     _METADATA,
     FLUSH,
+    MIN_ISR,
     NAMES,
     UNCLEAN,
     Settings,
@@ -90,6 +91,8 @@ def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> 
     settings = settings_for(source.rules, source.size.min_insync, version, controls, shrinks)
     settings = _maintenance.equipped(settings, states, steps)
     _require_effect(controls, steps)
+    if not settings._announces_stops:
+        notes.append("The brokers have controlled.shutdown.enable=false, because an unfenced one stops unannounced.")
     early = None
     if _elects_in_own_step(source.rules):
         states, steps, early = _fitting.automatic_elections(states, steps, settings.values[UNCLEAN] == "true")
@@ -107,6 +110,9 @@ def _require_effect(controls: Mapping[str, str], steps: Sequence[_fitting.Step])
         if name in controls and not any(action in actions for action, _ in steps):
             what = f"--control {name}={controls[name]} would change nothing"
             raise UsageError(what, why=f"The trace has no step {' or '.join(actions)}")
+    if MIN_ISR in controls and any(action == "set_min_insync" for action, _ in steps):
+        what = f"--control {MIN_ISR}={controls[MIN_ISR]} would not last"
+        raise UsageError(what, why="The trace changes that setting itself", instead="Use another control")
 
 
 def _argument(value: object) -> str:
@@ -359,6 +365,9 @@ def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[M
         case "fetch_diverging":
             return [partial(Driver._fetch_diverging, follower=follower, leader=leader)]
         case "restart_log":
+            replicas = state["replicas"]
+            if len(replicas[given["follower"]]["log"]) == replicas[given["leader"]]["log_start"]:
+                raise CannotForce("Kafka serves a fetch at the log start offset; only a proposed fix refuses it")
             return [partial(Driver._restart_log, follower=follower, leader=leader)]
         case "fetch_unanswered":
             return [partial(Driver.fetch, follower=follower, leader=leader, answered=False)]

@@ -177,7 +177,7 @@ def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
         tuple(driver._interventions),
         tuple(driver._pauses),
         _history=history,
-        _notes=plan._notes,
+        _notes=(*plan._notes, *driver._skipped),
     )
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import cache
+from types import SimpleNamespace
 
 import pytest
 from lab_traces import (
@@ -14,14 +15,17 @@ from lab_traces import (
     RAISED_MIN_ISR,
     RE_ELECTION_BY_MESSAGES,
     STALE_OFFSETS,
+    TRIMMED,
     loss,
     shipped,
     walk,
 )
 
 from tidegauge.checker.brokers.lab._schedule import rescheduled
+from tidegauge.checker.brokers.lab.driver import Driver
 from tidegauge.checker.brokers.lab.plan import plan_for
 from tidegauge.checker.brokers.lab.predictions import view_of
+from tidegauge.checker.brokers.lab.settings import CONTROLLER
 from tidegauge.model.errors import UsageError
 
 stored = cache(shipped)
@@ -130,3 +134,58 @@ def test_a_leader_reads_one_record_at_a_time():
 def test_a_setting_cannot_overtake_a_record_of_the_partition():
     with pytest.raises(UsageError, match=r"Step 2, set_min_insync\(1\)"):
         plan_for(walk(RAISED_MIN_ISR, "fence(replica=B)", "set_min_insync(value=1)"), "4.3", {})
+
+
+def test_a_control_that_the_trace_would_overwrite_is_refused():
+    with pytest.raises(UsageError, match=r"min\.insync\.replicas=3"):
+        planned(RAISED_MIN_ISR, **{"min.insync.replicas": "3"})
+
+
+def test_a_plan_says_when_it_switches_controlled_shutdown_off():
+    stop = "stop_unannounced(replica=B)"
+    walks = (walk(STALE_OFFSETS, *steps, features=MESSAGES) for steps in ([stop], ["fence(replica=B)", stop]))
+    plans = [plan_for(each, "4.3", {}) for each in walks]
+    assert [(plan.settings._announces_stops, len(plan._notes)) for plan in plans] == [(False, 1), (True, 0)]
+
+
+def test_a_restart_that_only_the_proposed_fix_causes_is_refused():
+    steps = (
+        "write(leader=A)",
+        "fetch_record_if_matching(follower=B, leader=A)",
+        "fetch_nothing_if_matching(follower=B, leader=A)",
+        "advance_high_watermark(leader=A)",
+        "delete_records(replica=A, offset=1)",
+        "restart_log(follower=B, leader=A)",
+    )
+    with pytest.raises(UsageError, match="Step 6, restart_log"):
+        plan_for(walk(TRIMMED, *steps, features={"fetch_at_log_start": "out-of-range"}), "4.3", {})
+
+
+@pytest.fixture
+def idle():
+    """A driver in step 1, whose brokers send nothing."""
+    nodes = SimpleNamespace(ports={CONTROLLER: 0, 1: 0, 2: 0})
+    driver = Driver(None, nodes, SimpleNamespace(held=lambda *_: None))
+    driver.marks, driver.poll = [0], lambda condition: condition()
+    driver.partition = lambda: SimpleNamespace(leader=1, is_reassigned=False)
+    driver._view = lambda _: None
+    return driver
+
+
+@pytest.mark.parametrize(
+    ("operation", "arguments"),
+    [
+        (Driver.fetch, (2, 1)),
+        (Driver._delay_fetch, (2, 1)),
+        (Driver._deliver_late_fetch, (2,)),
+        (Driver.await_isr_request, (1,)),
+        (Driver._refuse_isr_request, (1,)),
+        (Driver._answer_isr_request, (1,)),
+        (Driver._interrupt_isr_request, (1, frozenset({2}))),
+        (Driver._deliver_late_isr_request, (frozenset({2}),)),
+        (Driver._cancel_reassignment, ()),
+    ],
+)
+def test_a_step_without_its_message_is_reported_and_claims_no_intervention(idle, operation, arguments):
+    operation(idle, *arguments)
+    assert ([note.startswith("Step 1 ") for note in idle._skipped], idle._interventions) == ([True], [])
