@@ -31,8 +31,10 @@ def fitted(source: ProtocolSource, stated: Collection[str] = (), change: _Change
     failed: list[tuple[TidegaugeError, KafkaSource]] = []
     for off in ({}, *({name: rule} for name, rule in optional.items()), optional):
         rules = whole.rules.changed(off)
-        left_out = tuple(each for each in differences(whole.rules, rules).items() if each[0] not in stated)
-        candidate = replace(whole, rules=rules, _left_out=left_out)
+        left_out = differences(whole.rules, rules)
+        if left_out.keys() & whole._stated:  # a stated feature needs these messages
+            continue
+        candidate = replace(whole, rules=rules, _left_out=tuple(left_out.items()))
         try:
             if isinstance(changed := change(candidate), KafkaSource) and not _has_conflict(changed, optional):
                 return changed

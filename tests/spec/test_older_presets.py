@@ -177,6 +177,11 @@ def test_gate_accepts_the_idle_actions_of_a_preset_on_merged_steps_and_names_the
     assert (ended.code, len(json.loads(Path("out.json").read_bytes())["remarks"])) == (0, 1), ended.out
 
 
+def test_messages_stay_if_a_stated_feature_needs_them():
+    spec = extending('[features]\nlate_fetches = "three"').changed({"replicas": 5, "log_size": 2, "epochs": 4})
+    assert (LATE in messages_of(spec), spec.all_features()["late_fetches"]) == (True, "three")
+
+
 def test_a_spec_may_rule_out_a_feature_that_its_base_has_gained():
     text = 'invariants = ["NoAcknowledgedLoss"]\n[features]\nshutdown = "none"\n'
     assert extending(text, "kraft/controlled-shutdown").all_features()["clean_stops"] == "with-handover"
