@@ -175,8 +175,20 @@ _TRIMMED_EPOCH: Final = KnownBug(
     failures="deletion up to a diverged follower's log end, lost fetch responses and three elections, no crash",
     evidence=Evidence("cluster", ("4.3.1", "4.4.0")),
 )
+_PRE_CRASH_FETCH: Final = KnownBug(
+    "pre-crash-fetch",
+    "A leader counts a fetch from before a crash, because it does not check the broker epoch of a fenced follower",
+    "Replica.updateFetchStateOrThrow, KRaftMetadataCache.getAliveBrokerEpoch",
+    "losses/pre-crash-fetch",
+    fix={"stale_broker_epoch": "refused"},
+    failures="a fetch that outlasts a power loss, a restart and a second fencing, then an election",
+    evidence=Evidence("classes", ("4.3.1", "4.4.0")),
+)
 
-_ALWAYS: Final = (_FORGOTTEN_EXPANSION, _OVERTAKEN_REQUEST, _UNFLUSHED_RESTART, _LATE_OFFSET, _TRIMMED_EPOCH)
+_ALWAYS: Final = (
+    *(_FORGOTTEN_EXPANSION, _OVERTAKEN_REQUEST, _UNFLUSHED_RESTART),
+    *(_LATE_OFFSET, _TRIMMED_EPOCH, _PRE_CRASH_FETCH),
+)
 _SINCE_ELR: Final = (*_ALWAYS, _DROPPED_DIRECTORY, _CANCELLED_REASSIGNMENT, _RAISED_MIN_ISR)
 
 

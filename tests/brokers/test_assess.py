@@ -51,12 +51,14 @@ def test_a_single_replica_with_every_output():
     assert (spec.bounds.records, spec.bounds.losses, spec.invariants) == (1, 1, ("NoAcknowledgedLoss",))
 
 
-@pytest.mark.parametrize(("kafka", "names"), [("3.9", ["late-offset"]), ("4.0", ["fenced-leader", "late-offset"])])
-def test_every_output_names_the_losses_that_a_passed_gate_does_not_cover(kafka, names):
+@pytest.mark.parametrize(("kafka", "harmless"), [("3.9", []), ("4.0", ["fenced-leader"])])
+def test_every_output_names_the_losses_that_a_passed_gate_does_not_cover(kafka, harmless):
+    losses = ["trimmed-epoch", "pre-crash-fetch", "late-offset"]
+    names = [losses[0], *harmless, *losses[1:]]
     ended, group = assessed(f"--kafka {kafka} --quick --require elections --report pages --spec s.toml", "node.id=1")
     unmodelled = json.loads(Path("out.json").read_text())["unmodelled_losses"]
     assert (ended.code, group["scenarios"]["elections"]["verdict"], list(unmodelled)) == (0, "holds", names)
-    assert group["as_released"]["elections"]["assumes"]["not_assessed"] == ["late-offset"]
+    assert group["as_released"]["elections"]["assumes"]["not_assessed"] == losses
     assert (load_spec("s.toml").method, load_spec("s.toml").bounds.crashes) == ("auto", 0)
     assert "late-offset" in group["known_bugs"]
     for text in (ended.out, Path("pages/index.html").read_text()):

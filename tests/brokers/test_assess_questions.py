@@ -128,7 +128,7 @@ def test_each_bug_says_which_settings_protect(proofs, min_isr, expansions, count
         "re-election": "none",
         **dict.fromkeys(("forgotten-expansion", "overtaken-request"), expansions),
         **dict.fromkeys(("replaced-replica", "cancelled-reassignment", "raised-min-isr"), "no-elr"),
-        "late-offset": "unknown",
+        **dict.fromkeys(("late-offset", "trimmed-epoch", "pre-crash-fetch"), "unknown"),
     }
     assert len(proofs) == count
 

@@ -126,6 +126,17 @@ def test_a_delayed_fetch_below_the_log_start_is_out_of_range():
     assert run(made, [*steps, "delete_records(replica=A, offset=1)", arrives]) is None
 
 
+def test_as_released_that_fetch_counts_again_while_its_follower_is_fenced():
+    steps = [*COMMIT_WITH_B[:2], "delay_fetch(follower=B)", "lose_power(replica=B, kept=0)", "fence(replica=B)"]
+    steps += ["register_uncleanly(replica=B)", "unfence(replica=B)", "leader_replays_partition(leader=A)"]
+    steps += ["follow(follower=B, leader=A, epoch=0)", "fetch_unanswered(follower=B, leader=A)"]
+    steps += ["propose_expansion(leader=A, follower=B)"]
+    released, arrives = model(stale_broker_epoch="accepted-if-fenced"), "late_fetch_arrives(follower=B, leader=A)"
+    assert run(released, [*steps, "fence(replica=B)", arrives]).replicas["A"].positions["B"] == 1
+    assert run(released, [*steps, arrives]) is None
+    assert run(model(), [*steps, "fence(replica=B)", arrives]) is None
+
+
 def test_the_whole_cluster_stops_cleanly():
     steps = ["begin_shutdown(replica=B)", "begin_shutdown(replica=C)", "begin_shutdown_of_last_leader(replica=A)"]
     stopped = run(model(), steps + [f"stop(replica={each})" for each in "ABC"])

@@ -80,7 +80,7 @@ TOPICS = {
     "Truncation": """truncation truncates truncates_for truncation_fencing epoch_cache cache_cleaning fetched_epoch
         diverging_fetch empty_epoch""",
     "Fetching": """synchrony positions outsider_offsets fetch_fencing fetch_answers answer_fencing response_records
-        fetch_requests late_fetches fetch_recording""",
+        fetch_requests late_fetches stale_broker_epoch fetch_recording""",
     "The ISR": """isr_change isr_expansion isr_members isr_shrink admission request_check isr_messages known_metadata
         isr_refusal""",
     "Commits, acknowledgements and reads": """commit_waits_for commit_allowed min_insync_change min_insync_fencing acks
@@ -120,6 +120,7 @@ IN_KAFKA = {
     "log_deletion": "when-read",
     "response_records": "several",
     "late_fetches": "three",
+    "stale_broker_epoch": "accepted-if-fenced",
     "outsider_offsets": "kept",
     "empty_epoch": "kept",
     "retention": "delete",

@@ -14,6 +14,7 @@ from pathlib import Path
 from kafka_sources import compile_scala, compile_with, replaced, source
 
 PARTITION = ("kafka_2.13", "kafka.cluster.Partition")
+REPLICA = ("kafka-server", "org.apache.kafka.server.replica.Replica")
 BUILDER = ("kafka-metadata", "org.apache.kafka.controller.PartitionChangeBuilder")
 REPLICATION = ("kafka-metadata", "org.apache.kafka.controller.ReplicationControlManager")
 TOPIC_DELTA = ("kafka-metadata", "org.apache.kafka.image.TopicDelta")
@@ -41,6 +42,10 @@ FIXES = {
                 new PartitionChangeRecord().setTopicId(topicId).setPartitionId(partitionId),
                 featureControl.metadataVersionOrThrow().partitionChangeRecordVersion()));""",
         )
+    ],
+    # The metadata cache has no epoch for a fenced broker, so the last recorded fetch supplies it.
+    "pre-crash-fetch": [
+        (REPLICA, "metadataCache.getAliveBrokerEpoch(brokerId)", "….or(currentReplicaState::brokerEpoch)")
     ],
     # Only assigned replicas are eligible. This also fixes the cancelled reassignment.
     "replaced-replica": [(BUILDER, "targetElr = candidateSet.stream()", "….filter(targetReplicas::contains)")],

@@ -28,9 +28,10 @@ final class Ledger {
 
     /**
      * The leader's view when its high watermark passed a record. `missedMinIsr` is the highest setting that it had yet to
-     * apply. `stale` has a bit for each follower counted wrongly.
+     * apply. `stale` and `restarted` have a bit for each follower counted with a fetch of an earlier leader or broker epoch.
      */
-    private record Commit(int offset, int leaderEpoch, int partitionEpoch, int minIsr, int missedMinIsr, Set<Integer> isr, Set<Integer> awaited, int stale) { }
+    private record Commit(int offset, int leaderEpoch, int partitionEpoch, int minIsr, int missedMinIsr, Set<Integer> isr, Set<Integer> awaited,
+        int stale, int restarted) { }
 
     /** A broker's time as leader of one epoch, and the records that it began with. */
     private record Term(Broker leader, long held) { }
@@ -53,6 +54,8 @@ final class Ledger {
     PartitionRegistration partition;
     /** By leader and follower, the leader epoch in which the follower's offset was last recorded. */
     final int[][] fetchEpochs = new int[Quorum.BROKERS][Quorum.BROKERS];
+    /** By leader and follower, the highest broker epoch of a recorded fetch. */
+    final long[][] brokerEpochs = new long[Quorum.BROKERS][Quorum.BROKERS];
     /** The leader of each epoch. */
     final List<Integer> leaders = new ArrayList<>();
 
@@ -92,7 +95,8 @@ final class Ledger {
             if (commits[record] == null) {
                 committed |= 1L << record;
                 commits[record] = new Commit(offset, leader.partition.getLeaderEpoch(), leader.partition.getPartitionEpoch(), leader.minIsr(),
-                    cluster.quorum.highestMinIsrAfter(leader.configured), state.isr(), state.maximalIsr(), staleFollowers(leader, offset));
+                    cluster.quorum.highestMinIsrAfter(leader.configured), state.isr(), state.maximalIsr(), staleFollowers(leader, offset),
+                    restartedFollowers(leader));
                 noteIfDoomed(record);
             }
         }
@@ -119,6 +123,18 @@ final class Ledger {
             }
         }
         return stale;
+    }
+
+    /** Followers whose last recorded fetch has a lower broker epoch than one that was recorded before it. */
+    private int restartedFollowers(Broker leader) {
+        int restarted = 0;
+        for (int id = 0; id < Quorum.BROKERS; id++) {
+            var replica = leader.partition.getReplica(id);
+            if (replica.isDefined() && replica.get().stateSnapshot().brokerEpoch().orElse(Long.MAX_VALUE) < brokerEpochs[leader.id][id]) {
+                restarted |= 1 << id;
+            }
+        }
+        return restarted;
     }
 
     /** After every event. */
@@ -218,6 +234,8 @@ final class Ledger {
             return next.abandonedBy;
         } else if (wasAwaited && (commit.stale & 1 << broker.id) != 0) {
             return "re-election";
+        } else if (wasAwaited && (commit.restarted & 1 << broker.id) != 0 && loss != Disk.Loss.NONE) {
+            return "pre-crash-fetch";
         } else if (!wasAwaited && commit.minIsr <= commit.isr.size() && commit.isr.size() < Math.min(commit.missedMinIsr, candidacy.eligibleUnder)) {
             return "raised-min-isr";
         }

@@ -144,6 +144,10 @@ final class Link {
             cluster.ledger.fetchEpochs[fetch.leader.id][own.id] = partition.getLeaderEpoch();
             LogReadInfo read = partition.fetchRecords(params, fetch.data, cluster.clock.milliseconds(), bytes, true, updatesState);
             after = updatesState && read.divergingEpoch().isEmpty() ? partition.getLeaderEpoch() : before;
+            if (updatesState && read.divergingEpoch().isEmpty()) {
+                long[] highest = cluster.ledger.brokerEpochs[fetch.leader.id];
+                highest[own.id] = Math.max(highest[own.id], fetch.brokerEpoch);
+            }
             read.divergingEpoch().ifPresent(data::setDivergingEpoch);
             data.setHighWatermark(read.highWatermark()).setLogStartOffset(read.logStartOffset()).setRecords(Follower.inMemory(read.fetchedData().records));
         } catch (ApiException error) {

@@ -3,10 +3,11 @@
 Only the offset that the leader records matters. If the follower still waits for the response, that is an ordinary
 fetch. The state has room for one or three delayed requests of each follower, and one stalled thread for each.
 
-A leader applies a metadata record in one step. Kafka updates its metadata cache just before its partitions, and in
-between does not check the broker epoch of a follower that the record fences. The model leaves that race out.
+Kafka does not check the broker epoch of a follower that its metadata cache shows as fenced. Only
+`stale_broker_epoch=accepted-if-fenced` has that, and takes the controller's fenced brokers for the cache's.
 
-Source: Partition.fetchRecords and updateFollowerFetchState, Replica.updateFetchStateOrThrow (4.3.1, read).
+Source: Partition.fetchRecords and updateFollowerFetchState, Replica.updateFetchStateOrThrow,
+KRaftMetadataCache.getAliveBrokerEpoch (4.3.1, read; the loss was run).
 """
 
 from __future__ import annotations
@@ -74,6 +75,8 @@ def _delay(state: State, follower: Replica, fetch: Any, policy: Policy) -> None:
     fetch.offset = own.log.length
     fetch.last_epoch = where(is_unknown, none, last_epoch)
     fetch.restarted = False
+    if declares(fetch, "superseded"):
+        fetch.superseded = False
 
 
 @action(describe=text.tell_late_fetch, draws=text.draw_late_fetch)
@@ -94,7 +97,11 @@ def further_fetch_arrives(
 def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any, policy: Policy) -> None:
     source = state.replicas[leader]
     require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)
-    require(~fetch.restarted | may_wait_for(state, leader, follower))
+    is_accepted = ~fetch.restarted | may_wait_for(state, leader, follower)
+    if declares(fetch, "superseded"):
+        is_accepted = where(fetch.superseded, state.quorum.fenced.has(follower), is_accepted)
+        fetch.superseded = False
+    require(is_accepted)
     require(policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset).served)
     require(fetch.offset <= source.log.length)
     source.positions[follower] = fetch.offset
@@ -116,9 +123,13 @@ def note_restart(state: State, replica: Replica) -> None:
 
 
 def fence_earlier_life(state: State, leader: Replica, follower: Replica) -> None:
-    """KAFKA-15221: a leader that asks to add a follower knows its broker epoch, and refuses fetches of earlier ones."""
+    """KAFKA-15221: a leader that asks to add a follower knows its broker epoch, and refuses fetches of earlier ones:
+    always with the proposed fix, and as released while the follower is unfenced."""
     for fetch in _delayed(state.replicas[follower]):
         is_fenced = fetch.restarted & (fetch.epoch == state.replicas[leader].leader_epoch)
+        if declares(fetch, "superseded"):
+            fetch.superseded = fetch.superseded | is_fenced
+            continue
         for name, blank in (("epoch", none), ("offset", 0), ("last_epoch", none), ("restarted", False)):
             setattr(fetch, name, where(is_fenced, blank, getattr(fetch, name)))
 
@@ -196,6 +207,12 @@ FEATURES: Final = (
         ("fetch_requests=may-be-late",),
     ),
     Feature(
+        "stale_broker_epoch",
+        ("refused", "accepted-if-fenced"),
+        "what a leader does with a fetch from before a restart, once it knows the follower's new broker epoch",
+        ("fetch_requests=may-be-late with isr_messages=separate with admission=this-life",),
+    ),
+    Feature(
         "fetch_recording",
         ("with-check", "after-check"),
         "whether a leader can record a fetch offset long after it has checked the epoch",
@@ -218,7 +235,8 @@ def install(model: Model) -> None:
         for rule, shipped in (("fetch_fencing", fencing), ("positions.fetched", fetched)):
             model.deferred.append(partial(_want_shipped, model, "fetch_requests=may-be-late", rule, shipped))
         epoch = Option(model.epoch)
-        fetch = Record(epoch=epoch, offset=model.offset, last_epoch=epoch, restarted=Bool())
+        flags = {} if model.features.stale_broker_epoch == "refused" else {"superseded": Bool()}
+        fetch = Record(epoch=epoch, offset=model.offset, last_epoch=epoch, restarted=Bool(), **flags)
         model.replica_variables(late_fetch=(fetch, "The follower's delayed fetch request, unless it has no epoch."))
         if checks_broker_epoch:
             model.on("restart", note_restart)
