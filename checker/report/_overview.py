@@ -22,7 +22,7 @@ _Stored: TypeAlias = Mapping[str, Mapping[str, Path]]
 
 _WIDEST_CELL: Final = len("holds, not exercised")
 _POLICY_RULES: Final = "Assumes KRaft with ELR, no last known leader, no known bug, merged ISR messages."
-_FIX: Final = "No release has the fixes: re-election, forgotten-expansion, overtaken-request."
+_FIX: Final = '"fixed" has proposed fixes for four bugs (docs/losses.md). No release has them.'
 
 
 class Overview:

@@ -17,5 +17,5 @@ TABLES: Final[Mapping[str, Mapping[str, str]]] = {
         "policies/truncation": "kip-279",
         "policies/truncation-on-fetch": "kip-279, on fetch",
     },
-    f"Kafka {CURRENT.version}": {CURRENT.preset: "as released", f"{CURRENT.preset}-fixed": "three bugs fixed"},
+    f"Kafka {CURRENT.version}": {CURRENT.preset: "as released", f"{CURRENT.preset}-fixed": "four bugs fixed"},
 }

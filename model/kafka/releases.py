@@ -180,6 +180,7 @@ _PRE_CRASH_FETCH: Final = KnownBug(
     "A leader counts a fetch from before a crash, because it does not check the broker epoch of a fenced follower",
     "Replica.updateFetchStateOrThrow, KRaftMetadataCache.getAliveBrokerEpoch",
     "losses/pre-crash-fetch",
+    features={"stale_broker_epoch": "accepted-if-fenced"},
     fix={"stale_broker_epoch": "refused"},
     failures="a fetch that outlasts a power loss, a restart and a second fencing, then an election",
     evidence=Evidence("classes", ("4.3.1", "4.4.0")),

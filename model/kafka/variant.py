@@ -98,6 +98,7 @@ _MESSAGES: Final = {
     "known_metadata": "drops-request",
     "isr_refusal": "same-partition-epoch",
     "fetch_requests": "may-be-late",
+    "stale_broker_epoch": "accepted-if-fenced",
 }
 
 NAMED_VARIANTS: Final[dict[str, Variant]] = {

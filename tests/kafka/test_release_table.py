@@ -20,7 +20,6 @@ def test_evidence_distinguishes_what_was_run_from_what_was_read_or_inferred():
         "late-offset": ("model", "read"),
         "raised-min-isr": ("cluster", "run"),
         "trimmed-epoch": ("cluster", "run"),
-        "pre-crash-fetch": ("classes", "run"),
     }
     assert {name for name, (_, how) in unmodelled("4.4").items() if how != "run"} == {
         "unflushed-restart",

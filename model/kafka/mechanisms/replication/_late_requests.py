@@ -99,7 +99,9 @@ def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any, policy
     require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)
     is_accepted = ~fetch.restarted | may_wait_for(state, leader, follower)
     if declares(fetch, "superseded"):
-        is_accepted = where(fetch.superseded, state.quorum.fenced.has(follower), is_accepted)
+        # A deposed leader has seen only what was fenced during its epoch, when the fetch could have arrived as well.
+        is_unchecked = state.quorum.fenced.has(follower) & (source.leader_epoch == state.quorum.leader_epoch)
+        is_accepted = where(fetch.superseded, is_unchecked, is_accepted)
         fetch.superseded = False
     require(is_accepted)
     require(policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset).served)
