@@ -5,8 +5,8 @@
 
 The specs are in benchmarks/specs/. The walks are those of `tidegauge conform fuzz --against` with the same seed. It
 goes on until WALKS of them, by default 10,000, have at least 100 events and were followed to their end. A walk that is
-not followed is stored in tidegauge-out/, without shrinking. The exit code is 1 if the model was stuck in any walk, even
-without proof of a gap, or if some kind of event was in no counted walk.
+not followed is stored in tidegauge-out/, without shrinking. The exit code is 1 if any walk was not followed, even
+without proof of a gap, if a violation has an unexpected cause, or if some kind of event was in no counted walk.
 """
 
 from __future__ import annotations
@@ -28,6 +28,7 @@ from tidegauge.checker.spec import load_spec
 
 ROOT = Path(__file__).resolve().parent.parent
 SPECS = {"released": "all-operations.toml", "fixed": "all-operations-fixed.toml"}
+WITHOUT_A_FIX = {"last-known-leader", "dropped-directory"}
 WALKS, FEWEST_EVENTS, WARM_UP = 10_000, 100, 500
 
 
@@ -75,7 +76,8 @@ def follow(ask: Ask, rules: str, seed: int, wanted: int) -> bool:
     if endings.total() > WARM_UP:
         rate = (endings.total() - WARM_UP) / (time.process_time() - warm)
         print(f"after the first {WARM_UP} walks, Python followed {rate:.0f} a second")
-    return not (endings["gap"] or endings["search-limit"]) and kinds[rarest] > 0
+    is_explained = causes.keys() <= WITHOUT_A_FIX if rules == "fixed" else _runs.UNKNOWN not in causes
+    return endings.keys() <= {"counted", "too-short"} and kinds[rarest] > 0 and is_explained
 
 
 def main(rules: str, seed: int, wanted: int = WALKS) -> bool:
