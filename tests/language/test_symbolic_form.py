@@ -137,6 +137,31 @@ def carried(marks):
     return any_of((turns := turns + 1) > 20 for _ in marks)
 
 
+def carried_inside(marks):
+    turns = 0
+    return any_of(any_of((turns := turns + 1) > 40 for _ in "ab") for _ in marks)
+
+
+def numbered_by_hand(marks):
+    position = itertools.count()
+    return any_of(next(position) >= 20 for _ in marks)
+
+
+def remembering():
+    seen = []
+
+    def is_late(*given):
+        seen.append(given)
+        return len(seen) > 20
+
+    return is_late
+
+
+def remembered(marks):
+    is_late = remembering()
+    return any_of(is_late(each) for each in marks)
+
+
 @pytest.mark.parametrize(
     "condition",
     [
@@ -150,8 +175,16 @@ def carried(marks):
         lambda marks: any_of({20: True}.get(each, False) for each in marks),
         lambda marks: any_of(each.domain.high >= 20 for each in marks),
         lambda marks: any_of(counted(marks)),
+        lambda marks: any_of(len([1 for _ in marks]) > 20 for _ in Node),  # one frame from Python 3.12 on
+        lambda marks: any_of(len({at: 1 for _ in marks for at in "a"}) > 20 for _ in marks),
+        lambda marks: any_of(f"{each}" == "20" for each in marks),
+        lambda marks: all_of(require(False) for _ in marks.values()[2:]),
+        lambda marks: marks.mapped(remembering()) == marks,
         caught,
         carried,
+        carried_inside,
+        numbered_by_hand,
+        remembered,
     ],
 )
 def test_code_that_counts_the_turns_of_a_loop_is_refused(condition):
@@ -160,3 +193,12 @@ def test_code_that_counts_the_turns_of_a_loop_is_refused(condition):
         form.predicate(invariant(lambda state: condition(state.marks)))
     assert refused.value.where.file == __file__
     assert refused.value.instead
+
+
+def test_a_counter_in_a_loop_over_replicas_has_its_values():
+    def second(state):
+        position = itertools.count()
+        return any_of(state.up[each] & (next(position) == 1) for each in Node)
+
+    term = Form({"up": Map(Node, Bool())}, None, [], [], {}, {}).predicate(invariant(second)).term
+    assert (term.op, term.args[1].value) == (Op.ENTRY, 1)

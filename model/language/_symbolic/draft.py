@@ -157,11 +157,14 @@ class Draft:
         return t.both(*keys)
 
     def write(self, path: Path, value: Term, replaces: bool = False, touched: tuple[Path, ...] = ()) -> None:
-        if variables := [each.variable for _, opened in self.quantifying for each in opened]:
-            raise Refused("the state changes inside a quantifier", "Assign outside it", *variables)
+        self._want_no_quantifier("the state changes", "Assign outside it")
         value = t.choose(self._scope, value, self.at(self.state, path))
         self.writes.append(_Write(path, value, self._scope if replaces else t.FALSE, self.state, touched or (path,)))
         self.state = self._with(self.state, path, value)
+
+    def _want_no_quantifier(self, what: str, instead: str) -> None:
+        if variables := [each.variable for _, opened in self.quantifying for each in opened]:
+            raise Refused(f"{what} inside a quantifier", instead, *variables)
 
     def _with(self, whole: Term, path: Path, value: Term) -> Term:
         return t.updated(whole, path[0], self._with(self.at(whole, path[:1]), path[1:], value)) if path else value
@@ -172,6 +175,7 @@ class Draft:
 
     def require(self, condition: Any) -> None:
         term = term_of(condition, t.BOOLEAN)
+        self._want_no_quantifier("a condition is required", "Write require(all_of(...))")  # its range may be empty
         if self.ignores_guards:
             self._ignored += [term] * (term is not t.TRUE)
         elif term is t.FALSE:

@@ -16,6 +16,7 @@ from types import CodeType, FrameType, GeneratorType
 from typing import Any, Final
 
 from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.memory import Memory, seen_by
 from tidegauge.model.language._symbolic.scalars import Refused, Value, pair, term_of, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Set
@@ -78,12 +79,14 @@ class Span:
     def _turns(self, site: object) -> Iterator[Any]:
         draft = _symbolic_draft()
         frame, loops = draft.quantifying[-1] if draft.quantifying else (None, [])
-        if frame is not sys._getframe(1) or site in draft.unrolled:
+        caller = sys._getframe(1)
+        if frame is not caller or site in draft.unrolled or not _is_own_clause(caller.f_code, caller.f_lasti):
             yield from self._unrolled()
             return
         loops.append(draft.opened(self.over, site))
+        memory = Memory(seen_by(caller))
         yield self.item(wrap(loops[-1].variable))
-        loops.pop()
+        memory.want_unchanged(loops.pop().variable)
 
     def __len__(self) -> int:
         return len(self._members())
@@ -126,7 +129,9 @@ def through(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[t
     if getattr(code, "co_argcount", 0):
         loop.name = code.co_varnames[0].strip("_") or loop.name
     draft.quantifying.append((None, [loop]))
+    memory = Memory(lambda: [function])
     result = function(wrap(loop.variable))
+    memory.want_unchanged(loop.variable)
     draft.quantifying.pop()
     yield loop, loop.variable, result
 
@@ -140,6 +145,15 @@ def _items(values: tuple[Any, ...]) -> Iterator[tuple[tuple[Loop, ...], Any]]:
             yield from _generated(each for each in value)  # type: ignore[arg-type]  # it is a generator object
         else:
             yield (), value
+
+
+@cache
+def _is_own_clause(code: CodeType, at: int) -> bool:
+    """From Python 3.12 on, a comprehension inside a generator runs in its frame. Only its own loops yield."""
+    instructions = list(dis.get_instructions(code))
+    loop = [each for each in instructions if each.offset <= at][-1]
+    body = (each.opname for each in instructions if loop.offset < each.offset < loop.argval)
+    return loop.opname == "FOR_ITER" and "YIELD_VALUE" in body
 
 
 @cache

@@ -84,6 +84,12 @@ class _Scalar(Value):
     def __bool__(self) -> bool:
         return bool(self._code())
 
+    def __repr__(self) -> str:
+        """Ordinary staging shows the value of whatever does not depend on the state."""
+        if not _symbolic_draft() or any(each.op in (Op.STATE, Op.NEXT) for each in t.walk([self._term])):
+            return super().__repr__()
+        return str(self._code() if self._term.domain is t.INTEGER else self._term.domain.show(self._code()))
+
     @property
     def is_none(self) -> Any:
         return self == scalars.none

@@ -1,0 +1,67 @@
+"""What Python code can keep from one turn of a loop to the next. The one turn that is staged must stand for all."""
+
+from __future__ import annotations
+
+import gc
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from operator import is_
+from types import CodeType, FrameType, FunctionType, ModuleType
+from typing import Any, Final
+
+from tidegauge.model.language._symbolic.scalars import Refused
+from tidegauge.model.language._symbolic.terms import Term
+
+_OURS: Final = "tidegauge."
+
+
+def seen_by(frame: FrameType) -> Callable[[], list[object]]:
+    """The variables of a generator expression, without its own iterator and those that its later clauses assign."""
+    code, earlier = frame.f_code, [value for name, value in frame.f_locals.items() if name != ".0"]
+    return lambda: [*earlier, *map(frame.f_locals.get, code.co_freevars), *_globals(code, frame.f_globals)]
+
+
+class Memory:
+    """The Python objects that a turn can reach, as they are before it."""
+
+    def __init__(self, roots: Callable[[], Iterable[object]]) -> None:
+        self._roots, self._before = roots, _reachable(roots())
+
+    def want_unchanged(self, variable: Term) -> None:
+        """An iterator does not show whether it has moved."""
+        before, after = self._before, _reachable(self._roots())
+        if len(before) != len(after) or not all(map(is_, before, after)) or any(map(_is_iterator, before)):
+            instead = "Compute each item from the loop's variable alone, without next(), append() or nonlocal"
+            raise Refused("this loop may keep a Python value from one turn to the next", instead, variable)
+
+
+def _is_iterator(value: object) -> bool:
+    return hasattr(type(value), "__next__")
+
+
+def _reachable(roots: Iterable[object]) -> list[object]:
+    found = list(roots)
+    seen = set()
+    for value in found:  # which grows
+        if id(value) not in seen:
+            seen.add(id(value))
+            found += _parts(value)
+    return found
+
+
+def _parts(value: Any) -> Iterable[object]:
+    if isinstance(value, FunctionType):
+        held = (value.__closure__, value.__defaults__, value.__kwdefaults__, *vars(value).values())
+        return (*held, *_globals(value.__code__, value.__globals__))
+    if isinstance(value, type | ModuleType) or type(value).__module__.startswith(_OURS) or _is_iterator(value):
+        return ()
+    if hasattr(value, "cache_info"):  # filling a cache changes no result
+        return (value.__wrapped__,)
+    return gc.get_referents(value)
+
+
+def _globals(code: CodeType, namespace: Mapping[str, Any]) -> Iterator[object]:
+    """Those that custom code names."""
+    if not namespace.get("__name__", "").startswith(_OURS):
+        yield from map(namespace.get, code.co_names)
+        for inner in (each for each in code.co_consts if isinstance(each, CodeType)):
+            yield from _globals(inner, namespace)
