@@ -12,7 +12,7 @@ it; `KnownBug.evidence_for` tells them from those that were run.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Final, Literal
 
@@ -193,6 +193,10 @@ _ALWAYS: Final = (
 _SINCE_ELR: Final = (*_ALWAYS, _DROPPED_DIRECTORY, _CANCELLED_REASSIGNMENT, _RAISED_MIN_ISR)
 
 
+def _by_evidence(bugs: Iterable[KnownBug]) -> tuple[KnownBug, ...]:
+    return tuple(sorted(bugs, key=lambda bug: ("cluster", "classes", "model").index(bug.evidence.level)))
+
+
 @dataclass(frozen=True, slots=True)
 class Release:
     """A minor release, as of the patch release `checked`. ELR stands for eligible leader replicas (KIP-966):
@@ -212,9 +216,7 @@ class Release:
     @property
     def unmodelled(self) -> tuple[KnownBug, ...]:
         """Its bugs that its preset leaves out, which no `holds` there rules out; the strongest evidence first."""
-        levels = ("cluster", "classes", "model")
-        missing = (bug for bug in self.bugs if not bug.features)
-        return tuple(sorted(missing, key=lambda bug: levels.index(bug.evidence.level)))
+        return _by_evidence(bug for bug in self.bugs if not bug.features)
 
     def variant_name(self, elr: bool | None = None) -> str:
         """The named variant with its rules; `elr` overrides the default."""

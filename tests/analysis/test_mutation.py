@@ -252,7 +252,7 @@ IMPORTANT = {
     "joining at the high watermark": (
         "leader_expands_isr",
         Change.DROPPED,
-        "return (position != none) & (position >= offset)",
+        "has_fetched = (position != none) & (position >= offset)",
     ),
     "fetches are fenced": (
         "fetch_record",

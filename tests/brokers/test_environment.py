@@ -180,9 +180,9 @@ def test_the_compiler_process_ends_when_its_parent_is_gone():
 
 
 class OneNode:
-    version, format_arguments = UNTESTED, ()
+    version, format_arguments, _two_disks = UNTESTED, (), ()
 
-    def properties(self, *_):
+    def properties(self, *_, **__):
         return ""
 
 

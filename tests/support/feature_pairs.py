@@ -106,6 +106,7 @@ def pairs() -> Iterator[Pair]:
         # Optional mechanisms need larger bounds than these, and have tests of their own.
         core = [rule for rule in fields(Variant) if rule.name in FEATURE_ORDER.split()]
         choices = [(rule.name, choice) for rule in core for choice in rule.metadata["choices"]]
+        choices.remove(("checkpoint", "periodic"))  # with one record, it is `exact` or `lost`
         changes = [(name, choice) for name, choice in choices if choice != getattr(variant, name)]
         yield from (Pair(base, (change,)) for change in changes)
         yield from (Pair(base, two) for two in combinations(changes, 2) if two[0][0] != two[1][0])

@@ -45,8 +45,7 @@ def bugs_of(release: Release) -> tuple[KnownBug, ...]:
 
 def not_assessed(release: Release) -> tuple[KnownBug, ...]:
     """The presets delay fetch requests and `assess` does not, so it lacks one of their bugs too."""
-    lacking = (*release.unmodelled, *(bug for bug in release.bugs if bug.features))
-    return tuple(bug for bug in lacking if bug not in TRIGGERS and bug not in _ORDINARY)
+    return releases._by_evidence(bug for bug in release.bugs if bug not in TRIGGERS and bug not in _ORDINARY)
 
 
 def assumed_fixes(features: Mapping[str, str], release: Release, has_elr: bool, scenario: str) -> list[str]:

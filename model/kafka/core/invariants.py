@@ -155,10 +155,11 @@ def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers,
     below = listed(partial(logs.has_committed, state, leader), state.replicas[leader].log.offsets)
 
     def has_all(member: Replica, *given: Truth | bool) -> Truth:
-        return all_of(
-            implies(all_of(leads, each, *given) if given else each, logs.has_copy(state, leader, member, offset))
-            for offset, each in numbered(below)
-        )
+        def has(offset: Number, is_below: Truth) -> Truth:
+            is_committed = all_of(leads, is_below, *given) if given else is_below
+            return implies(is_committed, logs.has_copy(state, leader, member, offset))
+
+        return all_of(has(offset, is_below) for offset, is_below in numbered(below))
 
     if logs.deletes:
         return all_of(has_all(member, isr.has(member), is_up(member)) for member in state.replicas)
