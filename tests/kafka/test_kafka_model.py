@@ -255,6 +255,7 @@ def test_one_change_of_a_named_variant_is_refused_or_runs() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_any_change_of_a_named_variant_is_refused_or_runs() -> None:
     require_running(accepted([(change,) for change in CHOICES]))
 

@@ -84,6 +84,7 @@ def test_answers_are_those_of_plain_python(model: Twice, text: str) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 @given(written_twice(), conditions())
 @settings(max_examples=1_000)
 def test_a_thousand_answers_are_those_of_plain_python(model: Twice, text: str) -> None:
