@@ -155,7 +155,7 @@ def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers,
     below = listed(partial(logs.has_committed, state, leader), state.replicas[leader].log.offsets)
 
     def has_all(member: Replica, *given: Truth | bool) -> Truth:
-        def has(offset: Number, is_below: Truth) -> Truth:
+        def has(offset: int, is_below: Truth) -> Truth:
             is_committed = all_of(leads, is_below, *given) if given else is_below
             return implies(is_committed, logs.has_copy(state, leader, member, offset))
 
