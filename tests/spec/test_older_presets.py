@@ -202,7 +202,7 @@ def test_what_needs_the_complete_search_gets_it():
 @pytest.mark.slow
 @pytest.mark.parametrize("method", ["", 'method = "search"'])
 def test_the_new_actions_do_not_fail_a_list_of_actions_that_are_never_enabled(method):
-    idle = list(check(extending('variant = "kraft/kafka-4"\nmethod = "search"')).never_enabled)
+    idle = list(check(extending('variant = "kraft/kafka-4"\nmethod = "search"\nnever_enabled = []')).never_enabled)
     extending(f'{method}\ninvariants = {[LOSS]}\nnever_enabled = {idle}\n[expect]\n{LOSS} = "holds"\n')
     assert idle
     assert tidegauge("gate", "mine.toml").code == 0

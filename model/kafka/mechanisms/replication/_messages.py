@@ -238,11 +238,10 @@ FEATURES: Final = (
     Feature("isr_refusal", tuple(REFUSALS), "whether INELIGIBLE_REPLICA invalidates copies of the request", SEPARATE),
 )
 
-#: Specs that extend a preset may be older than these actions. The last two only serve other rules than the presets'.
+#: Specs that extend a preset may be older than these actions.
 _OPTIONAL: Final = {
     *("propose_shrink_of_several", "retry_alter_partition", "controller_refuses_isr", "controller_accepts_late_copy"),
     *("change_partition_otherwise", "leader_learns_isr", "leader_gives_up_request", "leader_replays_known_change"),
-    *("fetch_out_of_range", "register_uncleanly_and_elect"),
 }
 
 
