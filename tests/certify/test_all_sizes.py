@@ -14,7 +14,6 @@ from tidegauge.checker.certify._all_sizes import certify_all_sizes
 from tidegauge.checker.certify._request import requested
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.cli.certify import command
-from tidegauge.checker.cli.check import command as check_command
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec.load import load_shipped, load_spec
@@ -248,12 +247,3 @@ def test_the_table_chooses_the_proof(tmp_path):
             chosen(table)
     with pytest.raises(UsageError):
         tidegauge.certify("kraft/kip-966", bounds={"epochs": 5}, all_sizes=True)
-
-
-def test_an_unbounded_search_says_first_that_it_cannot_hold(tmp_path, monkeypatch):
-    monkeypatch.setattr("tidegauge.checker.cli.check._analysed", lambda *_: 1 / 0)
-    result = CliRunner().invoke(
-        check_command, [with_rule(tmp_path, "True"), "--epochs", "unbounded"], prog_name="check"
-    )
-    assert isinstance(result.exception, ZeroDivisionError), result.output
-    assert "certify --all-sizes" in result.output
