@@ -58,6 +58,9 @@ class Observer:
     def done(self, count: int, wanted: int, what: str) -> None:
         """This many of the `what` that this phase consists of are done."""
 
+    def cannot_hold(self, message: str) -> None:
+        """The unbounded search that is about to start can find a trace, but cannot show that there is none."""
+
     def interrupted(self) -> bool:
         """Asked now and then: whether the search is to end, as by a Ctrl-C."""
         return False

@@ -42,6 +42,23 @@ class WorkResult:
     exit: int | None = None
 
 
+@dataclass(frozen=True, slots=True)
+class _Note:
+    """A `value` that reaches `done` ahead of the piece's result."""
+
+    text: str
+
+
+#: In a worker process, its connection.
+_TO_PARENT: Final[list[Connection]] = []
+
+
+def _send_note(text: str) -> None:
+    for connection in _TO_PARENT:
+        with contextlib.suppress(OSError):  # the parent no longer waits
+            connection.send(WorkResult(_Note(text)))
+
+
 def available_cores() -> int:
     """The cores that this process may run on, within its container's CPU quota."""
     return usable_cores()
@@ -142,9 +159,10 @@ class Team:
         for worker in self.busy:
             by_handle |= {worker.connection: worker, worker.process.sentinel: worker}
         for worker in dict.fromkeys(by_handle[handle] for handle in wait(list(by_handle), LOOK_UP_SECONDS)):
-            self.busy.remove(worker)
-            self._idle.append(worker)
             result = worker.result()
+            if not isinstance(result.value, _Note):
+                self.busy.remove(worker)
+                self._idle.append(worker)
             was_stopped = self._stop.value != 0 or time.monotonic() > self._deadline
             yield worker.number, WorkResult() if was_stopped and result.exit is not None else result
         if time.monotonic() > self._deadline:
@@ -180,6 +198,7 @@ def _signals_held_back() -> Iterator[None]:
 def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., Any]) -> None:
     """In the worker process: do one piece of work after the other, until no more are requested."""
     Stopping.begin(stop, parent)
+    _TO_PARENT.append(connection)
     while (piece := _next_piece(connection)) is not None:
         try:
             result = WorkResult(work(*piece))

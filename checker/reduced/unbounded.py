@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import product
 from typing import TYPE_CHECKING, Final
 
@@ -11,16 +12,18 @@ from tidegauge.checker.exercise import with_situations
 from tidegauge.checker.limits import LimitReached, reason_of
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
+from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.prove.certificate import SymmetryCertificate
 from tidegauge.checker.prove.reductions.stage import Reduced, reduce_protocol
 from tidegauge.checker.reduced.probe import interruption_of, probe, settled_by
 from tidegauge.checker.reduced.search import PROVING, ReducedSearch, may_reduce, search_reduced
 from tidegauge.checker.search import symmetry_report
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.spec.unbounded import proof_window
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.checker.trace._completion import completed
-from tidegauge.checker.verdict import Stopped
+from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import InternalError, UsageError
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
@@ -48,9 +51,20 @@ def unbounded_search(
             "an unbounded search needs reductions, and checks only invariants and witnesses",
             instead="Give a number, or leave out liveness properties, --coverage, --no-reductions and symmetry options",
         )
+    obstacle = None
+    if spec.code or spec.queries:  # a proof sees only the window, and these may treat larger numbers differently
+        obstacle = _announced(Stopped.CUSTOM_CODE, spec, clock)
     settled = settled_witnesses(spec, protocol, symmetry, options, clock)
-    with clock.phase(PROVING):
-        reduced = reduce_protocol(protocol, symmetry, settled=settled, unbounded=spec.unbounded, cache=options.kept())
+    is_hurried = options.fail_fast or clock.deadline is not None  # then counterexamples come before further proofs
+    try:
+        with clock.phase(PROVING):
+            cache = options.kept()
+            reduced = reduce_protocol(protocol, symmetry, settled=settled, unbounded=spec.unbounded, cache=cache)
+        is_proved = partial(_is_proved_beyond_window, spec, reduced, settled, options, clock)
+        if not (obstacle or (reduced.budgets and (is_hurried or is_proved()))):
+            obstacle = _announced(Stopped.UNPROVED, spec, clock)
+    except KeyboardInterrupt as interruption:
+        raise LimitReached(reason_of(interruption), PROVING) from interruption
     if not reduced.budgets:
         options = replace(options, max_states=options.max_states or _UNPROVED_STATES)
     search = search_reduced(protocol, reduced, options, clock, cluster)
@@ -60,7 +74,10 @@ def unbounded_search(
     elif search.exploration.first[len(reduced.protocol.invariants) - 1] is not None:
         stopped = Stopped.WINDOW_FULL
     elif stopped is None:
-        stopped = _stop_beyond_window(spec, reduced, settled, options, clock)
+        try:
+            stopped = obstacle or (Stopped.UNPROVED if is_hurried and not is_proved() else None)
+        except KeyboardInterrupt as interruption:
+            stopped = reason_of(interruption)
     exploration = replace(search.exploration, stopped=stopped)
     parts = protocol, search.packing, exploration, search.packed_representative, reduced, settled
     return WindowSearch(*parts, spec)
@@ -77,26 +94,47 @@ def settled_witnesses(
     return {name: trace for name, trace in settled_by(found).items() if trace.is_of_witness and name not in spec.sought}
 
 
-def _stop_beyond_window(
+def _is_proved_beyond_window(
     spec: Spec, reduced: Reduced, settled: Mapping[str, Trace], options: Options, clock: Clock
-) -> Stopped | None:
-    """A proof sees a protocol only within its bounds. Custom code may treat larger numbers differently. And before it
-    is normalised, a state holds more epochs than the window, so the proofs are repeated where those fit."""
-    if spec.code or spec.queries:
-        return Stopped.CUSTOM_CODE
+) -> bool:
+    """Before it is normalised, a state holds more epochs than the window, so the proofs are repeated where they fit."""
     if "epochs" not in spec.unbounded:
-        return None
+        return True
     try:
         with clock.phase("staging"):
             wide = with_situations(spec.window().changed(proof_window(spec.protocol_source)).protocol())
-        report = symmetry_report(wide, options, clock)
-        with clock.phase(PROVING):
-            symmetry = report.certificate if report else None
-            again = reduce_protocol(wide, symmetry, settled=settled, unbounded=spec.unbounded, cache=options.kept())
-    except KeyboardInterrupt as interruption:
-        return reason_of(interruption)
+    except UsageError:  # its states are too large
+        return False
+    report = symmetry_report(wide, options, clock)
+    with clock.phase(PROVING):
+        symmetry = report.certificate if report else None
+        again = reduce_protocol(wide, symmetry, settled=settled, unbounded=spec.unbounded, cache=options.kept())
     used, proved = ([each for each in one.certificate.results if each.is_used] for one in (reduced, again))
-    return None if used == proved and reduced.certificate.group == again.certificate.group else Stopped.UNPROVED
+    return used == proved and reduced.certificate.group == again.certificate.group
+
+
+def _announced(obstacle: Stopped, spec: Spec, clock: Clock) -> Stopped:
+    lack = "end in `holds`" if spec.invariants else "show that a state is unreachable"
+    message = f"{spec.name}: this search can find a trace but cannot {lack}: {obstacle.text}."
+    clock.observer.cannot_hold(f"{message} {_advice(spec, spec.invariants)}".rstrip())
+    return obstacle
+
+
+def _advised(spec: Spec, outcome: Outcome) -> Outcome:
+    """With a pointer to the proof for all sizes, if no larger limit would let an unbounded search settle the rest."""
+    if outcome.explored.stopped not in (Stopped.CUSTOM_CODE, Stopped.UNPROVED, Stopped.WINDOW_FULL):
+        return outcome
+    left = [each.name for each in outcome.invariants if each.verdict is Verdict.INCONCLUSIVE]
+    return replace(outcome, _advice=_advice(spec, left))
+
+
+def _advice(spec: Spec, invariants: Sequence[str]) -> str:
+    """Empty where `certify --all-sizes` would refuse the spec, or there is nothing to prove."""
+    source = spec.protocol_source
+    if not invariants or not isinstance(source, KafkaSource) or source.initial is not None:
+        return ""
+    first = "write the query as an invariant and " if any(each.name in invariants for each in spec.queries) else ""
+    return f"For a proof, {first}try `tidegauge certify --all-sizes`."
 
 
 @dataclass(frozen=True, slots=True)

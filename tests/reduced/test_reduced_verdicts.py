@@ -7,7 +7,7 @@ import pytest
 from tiny_protocols import tiny
 
 from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove.prover import symmetry_by_sat
 from tidegauge.checker.reduced import search, unbounded
@@ -112,6 +112,8 @@ class Window:
     code: tuple = ()
     queries: tuple = ()
     sought: tuple = ()
+    name: str = "tiny"
+    invariants: tuple = ("Safe",)
 
     @property
     def protocol_source(self):
@@ -140,9 +142,9 @@ REFUNDED = ELECTIONS + "refund back [epochs, up]: s.epochs > 0 -> s.epochs = s.e
 CRASHES = "var crashes: Range(0, 2)\nrefund restore [crashes, up]: s.crashes > 0 -> s.crashes = s.crashes - 1\n"
 
 
-def in_window(spec, options=FORCED):
+def in_window(spec, options=FORCED, observer=SILENT):
     protocol = spec.protocol()
-    return unbounded_search(spec, protocol, symmetry_by_sat(protocol, 100), options, options.clock(SILENT), None)
+    return unbounded_search(spec, protocol, symmetry_by_sat(protocol, 100), options, options.clock(observer), None)
 
 
 @pytest.mark.parametrize(
@@ -208,7 +210,28 @@ def test_a_limit_during_the_proofs_in_the_wider_window_is_inconclusive(monkeypat
         raise LimitReached(Stopped.TIME_LIMIT, "proving symmetry")
 
     monkeypatch.setattr(unbounded, "symmetry_report", out_of_time)
-    assert in_window(Window(REFUNDED)).exploration.stopped is Stopped.TIME_LIMIT
+    assert in_window(Window(REFUNDED), replace(FORCED, time_limit=600)).exploration.stopped is Stopped.TIME_LIMIT
+    with pytest.raises(LimitReached):
+        in_window(Window(REFUNDED))
+
+
+def test_an_unbounded_search_warns_before_it_searches(monkeypatch):
+    events, search, observer = [], unbounded.search_reduced, Observer()
+    observer.cannot_hold = lambda _: events.append("warning")
+    monkeypatch.setattr(unbounded, "search_reduced", lambda *all_: events.append("search") or search(*all_))
+    no_refund, wider_fails = ELECTIONS + "normaliser same: s.c = s.c", REFUNDED + "invariant small: s.epochs < 4"
+    for spec, fail_fast, warns, stopped in [
+        (Window(REFUNDED), False, False, None),
+        (Window(REFUNDED), True, False, None),
+        (Window(REFUNDED, code=("own.py",)), True, True, Stopped.CUSTOM_CODE),
+        (Window(no_refund), True, True, Stopped.UNPROVED),
+        (Window(no_refund, queries=("never",)), False, True, Stopped.UNPROVED),
+        (Window(wider_fails), False, True, Stopped.UNPROVED),
+        (Window(wider_fails), True, False, Stopped.UNPROVED),
+    ]:
+        events.clear()
+        found = in_window(spec, replace(FORCED, fail_fast=fail_fast), observer)
+        assert (events, found.exploration.stopped) == (["warning"] * warns + ["search"], stopped)
 
 
 def test_an_unbounded_search_refuses_liveness():

@@ -1,26 +1,86 @@
-"""An unbounded search that cannot end in `holds` says so first."""
+"""An unbounded search that cannot end in `holds` says so first, on every route."""
 
-from click.testing import CliRunner
+import json
+from dataclasses import replace
+from pathlib import Path
 
-from tidegauge.checker.cli.check import command as check_command
+import pytest
+from command_line import tidegauge
 
-SPEC = """title = "Mine"
-variant = "brokers/kip-320"
-invariants = ["NoAcknowledgedLoss"]
-[features]
-commit_allowed = "own.py:ours"
-[bounds]
-replicas = 2
-log_size = 1
-records = 1
-"""
+from tidegauge.checker import library
+from tidegauge.checker.limits import LimitReached
+from tidegauge.checker.observer import Observer
+from tidegauge.checker.options import Options
+from tidegauge.checker.outcome import unfinished
+from tidegauge.checker.reduced.unbounded import _advised
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec.query import Query
+from tidegauge.checker.suite.compare import compare
+from tidegauge.checker.verdict import Stopped
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+POINTER, LOSS = "certify --all-sizes", "NoAcknowledgedLoss"
+SMALL = {"replicas": 2, "log_size": 1, "records": 1, "epochs": "unbounded"}
+FLAGS = ("--epochs", "unbounded", "--workers", "1")
 
 
-def test_an_unbounded_search_says_first_that_it_cannot_hold(tmp_path, monkeypatch):
-    (tmp_path / "own.py").write_text("def ours(state, leader, min_insync):\n    return True\n", encoding="utf-8")
-    (tmp_path / "spec.toml").write_text(SPEC, encoding="utf-8")
-    monkeypatch.setattr("tidegauge.checker.cli.check._analysed", lambda *_: 1 / 0)
-    arguments = [str(tmp_path / "spec.toml"), "--epochs", "unbounded"]
-    result = CliRunner().invoke(check_command, arguments, prog_name="check")
-    assert isinstance(result.exception, ZeroDivisionError), result.output
-    assert "certify --all-sizes" in result.output
+def custom(more=""):
+    Path("own.py").write_text("def ours(state, leader, min_insync):\n    return True\n")
+    head = f'title = "Mine"\nvariant = "brokers/kip-320"\ninvariants = ["{LOSS}"]\n'
+    rest = '[features]\ncommit_allowed = "own.py:ours"\n[bounds]\nreplicas = 2\nlog_size = 1\n'
+    Path("mine.toml").write_text(f"{head}{rest}{more}")
+    return "mine.toml"
+
+
+@pytest.fixture
+def no_search(monkeypatch):
+    """The first search, that for witnesses, runs into a limit."""
+
+    def out_of_time(*_):
+        raise LimitReached(Stopped.TIME_LIMIT, "searching")
+
+    monkeypatch.setattr("tidegauge.checker.reduced.unbounded.probe", out_of_time)
+    monkeypatch.setattr("tidegauge.checker.run.symmetry_report", lambda *_: None)
+    monkeypatch.setattr("tidegauge.checker.processes.available_cores", lambda: 1)
+
+
+@pytest.mark.usefixtures("no_search")
+@pytest.mark.parametrize(
+    ("command", "more", "warnings"), [("check", "", 1), ("compare", "", 1), ("check", "[sweep]\nrecords = [1, 2]", 2)]
+)
+def test_commands_warn_on_the_error_stream(command, more, warnings):
+    ended = tidegauge(command, custom(more), *FLAGS, "--json", "-")
+    assert (ended.code, ended.err.count(POINTER)) == (3, warnings)
+    assert json.loads(ended.out)
+
+
+@pytest.mark.usefixtures("no_search")
+def test_the_library_warns_on_the_error_stream(capsys):
+    library.check(custom(), bounds=SMALL)
+    out, err = capsys.readouterr()
+    assert (out, err.count(POINTER)) == ("", 1)
+
+
+@pytest.mark.slow
+def test_warnings_of_worker_processes_reach_the_observer_before_their_rows(monkeypatch):
+    monkeypatch.setattr("tidegauge.checker.processes.available_cores", lambda: 2)
+    events, observer = [], Observer()
+    observer.cannot_hold = lambda message: events.append(("warning", message.partition(":")[0]))
+    spec = load_spec("published/kip-320").changed(SMALL).asking([Query("never", "state.next_epoch > 50")])
+    specs = [replace(spec, name=name) for name in "ab"]
+    found = compare(specs, Options(processes=2), observer, lambda _, row: events.append(("row", row.spec.name)))
+    for row in found.rows:
+        assert [kind for kind, name in events if name == row.spec.name] == ["warning", "row"]
+        assert POINTER in row.outcome.reasons[0].text
+
+
+def test_the_verdict_points_to_the_proof_only_where_it_can_help():
+    def points(spec, stopped):
+        return POINTER in _advised(spec, unfinished(spec.invariants, stopped)).reasons[0].text
+
+    spec = load_spec("published/kip-320").changed(SMALL)
+    helped = {each for each in Stopped if each is not Stopped.SETTLED and points(spec, each)}
+    assert helped == {Stopped.CUSTOM_CODE, Stopped.UNPROVED, Stopped.WINDOW_FULL}
+    assert not points(spec.asking([Query("reach", "state.next_epoch > 50")]), Stopped.CUSTOM_CODE)
+    assert not points(load_spec("kraft/replaced-replica"), Stopped.UNPROVED)  # it has [initial]
