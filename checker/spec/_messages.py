@@ -10,15 +10,17 @@ from tidegauge.checker.spec.kafka_size import estimate
 from tidegauge.checker.spec.kafka_source import KafkaSource, differences
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
-from tidegauge.model.kafka._custom_code import misses_isr_messages, misses_late_fetches
-from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.kafka._custom_code import MERGED, alternatives
 from tidegauge.model.kafka.registry import _HIDEABLE, SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import named_variant
 
 _Change: TypeAlias = Callable[[ProtocolSource], ProtocolSource]
 
 _SUFFIX: Final = "-messages"
-_MERGED: Final = {"fetch_requests": "arrive", "isr_messages": "merged"}
+_STEPS: Final = {
+    "isr_messages": "AlterPartition responses and metadata records",
+    "fetch_requests": "fetch requests and their arrival",
+}
 
 
 def fitted(source: ProtocolSource, stated: Collection[str] = (), change: _Change = lambda same: same) -> ProtocolSource:
@@ -27,16 +29,11 @@ def fitted(source: ProtocolSource, stated: Collection[str] = (), change: _Change
     if not isinstance(source, KafkaSource) or not source.name.endswith(_SUFFIX):
         return change(source)
     whole = replace(source, rules=source.rules.changed(dict(source._left_out)), _stated=source._stated.union(stated))
-    optional = {name: rule for name, rule in _MERGED.items() if name not in whole._stated}
     failed: list[tuple[TidegaugeError, KafkaSource]] = []
-    for off in ({}, *({name: rule} for name, rule in optional.items()), optional):
-        rules = whole.rules.changed(off)
-        left_out = differences(whole.rules, rules)
-        if left_out.keys() & whole._stated:  # a stated feature needs these messages
-            continue
-        candidate = replace(whole, rules=rules, _left_out=tuple(left_out.items()))
+    for rules in alternatives(whole.rules, whole._stated):
+        candidate = replace(whole, rules=rules, _left_out=tuple(differences(whole.rules, rules).items()))
         try:
-            if isinstance(changed := change(candidate), KafkaSource) and not _has_conflict(changed, optional):
+            if isinstance(changed := change(candidate), KafkaSource) and not _has_conflict(changed):
                 return changed
         except (ModelError, UsageError) as error:  # such as a name that the messages use too
             failed.append((error, candidate))
@@ -45,22 +42,19 @@ def fitted(source: ProtocolSource, stated: Collection[str] = (), change: _Change
     return change(next((each for error, each in failed if error.where), fallback))
 
 
-def _has_conflict(source: KafkaSource, about: Collection[str]) -> bool:
+def _has_conflict(source: KafkaSource) -> bool:
     if not source.code:
         return bool(estimate(source.variant, source.size).problems)
-    staged = source.protocol()
-    model = assemble(source.variant, source.size, source.initial, source.mechanisms.paths, source.mechanisms.chosen)
-    if "fetch_requests" in about and misses_late_fetches(model):
-        return True
-    return "isr_messages" in about and misses_isr_messages(model, staged)
+    return bool(source.protocol()._replaced)
 
 
 def lacks_messages(source: ProtocolSource, written: ProtocolSource | None) -> bool:
     """Whether messages are switched off that its variant has, or its spec as `written`."""
     if not isinstance(source, KafkaSource):
-        return False
+        return bool(source.protocol()._replaced)
+    source = source._as_staged()
     expected = [named_variant(source.name), *([written.rules] if isinstance(written, KafkaSource) else [])]
-    merged = [(name, rule) for name, rule in _MERGED.items() if getattr(source.rules, name) == rule]
+    merged = [(name, rule) for name, rule in MERGED.items() if getattr(source.rules, name) == rule]
     return any(getattr(rules, name) != rule for name, rule in merged for rules in expected)
 
 
@@ -77,10 +71,9 @@ def before_messages(source: KafkaSource) -> KafkaSource:
 
 def merged_steps(source: ProtocolSource) -> Iterator[str]:
     """The steps of Kafka that rules with its controller merge, although that can hide a loss."""
-    if isinstance(source, KafkaSource) and source.rules.controller == "kraft":
-        if source.rules.isr_messages == "merged":
-            yield "AlterPartition responses and metadata records"
-        if source.rules.fetch_requests == "arrive":
-            yield "fetch requests and their arrival"
-        if source.rules.shutdown == "controlled" and source.rules.clean_stops != "any":
+    if not isinstance(source, KafkaSource):
+        yield from (steps for name, steps in _STEPS.items() if name in dict(source.protocol()._replaced))
+    elif (rules := source._as_staged().rules).controller == "kraft":
+        yield from (steps for name, steps in _STEPS.items() if getattr(rules, name) == MERGED[name])
+        if rules.shutdown == "controlled" and rules.clean_stops != "any":
             yield "a leader's clean stop and its handover"

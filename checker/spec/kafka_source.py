@@ -13,7 +13,14 @@ from tidegauge.checker.spec.initial import INITIAL, initial_document, initial_fr
 from tidegauge.checker.spec.kafka_settings import canonical_rule
 from tidegauge.checker.spec.kafka_size import estimate
 from tidegauge.checker.spec.kafka_vocabulary import HELPERS, kafka_vocabulary
-from tidegauge.checker.spec.protocol_source import Vocabulary, option_of, require_use_for, unknown_code, vocabulary_of
+from tidegauge.checker.spec.protocol_source import (
+    Vocabulary,
+    option_of,
+    require_use_for,
+    sized_for_proofs,
+    unknown_code,
+    vocabulary_of,
+)
 from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.checker.spec.table import Table, blaming, shown
 from tidegauge.checker.spec.user_mechanisms import (
@@ -25,13 +32,14 @@ from tidegauge.checker.spec.user_mechanisms import (
 )
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
+from tidegauge.model.kafka._custom_code import optional_messages
 from tidegauge.model.kafka._extension.assembly import name_of
 from tidegauge.model.kafka._extension.features import is_user_rule, user_file
 from tidegauge.model.kafka._extension.loader import rephrase
 from tidegauge.model.kafka.core.initial import want_possible
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.kafka.registry import _HIDEABLE
-from tidegauge.model.kafka.variant import named_variant
+from tidegauge.model.kafka.variant import _MESSAGES, named_variant
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
 from tidegauge.model.user_code import _files_read
@@ -105,7 +113,12 @@ class KafkaSource:
     def document(self) -> dict[str, Any]:
         given = {} if self.initial is None else {INITIAL: initial_document(self.initial)}
         files = {MECHANISMS: list(self.mechanisms.files)} if self.mechanisms.files else {}
-        return {VARIANT: self.name, **files, FEATURES: {**asdict(self.rules), **self.mechanisms.chosen}, **given}
+        return {
+            VARIANT: self.name,
+            **files,
+            FEATURES: {**asdict(self._as_staged().rules), **self.mechanisms.chosen},
+            **given,
+        }
 
     def vocabulary(self) -> Vocabulary:
         # What a custom mechanism adds may depend on the bounds.
@@ -121,14 +134,22 @@ class KafkaSource:
             bounds = ", ".join(f"{name} {value}" for name, value in self.used_bounds().items())
             what = f"the bounds ({bounds}) are too large to be checked exhaustively: {', '.join(problems)}"
             raise UsageError(what, instead="Choose smaller bounds")
+        arguments = self.variant, self.size, self.initial, self.mechanisms.paths, self.mechanisms.chosen
         if not self.code:
-            return kafka(self.variant, self.size, self.initial, self.mechanisms.paths, self.mechanisms.chosen)
-        kept = _kept(self.variant, self.size, self.initial, self.mechanisms)
+            return kafka(*arguments)
+        kept = _kept(self.variant, self.size, self.initial, self.mechanisms, self._stated.intersection(_MESSAGES))
         if not kept or not all(_still_holds(*each) for each in kept[0][1]):
             with _files_read() as files:
-                staged = kafka(self.variant, self.size, self.initial, self.mechanisms.paths, self.mechanisms.chosen)
+                staged = kafka(*arguments, keep=self._stated)
             kept[:] = [(staged, files)]
         return kept[0][0]
+
+    def _as_staged(self) -> KafkaSource:
+        """With the rules of its protocol. They differ only if a program made the source, without `_messages.fitted`."""
+        if not (self.code and optional_messages(self.rules, self._stated)):
+            return self
+        with sized_for_proofs():
+            return replace(self, rules=self.rules.changed(dict(self.protocol()._replaced)))
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> KafkaSource:
         known = self.bounds()
@@ -205,7 +226,7 @@ class KafkaSource:
         folder = self.folder if stays else Path()
         given = {name: _seen_from(folder, rule) for name, rule in changes.items()}
         rules, mechanisms = self.mechanisms.setting(self.rules, given)
-        changed = replace(self, rules=rules, folder=folder, mechanisms=mechanisms)
+        changed = replace(self, rules=rules, folder=folder, mechanisms=mechanisms, _stated=self._stated.union(changes))
         return changed.validated() if any(map(_is_own, given.values())) else changed
 
     def with_bounds_table(self, table: Table) -> KafkaSource:
@@ -239,7 +260,7 @@ class KafkaSource:
 
     def validated(self) -> KafkaSource:
         if self.code and not self.mechanisms.paths:  # mechanisms are staged for their vocabulary
-            kafka(self.variant, REHEARSAL)
+            kafka(self.variant, REHEARSAL, keep=self._stated)
         return self
 
     def rephrase(self, fault: ModelFault) -> ModelFault:
@@ -279,7 +300,8 @@ def kafka_source(top: Table) -> KafkaSource:
     if name not in NAMED_VARIANTS:
         raise top.error(f"there is no variant {shown(name)}", VARIANT, instead=nearest(name, NAMED_VARIANTS))
     rules, mechanisms = _rules(top, name)
-    return KafkaSource(name, rules, folder=_folder(top), mechanisms=mechanisms)
+    stated = frozenset(top.values.get(FEATURES, ()))
+    return KafkaSource(name, rules, folder=_folder(top), mechanisms=mechanisms, _stated=stated)
 
 
 def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:

@@ -8,6 +8,8 @@ from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Final
 
+from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
+from tidegauge.model.kafka._custom_code import alternatives, bypassing, optional_messages, refusal
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.whereabouts import whereabouts
 from tidegauge.model.kafka._extension.assembly import Model, _Structural
@@ -37,14 +39,31 @@ def kafka(
     initial: Initial | None = None,
     mechanisms: Collection[Path | str] = (),
     settings: Mapping[str, str] | None = None,
+    *,
+    keep: Collection[str] = (),
 ) -> Protocol:
     """The protocol, from the given initial state or else the variant's own. `mechanisms` are files with custom
     mechanisms, and `settings` choose among their features. Raises `UsageError` for a combination that does not fit.
 
+    The features `fetch_requests` and `isr_messages` fall back to merged steps if they would bypass custom code or
+    conflict with it, unless `keep` names them.
+
     Staging takes some tenths of a second for three replicas. Users' files are read each time, as they may change."""
     if variant.is_shipped and not mechanisms and not settings:
         return _staged_once(variant, bounds, initial)
-    return _stage(assemble(variant, bounds, initial, mechanisms, settings))
+    errors: list[TidegaugeError] = []
+    for rules in alternatives(variant, keep):
+        assembled = partial(assemble, rules, bounds, initial, mechanisms, settings)
+        try:
+            staged = _stage(assembled())
+        except (ModelError, UsageError) as error:  # such as a name that the messages use too
+            errors.append(error)
+            continue
+        messages = optional_messages(rules, keep)
+        if not messages or not (name := bypassing(assembled(), staged, messages)):
+            return replace(staged, _replaced=tuple(sorted(asdict(rules).items() - asdict(variant).items())))
+        errors.append(refusal(rules, name, keep))
+    raise next((each for each in errors if each.where), errors[-1])  # one with a line is the user's
 
 
 def assemble(

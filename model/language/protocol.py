@@ -113,6 +113,8 @@ class Protocol:
     _stagers: Mapping[str, Callable[[], object]] = field(default_factory=dict, compare=False, repr=False)
     #: Stages where each record is, by its name, if the protocol has records.
     _records: Callable[[], Mapping[str, Whereabouts]] | None = field(default=None, compare=False, repr=False)
+    #: Features that were asked for and would have bypassed custom code, each with the choice that it has instead.
+    _replaced: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
 
     @cached_property
     def lemmas(self) -> tuple[Predicate, ...]:

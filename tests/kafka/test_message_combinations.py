@@ -27,7 +27,8 @@ def written(text, name="mine.py"):
 
 def model(features, mechanism="", replicas=2):
     variant = NAMED_VARIANTS["kraft/kafka-4"].changed({"positions": "reset"} | features)
-    return kafka(variant, Bounds(replicas, 1, 1, 3, 1, 2, 0), mechanisms=[written(mechanism)] if mechanism else [])
+    files = [written(mechanism)] if mechanism else []
+    return kafka(variant, Bounds(replicas, 1, 1, 3, 1, 2, 0), mechanisms=files, keep=["fetch_requests", "isr_messages"])
 
 
 def run(made, *steps):

@@ -12,8 +12,8 @@ from functools import cache
 from typing import Final, NamedTuple
 
 from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
-from tidegauge.checker.spec._messages import _MERGED
 from tidegauge.model.kafka import Bounds, Variant, kafka
+from tidegauge.model.kafka._custom_code import MERGED
 from tidegauge.model.kafka.releases import CURRENT
 from tidegauge.model.language.domains import individual_name
 from tidegauge.model.language.evaluate import apply, enabled
@@ -69,7 +69,7 @@ class Outcome(NamedTuple):
 def restart_variant(elr: bool) -> Variant:
     """The model's rules for restarting a real cluster. With separate messages, a search of them takes too long."""
     return CURRENT.variant(elr=elr).changed(
-        {**_MERGED, "election_order": "assignment", **({"restart": "as-stopped"} if elr else {})}
+        {**MERGED, "election_order": "assignment", **({"restart": "as-stopped"} if elr else {})}
     )
 
 

@@ -1,0 +1,108 @@
+"""Programs that pass a release's variant and custom code to the model themselves, as they could in 0.2.0."""
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from tidegauge.checker import library
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._messages import merged_steps
+from tidegauge.checker.spec.staged import spec_of
+from tidegauge.checker.spec.wording import weakened_text
+from tidegauge.model.errors import ModelError, UsageError
+from tidegauge.model.kafka import Bounds, kafka
+from tidegauge.model.kafka.releases import release
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+RELEASED, SMALL = release("4.3").variant(), Bounds(replicas=2, log_size=1, records=1, epochs=2)
+NO_LATE_FETCHES, MERGED_ISR = {"fetch_requests": "arrive"}, {"isr_messages": "merged"}
+
+EVICTS = """
+@action
+def evict(state, replica: Replica):
+    require(state.quorum.leader != replica, state.quorum.isr.has(replica))
+    state.quorum.isr = state.quorum.isr.without(replica)
+
+@invariant
+def only_kafka_shrinks(state):
+    knows_all = (all_of(state.replicas[r].isr.has(o) for o in state.replicas) for r in state.replicas)
+    return state.shrunk | all_of((state.replicas[r].leader != r) | k for r, k in zip(state.replicas, knows_all))
+
+def fenced(state, replica):
+    state.shrunk = True
+
+def proposed(state, leader, follower):
+    state.shrunk = True
+
+def install(model):
+    model.variables(shrunk=Bool())
+    model.add(evict, only_kafka_shrinks)
+    model.after("fence", fenced)
+    model.after("propose_shrink", proposed)
+"""
+ON_FETCH = """
+def note(state, follower, leader):
+    state.seen = True
+
+def install(model):
+    model.variables(seen=Bool())
+    model.on("fetch", note)
+"""
+SAME_NAME = "def install(model):\n    model.variables(unread=Bool())\n"
+
+
+def written(code):
+    Path("mine.py").write_text("from tidegauge.model.language import *\n" + code)
+    return ["mine.py"]
+
+
+def fencing(body="True"):
+    Path("rule.py").write_text(f"def ours(state, follower, leader):\n    return {body}\n")
+    return {"fetch_fencing": "rule.py:ours"}
+
+
+@pytest.mark.parametrize(
+    ("code", "off"), [(EVICTS, MERGED_ISR), (ON_FETCH, NO_LATE_FETCHES), (SAME_NAME, MERGED_ISR)], ids=range(3)
+)
+def test_a_mechanism_gets_the_merged_steps_that_it_needs_and_the_report_says_so(code, off):
+    staged = kafka(RELEASED, SMALL, mechanisms=written(code))
+    assert staged.content_hash == kafka(RELEASED.changed(off), SMALL, mechanisms=["mine.py"]).content_hash
+    spec = spec_of(staged)
+    assert (bool(weakened_text(spec)), len(list(merged_steps(spec.protocol_source)))) == (True, 1)
+
+
+def test_the_leader_hears_of_an_isr_that_a_mechanism_assigns():
+    """As in 0.2.0. With separate messages it would hear only if something else changed the partition."""
+    staged = kafka(RELEASED, replace(SMALL, epochs=1), mechanisms=written(EVICTS))
+    (trace,) = library.check(staged.selecting(["OnlyKafkaShrinks"], []), symmetry=False).traces.values()
+    assert [step.action for step in trace.steps] == ["evict", "leader_replays_partition"]
+
+
+def test_a_fetch_rule_gets_fetches_that_arrive():
+    rules = RELEASED.changed(fencing())
+    assert kafka(rules, SMALL).content_hash == kafka(rules.changed(NO_LATE_FETCHES), SMALL).content_hash
+
+
+def test_an_error_in_the_rule_is_reported_with_its_line():
+    with pytest.raises(ModelError) as raised:
+        kafka(RELEASED.changed(fencing("state.x")), SMALL)
+    assert raised.value.where.line == 2
+
+
+def test_messages_stay_only_if_they_are_kept():
+    rules, files = RELEASED.changed({"late_fetches": "three"}), written(ON_FETCH)
+    with pytest.raises(UsageError, match="late_fetches"):
+        kafka(rules, SMALL, mechanisms=files)
+    assert "late_fetch_arrives" in {
+        each.name for each in kafka(rules, SMALL, None, files, keep=["fetch_requests"]).actions
+    }
+
+
+def test_a_source_that_a_program_changed_reports_the_rules_of_its_protocol():
+    spec = load_spec("releases/kafka-4.3").changed({"replicas": 2, "log_size": 1, "records": 1, "epochs": 2})
+    source = spec.protocol_source.with_features(fencing())
+    assert "late_fetch_arrives" not in {each.name for each in source.protocol().actions}
+    assert source.document()["features"].items() >= NO_LATE_FETCHES.items()
+    assert weakened_text(replace(spec, protocol_source=source))
