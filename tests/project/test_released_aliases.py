@@ -90,6 +90,18 @@ def test_enum_members_are_found_by_their_old_names():
     assert ExitCode.__members__["NOT_AS_WISHED"] is ExitCode.FAILED
     assert list(ExitCode) == [0, 1, 2, 3, 70]
     assert Kind["AS_WISHED"] is Kind("as wished")
+    assert [each.name for each in (ExitCode(0), ExitCode(1), Kind.PASSED)] == [
+        "AS_WISHED",
+        "NOT_AS_WISHED",
+        "AS_WISHED",
+    ]
+    assert pickle.loads(pickle.dumps(Kind.PASSED)) is Kind["PASSED"] is Kind.PASSED
+
+
+def test_a_constant_keeps_its_value():
+    from tidegauge.checker.brokers.assess.decide import FIRST_LOOK
+
+    assert FIRST_LOOK == 2_000_000
 
 
 @pytest.mark.parametrize("name", ["doubts", "reasons"])

@@ -73,7 +73,6 @@ RENAMED: Final[dict[str, str]] = {
 #: of the constructor), `function.keyword` or `Class.method.keyword`. List a method's keywords before the method.
 _ALIASES: Final = {
     "checker.analysis.endings": "MOST_TOLD=MAX_SHOWN",
-    "checker.brokers.assess.decide": "FIRST_LOOK=MOST_STATES",
     "checker.brokers.disk.inventory": "Inventory.doubts=problems",
     "checker.brokers.disk.judgements": "Weight.DOUBT=INCONCLUSIVE doubt=inconclusive",
     "checker.brokers.disk.pictures": "film_of=timeline_of",

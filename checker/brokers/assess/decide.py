@@ -24,6 +24,7 @@ from tidegauge.checker.verdict import Stopped, Verdict
 #: Stored states of a search, unless `--max-states` is given.
 MOST_STATES: Final = 30_000_000
 MOST_REPLICAS: Final = 6
+FIRST_LOOK: Final = 2_000_000  # released; nothing here uses it
 
 #: After any other limit, a smaller question may still be answered.
 _FINAL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
