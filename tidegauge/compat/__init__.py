@@ -142,7 +142,7 @@ def _add_alias(module: ModuleType, entry: str) -> None:
     elif isinstance(owner, EnumType):
         type.__setattr__(owner, old, owner[new])
         owner._member_map_[old] = owner[new]
-        owner[new]._name_ = old  # programs compare and store `name`
+        object.__setattr__(owner[new], "_name_", old)  # programs compare and store `name`
     elif module.__name__ == f"{_PREFIX}checker.library":
         _keep_field_name(owner, old, new)
     elif isinstance(owner, type):
