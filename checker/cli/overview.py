@@ -14,14 +14,12 @@ from tidegauge.checker.cli.specs import LOADING, chosen_specs
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.report._overview import Overview
-from tidegauge.checker.report._unmodelled import unmodelled_document
 from tidegauge.checker.report.console import Console, live_progress
 from tidegauge.checker.suite._overview import DIVERGENCE, LOSS, PINNED_PROBE, Entry, pinned_entries, uniform_entries
 from tidegauge.checker.suite.compare import compare
 from tidegauge.checker.suite.overview import TABLES
 from tidegauge.checker.suite.row import Row
 from tidegauge.model.errors import ExitCode, UsageError
-from tidegauge.model.kafka.releases import CURRENT
 
 
 @click.command()
@@ -59,7 +57,6 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
     for row in found.rows:
         stored.add_texts(row.spec, row.traces, output)
     seconds, document = time.perf_counter() - started, overview.document(stored.paths)
-    document["unmodelled_losses"] = unmodelled_document(CURRENT)
     emit(lambda width: overview.notes(stored.paths, width, seconds), document, json_file, quiet)
     stored.raise_failure()
     return found.exit_code

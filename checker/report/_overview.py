@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import asdict
 from itertools import islice
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker.report._unmodelled import unmodelled_document
 from tidegauge.checker.report.compare import remarks, totals
 from tidegauge.checker.report.compare_table import CRASH, worded_cell
 from tidegauge.checker.report.result import comparison_document
@@ -72,7 +72,8 @@ class Overview:
         crash = f"{CRASH} marks a crash." if any(any(row.crashes.values()) for row in rows) else ""
         bounds = _pinned_bounds(self.specs[0]) if self._is_pinned else ""
         yield from wrapped(f"{bounds} {crash}".strip(), width, Style.FAINT)
-        yield from wrapped(_unmodelled(), width, Style.WARNING)
+        uncovered = ", ".join(bug.name for bug in CURRENT.unmodelled)
+        yield from wrapped(f"No row covers these losses: {uncovered}.", width, Style.WARNING)
         if not self._is_pinned:
             yield from _next_election(rows, width)
         for text, style in dict.fromkeys(remark for row in rows for remark in remarks(row)):
@@ -91,7 +92,7 @@ class Overview:
             for spec in entry.specs:
                 for name in spec.invariants:
                     result["invariants"][name]["bounds"] = spec.all_bounds()
-        return document
+        return {**document, "unmodelled_losses": unmodelled_document(CURRENT, CURRENT.unmodelled)}
 
 
 def _pinned_bounds(spec: Spec) -> str:
@@ -99,12 +100,6 @@ def _pinned_bounds(spec: Spec) -> str:
     known = {**spec.all_bounds(), **PROOF_BOUNDS}
     bounds = in_words({name: known[name] for name in ("replicas", "min_insync", "records", "epochs", "crashes")})
     return f"Proofs cover {bounds} with loss of unflushed records. Counterexamples use smaller bounds."
-
-
-def _unmodelled() -> str:
-    rules = CURRENT.variant()
-    missing = (bug for bug in CURRENT.bugs if not bug.features or bug.features.items() - asdict(rules).items())
-    return f"No row covers these losses: {', '.join(bug.name for bug in missing)}."
 
 
 def _next_election(rows: Sequence[Row], width: int) -> Iterator[Line]:

@@ -14,8 +14,8 @@ def evidence_text(bug: KnownBug, release: Release) -> str:
     return bug.evidence.text + (f"; inferred for {release.version}" if is_inferred else "")
 
 
-def unmodelled_document(release: Release, bugs: Iterable[KnownBug] | None = None) -> dict[str, Any]:
-    """The field `unmodelled_losses` of `docs/result.schema.json`: `bugs`, or those that the preset leaves out."""
+def unmodelled_document(release: Release, bugs: Iterable[KnownBug]) -> dict[str, Any]:
+    """The field `unmodelled_losses` of `docs/result.schema.json`."""
     return {
         bug.name: {
             "summary": bug.summary,
@@ -30,5 +30,5 @@ def unmodelled_document(release: Release, bugs: Iterable[KnownBug] | None = None
                 "this_release": bug.evidence_for(release.version),
             },
         }
-        for bug in (release.unmodelled if bugs is None else bugs)
+        for bug in bugs
     }

@@ -215,8 +215,8 @@ class Release:
 
     @property
     def unmodelled(self) -> tuple[KnownBug, ...]:
-        """Its bugs that its preset leaves out, which no `holds` there rules out; the strongest evidence first."""
-        return _by_evidence(bug for bug in self.bugs if not bug.features)
+        """Its bugs that its preset leaves out, which no `holds` there rules out. A preset has no reassignments."""
+        return tuple(bug for bug in self.bugs if not bug.features or bug.needs_reassignment)
 
     def variant_name(self, elr: bool | None = None) -> str:
         """The named variant with its rules; `elr` overrides the default."""

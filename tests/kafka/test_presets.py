@@ -12,9 +12,10 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import unfinished
 from tidegauge.checker.report._overview import Overview
 from tidegauge.checker.run import check
-from tidegauge.checker.spec import load_shipped
+from tidegauge.checker.spec import load_shipped, load_spec
 from tidegauge.checker.suite._overview import Entry, pinned_entries
 from tidegauge.checker.suite.row import Row
+from tidegauge.checker.text import text_of
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import CURRENT, RELEASES, release
@@ -65,6 +66,15 @@ def test_the_exercising_specs_pass_a_strict_gate():
 def test_a_fourth_epoch_turns_divergence_into_loss(label, steps):
     (spec,) = next(entry.specs for entry in pinned_entries([LOSS]) if entry.label == label)
     assert check(spec, Options(method="auto")).invariants[0].steps == steps == spec.expect[LOSS].steps
+
+
+def test_the_overview_names_the_same_uncovered_losses_in_text_and_json():
+    spec = load_spec(CURRENT.preset)
+    report = Overview([Entry("Table", "row", (spec,))])
+    report.add(0, Row(spec, unfinished(spec.invariants, Stopped.INTERRUPTED)), 400)
+    text, listed = text_of(report.notes({}, 400, None)), list(report.document({})["unmodelled_losses"])
+    assert listed == [bug.name for bug in CURRENT.bugs if bug.name in text]
+    assert "replaced-replica" in listed
 
 
 def overview(*arguments):

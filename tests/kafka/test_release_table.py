@@ -14,6 +14,7 @@ def unmodelled(version):
 
 def test_evidence_distinguishes_what_was_run_from_what_was_read_or_inferred():
     assert unmodelled("4.3") == {
+        "replaced-replica": ("cluster", "run"),
         "dropped-directory": ("cluster", "run"),
         "cancelled-reassignment": ("cluster", "run"),
         "unflushed-restart": ("model", "read"),
