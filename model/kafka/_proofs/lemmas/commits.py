@@ -44,11 +44,11 @@ def candidates_keep_commits(state: State, *, rules: Rules) -> Truth:
 
 def _keepers(state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int) -> list[Truth]:
     """For each broker, that it cannot lose what is committed at this offset: it has the record and has reached some
-    epoch, and so has every possible leader of that epoch or a later one."""
+    broker's epoch, and so has every possible leader of that epoch or a later one."""
     committed = state.visible[offset]
-    ways = listed(lambda epoch: _settled(state, everyone, offset, epoch), state.requests)
+    ways = [_settled(state, everyone, offset, each.floor) for _, each in everyone]
     return [
-        any_of(committed.is_none, (has[broker] & leaders_are for has, leaders_are in ways)) for _, broker in everyone
+        any_of(committed.is_none, *(has[broker] & leaders_are for has, leaders_are in ways)) for _, broker in everyone
     ]
 
 
@@ -57,7 +57,7 @@ def _settled(
 ) -> tuple[dict[Broker, Truth], Truth]:
     """Whether each broker has reached the epoch with the committed record, and all that may lead from it on."""
     has = {each: each.stored[offset].is_record(state.visible[offset]) & (each.floor >= epoch) for _, each in everyone}
-    return has, all_of([implies(any_of(may for _, may in each.leaderships[epoch:]), has[each]) for each in has])
+    return has, all_of(epoch.is_some, *(implies(each.may_lead_after(epoch - 1), has[each]) for each in has))
 
 
 @lemma

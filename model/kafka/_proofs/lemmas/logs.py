@@ -5,9 +5,8 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker, pairs
-from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
-from tidegauge.model.kafka.epoch_cache import of_log
-from tidegauge.model.language import Truth, all_of, any_of, declares, implies, lemma, where
+from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State
+from tidegauge.model.language import Truth, all_of, any_of, declares, implies, lemma, none, where
 from tidegauge.model.language._sizeless import numbered
 
 
@@ -49,17 +48,25 @@ def epoch_cache_indexes_the_log(state: State, *, rules: Rules) -> Truth:
 
 
 def _cache_is_right(broker: Broker) -> Truth:
-    own = broker.own
-    scanned = of_log(own.epoch_cache, own.log)
+    own, log = broker.own, broker.own.log
 
-    def is_right(epoch: Epoch) -> Truth:
+    def is_led(epoch: Epoch) -> Truth:
+        return broker.leads & (broker.epoch == epoch)
+
+    def starts_in_place(epoch: Epoch) -> Truth:
         start = own.epoch_cache[epoch]
-        expected = where(broker.leads & (broker.epoch == epoch), own.epoch_start, scanned[epoch])
-        left_over = all_of(broker.may_keep_empty(epoch), scanned[epoch].is_none, start == own.log.length)
-        return any_of(start == expected, left_over)
+        is_in_log = log.has(start) & (log[start].epoch == epoch)
+        is_left_over = broker.may_keep_empty(epoch) & (start == log.length)
+        return where(is_led(epoch), start == own.epoch_start, any_of(start.is_none, is_in_log, is_left_over))
+
+    def is_indexed(offset: Offset) -> Truth:
+        epoch = log[offset].epoch
+        start = own.epoch_cache.get(epoch, none)
+        return implies(log.has(offset) & ~is_led(epoch), start.is_some & (start <= offset))
 
     is_whole = own.log_start == 0 if declares(own, "log_start") else True  # deletion trims the cache
-    return implies(is_whole, all_of(is_right(epoch) for epoch in own.epoch_cache))
+    entries = (starts_in_place(epoch) for epoch in own.epoch_cache)
+    return implies(is_whole, all_of(entries, (is_indexed(offset) for offset in log.offsets)))
 
 
 # Hints for proofs for all sizes: what the epoch cache means for one step of a follower. Where a hint is proved of a
