@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import gc
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from typing import Final
@@ -12,10 +11,9 @@ from tidegauge.checker.certify.run import _diagnosed, _updated, _want_no_audit
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.prove._all_sizes import formulas
 from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.proof import Induction
-from tidegauge.checker.prove._all_sizes.solver import Context
+from tidegauge.checker.prove._all_sizes.solver import Context, tuned
 from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.prove._rounds import certificates
 from tidegauge.checker.prove.induction import IN_DOMAINS, InductionCertificate
@@ -50,28 +48,24 @@ def certify_all_sizes(
     clock, lifted, spec = options.clock(observer), lifted_bounds(spec, kept), spec.window()
     claims = tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants)
     found = Certification(spec, claims, phases=clock.seconds, any_size=lifted)
-    thresholds = gc.get_threshold()
-    gc.set_threshold(200_000, 50, 100)  # millions of formulas live to the end, and none is garbage before
     try:
-        with clock.phase("staging"), sized_for_proofs(), prints_aside():
-            found = replace(found, spec=spec.changed({name: SMALL[name] for name in lifted}))
-            form, _ = symbolic_form(found.spec, {*spec.all_bounds()} - {*lifted})
-            attempt = _Attempt(found.spec, form, options, clock, Context(seed, on_refuted))
-        with clock.phase("comparing stagings"):
-            attempt.audit()
-        first, hypothesis = attempt.at_small_bounds()
-        small = _updated(found, attempt.protocol, first)
-        found = _for_all_sizes(small, (), attempt.failures)
-        proved = attempt.proved(first, hypothesis)
-        found = _for_all_sizes(small, proved, attempt.failures)
-        found = replace(found, steps=attempt.steps[1], steps_checked=attempt.steps[0])
-        if diagnose and not small.is_proved and not attempt.lacks_lemmas:
-            found = _diagnosed(found, attempt.protocol, first, options, clock)
+        with tuned():
+            with clock.phase("staging"), sized_for_proofs(), prints_aside():
+                found = replace(found, spec=spec.changed({name: SMALL[name] for name in lifted}))
+                form, _ = symbolic_form(found.spec, {*spec.all_bounds()} - {*lifted})
+                attempt = _Attempt(found.spec, form, options, clock, Context(seed, on_refuted))
+            with clock.phase("comparing stagings"):
+                attempt.audit()
+            first, hypothesis = attempt.at_small_bounds()
+            small = _updated(found, attempt.protocol, first)
+            found = _for_all_sizes(small, (), attempt.failures)
+            proved = attempt.proved(first, hypothesis)
+            found = _for_all_sizes(small, proved, attempt.failures)
+            found = replace(found, steps=attempt.steps[1], steps_checked=attempt.steps[0])
+            if diagnose and not small.is_proved and not attempt.lacks_lemmas:
+                found = _diagnosed(found, attempt.protocol, first, options, clock)
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
-    finally:
-        formulas.forget()
-        gc.set_threshold(*thresholds)
     return found
 
 

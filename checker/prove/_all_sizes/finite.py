@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import product
+from itertools import chain, groupby, product
 from typing import Any
 
 from tidegauge.checker.prove import circuit as c
@@ -137,11 +137,11 @@ class Finite:
         if ours != set(self.protocol.initial) or any(self(step.guard) != c.TRUE for step in starts):
             raise _differs("the initial state", None)
         theirs = {(step.action, step.arguments): step for step in self.protocol.steps}
-        for step in self.system.steps:
+        for name, steps in groupby(self.system.steps, lambda step: step.action.name):
             with self.solver() as solver:
-                for arguments, each in self._instances(step):
-                    if not self._agrees(solver, each, theirs.pop((step.action.name, arguments), None)):
-                        raise _differs(f"the action {step.action.name}", step.action.place)
+                for arguments, each in chain.from_iterable(map(self._instances, steps)):
+                    if not self._agrees(solver, each, theirs.pop((name, arguments), None)):
+                        raise _differs(f"the action {name}", each.action.place)
         with self.solver() as solver:
             for other in theirs.values():
                 if solver.prove(-self.now.holds(other.enabled)) != Proved():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache
 from itertools import count
 from typing import Any
@@ -19,10 +19,6 @@ def sort_of(binder: Formula) -> str:
     return name
 
 
-def has_fold(formula: Formula) -> bool:
-    return any(each.kind > ALL for each in f.walk([formula]))
-
-
 class Axioms:
     """What is asserted of binders, which to it are constants. These three are all that is trusted here."""
 
@@ -33,6 +29,7 @@ class Axioms:
         self.definition = cache(self._definition)
         self.depth: Callable[[Formula], int] = cache(self._depth)
         self.is_costly = cache(self._is_costly)
+        self.points = cache(_points)
 
     def _instance(self, quantifier: Formula, index: Formula) -> Formula:
         """It holds if the quantifier does."""
@@ -66,16 +63,38 @@ class Axioms:
         return below
 
     def _is_costly(self, premise: Formula) -> bool:
-        """It speaks of a fold at every index, as the lemma about epoch caches does."""
-        return any(each.kind > ALL and each.free for each in f.walk([premise]))
+        """At every index it has a fold, or reads at a value that it has read, as the lemma about epoch caches does.
+        Each instance then calls for another."""
+        parts = [each for each in f.walk([premise]) if each.free]
+        indices = f.walk(each.args[0] for each in parts if each.kind is CELL)
+        return any(each.kind > ALL for each in parts) or any(each.kind is CELL and each.free for each in indices)
+
+
+def _points(quantifier: Formula) -> list[Formula]:
+    """The indices that its body singles out, such as `end - 1` by `end == index + 1`."""
+    equations = (each.args for each in f.walk(quantifier.args[2:]) if each.kind is EQUAL and each.free)
+    sides = ((f.split(one), other) for a, b in equations for one, other in ((a, b), (b, a)) if not other.free)
+    return [f.add(other, f.constant(-shift)) for (rest, shift), other in sides if shift and rest is quantifier.value]
 
 
 def opened(goal: Formula, level: int = 0) -> Formula:
     """The goal at arbitrary indices. All goals share their names, and so the instances that they need."""
     if goal.kind is not ALL:
         return f.both(*(opened(part, level) for part in goal.args)) if goal.kind is AND else goal
-    index = f.node(CELL, INT, (), Cell(("any", level), "", sort_of(goal), 0))
+    index = _arbitrary(goal, level)
     return f.implies(f.within(index, *goal.args[:2]), opened(f.body_at(goal, index), level + 1))
+
+
+def _arbitrary(quantifier: Formula, level: int) -> Formula:
+    return f.node(CELL, INT, (), Cell(("any", level), "", sort_of(quantifier), 0))
+
+
+def at_goal(premise: Formula, unknowns: Collection[Formula], level: int = 0) -> Iterator[tuple[Formula, Formula]]:
+    """The instances at the indices of the opened goal. Most goals need no others."""
+    for each in f.conjuncts(premise):
+        if each.kind is ALL and (index := _arbitrary(each, level)) in unknowns:
+            yield each, index
+            yield from at_goal(f.body_at(each, index), unknowns, level + 1)
 
 
 class Round:
@@ -155,6 +174,8 @@ class Round:
         elif kind is ALL and self._value(formula):
             done = {self._value(index): index for index in reversed(self._used.get(formula, ()))}
             self._active[formula], parts = (distance, done), [axioms.instance(formula, each) for each in done.values()]
+            for index in axioms.points(formula):
+                self._offer(sort_of(formula), index, distance + 1)
         elif kind >= ALL:
             parts = [axioms.witness(formula)] if kind is ALL else [axioms.definition(formula)] if self._unfolds else []
         elif kind is CELL:

@@ -60,7 +60,12 @@ def put(tree: Tree, variable: Formula, value: Formula) -> Tree:
 
 def number(limit: Any) -> Formula:
     """A limit of a domain."""
-    made: Formula = f.constant(limit) if isinstance(limit, int) else Lowering({})(term_of(limit))
+    return f.constant(limit) if isinstance(limit, int) else _limit(term_of(limit))
+
+
+@lru_cache(maxsize=1_000)
+def _limit(term: Term) -> Formula:
+    made: Formula = Lowering({})(term)
     return made
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
@@ -10,16 +10,15 @@ from tidegauge.checker.observer import Observer
 from tidegauge.checker.prove._all_sizes import formulas as f
 from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.formulas import Formula
-from tidegauge.checker.prove._all_sizes.instances import has_fold, opened
-from tidegauge.checker.prove._all_sizes.lowering import Lowering, leaves
+from tidegauge.checker.prove._all_sizes.instances import opened
+from tidegauge.checker.prove._all_sizes.lowering import Lowering
 from tidegauge.checker.prove._all_sizes.solver import Context, Solver
 from tidegauge.checker.prove._all_sizes.symmetry import Symmetry
 from tidegauge.checker.prove._all_sizes.system import Step
 from tidegauge.checker.prove.induction import IN_DOMAINS
 from tidegauge.model.language._symbolic import Predicate
 
-#: Rounds of instances: for a first attempt with the claim as its only premise, and for those with chosen premises.
-_FEW_ROUNDS: Final = 3
+#: Rounds of instances for one attempt at a goal.
 _ROUNDS: Final = 400
 
 
@@ -32,10 +31,12 @@ class Failure:
 
 
 class _Goals:
-    """Proves consequences of some claims and a condition."""
+    """Proves consequences of some claims and a condition. The hints are tried once a goal needs a costly premise."""
 
-    def __init__(self, induction: Induction, claims: Mapping[str, Formula], condition: Formula) -> None:
-        self._finite, self._claims, self._condition = induction.finite, claims, condition
+    def __init__(
+        self, induction: Induction, claims: Mapping[str, Formula], condition: Formula, hints: Iterable[Formula] = ()
+    ) -> None:
+        self._finite, self._claims, self._condition, self._hints = induction.finite, claims, condition, hints
         self._given = f.both(*claims.values())
         self._symmetry, self._is_costly = induction.symmetry, induction.context.axioms.is_costly
         self._solver = Solver(induction.context, self._given, induction.in_domains)
@@ -55,11 +56,9 @@ class _Goals:
 
     def _follows(self, goal: Formula, name: str) -> bool:
         own, question = self._claims.get(name, f.TRUE), f.both(self._condition, f.negate(opened(goal)))
-        if name and self._solver.refutes(question, [own], f.TRUE, _FEW_ROUNDS):
+        if name and self._solver.refutes(question, [own], f.TRUE, rounds=1):
             return True
-        near = self._finite.premises(self._adviser, [each for each in self._facts if not self._is_costly(each)], goal)
-        near = self._finite.premises(self._adviser, self._facts, goal) if near is None else near
-        if near is None:
+        if (near := self._premises(goal)) is None:
             return False
         question = f.both(question, *near)  # each is given, or was proved under this condition
         attempts = (own, _ROUNDS, False), (self._given, _ROUNDS, True)
@@ -68,6 +67,15 @@ class _Goals:
         if any(map(self._is_costly, near)):
             self._facts.append(goal)  # which may spare later goals those premises
         return True
+
+    def _premises(self, goal: Formula) -> list[Formula] | None:
+        near = self._finite.premises(self._adviser, [each for each in self._facts if not self._is_costly(each)], goal)
+        if near is not None:
+            return near
+        hints, self._hints = list(self._hints), ()
+        for hint in hints:
+            self.follow(hint)
+        return self._premises(goal) if hints else self._finite.premises(self._adviser, self._facts, goal)
 
 
 class Induction:
@@ -101,10 +109,7 @@ class Induction:
             with _Goals(self, assumed, f.TRUE) as goals:
                 if not goals.follow(step.is_safe, IN_DOMAINS):
                     yield IN_DOMAINS
-        with _Goals(self, assumed, step.guard) as goals:
-            if has_fold(step.guard) or any(has_fold(leaf) for _, leaf in leaves(step.after)):
-                for hint in self._system.hints(step):
-                    goals.follow(hint)
+        with _Goals(self, assumed, step.guard, self._system.hints(step)) as goals:
             if not goals.follow(self._system.in_domains(step.after), IN_DOMAINS):
                 yield IN_DOMAINS
             after = Lowering(step.after)

@@ -6,8 +6,10 @@ instances are picked. z3 is called through its C interface, which is several tim
 
 from __future__ import annotations
 
+import gc
 from collections import defaultdict
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from typing import Any, Final
 
 import z3
@@ -15,7 +17,7 @@ import z3
 from tidegauge.checker.limits import seconds_left, want_time
 from tidegauge.checker.prove._all_sizes import formulas as f
 from tidegauge.checker.prove._all_sizes.formulas import ALL, CELL, Formula
-from tidegauge.checker.prove._all_sizes.instances import Axioms, Round
+from tidegauge.checker.prove._all_sizes.instances import Axioms, Round, at_goal
 from tidegauge.model.language.domains import BOOL
 
 #: For one attempt at a goal: z3's resource units in each round, and instances in all. Neither depends on the machine.
@@ -29,6 +31,20 @@ _FIXED: Final = {
     f.EQUAL: z3.Z3_mk_eq,
     f.IF: z3.Z3_mk_ite,
 }
+
+
+@contextmanager
+def tuned() -> Iterator[None]:
+    """Two settings of the whole process, for the time of a proof."""
+    thresholds, compact = gc.get_threshold(), z3.get_param("model.compact")
+    gc.set_threshold(200_000, 50, 100)  # millions of formulas live to the end, and none is garbage before
+    z3.set_param("model.compact", False)  # each model is read once
+    try:
+        yield
+    finally:
+        f.forget()
+        gc.set_threshold(*thresholds)
+        z3.set_param("model.compact", compact)
 
 
 class Context:
@@ -75,7 +91,7 @@ class Solver:
     def __init__(self, context: Context, given: Formula, in_domains: Formula) -> None:
         self._context, self._axioms = context, context.axioms
         self._z3 = z3.SimpleSolver(ctx=context.z3)
-        self._z3.set("random_seed", context.seed, "arith.solver", 2, "relevancy", 0, "rlimit", UNITS)
+        self._z3.set("random_seed", context.seed, "arith.solver", 2, "rlimit", UNITS)
         self._plain = f.both(*(each for each in f.conjuncts(given) if not each.height))
         self._seen: dict[tuple[Formula, bool], None] = {}
         self._unknowns: dict[Formula, None] = {}
@@ -121,6 +137,7 @@ class Solver:
         unfolds, left = unfolds or any(map(self._axioms.is_costly, [*near, far])), INSTANCES
         self._z3.push()
         self._state(question)
+        self._instantiate(at_goal(f.both(*near), self._unknowns), used)
         while (answer := self._check()) == z3.Z3_L_TRUE and (rounds := rounds - 1) and left > 0:
             found = Round(self._axioms, self._unknowns, self._model(), used, unfolds)
             for distance, root in ((0, question), *((0, each) for each in near), (1, far), (2, self._plain)):
@@ -128,10 +145,7 @@ class Solver:
             if not (wanted := found.wanted()):
                 break
             left -= len(wanted)
-            for quantifier, index in wanted:
-                used[quantifier].append(index)
-                self._state(self._axioms.instance(quantifier, index), provided=quantifier)
-                self._note(index, True)
+            self._instantiate(wanted, used)
         if answer == z3.Z3_L_FALSE and self._context.on_refuted:
             self._context.on_refuted(f"(set-logic QF_UFLIA)\n{self._z3.sexpr()}(check-sat)\n")
         self._z3.pop()
@@ -140,6 +154,12 @@ class Solver:
             while len(table) > size:
                 table.popitem()
         return bool(answer == z3.Z3_L_FALSE)
+
+    def _instantiate(self, wanted: Iterable[tuple[Formula, Formula]], used: dict[Formula, list[Formula]]) -> None:
+        for quantifier, index in wanted:
+            used[quantifier].append(index)
+            self._state(self._axioms.instance(quantifier, index), provided=quantifier)
+            self._note(index, True)
 
     def _check(self) -> int:
         want_time()
