@@ -14,7 +14,7 @@ from tidegauge.checker.report._suggestion import suggestion_lines
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
-from tidegauge.checker.spec.wording import _sizes_text, bounds_text, merges_text, rules_text, weakened_text
+from tidegauge.checker.spec.wording import _sizes_text, bounds_text, in_words, merges_text, rules_text, weakened_text
 from tidegauge.checker.text import (
     BLANK,
     Line,
@@ -82,8 +82,8 @@ def _refutation(found: Certification) -> Trace | None:
 def _headline(found: Certification) -> str:
     claims = found.unproved or found.invariants
     names = listed([each.name for each in claims]) if len(claims) <= 2 else count_text(len(claims), "invariants")
-    replicas = count_text(found.spec.all_bounds()["replicas"], "replicas") if found.any_size else ""
-    sizes = f" for all sizes with {replicas}" if replicas else ""
+    fixed = [in_words({name: n}) for name, n in found.spec.stated_bounds().items() if name not in found.any_size]
+    sizes = f" for all sizes with {listed(fixed)}" if found.any_size else ""
     if found.is_proved:
         hold = agreeing(len(claims), "hold")
         proved = f"PROVED: {found.spec.name}. {names} {hold}{sizes or ' in every reachable state at these bounds'}."

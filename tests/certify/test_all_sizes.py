@@ -15,6 +15,7 @@ from tidegauge.checker.certify._request import requested
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.cli.certify import command
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.certify import certify_report
 from tidegauge.checker.run import check
 from tidegauge.checker.spec.load import load_shipped, load_spec
 from tidegauge.checker.suite.proofs import judge_proof
@@ -233,6 +234,22 @@ def test_a_failed_proof_names_the_replicas_and_what_is_lifted(tmp_path):
     assert "any log size" in finding.fact
 
 
+@pytest.mark.parametrize(
+    ("name", "bounds", "is_lifted"),
+    [
+        ("kraft/kip-966", {}, True),
+        ("kraft/kip-966", {"crashes": 2}, False),
+        ("releases/kafka-4.4-fixed", {}, False),
+        ("releases/kafka-4.4-fixed", {"crashes": "unbounded"}, True),
+    ],
+)
+def test_a_fixed_number_of_crashes_is_in_the_headline(name, bounds, is_lifted):
+    subject, prove = requested(load_spec(name), True, bounds)
+    found = prove(subject.changed(bounds), Options(workers=1, time_limit=0.001))
+    assert ("crashes" in found.any_size) is is_lifted
+    assert ("crash" not in next(certify_report(found, 999)).text) is is_lifted
+
+
 def test_the_table_chooses_the_proof(tmp_path):
     def chosen(table, all_sizes=False, **bounds):
         subject, prove = requested(load_spec(written(tmp_path, f"{HEAD}{TWO}[certify]\n{table}")), all_sizes, bounds)
@@ -242,7 +259,13 @@ def test_the_table_chooses_the_proof(tmp_path):
     assert chosen("all_sizes = true", epochs=5) == (False, 2)
     assert chosen(f'all_sizes = ["{LOSS}"]') == (False, 2)
     assert chosen("", all_sizes=True) == (True, 2)
-    for table in ("all_sizes = 1", 'all_sizes = ["Nothing"]', "all_sizes = true\nbounds = { epochs = 3 }"):
+    for table in (
+        'fixed = ["crashes"]',
+        'all_sizes = true\nfixed = ["epochs"]',
+        "all_sizes = 1",
+        'all_sizes = ["Nothing"]',
+        "all_sizes = true\nbounds = { epochs = 3 }",
+    ):
         with pytest.raises(SpecError):
             chosen(table)
     with pytest.raises(UsageError):
