@@ -10,13 +10,19 @@ import pytest
 from click.testing import CliRunner
 
 import tidegauge
-from tidegauge.checker.certify._all_sizes import certify_all_sizes
+from tidegauge.checker.certify._all_sizes import SMALL, certify_all_sizes
 from tidegauge.checker.certify._request import requested
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.cli.certify import command
+from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
+from tidegauge.checker.prove._all_sizes import proof
+from tidegauge.checker.prove._all_sizes.finite import Finite
+from tidegauge.checker.prove._all_sizes.solver import Context
+from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.report.certify import certify_report
 from tidegauge.checker.run import check
+from tidegauge.checker.spec._symbolic import symbolic_form
 from tidegauge.checker.spec.load import load_shipped, load_spec
 from tidegauge.checker.suite.proofs import judge_proof
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
@@ -25,6 +31,7 @@ from tidegauge.model.kafka.core import leader
 from tidegauge.model.language import draft
 from tidegauge.model.language._symbolic import Refused
 from tidegauge.model.language._symbolic import draft as symbolic_draft
+from tidegauge.model.language.marks import Role
 
 LOSS, DIVERGENCE = BOTH = ("NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark")
 ONE = Options(workers=1)
@@ -179,30 +186,70 @@ def without(monkeypatch, place):
             monkeypatch.setattr(kind, name, unless_there(getattr(kind, name)))
 
 
-@pytest.mark.parametrize("seed", [pytest.param(each, marks=THOROUGH) for each in range(50)])
-def test_nothing_that_a_mutant_violates_is_proved(seed, monkeypatch, restaged):
+def mutant(seed, monkeypatch, restaged):
+    """The spec, and the names of the actions that lose a line in it."""
     spec = load_spec("kraft/kip-966").changed({"records": 2, "epochs": 3, "crashes": 1})
     original = spec.protocol()
-    places = sorted({part.place for step in original.steps for part in (*step.guard, *step.updates)}, key=str)
+    lines = {(part.place, step.action) for step in original.steps for part in (*step.guard, *step.updates)}
+    places = sorted({place for place, _ in lines}, key=str)
     random.Random(1).shuffle(places)
+    for place in (places[seed], places[-1]):  # a line may have no effect
+        monkeypatch.undo()
+        without(monkeypatch, place)
+        restaged()
+        if spec.protocol().content_hash != original.content_hash:
+            return spec, {action for there, action in lines if there == place}
+    pytest.fail("no mutant")
+
+
+def assert_z3_proves_no_false_goal(spec, actions, monkeypatch):
+    """A proof stops at small bounds if it fails there. Here z3 gets the false goals too. Returns their number."""
+    follows, false = proof._Goals._follows, []
+
+    def checked(self, goal, name):
+        if self._finite.premises(self._adviser, self._facts, goal) is not None:
+            return True
+        false.append(goal)
+        assert not follows(self, goal, name)
+        return False
+
+    monkeypatch.setattr(proof._Goals, "_follows", checked)
+    monkeypatch.setattr(proof._Goals, "_premises", lambda *_: [])
+    monkeypatch.setattr(proof, "_ROUNDS", 15)
+    spec = spec.changed(SMALL)
+    form, _ = symbolic_form(spec, {"replicas", "min_insync"})
+    finite = Finite(System(form), spec.full_protocol(), spec.all_bounds())
+    lemmas = [form.predicate(each) for each in form.functions if each.role is Role.LEMMA]
+    induction = proof.Induction(finite, Context(), lemmas, symmetry=True)
+    induction.steps = [step for step in induction.steps if step.action.name in actions]
+    assert bool(list(induction.failures(SILENT))) == bool(false)
+    return len(false)
+
+
+@pytest.mark.slow
+def test_z3_proves_no_goal_that_the_re_election_loss_makes_false(monkeypatch):
+    spec = load_spec("kraft/kip-966").changed({"replicas": 2}, {"positions": "kept"})
+    assert assert_z3_proves_no_false_goal(spec, {"become_leader"}, monkeypatch)
+
+
+@pytest.mark.parametrize("seed", [pytest.param(each, marks=THOROUGH) for each in range(50)])
+def test_nothing_that_a_mutant_violates_is_proved(seed, monkeypatch, restaged, record_property):
     try:
-        for place in (places[seed], places[-1]):  # a line may have no effect
-            monkeypatch.undo()
-            without(monkeypatch, place)
-            restaged()
-            if spec.protocol().content_hash != original.content_hash:
-                break
-        assert spec.protocol().content_hash != original.content_hash
+        spec, actions = mutant(seed, monkeypatch, restaged)
+    except ModelError:
+        with pytest.raises(ModelError):
+            certify_all_sizes(load_spec("kraft/kip-966"), ONE, diagnose=False)
+        return
+    try:
         outcome = check(spec, Options(max_states=100_000, symmetry="off", workers=1))
     except ModelFault:
         assert not certify_all_sizes(spec, ONE, diagnose=False).in_domains
-    except ModelError:
-        with pytest.raises(ModelError):
-            certify_all_sizes(spec, ONE, diagnose=False)
     else:
         if false := [each.name for each in outcome.invariants if each.trace]:
+            record_property("violated", len(false))
             found = certify_all_sizes(spec.changed(invariants=false), ONE, diagnose=False)
             assert not any(each.is_proved for each in found.invariants)
+    record_property("false goals", assert_z3_proves_no_false_goal(spec, actions, monkeypatch))
 
 
 def test_code_that_needs_a_bound_is_refused_with_its_line_and_works_elsewhere(tmp_path):
