@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Final
 
@@ -37,7 +37,7 @@ class _Goals:
         self, induction: Induction, claims: Mapping[str, Formula], condition: Formula, hints: Iterable[Formula] = ()
     ) -> None:
         self._finite, self._claims, self._condition, self._hints = induction.finite, claims, condition, hints
-        self._given = f.both(*claims.values())
+        self._given, self._usual = f.both(*claims.values()), induction.premises
         self._symmetry, self._is_costly = induction.symmetry, induction.context.axioms.is_costly
         self._solver = Solver(induction.context, self._given, induction.in_domains)
         self._known = {*f.conjuncts(self._given), *f.conjuncts(induction.in_domains)} if claims else set()
@@ -58,8 +58,10 @@ class _Goals:
         own, question = self._claims.get(name, f.TRUE), f.both(self._condition, f.negate(opened(goal)))
         if name and self._solver.refutes(question, [own], f.TRUE, rounds=1):
             return True
-        if (near := self._premises(goal)) is None:
+        usual = self._usual.setdefault(name, {*f.conjuncts(own)})
+        if (near := self._premises(goal, usual)) is None:
             return False
+        usual.update(near)
         question = f.both(question, *near)  # each is given, or was proved under this condition
         attempts = (own, _ROUNDS, False), (self._given, _ROUNDS, True)
         if not any(self._solver.refutes(question, near, *each) for each in attempts):
@@ -68,21 +70,24 @@ class _Goals:
             self._facts.append(goal)  # which may spare later goals those premises
         return True
 
-    def _premises(self, goal: Formula) -> list[Formula] | None:
-        near = self._finite.premises(self._adviser, [each for each in self._facts if not self._is_costly(each)], goal)
-        if near is not None:
-            return near
+    def _premises(self, goal: Formula, usual: Collection[Formula]) -> list[Formula] | None:
+        """From the first group that is enough: those that the claim has needed so far, the cheap ones, or all."""
+        cheap = [each for each in self._facts if not self._is_costly(each)]
+        for candidates in ([each for each in cheap if each in usual], cheap):
+            if (near := self._finite.premises(self._adviser, candidates, goal)) is not None:
+                return near
         hints, self._hints = list(self._hints), ()
         for hint in hints:
             self.follow(hint)
-        return self._premises(goal) if hints else self._finite.premises(self._adviser, self._facts, goal)
+        return self._premises(goal, ()) if hints else self._finite.premises(self._adviser, self._facts, goal)
 
 
 class Induction:
-    """The claims are assumed together, with every value in its domain."""
+    """The claims are assumed together, with every value in its domain. `premises` are those that each has needed."""
 
     def __init__(self, finite: Finite, context: Context, claims: Sequence[Predicate], symmetry: bool) -> None:
         self.finite, self.context, self._system, self._predicates = finite, context, finite.system, claims
+        self.premises: dict[str, set[Formula]] = {}
         self.in_domains = self._system.in_domains(self._system.before)
         self._claims = {each.name: self._system.holds(each) for each in claims}
         self.symmetry = Symmetry(
