@@ -9,7 +9,6 @@ from functools import cache
 from typing import Final
 
 from tidegauge.checker._tla import syntax as s
-from tidegauge.checker._tla.facts import READS
 from tidegauge.checker._tla.helpers import CALL, EXCEPT, OLD, operations
 from tidegauge.checker._tla.syntax import Box, applied, claim, enclosed, hanging, infix, row
 from tidegauge.model.language._symbolic import BINDERS, Op, Term, walk
@@ -99,7 +98,7 @@ class Scope:
         def size(term: Term) -> int:
             if term in self.named or term in chosen or not term.args:
                 return 0
-            return (term.op not in (*READS, Op.NOT)) + sum(map(size, term.args))
+            return (term.op not in (*t.READS, Op.NOT)) + sum(map(size, term.args))
 
         for each in order:
             if (uses[each] > 1 or each not in roots) and self._is_worth_a_name(each, uses[each], size(each)):

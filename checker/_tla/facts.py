@@ -10,8 +10,6 @@ from tidegauge.model.language._symbolic import Op, Term, term_of
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language.domains import INT, Bool, Domain, Option, Scalar, Set
 
-READS = (Op.FIELD, Op.ENTRY, Op.ELEMENT)
-
 
 def negated(term: Term) -> Term:
     if term.op in (Op.LESS, Op.AT_MOST):
@@ -29,14 +27,6 @@ def within(domain: Scalar, item: Term) -> Term:
             t.compare(Op.AT_MOST, term_of(domain.low), item), t.compare(Op.LESS, item, term_of(domain.high + 1))
         )
     return t.TRUE if isinstance(domain, Option | Bool) else t.negate(t.equal(item, t.constant(-1, domain)))
-
-
-def part_domain(read: Term, whole: Domain | None = None) -> Domain:
-    """The declared domain of what is read, which a scalar term does not keep."""
-    container = whole or read.args[0].domain
-    if read.op is Op.FIELD:
-        return container.fields[read.value]  # type: ignore[union-attr]  # it is a record
-    return getattr(container, "value" if read.op is Op.ENTRY else "slot")  # type: ignore[no-any-return]  # a domain
 
 
 def needs(read: Term) -> tuple[Term, ...]:
@@ -96,8 +86,8 @@ class Facts:
             return self.variables[term.value]
         if term.op is Op.EVERY or t.node(TYPED, t.BOOLEAN, term) in self.true:
             return term.domain  # type: ignore[no-any-return]  # a domain
-        if term.op in (*READS, Op.FILTER, Op.MINUS, Op.TAKE, Op.DROP) and (whole := self.declared(term.args[0])):
-            return part_domain(term, whole) if term.op in READS else whole
+        if term.op in (*t.READS, Op.FILTER, Op.MINUS, Op.TAKE, Op.DROP) and (whole := self.declared(term.args[0])):
+            return t.part_domain(term, whole) if term.op in t.READS else whole
         if term.op is CALL and not term.value.body.level:
             return self.declared(replaced(term.value.body, dict(zip(term.value.parameters, term.args, strict=True))))
         if term.op is Op.UNION and term.domain.element.sort != INT:

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 
-from tidegauge.checker._tla.facts import READS, Facts, conjuncts, needs, negated, part_domain
+from tidegauge.checker._tla.facts import Facts, conjuncts, needs, negated
 from tidegauge.checker._tla.helpers import CALL, EXCEPT, OLD, TYPED, Helper, Helpers, operations, remade, replaced
 from tidegauge.model.language._symbolic import BINDERS, Op, Term, every, walk
 from tidegauge.model.language._symbolic import terms as t
@@ -156,9 +156,9 @@ class Rewriter:
     # Lowering
 
     def _lowered(self, term: Term, facts: Facts) -> Term:
-        if term.op in READS:
+        if term.op in t.READS:
             read, missing = self._read(term, facts)
-            return t.choose(t.both(*missing), read, lowest(part_domain(term))) if missing else read
+            return t.choose(t.both(*missing), read, lowest(t.part_domain(term))) if missing else read
         if term.op in (Op.WITH, Op.PUT):
             return self._excepted(term, facts)
         if term.op in BINDERS:
@@ -169,7 +169,7 @@ class Rewriter:
 
     def _read(self, term: Term, facts: Facts) -> tuple[Term, list[Term]]:
         """A chain of reads, and what must be tested before it."""
-        if term.op not in READS:
+        if term.op not in t.READS:
             return self.lowered(term, facts), []
         whole, missing = self._read(term.args[0], facts)
         missing += [self.lowered(each, facts) for each in needs(term) if not facts.holds(each)]

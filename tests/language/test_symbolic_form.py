@@ -2,6 +2,7 @@
 
 import itertools
 import random
+import types
 
 import pytest
 
@@ -20,13 +21,16 @@ from tidegauge.model.language import (
     action,
     all_of,
     any_of,
+    copy_of,
     count,
     evaluate,
     first,
+    full_set,
     invariant,
     maximum,
     none,
     protocol,
+    record,
     require,
     successors,
     where,
@@ -162,6 +166,24 @@ def remembered(marks):
     return any_of(is_late(each) for each in marks)
 
 
+def counted_by_a_class(marks):
+    class Numbering:
+        last = 0
+
+        def take(self):
+            Numbering.last += 1
+            return Numbering.last
+
+    numbering = Numbering()
+    return any_of(numbering.take() > 20 for _ in marks)
+
+
+def counted_by_a_module(marks):
+    helpers = types.ModuleType("helpers")
+    helpers.is_late = remembering()
+    return any_of(helpers.is_late(each) for each in marks)
+
+
 @pytest.mark.parametrize(
     "condition",
     [
@@ -183,6 +205,8 @@ def remembered(marks):
         caught,
         carried,
         carried_inside,
+        counted_by_a_class,
+        counted_by_a_module,
         numbered_by_hand,
         remembered,
     ],
@@ -202,3 +226,95 @@ def test_a_counter_in_a_loop_over_replicas_has_its_values():
 
     term = Form({"up": Map(Node, Bool())}, None, [], [], {}, {}).predicate(invariant(second)).term
     assert (term.op, term.args[1].value) == (Op.ENTRY, 1)
+
+
+def computing(condition, size):
+    """The variables and actions of a protocol that moves through some states, and stores the condition."""
+    slot = Range(0, size - 1)
+
+    @action
+    def move(state, at: slot, flag: Bool()):
+        state.at, state.flag, state.marks[at], state.nodes["A"].up = at, flag, flag, False
+        state.seen.add(at)
+
+    @action
+    def compute(state):
+        state.result = condition(state)
+
+    declared = {"at": slot, "best": Option(slot), "flag": Bool(), "result": Bool(), "seen": Set(slot)}
+    declared |= {"marks": Map(slot, Bool()), "nodes": Map(Node, Record(up=Bool())), "three": Map(Range(0, 2), Bool())}
+    return declared | {"log": Sequence(Range(0, 2), size), "ones": Sequence(Range(1, 2), size)}, [move, compute]
+
+
+def members_twice(state):
+    members = state.seen.members()
+    return any_of(state.seen.has(one) & (other > 20) for one in members for other in members)
+
+
+def members_in_each_turn(state):
+    members = state.seen.members()
+    return any_of(any_of(state.seen.has(each) & (at > 20) for each in members) for at in state.marks)
+
+
+def sliced_before_a_change(state, of=lambda table: table):
+    later = of(state.marks).values()[2:]
+    state.marks[state.at] = ~state.marks[state.at]
+    return any_of(later)
+
+
+def got_before_a_change(state, of=lambda table: table):
+    own = of(state.nodes).get("A", record(up=False))
+    state.nodes["A"].up = True
+    return own.up
+
+
+def assigned_choice(state):
+    state.best = where(state.flag, none, where(state.at > 0, maximum(state.at, 1), none))
+    return state.best.is_some
+
+
+@pytest.mark.parametrize(
+    "condition",
+    [
+        members_twice,
+        members_in_each_turn,
+        sliced_before_a_change,
+        got_before_a_change,
+        lambda state: where(state.flag, 20 - state.at, none).is_none,
+        lambda state: where(state.flag, state.ones.last, none) >= 0,
+        lambda state: first(((state.marks[each], each + 1) for each in state.marks), otherwise=none) < 0,
+        lambda _: any_of(each.is_none for each in Option(Range(1, 2))),
+        lambda _: full_set(Option(Range(1, 2))).has(none),
+        lambda state: state.three == state.marks,
+        lambda state: state.seen == full_set(Range(0, 2)),
+        lambda state: where(False, state.log, state.ones).last == 1,
+        lambda state: state.log.offsets == state.ones.offsets,
+    ],
+)
+def test_code_that_would_mean_something_else_is_refused(condition):
+    """The audit cannot see a difference behind a condition such as `at > 20`, so there must be none."""
+    declared, actions = computing(condition, 3)
+    protocol("p", variables=declared, actions=actions)
+    declared, actions = computing(condition, bound("size", 1))
+    with pytest.raises(Refused) as refused:
+        Form(declared, None, actions, [], {}, {}).actions()
+    assert refused.value.where.file == __file__
+
+
+@pytest.mark.parametrize(
+    "condition",
+    [
+        assigned_choice,
+        lambda state: any_of(state.seen.has(a) & (b > a) for a in state.seen.members() for b in state.seen.members()),
+        lambda state: sliced_before_a_change(state, of=copy_of),
+        lambda state: got_before_a_change(state, of=copy_of),
+        lambda state: where(state.flag, 2 - state.at, -1) == -1,
+        lambda state: where(state.flag, state.at, none) < 0,
+        lambda state: first(((state.marks[each], each) for each in state.marks), otherwise=none) < 1,
+    ],
+)
+def test_what_is_written_instead_means_the_same(condition):
+    declared, actions = computing(condition, 5)
+    ordinary = protocol("p", variables=declared, actions=actions)
+    declared, actions = computing(condition, bound("size", 1))
+    walk_together(Form(declared, None, actions, [], {}, {}), ordinary, {"size": 5}, steps=40)

@@ -11,7 +11,7 @@ from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import containers, sets
 from tidegauge.model.language._symbolic import loops
 from tidegauge.model.language._symbolic import terms as t
-from tidegauge.model.language._symbolic.loops import Span
+from tidegauge.model.language._symbolic.loops import Members, Span
 from tidegauge.model.language._symbolic.scalars import CONTAINERS, Refused, Value, every, term_of, unsupported, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set
@@ -81,10 +81,10 @@ class MapValue(_Container, containers.MapValue):
         return Span(every(self._domain.key))
 
     def values(self) -> Any:
-        return Span(every(self._domain.key), self.__getitem__)
+        return Span(every(self._domain.key), self.__getitem__, self)
 
     def items(self) -> Any:
-        return Span(every(self._domain.key), lambda key: (key, self[key]))
+        return Span(every(self._domain.key), lambda key: (key, self[key]), self)
 
     def __getitem__(self, key: object) -> Any:
         return self._get(term_of(key, self._domain.key), self._domain.value)
@@ -93,6 +93,8 @@ class MapValue(_Container, containers.MapValue):
         self._set(term_of(key, self._domain.key), self._domain.value, value)
 
     def get(self, key: object, default: object) -> Any:
+        if not isinstance(self._domain.value, Scalar) and not isinstance(self._held, Term):
+            raise Refused("get() refers to a container that may still change", "Write copy_of(m).get(key, default)")
         return loops.where(wrap(t.has(every(self._domain.key), term_of(key, self._domain.key))), self[key], default)
 
     def mapped(self, entry: Callable[[Any, Any], object]) -> Any:
@@ -165,7 +167,7 @@ class SetValue(_Container, sets.SetValue):
         domain = every(self._domain.element)
         added = (item for each in t.walk([self._term]) if each.op is Op.SET for item in each.args)
         if all(t.has(domain, each) is t.TRUE for each in added):
-            return Span(domain)
+            return Members(domain)
         raise Refused("members() of a computed set has no symbolic form", "Write s.all(lambda x: ...) or s.any(...)")
 
     def has(self, item: object) -> Any:

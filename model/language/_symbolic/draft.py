@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import itertools
-import sys
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -17,7 +16,7 @@ from tidegauge.model.language._symbolic.scalars import Refused, every, term_of, 
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Set
 from tidegauge.model.language.draft import Impossible
-from tidegauge.model.language.source_location import _LANGUAGE, here
+from tidegauge.model.language.source_location import here
 
 Path = tuple["str | Term", ...]  # names of fields, and keys
 
@@ -110,7 +109,6 @@ class Draft:
         self.writes: list[_Write] = []
         self.guard: list[Term] = []
         self.checks: list[Check] = []
-        self.origins: dict[Term, str] = {}
         self.ranges: dict[Term, Term] = {}
         self.sites: dict[Term, object] = {}  # of the variables that have few enough values to be unrolled
         self.quantifying: list[tuple[object, list[Loop]]] = []
@@ -131,13 +129,6 @@ class Draft:
         if loops.listed(over if over.op is Op.RANGE else every(over.domain.element)) is not None:
             self.sites[variable] = site
         return Loop(variable, over)
-
-    def note(self, term: Term) -> None:
-        """Remember which function of the model has made a term."""
-        frame: Any = sys._getframe(1)
-        while frame.f_code.co_filename.startswith(_LANGUAGE) or frame.f_code.co_name.startswith("<"):
-            frame = frame.f_back
-        self.origins.setdefault(term, frame.f_code.co_name)
 
     # The state
 
@@ -190,7 +181,7 @@ class Draft:
             setattr(record, name, wrap(t.lowest(record._declared(name))))
 
     def empty_set(self, element: Scalar) -> Any:
-        return wrap(t.lowest(Set(element)))
+        return wrap(t.lowest(every(element).domain))
 
     def full_set(self, element: Scalar) -> Any:
         return wrap(every(element))

@@ -10,18 +10,19 @@ from __future__ import annotations
 import dis
 import sys
 from collections.abc import Callable, Iterable, Iterator
+from copy import copy
 from dataclasses import dataclass
-from functools import cache, reduce
+from functools import cache, partial, reduce
 from types import CodeType, FrameType, GeneratorType
 from typing import Any, Final
 
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.memory import Memory, seen_by
-from tidegauge.model.language._symbolic.scalars import Refused, Value, pair, term_of, wrap
+from tidegauge.model.language._symbolic.scalars import Choice, Refused, Value, pair, term_of, unsupported, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Set
 from tidegauge.model.language.draft import _symbolic_draft
-from tidegauge.model.language.scalars import Scalarlike
+from tidegauge.model.language.scalars import Scalarlike, none
 
 _GET_ITER: Final = dis.opmap["GET_ITER"]
 _QUANTIFY: Final = (
@@ -37,9 +38,10 @@ class Loop:
     name: str = "each"
 
     def closed(self, op: Op, domain: Any, *args: Term) -> Term:
-        term = t.bind(op, domain, self.variable, self.name, self.over, *args)
-        _symbolic_draft().note(term)
-        return term
+        return t.bind(op, domain, self.variable, self.name, self.over, *args)
+
+    def first(self, condition: Term, value: Term, otherwise: Term) -> Term:
+        return self.closed(Op.FIRST, value.domain, condition, value, otherwise)
 
 
 def listed(over: Term) -> list[Term] | None:
@@ -56,8 +58,18 @@ def listed(over: Term) -> list[Term] | None:
 class Span:
     """`item(x)` for each x of a range: what `log.offsets` and the keys of a map are."""
 
-    def __init__(self, over: Term, item: Callable[[Any], Any] = lambda each: each) -> None:
-        self.over, self.item = over, item
+    __eq__: Any = unsupported("a comparison of two ranges")
+    __hash__: Any = None
+
+    def __init__(self, over: Term, item: Callable[[Any], Any] = lambda each: each, table: Any = None) -> None:
+        self.over, self.item, self._table = over, item, table
+        self._before = None if table is None else table._term
+
+    def _stored(self, key: Any) -> Any:
+        """A loop over `values()` sees changes, but an index or a slice gives what the list had when it was made."""
+        if self._before and self._before is not self._table._term:
+            raise Refused("the map has changed since this list was made", "Write copy_of(m).values() or .items()")
+        return self.item(key)
 
     def __iter__(self) -> Iterator[Any]:
         return self.iterated_by(sys._getframe(1))
@@ -92,23 +104,23 @@ class Span:
         return len(self._members())
 
     def __reversed__(self) -> Iterator[Any]:
-        return iter(list(self._unrolled())[::-1])
+        return iter(self[::-1])
 
     def __getitem__(self, at: Any) -> Any:
         if listed(self.over) is not None:
-            return list(self._unrolled())[at]
+            return list(Span(self.over, self._stored)._unrolled())[at]
         low, high = self.over.args
         if low is not t.ZERO or (isinstance(at, slice) and at.step is not None):
             self._members()
         if not isinstance(at, slice):
-            return self.item(wrap(self._position(at)))
+            return self._stored(wrap(self._position(at)))
         start, stop = self._position(0 if at.start is None else at.start), high
         if at.stop is not None:
             stop = self._position(at.stop)
             variable, offset = t.split(stop)
             is_inside = variable is not t.ZERO and offset <= 1 and _symbolic_draft().ranges[variable].args[1] is high
             stop = stop if is_inside else t.arithmetic(Op.MINIMUM, stop, high)
-        return Span(t.node(Op.RANGE, self.over.domain, start, stop), self.item)
+        return Span(t.node(Op.RANGE, self.over.domain, start, stop), self._stored)
 
     def _position(self, at: object) -> Term:
         """Python counts a negative position from the end."""
@@ -117,6 +129,19 @@ class Span:
         if offset < 0 or not (rest is t.ZERO or (over and over.op is Op.RANGE and over.args[0] is t.ZERO)):
             raise Refused("this position may be counted from an end that depends on the bounds", _QUANTIFY)
         return term_of(at)
+
+
+class Members(Span):
+    """Ordinary staging gives an iterator, which has nothing left for a second loop."""
+
+    __next__ = unsupported("next()")
+    _is_used = False
+
+    def iterated_by(self, frame: FrameType) -> Iterator[Any]:
+        if self._is_used:
+            raise Refused("an earlier loop has used these members up", "Call members() for each loop")
+        self._is_used = True
+        return super().iterated_by(frame)
 
 
 def through(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[tuple[Loop | None, Term, Any]]:
@@ -170,7 +195,7 @@ def _generated(generator: GeneratorType[Any, Any, Any]) -> list[tuple[tuple[Loop
     for item in generator:
         for name, value in frame.f_locals.items() if loops and frame else ():
             for loop in loops:
-                if isinstance(value, Scalarlike) and getattr(value, "_term", None) is loop.variable:
+                if isinstance(value, Value) and vars(value).get("_term") is loop.variable:
                     loop.name = name.strip("_") or loop.name
         found.append((tuple(loops), item))
     draft.quantifying.pop()
@@ -200,9 +225,27 @@ def implies(condition: Any, consequence: Any) -> Any:
 def where(condition: Any, then: Any, otherwise: Any) -> Any:
     if isinstance(then, dict) and isinstance(otherwise, dict):
         return {name: where(condition, then[name], otherwise[name]) for name in then}
-    term = t.choose(term_of(condition, t.BOOLEAN), *pair(then, otherwise))
-    _symbolic_draft().note(term)
-    return wrap(term)
+    return _either(partial(t.choose, term_of(condition, t.BOOLEAN)), then, otherwise)
+
+
+def _either(choose: Callable[[Term, Term], Term], *values: Any) -> Any:
+    term = choose(*pair(*(wrap(each.assigned) if isinstance(each, Choice) else each for each in values)))
+    has_none = term.domain is t.INTEGER and any(each is none for each in values)
+    is_choice = any(isinstance(each, Choice) or (has_none and not _begins_at_0(each)) for each in values)
+    return Choice(term) if is_choice else wrap(term)
+
+
+def _begins_at_0(value: object) -> bool:
+    """Whether ordinary staging is known to have -1 for the none below this number."""
+    if not isinstance(value, Scalarlike):
+        return True
+    term, draft = term_of(value), _symbolic_draft()
+    if term.op in (Op.STATE, Op.NEXT):
+        term = t.node(Op.FIELD, term.domain, draft.state, value=term.value)
+    if term.op not in (*t.READS, Op.VARIABLE):
+        return term.op is Op.LENGTH
+    domain = t.part_domain(term) if term.op in t.READS else draft.ranges[term].domain.element
+    return term_of(domain.without_none.low) is t.ZERO
 
 
 def _only(loops: tuple[Loop, ...], what: str) -> Loop:
@@ -234,9 +277,8 @@ def first(cases: Iterable[tuple[Any, Any]], *, otherwise: Any) -> Any:
         if loop.over.op is not Op.RANGE or loop.variable in later or isinstance(value, dict):
             raise Refused("this first() has no symbolic form", "Give one value for each number", loop.variable)
         later.append(loop.variable)
-        found, rest = pair(value, otherwise)
-        otherwise = wrap(loop.closed(Op.FIRST, found.domain, term_of(condition, t.BOOLEAN), found, rest))
-    return wrap(otherwise._term) if isinstance(otherwise, Value) else otherwise
+        otherwise = _either(partial(loop.first, term_of(condition, t.BOOLEAN)), value, otherwise)
+    return copy(otherwise) if isinstance(otherwise, Value) else otherwise
 
 
 def _extreme(of_two: Op, of_all: Op, values: tuple[Any, ...]) -> Any:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from operator import is_
 from types import CodeType, FrameType, FunctionType, ModuleType
@@ -52,7 +53,13 @@ def _parts(value: Any) -> Iterable[object]:
     if isinstance(value, FunctionType):
         held = (value.__closure__, value.__defaults__, value.__kwdefaults__, *vars(value).values())
         return (*held, *_globals(value.__code__, value.__globals__))
-    if isinstance(value, type | ModuleType) or type(value).__module__.startswith(_OURS) or _is_iterator(value):
+    if isinstance(value, type | ModuleType):
+        package = (value.__module__ if isinstance(value, type) else value.__name__).partition(".")[0]
+        if package == "tidegauge" or package in sys.stdlib_module_names:
+            return ()
+        own = (each for name, each in vars(value).items() if name[:2] != "__" or isinstance(each, FunctionType))
+        return (*own, *getattr(value, "__bases__", ()))
+    if type(value).__module__.startswith(_OURS) or _is_iterator(value):
         return ()
     if hasattr(value, "cache_info"):  # filling a cache changes no result
         return (value.__wrapped__,)

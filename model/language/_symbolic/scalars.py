@@ -11,7 +11,7 @@ from tidegauge.model.language import composites, scalars
 from tidegauge.model.language._subsets import Subsets
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.terms import Op, Term
-from tidegauge.model.language.domains import BOOL, INT, Domain, Option, Record, Scalar, Sequence, Set
+from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Record, Scalar, Sequence, Set
 from tidegauge.model.language.draft import _symbolic_draft
 from tidegauge.model.language.source_location import here
 
@@ -120,6 +120,18 @@ class Number(_Scalar, scalars.Number):
         return self._code()
 
 
+class Choice(Number):
+    """A computed number or none. Ordinary staging puts none just below the range that it infers for the number, which
+    is unknown here. So the two agree only once it is assigned."""
+
+    def __init__(self, term: Term) -> None:
+        self.assigned = term
+
+    @property
+    def _term(self) -> Term:  # type: ignore[override]  # never assigned here
+        raise Refused("this uses a choice between none and a computed number", "Write -1 in place of that none")
+
+
 class Member(_Scalar, scalars.Member):
     @property
     def position(self) -> int:
@@ -146,7 +158,7 @@ def pair(one: object, other: object) -> tuple[Term, Term]:
 def term_of(value: Any, domain: Domain | None = None) -> Term:
     """The term of anything that can stand for a value of the domain, which is a number unless the value says."""
     if isinstance(value, Value):
-        term = value._term
+        term = value.assigned if isinstance(value, Choice) and isinstance(domain, Option) else value._term
     elif isinstance(value, scalars.Scalarlike) and value.expr.is_constant:
         want_plain_none(value.domain)
         term = t.constant(value.expr.value, value.domain)
@@ -156,13 +168,23 @@ def term_of(value: Any, domain: Domain | None = None) -> Term:
         term = t.node(Op.SET, value._domain, *(t.constant(code, element) for code in codes))
     else:
         return _literal(value, domain or t.INTEGER)
-    if domain is not None and _sort(term.domain) != _sort(domain):
-        raise ModelError("these values are of different domains", where=here())
+    if domain is not None and domain is not term.domain and _shape(term.domain) != _shape(domain):
+        raise Refused("these values are not of one domain at all bounds", "Declare both with the same domain")
     return term
 
 
-def _sort(domain: Domain) -> object:
-    return domain.sort if isinstance(domain, Scalar) else type(domain)
+def _shape(domain: Domain, is_slot: bool = False) -> object:
+    """What a term takes from its domain: the keys, the capacity, and what a read beyond the end of a sequence gives."""
+    match domain:
+        case Record(fields=fields):
+            return [(name, _shape(part, is_slot)) for name, part in fields.items()]
+        case Map(key, value):
+            return _shape(Set(key)), _shape(value, is_slot)
+        case Set(element):
+            return element.sort, every(element).args
+        case Sequence(capacity=capacity, slot=slot):
+            return term_of(capacity), _shape(slot, True)
+    return domain.sort, is_slot and term_of(domain.low)
 
 
 def _literal(value: Any, domain: Domain) -> Term:
@@ -187,6 +209,7 @@ def want_plain_none(domain: Scalar) -> None:
 
 def every(domain: Scalar) -> Term:
     """The set of a domain's values."""
+    want_plain_none(domain)
     if domain.sort == INT:
         return t.node(Op.RANGE, Set(domain), term_of(domain.low), term_of(domain.high + 1))
     if isinstance(domain, Option):

@@ -63,9 +63,7 @@ class Predicate:
 
 @dataclass
 class Form:
-    """Each function is staged when it is asked for, and raises `ModelError` if it has no symbolic form.
-
-    `origins` names the function of the model that made a term, for some of the terms staged so far."""
+    """Each function is staged when it is asked for, and raises `ModelError` if it has no symbolic form."""
 
     variables: Mapping[str, Domain]
     start: Function | None
@@ -74,7 +72,6 @@ class Form:
     domains: Mapping[str, Scalar]
     mechanisms: Mapping[str, object]
     meanings: Mapping[str, str] = field(default_factory=dict)
-    origins: dict[Term, str] = field(default_factory=dict)
     hint_functions: Iterable[Function] = ()
 
     def __post_init__(self) -> None:
@@ -135,7 +132,7 @@ class Form:
             for each, argument in zip(parameters, arguments, strict=True):
                 if not isinstance(each.domain, Subsets):
                     draft.ranges[argument] = every(each.domain)
-                if isinstance(each.domain, Subsets) or listed(every(each.domain)) is not None:
+                if isinstance(each.domain, Subsets) or listed(draft.ranges[argument]) is not None:
                     draft.sites[argument] = each.name
             if not self._run(function, draft, [wrap(each) for each in arguments]):
                 return None
@@ -163,7 +160,6 @@ class Form:
             if draft.refusal is None:
                 raise
         if draft.refusal is None:
-            self.origins = draft.origins | self.origins
             return (result,)
         more = {draft.sites[each] for each in draft.refusal.variables if each in draft.sites} - draft.unrolled
         if not more:
@@ -177,12 +173,8 @@ def _lowest_state(_state: object) -> None:
 
 
 def _variable(parameter: Parameter) -> Term:
-    domain = parameter.domain
-    if not isinstance(domain, Subsets):
-        want_plain_none(domain)
-    return t.node(
-        Op.VARIABLE, Set(domain.element) if isinstance(domain, Subsets) else domain, value=t.Name(parameter.name, 0)
-    )
+    domain = Set(parameter.domain.element) if isinstance(parameter.domain, Subsets) else parameter.domain
+    return t.node(Op.VARIABLE, domain, value=t.Name(parameter.name, 0))
 
 
 def _scalars(domain: Domain) -> Iterator[Scalar]:

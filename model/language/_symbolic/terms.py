@@ -64,6 +64,7 @@ class Op(enum.Enum):
 
 
 BINDERS: Final = frozenset({Op.ALL, Op.ANY, Op.FILTER, Op.MAPPED, Op.LARGEST, Op.SMALLEST, Op.FIRST, Op.FOLD})
+READS: Final = (Op.FIELD, Op.ENTRY, Op.ELEMENT)
 BOOLEAN: Final = Bool()
 #: The domain of every term that is a number. Its limits mean nothing.
 INTEGER: Final = Range(0, 0)
@@ -248,6 +249,14 @@ def field(record: Term, name: str) -> Term:
         case Op.IF:
             return choose(record.args[0], field(record.args[1], name), field(record.args[2], name))
     return node(Op.FIELD, fields[name], record, value=name)
+
+
+def part_domain(read: Term, whole: Domain | None = None) -> Any:
+    """The declared domain of what is read, which a scalar term does not keep."""
+    container: Any = whole or read.args[0].domain
+    if read.op is Op.FIELD:
+        return container.fields[read.value]
+    return container.value if read.op is Op.ENTRY else container.slot
 
 
 def same(one: Term, other: Term, known: Collection[Term]) -> Term:
