@@ -7,9 +7,8 @@ from dataclasses import replace
 from tidegauge.checker._tla.module import Files, Module
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._symbolic import symbolic_form
-from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.text import listed
-from tidegauge.model.errors import TidegaugeError, UsageError
+from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.marks import Role
 
 _READING = "Offsets count from 0, so the record at offset n is log[n + 1]. The configuration has the bounds."
@@ -18,9 +17,6 @@ _REPLICAS = " The number of replicas is fixed here: for another number, export a
 
 def exported(spec: Spec) -> tuple[Files, list[str]]:
     """The files, and what they leave out. Raises `UsageError` or `ModelError` if the spec has no symbolic form."""
-    if not isinstance(spec.protocol_source, KafkaSource):
-        what = "a custom protocol cannot be exported to TLA+, because its bounds are plain numbers"
-        raise UsageError(what, where=spec.place("protocol"), instead="Use the Kafka model with custom mechanisms")
     protocol, bounds = spec.protocol(), spec.all_bounds()
     module = _module(spec)
     is_fixed, included = _depends_on_replicas(spec, module), {each.name for each in module.invariants}

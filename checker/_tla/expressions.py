@@ -187,7 +187,7 @@ class Scope:
             case Op.EVERY:
                 sort = term.domain.element.sort
                 return Box("BOOLEAN" if sort == "bool" else module.use(module.names["domain", sort]))
-            case Op.SET | Op.SEQUENCE:
+            case Op.SET | Op.SEQUENCE | Op.RECORD:
                 return Box("{}" if term.op is Op.SET else "<<>>")
             case Op.NOT if args[0].op in (Op.EQUAL, Op.HAS) and args[0] not in self.named:
                 left, right = map(self.box, args[0].args)

@@ -14,7 +14,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cache
-from types import CodeType, FrameType
+from types import CellType, CodeType, FrameType, FunctionType
 from typing import Any, Final, cast
 
 from tidegauge.model.language._symbolic import BINDERS, Op, Refused, Term, walk
@@ -78,7 +78,7 @@ class Helper:
     def adds_nothing_to(self, other: Helper) -> bool:
         """Whether it only calls the other, and has no name, description or operation of its own to show for it."""
         is_alias = self.size == other.size and len(self.parameters) == len(other.parameters)
-        return (is_alias or self.name == other.name or not self.summary) and other.call(self.body) is not None
+        return (is_alias or not self.summary) and other.call(self.body) is not None
 
     def call(self, term: Term) -> Term | None:
         """The call that equals a term, if there is one."""
@@ -127,7 +127,9 @@ class Helpers:
         finally:
             sys.setprofile(before if callable(before) else None)  # a profiler in C cannot be put back
         calls = Counter(self._calls)
-        for each in sorted(calls, key=lambda each: (each.size, -len(each.parameters), not each.summary, -calls[each])):
+        # A function has a pattern for each way of calling it. The most general gets its name; the others stay inline.
+        named = {each.name: each for each in sorted(calls, key=lambda each: (len(each.parameters), each.size))}.values()
+        for each in sorted(named, key=lambda each: (each.size, -len(each.parameters), not each.summary, -calls[each])):
             if not any(each.adds_nothing_to(other) for other in self.ranked):
                 self.ranked.insert(0, each)
 
@@ -160,7 +162,7 @@ class Helpers:
         is_closed = not replaced(result, dict.fromkeys(parameters, t.ZERO)).free
         if is_closed and _varies(body) and operations(body) >= LEAST_OPERATIONS:
             used = tuple(dict.fromkeys(parameters[each] for _, each in arguments if parameters.get(each) in body.free))
-            text = code.co_consts[0] if code.co_consts and isinstance(code.co_consts[0], str) else ""
+            text = FunctionType(code, {}, closure=tuple(CellType() for _ in code.co_freevars)).__doc__ or ""
             helper = Helper(name, inspect.cleandoc(text).split("\n\n")[0], used, body, operations(body))
             self._calls.append(self._seen.setdefault((name, body), helper))
 

@@ -23,7 +23,7 @@ from tidegauge.model.language.signature import compares_states
 
 #: Printed if they are used. Their own parameters are bound before any name of the model is declared.
 _LIBRARY: Final = {
-    "Nil": "\\* No number. It compares and computes as -1, as in Kafka.\nNil == -1",
+    "Nil": "\\* No number: Kafka's UNDEFINED. It compares and computes as -1.\nNil == -1",
     "Min": "Min(a, b) == IF a < b THEN a ELSE b",
     "Max": "Max(a, b) == IF a < b THEN b ELSE a",
     "SetMin": "SetMin(S) == CHOOSE x \\in S : \\A y \\in S : x <= y",
@@ -240,7 +240,7 @@ class Module:
         match domain:
             case d.Record(fields=fields):
                 parts = [hanging(Box(f"{self.globals.field(name)} :"), self._type(fields[name])) for name in fields]
-                return enclosed("[", parts, "]")
+                return enclosed("[", parts, "]") if parts else Box("{<<>>}")
             case d.Map(key, value):
                 return row("[", hanging(row(self._type(key), " ->"), self._type(value)), "]")
             case d.Set(element) | Subsets(element):

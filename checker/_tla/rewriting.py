@@ -123,8 +123,6 @@ class Rewriter:
                 return lowest(term.domain)
             case Op.UNION | Op.MINUS if b.op is Op.SET and not b.args:
                 return a
-            case Op.UNION if a.op is Op.SET and not a.args:
-                return b
             case Op.TAKE if facts.at_most(t.length(a), b):
                 return a
             case Op.LENGTH if a.op is Op.TAKE and facts.at_most(t.ZERO, a.args[1]):
@@ -149,8 +147,6 @@ class Rewriter:
             return body
         if op is Op.ALL and body.op is Op.NOT and body.args[0].op in (Op.AND, Op.OR):
             return t.negate(t.bind(Op.ANY, t.BOOLEAN, variable, term.value.value.text, over, body.args[0]))
-        if op is Op.MAPPED and body.op is Op.ENTRY and body.args[1] is variable and body.args[0].domain is term.domain:
-            return body.args[0] if variable not in body.args[0].free else _closed(term, variable, over, body)
         return _closed(term, variable, over, body, *rest)
 
     # Lowering
@@ -245,8 +241,6 @@ def _closed(like: Term, variable: Term, *args: Term) -> Term:
 
 
 def _chosen(test: Term, then: Term, otherwise: Term) -> Term:
-    if otherwise is t.FALSE or otherwise is t.TRUE:
-        return t.both(test, then) if otherwise is t.FALSE else t.implies(test, then)
     if otherwise.op is Op.IF and otherwise.args[1] is then and test.op is not Op.CONSTANT:
         return t.choose(t.junction(Op.OR, (test, otherwise.args[0])), then, otherwise.args[2])
     return t.choose(test, then, otherwise)

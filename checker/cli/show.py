@@ -8,10 +8,10 @@ from pathlib import Path
 import click
 
 from tidegauge.checker.cli import completion
-from tidegauge.checker.cli.emit import STANDARD_OUTPUT, require_writable
+from tidegauge.checker.cli.emit import STANDARD_OUTPUT
 from tidegauge.checker.cli.options import ModelChoice, model_options
 from tidegauge.checker.cli.specs import spec_of_one_size
-from tidegauge.checker.files import write_text
+from tidegauge.checker.files import _write_together, require_folder
 from tidegauge.checker.report._show import part_report, protocol_report
 from tidegauge.checker.report.console import Console
 from tidegauge.checker.spec import Spec
@@ -58,11 +58,10 @@ def command(
 def _export(spec: Spec, folder: Path, width: int) -> list[Line]:
     from tidegauge.checker._tla.export import exported
 
-    require_writable(folder, None)
+    require_folder(folder)
     files, left_out = exported(spec)
     module, configuration = (folder / f"{files.name}.{each}" for each in ("tla", "cfg"))
-    write_text(module, files.module)
-    write_text(configuration, files.configuration)
+    _write_together(folder, {module.name: files.module, configuration.name: files.configuration})
     return [
         line(f"Wrote {module} and {configuration.name}."),
         *wrapped(f"Left out: {'; '.join(left_out)}.", width),

@@ -27,7 +27,7 @@ def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[s
     source = spec.window().protocol_source
     if not isinstance(source, KafkaSource):
         what = "a custom protocol has no symbolic form, because its bounds are plain numbers"
-        raise UsageError(what, instead="Use a variant of the Kafka model, with custom rules or mechanisms")
+        raise UsageError(what, where=spec.place("protocol"), instead="Use the Kafka model with custom mechanisms")
     if source.initial is not None:
         what = "a spec with [initial] has no symbolic form"
         raise UsageError(what, where=spec.place("initial"), instead="Remove the table")

@@ -1,5 +1,6 @@
 """`show --format tla`, as far as it can be tested without Java. test_tla_tlc.py has TLC search the modules."""
 
+import errno
 import re
 import shutil
 from pathlib import Path
@@ -34,6 +35,7 @@ def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
     assert {"Init", "Next", "Spec", "TypeOK", "IsTrueLeader", *actions, *spec.invariants} <= {
         *definitions(files.module)
     }
+    assert not [each for each in definitions(files.module) if each[-1].isdigit()]
     assert all(any(name in each for each in left_out) for name in spec.reachable)
 
     bounds = {"replicas": 3, "log_size": 2, "records": 3, "epochs": 2, "crashes": 0, "losses": 0, "min_insync": 1}
@@ -126,6 +128,7 @@ def test_custom_code_fixes_the_number_of_replicas():
 def test_separate_messages_fix_the_number_of_replicas():
     files, _ = exported(load_spec("losses/raised-min-isr"))
     assert ("Replica" in definitions(files.module), "Replica =" in files.configuration) == (True, False)
+    assert files.module.count("Cardinality(followers) > 1") == 1  # and no case for each set of followers
 
 
 def test_definitions_are_not_named_after_variables_of_the_standard_library():
@@ -134,6 +137,34 @@ def test_definitions_are_not_named_after_variables_of_the_standard_library():
     Path("s.toml").write_text(SPEC)
     files, _ = exported(load_spec("s.toml"))
     assert re.search(r"Short ==\s+LET (\w+)", files.module)[1] != "instance"  # as `isinstance` calls its argument
+
+
+def test_a_helper_without_a_docstring_has_no_comment():
+    """From Python 3.14 on, the first constant of such a function may be any of its strings."""
+    helper = 'def is_led(state):\n    return (state.quorum.leader == "A") | (state.next_epoch + 1 > 2)\n'
+    Path("own.py").write_text(OWN + "    return is_led(state)\n" + helper)
+    Path("s.toml").write_text(SPEC)
+    assert "\n\nIsLed ==" in exported(load_spec("s.toml"))[0].module
+
+
+@pytest.mark.parametrize("obstacle", ["folder", "full disk"])
+def test_the_module_is_not_replaced_without_its_configuration(obstacle, monkeypatch):
+    module, write = Path("out/PublishedKip320Spec.tla"), Path.write_text
+    module.parent.mkdir()
+    module.write_text("older")
+
+    def write_until_full(path, *given, **options):
+        if path.suffix == ".cfg":
+            raise OSError(errno.ENOSPC, "No space left on device")
+        return write(path, *given, **options)
+
+    if obstacle == "folder":
+        module.with_suffix(".cfg").mkdir()
+    else:
+        monkeypatch.setattr(Path, "write_text", write_until_full)
+    before = sorted(module.parent.iterdir())
+    assert tidegauge("show", "published/kip-320", "--format", "tla", "-o", "out").code == 2
+    assert (module.read_text(), sorted(module.parent.iterdir())) == ("older", before)
 
 
 @pytest.mark.slow

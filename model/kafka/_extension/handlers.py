@@ -97,6 +97,11 @@ def announce(hook: str, *arguments: Any, when: Truth | bool = True) -> None:
                 run_handler(handler, *arguments)
 
 
+def _has_handlers(action: str) -> bool:
+    installed: Any = draft_of(action).mechanisms.get(OF_ACTIONS, {})
+    return any(name == action for _, name, _ in installed)
+
+
 @contextmanager
 def as_step_of(action: str, *arguments: Any) -> Iterator[None]:
     """What is inside stands for a step of the action, and runs between its custom handlers."""

@@ -103,9 +103,6 @@ class Span:
     def __len__(self) -> int:
         return len(self._members())
 
-    def __reversed__(self) -> Iterator[Any]:
-        return iter(self[::-1])
-
     def __getitem__(self, at: Any) -> Any:
         if listed(self.over) is not None:
             return list(Span(self.over, self._stored)._unrolled())[at]

@@ -46,9 +46,6 @@ class Value:
         ours, theirs = pair(self, other)
         return wrap(t.equal(ours, theirs))
 
-    def __ne__(self, other: object) -> Any:
-        return ~(self == other)
-
     def __hash__(self) -> int:
         raise Refused("a Python set or dictionary needs the value of this key", "Use a function of it", self._term)
 

@@ -76,4 +76,5 @@ def I_N_I_T(before, after):
 def install(model):
     notes = Record(IF=Sequence(Small, 1), größe=Option(Mood), gro_e=Option(model.domains["Replica"]), total=Range(0, 3))
     model.variables(EXCEPT=(notes, "Two\nlines *) ===="), WF_x=Set(Small), Nil=Map(Bool(), Bool()))
+    model.controller_variables(nothing=Record())
     model.add(init, next_, turn, type_o_k, I_N_I_T)

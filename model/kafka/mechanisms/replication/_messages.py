@@ -17,7 +17,7 @@ from typing import Final, TypeAlias
 from tidegauge.model.kafka._display import messages as text
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import SEPARATE, Feature
-from tidegauge.model.kafka._extension.handlers import as_step_of
+from tidegauge.model.kafka._extension.handlers import _has_handlers, as_step_of
 from tidegauge.model.kafka._proofs import messages as proofs
 from tidegauge.model.kafka.core._partition_epochs import (
     counts_earlier_life,
@@ -67,7 +67,7 @@ def propose_shrink_of_several(
     require(presumes_leadership(state, leader))
     require(followers.all(lambda follower: may_leave(state, leader, follower, caught_up)))
     with ExitStack() as steps:
-        for follower in filter(followers.has, state.replicas):
+        for follower in filter(followers.has, state.replicas) if _has_handlers("propose_shrink") else ():
             steps.enter_context(as_step_of("propose_shrink", state, leader, follower))
         _propose(state, leader, state.replicas[leader].isr.minus(followers), membership)
 
