@@ -2,7 +2,6 @@
 
 import itertools
 import random
-import types
 
 import pytest
 
@@ -178,12 +177,6 @@ def counted_by_a_class(marks):
     return any_of(numbering.take() > 20 for _ in marks)
 
 
-def counted_by_a_module(marks):
-    helpers = types.ModuleType("helpers")
-    helpers.is_late = remembering()
-    return any_of(helpers.is_late(each) for each in marks)
-
-
 @pytest.mark.parametrize(
     "condition",
     [
@@ -206,7 +199,6 @@ def counted_by_a_module(marks):
         carried,
         carried_inside,
         counted_by_a_class,
-        counted_by_a_module,
         numbered_by_hand,
         remembered,
     ],

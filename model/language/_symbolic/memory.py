@@ -53,13 +53,9 @@ def _parts(value: Any) -> Iterable[object]:
     if isinstance(value, FunctionType):
         held = (value.__closure__, value.__defaults__, value.__kwdefaults__, *vars(value).values())
         return (*held, *_globals(value.__code__, value.__globals__))
-    if isinstance(value, type | ModuleType):
-        package = (value.__module__ if isinstance(value, type) else value.__name__).partition(".")[0]
-        if package == "tidegauge" or package in sys.stdlib_module_names:
-            return ()
-        own = (each for name, each in vars(value).items() if name[:2] != "__" or isinstance(each, FunctionType))
-        return (*own, *getattr(value, "__bases__", ()))
-    if type(value).__module__.startswith(_OURS) or _is_iterator(value):
+    if isinstance(value, type) and getattr(sys.modules.get(value.__module__), value.__name__, None) is not value:
+        return (*vars(value).values(), *value.__bases__)  # custom code is never in sys.modules
+    if isinstance(value, type | ModuleType) or type(value).__module__.startswith(_OURS) or _is_iterator(value):
         return ()
     if hasattr(value, "cache_info"):  # filling a cache changes no result
         return (value.__wrapped__,)
