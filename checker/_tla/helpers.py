@@ -9,7 +9,6 @@ from __future__ import annotations
 import enum
 import inspect
 import sys
-from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -114,8 +113,7 @@ class Helpers:
         self.ranked: list[Helper] = []
         self.labels: dict[Term, str] = {}
         self._skipped = skipped
-        self._seen: dict[tuple[str, Term], Helper] = {}
-        self._calls: list[Helper] = []
+        self._named: dict[str, Helper] = {}  # of a function's patterns the most general; the others stay inline
         self._arguments: dict[FrameType, list[tuple[str, Term]]] = {}
 
     @contextmanager
@@ -126,10 +124,7 @@ class Helpers:
             yield
         finally:
             sys.setprofile(before if callable(before) else None)  # a profiler in C cannot be put back
-        calls = Counter(self._calls)
-        # A function has a pattern for each way of calling it. The most general gets its name; the others stay inline.
-        named = {each.name: each for each in sorted(calls, key=lambda each: (len(each.parameters), each.size))}.values()
-        for each in sorted(named, key=lambda each: (each.size, -len(each.parameters), not each.summary, -calls[each])):
+        for each in sorted(self._named.values(), key=lambda each: (each.size, -len(each.parameters), not each.summary)):
             if not any(each.adds_nothing_to(other) for other in self.ranked):
                 self.ranked.insert(0, each)
 
@@ -164,7 +159,7 @@ class Helpers:
             used = tuple(dict.fromkeys(parameters[each] for _, each in arguments if parameters.get(each) in body.free))
             text = FunctionType(code, {}, closure=tuple(CellType() for _ in code.co_freevars)).__doc__ or ""
             helper = Helper(name, inspect.cleandoc(text).split("\n\n")[0], used, body, operations(body))
-            self._calls.append(self._seen.setdefault((name, body), helper))
+            self._named[name] = max(self._named.get(name, helper), helper, key=lambda x: (len(x.parameters), x.size))
 
     def called(self, root: Term, within: Helper | None = None) -> Term:
         """With calls in place of the terms that they equal. A helper calls only those ranked after it."""
