@@ -58,7 +58,7 @@ class Observer:
     def done(self, count: int, wanted: int, what: str) -> None:
         """This many of the `what` that this phase consists of are done."""
 
-    def cannot_hold(self, message: str) -> None:
+    def _cannot_hold(self, message: str) -> None:
         """The unbounded search that is about to start can find a trace, but cannot show that there is none."""
 
     def interrupted(self) -> bool:
@@ -67,6 +67,11 @@ class Observer:
 
 
 SILENT: Final = Observer()
+
+
+def _warn_cannot_hold(observer: Observer, message: str) -> None:
+    """A program's observer may have the released methods alone, without being an `Observer`."""
+    getattr(observer, "_cannot_hold", SILENT._cannot_hold)(message)
 
 
 class Stoppable(Observer):

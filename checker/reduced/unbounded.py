@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker.exercise import with_situations
 from tidegauge.checker.limits import LimitReached, reason_of
-from tidegauge.checker.observer import Clock
+from tidegauge.checker.observer import Clock, _warn_cannot_hold
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.prove.certificate import SymmetryCertificate
@@ -20,6 +20,7 @@ from tidegauge.checker.reduced.search import PROVING, ReducedSearch, may_reduce,
 from tidegauge.checker.search import symmetry_report
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.unbounded import proof_window
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.checker.trace._completion import completed
@@ -54,8 +55,11 @@ def unbounded_search(
     obstacle = None
     if spec.code or spec.queries:  # a proof sees only the window, and these may treat larger numbers differently
         obstacle = _announced(Stopped.CUSTOM_CODE, spec, clock)
-    settled = settled_witnesses(spec, protocol, symmetry, options, clock)
-    is_hurried = options.fail_fast or clock.deadline is not None  # then counterexamples come before further proofs
+    probed = _probed(protocol, symmetry, options, clock)
+    settled = _plain_witnesses(spec, probed)
+    # Further proofs wait if a counterexample is likely, or if they could use up a limit before one is found.
+    is_limited = clock.deadline is not None or options.memory_limit is not None
+    is_hurried = options.fail_fast or is_limited or any(name in probed for name in protocol.invariant_names)
     try:
         with clock.phase(PROVING):
             cache = options.kept()
@@ -86,12 +90,22 @@ def unbounded_search(
 def settled_witnesses(
     spec: Spec, protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock
 ) -> Mapping[str, Trace]:
-    """The witnesses that a short unreduced search of the window reaches. Violations and queries are left to the
-    unbounded search, which may have a shorter trace."""
+    """The witnesses that a short unreduced search of the window reaches."""
+    return _plain_witnesses(spec, _probed(protocol, symmetry, options, clock))
+
+
+def _probed(
+    protocol: Protocol, symmetry: SymmetryCertificate | None, options: Options, clock: Clock
+) -> Mapping[str, Trace]:
     found = probe(protocol, symmetry, replace(options, reduce_above=_PROBE_STATES, fail_fast=False), clock)
     if stopped := interruption_of(found):
         raise LimitReached(stopped, "searching")
-    return {name: trace for name, trace in settled_by(found).items() if trace.is_of_witness and name not in spec.sought}
+    return settled_by(found)
+
+
+def _plain_witnesses(spec: Spec, probed: Mapping[str, Trace]) -> Mapping[str, Trace]:
+    """Violations and queries are left to the unbounded search, which may have a shorter trace."""
+    return {name: trace for name, trace in probed.items() if trace.is_of_witness and name not in spec.sought}
 
 
 def _is_proved_beyond_window(
@@ -102,7 +116,7 @@ def _is_proved_beyond_window(
         return True
     try:
         with clock.phase("staging"):
-            wide = with_situations(spec.window().changed(proof_window(spec.protocol_source)).protocol())
+            wide = with_situations(spec._resized(proof_window(spec.protocol_source)).protocol())
     except UsageError:  # its states are too large
         return False
     report = symmetry_report(wide, options, clock)
@@ -116,7 +130,7 @@ def _is_proved_beyond_window(
 def _announced(obstacle: Stopped, spec: Spec, clock: Clock) -> Stopped:
     lack = "end in `holds`" if spec.invariants else "show that a state is unreachable"
     message = f"{spec.name}: this search can find a trace but cannot {lack}: {obstacle.text}."
-    clock.observer.cannot_hold(f"{message} {_advice(spec, spec.invariants)}".rstrip())
+    _warn_cannot_hold(clock.observer, f"{message} {_advice(spec, spec.invariants)}".rstrip())
     return obstacle
 
 
@@ -157,7 +171,8 @@ class WindowSearch(ReducedSearch):
         raise InternalError(f"the unbounded search meets {predicate.name}, and the evaluator finds no such run")
 
     def _replayed(self, name: str, start: int, steps: Sequence[Step], bounds: Mapping[str, int]) -> Trace | None:
-        protocol = with_situations(self.spec.window().changed(bounds).protocol())
+        with sized_for_proofs():  # a replay packs no states
+            protocol = with_situations(self.spec._resized(bounds).protocol())
         first, renamed = protocol.initial[start], {each.parameter for each in self.reduced.budgets}
         for goal in (each for each in (*protocol.invariants, *protocol.witnesses) if each.name == name):
             for run in _runs_like(protocol, first, steps, renamed):

@@ -122,10 +122,7 @@ class Window:
     def all_bounds(self):
         return {"epochs": self.epochs}
 
-    def window(self):
-        return self
-
-    def changed(self, bounds):
+    def _resized(self, bounds):
         return replace(self, **bounds)
 
     def protocol(self):
@@ -217,7 +214,7 @@ def test_a_limit_during_the_proofs_in_the_wider_window_is_inconclusive(monkeypat
 
 def test_an_unbounded_search_warns_before_it_searches(monkeypatch):
     events, search, observer = [], unbounded.search_reduced, Observer()
-    observer.cannot_hold = lambda _: events.append("warning")
+    observer._cannot_hold = lambda _: events.append("warning")
     monkeypatch.setattr(unbounded, "search_reduced", lambda *all_: events.append("search") or search(*all_))
     no_refund, wider_fails = ELECTIONS + "normaliser same: s.c = s.c", REFUNDED + "invariant small: s.epochs < 4"
     for spec, fail_fast, warns, stopped in [
@@ -232,6 +229,23 @@ def test_an_unbounded_search_warns_before_it_searches(monkeypatch):
         events.clear()
         found = in_window(spec, replace(FORCED, fail_fast=fail_fast), observer)
         assert (events, found.exploration.stopped) == (["warning"] * warns + ["search"], stopped)
+
+
+@pytest.mark.parametrize(
+    ("more", "options"), [("invariant low: s.c < 2", FORCED), ("", replace(FORCED, memory_limit=2**40))]
+)
+def test_a_likely_counterexample_or_a_limit_puts_the_wider_window_last(monkeypatch, more, options):
+    events, search = [], unbounded.search_reduced
+    monkeypatch.setattr(unbounded, "search_reduced", lambda *all_: events.append("search") or search(*all_))
+    monkeypatch.setattr(unbounded, "_is_proved_beyond_window", lambda *_: events.append("proof"))
+    assert in_window(Window(REFUNDED + more), options).exploration.stopped is Stopped.UNPROVED
+    assert events == ["search", "proof"]
+
+
+def test_an_observer_needs_only_the_released_methods():
+    released = ("spec", "phase", "expecting", "progress", "done", "interrupted")
+    observer = SimpleNamespace(**dict.fromkeys(released, lambda *_: False))
+    assert in_window(Window(REFUNDED, code=("own.py",)), observer=observer).exploration.stopped is Stopped.CUSTOM_CODE
 
 
 def test_an_unbounded_search_refuses_liveness():

@@ -9,10 +9,10 @@ from command_line import tidegauge
 
 from tidegauge.checker import library
 from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import Observer
+from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import unfinished
-from tidegauge.checker.reduced.unbounded import _advised
+from tidegauge.checker.reduced.unbounded import _advised, _is_proved_beyond_window
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.query import Query
 from tidegauge.checker.suite.compare import compare
@@ -66,13 +66,24 @@ def test_the_library_warns_on_the_error_stream(capsys):
 def test_warnings_of_worker_processes_reach_the_observer_before_their_rows(monkeypatch):
     monkeypatch.setattr("tidegauge.checker.processes.available_cores", lambda: 2)
     events, observer = [], Observer()
-    observer.cannot_hold = lambda message: events.append(("warning", message.partition(":")[0]))
+    observer._cannot_hold = lambda message: events.append(("warning", message.partition(":")[0]))
     spec = load_spec("published/kip-320").changed(SMALL).asking([Query("never", "state.next_epoch > 50")])
     specs = [replace(spec, name=name) for name in "ab"]
     found = compare(specs, Options(processes=2), observer, lambda _, row: events.append(("row", row.spec.name)))
     for row in found.rows:
         assert [kind for kind, name in events if name == row.spec.name] == ["warning", "row"]
         assert POINTER in row.outcome.reasons[0].text
+
+
+def test_other_bounds_keep_the_rules_of_the_window():
+    """Whether the messages fit into a state depends on the epochs."""
+    preset, options = load_spec("releases/kafka-4.3"), Options()
+    just_fits = preset.changed({**SMALL, "replicas": 4})
+    assert just_fits.variant.isr_messages == "separate"
+    assert not _is_proved_beyond_window(just_fits, None, {}, options, options.clock(SILENT))
+    merged = preset.changed({**SMALL, "replicas": 4, "log_size": 2, "records": 2})
+    assert merged.window().changed({"epochs": 2}).variant != merged.variant
+    assert library._replayed_on(merged, [("epochs", 2)]).variant == merged.variant
 
 
 def test_the_verdict_points_to_the_proof_only_where_it_can_help():
