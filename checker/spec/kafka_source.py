@@ -16,6 +16,7 @@ from tidegauge.checker.spec.kafka_vocabulary import HELPERS, kafka_vocabulary
 from tidegauge.checker.spec.protocol_source import (
     Vocabulary,
     option_of,
+    prints_aside,
     require_use_for,
     sized_for_proofs,
     unknown_code,
@@ -37,7 +38,7 @@ from tidegauge.model.kafka._extension.assembly import name_of
 from tidegauge.model.kafka._extension.features import is_user_rule, user_file
 from tidegauge.model.kafka._extension.loader import rephrase
 from tidegauge.model.kafka.core.initial import want_possible
-from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.kafka.protocol import _fitting, assemble
 from tidegauge.model.kafka.registry import _HIDEABLE
 from tidegauge.model.kafka.variant import _MESSAGES, named_variant
 from tidegauge.model.language.protocol import Protocol
@@ -71,6 +72,9 @@ class KafkaSource:
     # For `_messages.fitted`: the features that the user chose, and the choices that it switched off.
     _stated: frozenset[str] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
     _left_out: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
+    # Also the source that it returned, and the error that custom code had with those choices.
+    _fitted: KafkaSource | None = field(default=None, compare=False, repr=False, kw_only=True)
+    _conflict: str = field(default="", compare=False, repr=False, kw_only=True)
 
     @property
     def features(self) -> dict[str, str]:
@@ -121,8 +125,9 @@ class KafkaSource:
         }
 
     def vocabulary(self) -> Vocabulary:
-        # What a custom mechanism adds may depend on the bounds.
-        return vocabulary_of(self.protocol()) if self.mechanisms.paths else kafka_vocabulary(self.variant)
+        if self.mechanisms.paths:  # what they add may depend on the bounds
+            return vocabulary_of(self.protocol())
+        return kafka_vocabulary(self.variant, _keep=self._stated)
 
     def names(self) -> dict[str, Any]:
         return {**self.used_bounds(), **HELPERS}
@@ -140,16 +145,17 @@ class KafkaSource:
         kept = _kept(self.variant, self.size, self.initial, self.mechanisms, self._stated.intersection(_MESSAGES))
         if not kept or not all(_still_holds(*each) for each in kept[0][1]):
             with _files_read() as files:
-                staged = kafka(*arguments, keep=self._stated)
+                staged = _fitting(*arguments, keep=self._stated)
             kept[:] = [(staged, files)]
         return kept[0][0]
 
     def _as_staged(self) -> KafkaSource:
         """With the rules of its protocol. They differ only if a program made the source, without `_messages.fitted`."""
-        if not (self.code and optional_messages(self.rules, self._stated)):
+        if self == self._fitted or not (self.code and optional_messages(self.rules, self._stated)):
             return self
-        with sized_for_proofs():
-            return replace(self, rules=self.rules.changed(dict(self.protocol()._replaced)))
+        with sized_for_proofs(), prints_aside():
+            staged = self.protocol()
+        return replace(self, rules=self.rules.changed(dict(staged._replaced)), _conflict=staged._conflict)
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> KafkaSource:
         known = self.bounds()
@@ -260,7 +266,7 @@ class KafkaSource:
 
     def validated(self) -> KafkaSource:
         if self.code and not self.mechanisms.paths:  # mechanisms are staged for their vocabulary
-            kafka(self.variant, REHEARSAL, keep=self._stated)
+            _fitting(self.variant, REHEARSAL, keep=self._stated)
         return self
 
     def rephrase(self, fault: ModelFault) -> ModelFault:

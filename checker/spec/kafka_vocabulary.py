@@ -5,6 +5,7 @@ They are read off the protocol itself, staged at the smallest bounds, so that th
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from functools import cache
 from typing import Final
 
@@ -12,6 +13,7 @@ from tidegauge.checker.spec.protocol_source import Vocabulary, vocabulary_of
 from tidegauge.model.kafka import Bounds, Variant, kafka
 from tidegauge.model.kafka._extension.loader import DEFAULT
 from tidegauge.model.kafka.core.state import follows, is_active, is_true_leader, presumes_leadership
+from tidegauge.model.kafka.protocol import _fitting
 from tidegauge.model.kafka.truncation.whole_logs import holds_the_same
 from tidegauge.model.user_code import SUFFIX
 
@@ -23,7 +25,7 @@ HELPERS: Final = {
 SMALLEST: Final = Bounds(replicas=1, log_size=1, records=1, epochs=1)
 
 
-def kafka_vocabulary(variant: Variant) -> Vocabulary:
+def kafka_vocabulary(variant: Variant, *, _keep: Collection[str] = ()) -> Vocabulary:
     """What the protocol of this variant has; parameters have their domains at the smallest bounds. Cost: some ten
     milliseconds the first time.
 
@@ -32,7 +34,7 @@ def kafka_vocabulary(variant: Variant) -> Vocabulary:
     """
     is_own = variant.truncation.endswith(SUFFIX)
     asked = variant.changed({"truncation": DEFAULT}) if is_own else variant
-    return _vocabulary(asked) if asked.is_shipped else vocabulary_of(kafka(asked, SMALLEST))
+    return _vocabulary(asked) if asked.is_shipped else vocabulary_of(_fitting(asked, SMALLEST, keep=_keep))
 
 
 @cache

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
-from tidegauge.model.kafka._custom_code import alternatives, bypassing, optional_messages, refusal
+from tidegauge.model.kafka._custom_code import MERGED, alternatives, bypassing, optional_messages, refusal
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.whereabouts import whereabouts
 from tidegauge.model.kafka._extension.assembly import Model, _Structural
@@ -46,9 +46,29 @@ def kafka(
     mechanisms, and `settings` choose among their features. Raises `UsageError` for a combination that does not fit.
 
     The features `fetch_requests` and `isr_messages` fall back to merged steps if they would bypass custom code or
-    conflict with it, unless `keep` names them.
+    conflict with it, unless `keep` names them. The logger `tidegauge` then gets a warning with the reason.
 
     Staging takes some tenths of a second for three replicas. Users' files are read each time, as they may change."""
+    if unknown := sorted({*keep} - MERGED.keys()):
+        raise UsageError(f"keep cannot have {unknown[0]!r}", instead=f"Give a list with {' or '.join(MERGED)}")
+    staged = _fitting(variant, bounds, initial, mechanisms, settings, keep)
+    if merged := [f"{name}={choice}" for name, choice in staged._replaced if name in MERGED]:
+        import logging  # slow to import; unlike `warnings`, no filter turns it into an exception
+
+        reason = staged._conflict or "Messages would bypass custom code."
+        logging.getLogger("tidegauge").warning("kafka() set %s, which can hide a loss: %s", ", ".join(merged), reason)
+    return staged
+
+
+def _fitting(
+    variant: Variant,
+    bounds: Bounds,
+    initial: Initial | None = None,
+    mechanisms: Collection[Path | str] = (),
+    settings: Mapping[str, str] | None = None,
+    keep: Collection[str] = (),
+) -> Protocol:
+    """As `kafka`, for callers that report merged steps themselves. `keep` may name any feature."""
     if variant.is_shipped and not mechanisms and not settings:
         return _staged_once(variant, bounds, initial)
     errors: list[TidegaugeError] = []
@@ -61,7 +81,8 @@ def kafka(
             continue
         messages = optional_messages(rules, keep)
         if not messages or not (name := bypassing(assembled(), staged, messages)):
-            return replace(staged, _replaced=tuple(sorted(asdict(rules).items() - asdict(variant).items())))
+            replaced = tuple(sorted(asdict(rules).items() - asdict(variant).items()))
+            return replace(staged, _replaced=replaced, _conflict=next((str(each) for each in errors if each.where), ""))
         errors.append(refusal(rules, name, keep))
     raise next((each for each in errors if each.where), errors[-1])  # one with a line is the user's
 

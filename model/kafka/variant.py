@@ -27,6 +27,15 @@ def _with_features(cls: Class) -> Class:
     return cls
 
 
+class _Inherited(str):
+    """A choice that a release's variant has gained since 0.2.0. It yields to the choices of `dataclasses.replace`."""
+
+    __slots__ = ()
+
+    def __reduce__(self) -> tuple[type[str], tuple[str]]:
+        return str, (str(self),)  # documents and pickles get plain text
+
+
 @dataclass(frozen=True, slots=True)
 @_with_features
 class Variant(Features):
@@ -38,6 +47,10 @@ class Variant(Features):
 
     def __post_init__(self) -> None:
         chosen = {name: getattr(self, name) for name in SHIPPED_FEATURES}
+        for name, feature in SHIPPED_FEATURES.items():
+            if isinstance(chosen[name], _Inherited) and feature._unmet(chosen):
+                chosen[name] = feature.choices[0]
+                object.__setattr__(self, name, chosen[name])
         for feature in SHIPPED_FEATURES.values():
             feature.check(chosen)
         want_usable(self.truncation, self.truncates, self.uses_epoch_caches)
@@ -57,7 +70,7 @@ class Variant(Features):
         for name in features:
             if name not in SHIPPED_FEATURES:
                 raise UsageError(f"there is no feature {name!r}", key=name, instead=nearest(name, SHIPPED_FEATURES))
-        chosen = {**dataclasses.asdict(self), **features}
+        chosen = {name: getattr(self, name) for name in SHIPPED_FEATURES} | features
         for name, feature in SHIPPED_FEATURES.items():
             if name in _HIDEABLE and name not in features and feature._unmet(chosen):
                 chosen[name] = feature.choices[0]

@@ -1,15 +1,18 @@
 """Programs that pass a release's variant and custom code to the model themselves, as they could in 0.2.0."""
 
-from dataclasses import replace
+import json
+import pickle
+from dataclasses import asdict, replace
 from pathlib import Path
 
 import pytest
+from command_line import tidegauge
 
 from tidegauge.checker import library
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._messages import merged_steps
 from tidegauge.checker.spec.staged import spec_of
-from tidegauge.checker.spec.wording import weakened_text
+from tidegauge.checker.spec.wording import merges_text, weakened_text
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.kafka.releases import release
@@ -106,3 +109,93 @@ def test_a_source_that_a_program_changed_reports_the_rules_of_its_protocol():
     assert "late_fetch_arrives" not in {each.name for each in source.protocol().actions}
     assert source.document()["features"].items() >= NO_LATE_FETCHES.items()
     assert weakened_text(replace(spec, protocol_source=source))
+
+
+TYPO = """
+@invariant
+def mine(state):
+    return state.quorum.late_copeis == 0
+
+def install(model):
+    if model.features.isr_messages == "separate":
+        model.add(mine)
+"""
+
+
+def on_preset(more):
+    bounds = "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\nepochs = 2\n"
+    head = 'title = "Mine"\nvariant = "kraft/kafka-4-messages"\ninvariants = ["NoAcknowledgedLoss"]\n'
+    Path("mine.toml").write_text(f"{head}{more}\n{bounds}")
+    return load_spec("mine.toml")
+
+
+def test_an_error_that_code_has_only_with_messages_is_shown(caplog):
+    written(TYPO)
+    assert "mine.py:5" in merges_text(on_preset('mechanisms = ["mine.py"]').changed({"epochs": 1}))
+    assert not caplog.records
+    assert "mine.py:5" in merges_text(spec_of(kafka(RELEASED, SMALL, mechanisms=["mine.py"])))
+    assert ["isr_messages=merged" in each and "mine.py:5" in each for each in caplog.messages] == [True]
+
+
+def test_a_misspelt_feature_to_keep_is_an_error():
+    with pytest.raises(UsageError, match="'isr_message'"):
+        kafka(RELEASED, SMALL, keep=["isr_message"])
+
+
+def test_a_spec_knows_the_names_of_the_messages_that_it_states():
+    Path("rule.py").write_text(
+        "from tidegauge.model.language import *\n@action\ndef evict(state, replica: 'Replica'):\n"
+        "    state.quorum.isr = state.quorum.isr.without(replica)\n"
+    )
+    spec = on_preset('[features]\ncrash = "rule.py:evict"\nisr_messages = "separate"')
+    assert "controller_accepts_late_copy" in spec.vocabulary().actions
+
+
+def test_a_report_does_not_read_a_mechanism_again():
+    written("def install(model):\n    model.variables(seen=Bool())\n")
+    spec = on_preset('mechanisms = ["mine.py"]')
+    written("being edited")
+    assert (spec.model_document()["features"]["isr_messages"], weakened_text(spec)) == ("separate", "")
+
+
+COUNTER = """
+def counter(n=1):
+    print("staging")
+
+    @action
+    def tick(state):
+        state.x = 1 - state.x
+
+    @invariant
+    def safe(state):
+        return state.x < 2
+
+    variables = dict(x=Range(0, 2), pad=Map(Range(0, n), Bool()))
+    return protocol("counter", variables=variables, initial=lambda _: None, actions=[tick], invariants=[safe])
+"""
+
+
+def test_the_report_of_a_custom_protocol_neither_prints_nor_fails(capsys):
+    written(COUNTER)
+    Path("mine.toml").write_text('title = "Mine"\nprotocol = "mine.py:counter"\ninvariants = ["Safe"]\n')
+    ended = tidegauge("certify", "mine.toml", "--set", "n=600", "--workers", "1", "--json", "-")
+    assert (ended.code, bool(json.loads(ended.out))) == (0, True)
+    spec = load_spec("mine.toml")
+    for edit in (COUNTER + "# edited", "being edited"):
+        written(edit)
+        assert (merges_text(spec), weakened_text(spec), capsys.readouterr().out) == ("", "", "")
+
+
+@pytest.mark.parametrize(
+    "change", [{"fetch_fencing": "none"}, {"request_check": "leader-epoch"}, {"admission": "any-life"}]
+)
+def test_messages_that_a_release_has_gained_yield_to_replace(change):
+    assert replace(RELEASED, **change) == RELEASED.changed(change)
+    assert replace(RELEASED.changed({"crash": "process"}), **change).crash == "process"
+    assert {type(each) for each in asdict(RELEASED).values()} == {str}
+    assert b"Inherited" not in pickle.dumps(RELEASED)
+
+
+def test_messages_that_are_asked_for_do_not_yield():
+    with pytest.raises(UsageError, match="fetch_requests"):
+        replace(RELEASED, fetch_fencing="none", fetch_requests="may-be-late")
