@@ -6,7 +6,9 @@ from dataclasses import replace
 
 from tidegauge.checker._tla.module import Files, Module
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._messages import merged_steps
 from tidegauge.checker.spec._symbolic import symbolic_form
+from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.checker.text import listed
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.marks import Role
@@ -29,6 +31,8 @@ def exported(spec: Spec) -> tuple[Files, list[str]]:
     left_out = [f"{what} ({', '.join(names)})" for what, names in omitted.items() if names]
     left_out = [*["fairness and liveness"] * (not protocol.progress), *left_out]
     left_out += ["symmetry and reductions", "checks for model errors other than TypeOK"]
+    if weakened_text(spec):
+        left_out += [f"separate steps for {each}, which can hide a loss" for each in merged_steps(spec.protocol_source)]
     features = listed([f"{name}={rule}" for name, rule in spec.changed_features.items()])
     origin = f"Exported by tidegauge from the spec {spec.name}{f' with {features}' * bool(features)}."
     introduction = [spec.title, f"{origin} {_READING}{_REPLICAS * is_fixed}", f"Left out: {'; '.join(left_out)}."]

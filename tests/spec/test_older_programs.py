@@ -9,6 +9,7 @@ import pytest
 from command_line import tidegauge
 
 from tidegauge.checker import library
+from tidegauge.checker._tla.export import exported
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._messages import merged_steps
 from tidegauge.checker.spec.staged import spec_of
@@ -108,7 +109,12 @@ def test_a_source_that_a_program_changed_reports_the_rules_of_its_protocol():
     source = spec.protocol_source.with_features(fencing())
     assert "late_fetch_arrives" not in {each.name for each in source.protocol().actions}
     assert source.document()["features"].items() >= NO_LATE_FETCHES.items()
-    assert weakened_text(replace(spec, protocol_source=source))
+    changed = replace(spec, protocol_source=source)
+    assert weakened_text(changed)
+    files, left_out = exported(changed)
+    assert "LateFetchArrives" not in files.module
+    assert "ControllerAcceptsLateCopy" in files.module
+    assert next(merged_steps(source)) in left_out[-1]
 
 
 TYPO = """
