@@ -39,6 +39,7 @@ def parts(size, fault):
     """Nodes mark slots in order, and log them."""
     slot = Range(0, size - 1)
     node = Record(log=Sequence(slot, size), marks=Map(slot, Bool()), seen=Set(slot), top=Option(slot))
+    variables = {"nodes": Map(Node, node), "last": Sequence(Node, size), "tops": Set(slot)}
 
     def late(name, value):
         return (value >= 20) & (fault == name)
@@ -54,6 +55,9 @@ def parts(size, fault):
         require(implies(at > 0, own.log.has(at - 1)))
         own.marks[at + where(late("key", at), size, 0)] = True
         own.log.append(where(late("value", at), 0, at))
+        state.last.truncate(at)
+        state.last.append(where(late("nobody", at), none, node))
+        state.tops = state.tops.including(where(at > 0, own.top, 0))  # none only in unreachable states
         own.seen = own.seen.including(where(late("stray", at), -1, at))
         is_odd = late("one-node", at) & (node == "C") if fault == "one-node" else late("maximum", at)
         own.top = where(is_odd, 0, maximum(where(own.marks[each], each, -1) for each in own.marks))
@@ -78,7 +82,7 @@ def parts(size, fault):
             for at in own.marks
         )
 
-    return {"nodes": Map(Node, node)}, start, [mark, clear], [is_ordered]
+    return variables, start, [mark, clear], [is_ordered]
 
 
 def attempt(fault):
@@ -105,6 +109,7 @@ FAILURES = {
     "mapped": ("IsOrdered", "clear(node=A)"),
     "key": (IN_DOMAINS, "mark(node=A, at=any)"),
     "stray": (IN_DOMAINS, "mark(node=A, at=any)"),
+    "nobody": (IN_DOMAINS, "mark(node=A, at=any)"),
     "truncate": (IN_DOMAINS, "mark(node=A, at=any)"),
 }
 

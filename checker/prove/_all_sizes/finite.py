@@ -55,6 +55,7 @@ class Finite:
         self.now = arbitrary(protocol.cells)
         self._circuit = self.now.circuit
         self._normal = self.now.holds(normal_form(protocol.cells))
+        self._numbers = tuple(map(f.constant, range(-2, 2 * max(sizes.values()) + 2)))
         self._memo: dict[object, Any] = {}
         self._cells: dict[f.Cell, dict[int | None, c.Integer]] = {}
         for cell, value in zip(protocol.cells, self.now.values, strict=True):
@@ -153,7 +154,7 @@ class Finite:
         if theirs:
             pairs = zip(self._values(ours.after), self.now.after(theirs.updates).values, strict=True)
             same += [make.implies(guard, make.equal(a, b)) for a, b in pairs if a != b]
-        is_sound = [self(ours.is_safe), make.implies(guard, self(self.system.in_domains(ours.after)))]
+        is_sound = [self(ours.is_safe), make.implies(guard, self(self.system.in_domains(ours.after, self._numbers)))]
         return solver.prove(make.all_of(same), is_sound) == Proved()
 
     def _instances(self, step: Step) -> Iterator[tuple[tuple[int, ...], Step]]:

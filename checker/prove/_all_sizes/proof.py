@@ -42,7 +42,8 @@ class _Goals:
         self._solver = Solver(induction.context, self._given, induction.in_domains)
         self._known = {*f.conjuncts(self._given), *f.conjuncts(induction.in_domains)} if claims else set()
         self._facts = sorted((each for each in f.conjuncts(self._given) if each.height), key=lambda each: each.height)
-        self._adviser = self._finite.solver(condition, *(each for each in f.conjuncts(self._given) if not each.height))
+        plain = (each for each in f.conjuncts(self._given) if not each.height)
+        self._adviser = self._finite.solver(condition, induction.in_domains, *plain)
 
     def __enter__(self) -> _Goals:
         return self

@@ -115,8 +115,9 @@ class System:
             if named.keys() >= set(wanted.values()):
                 yield lowered(term, {each: f.constant(named[key], key[1]) for each, key in wanted.items()})
 
-    def in_domains(self, state: Tree) -> Formula:
-        return _fits(self.record, state)
+    def in_domains(self, state: Tree, strays: tuple[Formula, ...] = (_STRAY,)) -> Formula:
+        """Sets of numbers are looked at only for the `strays`."""
+        return _fits(self.record, state, strays)
 
 
 def _unknown(domain: Domain, path: tuple[Any, ...], indexed_by: str | None = None) -> Tree:
@@ -147,22 +148,24 @@ def _unknown(domain: Domain, path: tuple[Any, ...], indexed_by: str | None = Non
     return f.node(f.CELL, domain.sort, () if indexed_by is None else (HOLE,), cell)
 
 
-def _fits(domain: Domain, value: Tree) -> Formula:
-    def each(keys: Scalar, part: Domain) -> Formula:
-        fits = _fits(part, value[HOLE])
-        return f.for_all(bound_on(keys.high), *limits(keys), lambda index: f.put(fits, HOLE, index))
+def _fits(domain: Domain, value: Tree, strays: tuple[Formula, ...]) -> Formula:
+    def each(keys: Scalar, part: Domain, end: Formula | None = None) -> Formula:
+        fits, (low, high) = _fits(part, value[HOLE], strays), limits(keys)
+        return f.for_all(bound_on(keys.high), low, end or high, lambda index: f.put(fits, HOLE, index))
 
     match domain:
         case Record(fields=fields):
-            return f.both(*(_fits(part, value[name]) for name, part in fields.items()))
+            return f.both(*(_fits(part, value[name], strays) for name, part in fields.items()))
         case Map(key, part):
-            return each(key, part) if HOLE in value else f.both(*(_fits(part, entry) for entry in value.values()))
+            return each(key, part) if HOLE in value else f.both(*(_fits(part, one, strays) for one in value.values()))
         case Set(element) if element.sort == INT:
-            return f.implies(f.put(value[HOLE], HOLE, _STRAY), f.within(_STRAY, *limits(element)))
+            return f.both(*(f.implies(f.put(value[HOLE], HOLE, n), f.within(n, *limits(element))) for n in strays))
         case Set(element):
             return f.both(*(f.negate(flag) for key, flag in value.items() if key.code < element.low))
-        case Sequence(capacity=capacity, slot=slot):
-            return f.both(_fits(Range(0, capacity), value[LENGTH]), each(Range(0, capacity - 1), slot))
+        case Sequence(element=element, capacity=capacity, slot=slot):
+            offsets = Range(0, capacity - 1)
+            used = f.TRUE if slot == element else each(offsets, element, value[LENGTH])  # only unused slots hold none
+            return f.both(_fits(Range(0, capacity), value[LENGTH], strays), each(offsets, slot), used)
     if domain.sort in (BOOL, INT):
         return f.TRUE if domain.sort == BOOL else f.within(value, *limits(domain))
     return f.either(*(f.equal(value, Key(domain.sort, code).formula) for code in domain.codes()))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Final
 
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker, pairs
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.language import Truth, all_of, any_of, declares, implies, lemma, none, where
 from tidegauge.model.language._sizeless import numbered
 
@@ -57,9 +57,10 @@ def _cache_is_right(broker: Broker) -> Truth:
         start = own.epoch_cache[epoch]
         is_in_log = log.has(start) & (log[start].epoch == epoch)
         is_left_over = broker.may_keep_empty(epoch) & (start == log.length)
-        return where(is_led(epoch), start == own.epoch_start, any_of(start.is_none, is_in_log, is_left_over))
+        is_right: Truth = where(is_led(epoch), start == own.epoch_start, start.is_none | is_in_log | is_left_over)
+        return is_right
 
-    def is_indexed(offset: Offset) -> Truth:
+    def is_indexed(offset: int) -> Truth:
         epoch = log[offset].epoch
         start = own.epoch_cache.get(epoch, none)
         return implies(log.has(offset) & ~is_led(epoch), start.is_some & (start <= offset))
