@@ -102,6 +102,22 @@ def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
     assert certify_all_sizes(load_spec(name).changed({"replicas": 3}, features, BOTH), ONE, seed=seed).is_proved
 
 
+@pytest.mark.parametrize(
+    ("name", "bounds", "invariants"),
+    [
+        pytest.param(*each, marks=THOROUGH, id=each[0])
+        for each in (
+            ("kraft/kip-966", {"replicas": 5, "min_insync": 3}, BOTH),
+            ("releases/kafka-3.9", {}, [DIVERGENCE]),
+            ("releases/kafka-4.4", {}, [DIVERGENCE]),
+            ("releases/kafka-4.4-fixed", {}, [DIVERGENCE]),
+        )
+    ],
+)
+def test_the_other_proofs_of_the_manual(name, bounds, invariants):
+    assert certify_all_sizes(load_spec(name).changed(bounds, invariants=invariants), ONE).is_proved
+
+
 # Each of these loses every record, but only from some epoch, offset or crash on.
 LATE = """
 from tidegauge.model.language import where
