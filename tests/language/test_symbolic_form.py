@@ -301,6 +301,7 @@ def test_code_that_would_mean_something_else_is_refused(condition):
         lambda state: sliced_before_a_change(state, of=copy_of),
         lambda state: got_before_a_change(state, of=copy_of),
         lambda state: where(state.flag, 2 - state.at, -1) == -1,
+        lambda state: where(state.flag, where(state.at > 0, state.at, state.best), -1) == -1,
         lambda state: where(state.flag, state.at, none) < 0,
         lambda state: first(((state.marks[each], each) for each in state.marks), otherwise=none) < 1,
     ],

@@ -126,7 +126,8 @@ class Choice(Number):
 
     @property
     def _term(self) -> Term:  # type: ignore[override]  # never assigned here
-        raise Refused("this uses a choice between none and a computed number", "Write -1 in place of that none")
+        instead = "Write -1 in place of that none, and `== -1` in place of is_none"
+        raise Refused("this uses a choice between none and a computed number", instead)
 
 
 class Member(_Scalar, scalars.Member):
