@@ -5,12 +5,15 @@ from __future__ import annotations
 from dataclasses import replace
 
 from tidegauge.checker._tla.module import Files, Module
+from tidegauge.checker.prove._all_sizes.finite import Finite
+from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._messages import merged_steps
 from tidegauge.checker.spec._symbolic import symbolic_form
+from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.checker.text import listed
-from tidegauge.model.errors import TidegaugeError
+from tidegauge.model.errors import ModelError, TidegaugeError
 from tidegauge.model.language.marks import Role
 
 _READING = "Offsets count from 0, so the record at offset n is log[n + 1]. The configuration has the bounds."
@@ -31,6 +34,8 @@ def exported(spec: Spec) -> tuple[Files, list[str]]:
     left_out = [f"{what} ({', '.join(names)})" for what, names in omitted.items() if names]
     left_out = [*["fairness and liveness"] * (not protocol.progress), *left_out]
     left_out += ["symmetry and reductions", "checks for model errors other than TypeOK"]
+    if spec.code and not _audited(spec, module):
+        left_out += ["the check that custom code means the same here as in a search"]
     if weakened_text(spec):
         left_out += [f"separate steps for {each}, which can hide a loss" for each in merged_steps(spec.protocol_source)]
     features = listed([f"{name}={rule}" for name, rule in spec.changed_features.items()])
@@ -43,6 +48,21 @@ def _module(spec: Spec) -> Module:
     form, least = symbolic_form(spec)
     marked = {each.name: each for each in form.functions if each.role is Role.INVARIANT}
     return Module(form, least, [marked[name] for name in spec.invariants if name in marked])
+
+
+def _audited(spec: Spec, module: Module) -> bool:
+    """Raises `ModelError` if the two stagings differ at small bounds. False if they cannot be compared there."""
+    try:
+        small = spec._resized({name: min(spec.all_bounds()[name], 4) for name in SIZES})
+        protocol, system = small.protocol(), System(module.form)
+        claims = {each.name: system.holds(each) for each in module.invariants if each.name not in module.of_steps}
+    except ModelError:
+        return False
+    finite = Finite(system, protocol, small.all_bounds())
+    finite.audit()
+    for each in (each for each in protocol.invariants if each.name in claims):
+        finite.audit_claim(each.name, each.place, claims[each.name], each.expr)
+    return True
 
 
 def _depends_on_replicas(spec: Spec, module: Module) -> bool:

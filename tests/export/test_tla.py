@@ -13,6 +13,7 @@ from tla_values import walk_together
 from tidegauge.checker._tla import syntax
 from tidegauge.checker._tla.export import exported
 from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import ModelError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -145,6 +146,25 @@ def test_a_helper_without_a_docstring_has_no_comment():
     Path("own.py").write_text(OWN + "    return is_led(state)\n" + helper)
     Path("s.toml").write_text(SPEC)
     assert "\n\nIsLed ==" in exported(load_spec("s.toml"))[0].module
+
+
+def test_custom_code_that_tells_the_stagings_apart_is_not_exported():
+    Path("own.py").write_text(
+        OWN + "    return all_of(isinstance(at, int) for at in state.replicas['A'].log.offsets)\n"
+    )
+    Path("s.toml").write_text(SPEC)
+    with pytest.raises(ModelError) as refused:
+        exported(load_spec("s.toml"))
+    assert Path(refused.value.where.file).name == "own.py"
+
+
+def test_custom_code_that_cannot_be_audited_is_exported_with_a_note():
+    Path("s.toml").write_text(SPEC)
+    notes = []
+    for number in ("state.next_epoch + state.next_record", "state.next_epoch * state.next_record"):
+        Path("own.py").write_text(OWN + f"    return {number} < 3\n")
+        notes.append(set(exported(load_spec("s.toml"))[1]))
+    assert notes[0] < notes[1]
 
 
 @pytest.mark.parametrize("obstacle", ["folder", "full disk"])

@@ -42,7 +42,7 @@ def _differs(what: str, place: SourceLocation | None) -> ModelError:
     return ModelError(
         f"{what} is not shown to mean the same with unknown bounds as with small ones",
         where=place,
-        why="A proof for all sizes would be about another model",
+        why="A proof for all sizes or an export to TLA+ would be about another model",
         instead="Remove Python code that tests the type of a value, or keeps something between calls",
     )
 
