@@ -3,9 +3,12 @@
 import pytest
 
 from tidegauge.checker.observer import SILENT
+from tidegauge.checker.prove._all_sizes import formulas as f
 from tidegauge.checker.prove._all_sizes.finite import Finite
+from tidegauge.checker.prove._all_sizes.lowering import Key
 from tidegauge.checker.prove._all_sizes.proof import Induction
 from tidegauge.checker.prove._all_sizes.solver import Context
+from tidegauge.checker.prove._all_sizes.symmetry import Symmetry
 from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.prove.induction import IN_DOMAINS
 from tidegauge.model.errors import ModelError
@@ -123,3 +126,20 @@ def test_a_fault_from_twenty_on_is_not_proved(fault):
 def test_the_audit_finds_code_that_differs_between_the_stagings():
     with pytest.raises(ModelError, match="clear"):
         attempt("type")
+
+
+def test_a_maximum_is_symmetric_but_not_one_with_a_minimum_inside():
+    a, b, c = (f.node(f.CELL, "int", (), f.Cell((Key("Node", code),))) for code in range(3))
+
+    def larger(x, y):
+        return f.choose(f.less(x, y), y, x)
+
+    def smaller(x, y):
+        return f.choose(f.less(y, x), y, x)
+
+    def swaps(number):
+        return len(Symmetry([Node], [f.less(number, f.ONE)])._swaps)
+
+    assert swaps(larger(larger(a, b), c)) == swaps(smaller(a, smaller(b, c))) == 3
+    assert swaps(larger(smaller(a, b), c)) == 1
+    assert swaps(f.choose(f.less(a, b), b, c)) == 0

@@ -39,6 +39,8 @@ class _Renaming:
             return self._moved(formula.value.path), *map(self, args)
         if kind in (f.AND, f.EQUAL, f.ADD):
             return tuple(sorted(map(self, _summands(formula) if kind is f.ADD else args)))
+        if pick := _extremum(formula):
+            return pick, frozenset(map(self, _operands(formula, pick)))
         if kind is f.IF and (subject := _compared(args[0])):
             cases: dict[int, int] = {}
             while formula.kind is f.IF and _compared(formula.args[0]) is subject:
@@ -56,6 +58,19 @@ class _Renaming:
 def _compared(test: Formula) -> Formula | None:
     """What a condition compares with a constant."""
     return test.args[0] if test.kind is f.EQUAL and test.args[1].kind is f.CONSTANT else None
+
+
+def _extremum(formula: Formula) -> str:
+    """`max` or `min`, if it is that of two numbers."""
+    if formula.kind is not f.IF or formula.args[0].kind is not f.LESS:
+        return ""
+    compared, chosen = formula.args[0].args, formula.args[1:]
+    return "min" if chosen == compared else "max" if chosen == compared[::-1] else ""
+
+
+def _operands(formula: Formula, pick: str) -> Iterator[Formula]:
+    for arg in formula.args[1:]:
+        yield from _operands(arg, pick) if _extremum(arg) == pick else (arg,)
 
 
 def _summands(formula: Formula) -> Iterator[Formula]:
