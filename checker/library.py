@@ -228,7 +228,7 @@ def certify(
     from tidegauge.checker.certify._request import requested
 
     with sized_for_proofs():
-        subject, run_certify = requested(_spec(spec), all_sizes, bounds or {})
+        subject, run_certify = requested(_spec(spec), all_sizes, {**(features or {}), **(bounds or {})})
         subject = subject.changed(bounds, features, invariants or None)
     options = Options(
         max_states=max_states,

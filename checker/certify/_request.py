@@ -15,7 +15,8 @@ from tidegauge.checker.spec.unbounded import UNBOUNDED
 def requested(
     spec: Spec, all_sizes: bool, bounds: Mapping[str, int | str]
 ) -> tuple[Spec, Callable[..., Certification]]:
-    """The spec with the table's bounds and invariants, and the function that proves it once it has been changed."""
+    """The spec with the table's bounds and invariants, and the function that proves it once it has been changed.
+    `bounds` includes the settings, since `--set` takes bounds too."""
     from tidegauge.checker.certify.run import certify
 
     request, subject = spec.proof, spec.at_proof_bounds()

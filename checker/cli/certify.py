@@ -39,7 +39,7 @@ def command(
     from tidegauge.checker.certify._request import requested
 
     with options.clock(SILENT).phase(LOADING), sized_for_proofs():
-        subject, certify = requested(load_spec(spec), all_sizes, model.bounds)
+        subject, certify = requested(load_spec(spec), all_sizes, {**model.features, **model.bounds})
         subject = changed(subject, model)
     if subject.sweep:
         warn(one_size(subject))

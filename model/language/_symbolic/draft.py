@@ -100,7 +100,9 @@ class Draft:
     all_of, any_of, count = staticmethod(loops.all_of), staticmethod(loops.any_of), staticmethod(loops.count)
     first, implies, where = staticmethod(loops.first), staticmethod(loops.implies), staticmethod(loops.where)
     minimum, maximum = staticmethod(loops.minimum), staticmethod(loops.maximum)
-    enabled, quiet = unsupported("enabled()"), unsupported("quiet()")
+    enabled, quiet = (
+        unsupported(each, "Select other invariants with --invariant") for each in ("enabled()", "quiet()")
+    )
     cells = property(unsupported("a given initial state"))
 
     def __init__(self, state: Term, mechanisms: Mapping[str, object], unrolled: Collection[object]) -> None:

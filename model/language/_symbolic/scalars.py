@@ -29,10 +29,10 @@ class Refused(ModelError):
             draft.refusal = draft.refusal or self  # even if the function catches it
 
 
-def unsupported(what: str) -> Callable[..., NoReturn]:
+def unsupported(what: str, instead: str = "Write it with other operations of the language") -> Callable[..., NoReturn]:
     def refuse(*values: object, **_: object) -> NoReturn:
         needed = (each._term for each in values if isinstance(each, Value))
-        raise Refused(f"{what} has no symbolic form", "Write it with other operations of the language", *needed)
+        raise Refused(f"{what} has no symbolic form", instead, *needed)
 
     return refuse
 
