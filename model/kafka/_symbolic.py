@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from typing import Final
 
@@ -40,6 +41,7 @@ def symbolic_kafka(
     for name, least in unknown.items():
         object.__setattr__(sizes, name, bound(name, least))  # `Bounds` itself accepts only numbers
     model = assemble(variant, sizes, None, mechanisms, settings)
+    model._with_numbers = partial(assemble, variant, bounds, None, mechanisms, settings)
     for finish in model.deferred:
         finish()
     return Form(

@@ -173,11 +173,12 @@ def violated(spec):
 @pytest.mark.parametrize(
     "name", [pytest.param(each.name, marks=THOROUGH) for each in load_shipped(is_trusted=True) if violated(each)]
 )
-def test_no_expected_violation_is_proved(name):
+def test_no_expected_violation_is_proved(name, record_property):
     spec = load_spec(name)
     try:
         found = certify_all_sizes(spec.changed(invariants=violated(spec)), ONE, diagnose=False)
     except (ModelError, UsageError) as error:
+        record_property("refused", error.what)
         assert isinstance(error, Refused | UsageError) or "all sizes" in error.what  # noqa: PT017  # either is no proof
     else:
         assert found.stopped is None
@@ -276,6 +277,44 @@ def test_code_that_needs_a_bound_is_refused_with_its_line_and_works_elsewhere(tm
     assert (Path(refused.value.where.file).name, refused.value.where.line) == ("own.py", 4)
 
 
+def electing(folder, variant, outside):
+    code = f"""def ours(state, replica):
+    quorum = state.quorum
+    return ~quorum.fenced.has(replica) & (quorum.isr.has(replica) | quorum.isr.is_empty & {outside})
+"""
+    features = '[features]\nelection = "own.py:ours"\npositions = "reset"\n'
+    head = HEAD.replace("brokers/kip-320", variant)
+    return load_spec(written(folder, f"{head}{features}{TWO}crashes = 1\nlosses = 1\nmin_insync = 2\n", code))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("variant", "outside", "is_proved"),
+    [
+        ("kraft/kip-966", "quorum.eligible.has(replica)", True),
+        ("kraft/kafka-3", "False", False),  # the last member stays in the ISR, whatever it has lost
+        pytest.param("kraft/kafka-3", "True", False, marks=THOROUGH),
+        pytest.param("kraft/kip-966", "quorum.eligible.has(replica) & (quorum.leader_epoch > 1)", True, marks=THOROUGH),
+        pytest.param("kraft/kip-966", "(state.replicas[replica].log.length > 1)", False, marks=THOROUGH),
+    ],
+)
+def test_a_custom_election_rule_is_proved_unless_a_search_violates_it(variant, outside, is_proved, tmp_path):
+    spec = electing(tmp_path, variant, outside)
+    assert certify_all_sizes(spec, ONE, diagnose=False).is_proved is is_proved
+    larger = spec.changed({"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2})
+    assert (check(larger, Options(workers=1, fail_fast=True)).invariants[0].trace is None) is is_proved
+
+
+@pytest.mark.parametrize(
+    ("variant", "outside"),
+    [("kraft/kip-966", "(quorum.leader_epoch > 20)"), ("kraft/kafka-3", "state.replicas[replica].log.is_empty")],
+)
+def test_an_election_rule_whose_kind_depends_on_the_bounds_is_refused(variant, outside, tmp_path):
+    with pytest.raises(ModelError) as refused:
+        symbolic_form(electing(tmp_path, variant, outside))[0].actions()
+    assert Path(refused.value.where.file).name == "own.py"
+
+
 @pytest.mark.slow
 def test_a_rule_that_tells_the_stagings_apart_fails_the_audit(tmp_path):
     with pytest.raises(ModelError, match="advance_high_watermark"):
@@ -333,3 +372,4 @@ def test_the_table_chooses_the_proof(tmp_path):
             chosen(table)
     with pytest.raises(UsageError):
         tidegauge.certify("kraft/kip-966", bounds={"epochs": 5}, all_sizes=True)
+    assert CliRunner().invoke(command, ["kraft/kip-966", "--all-sizes", "--set", "epochs=5"]).exception.exit_code == 2

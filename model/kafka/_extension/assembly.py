@@ -50,6 +50,7 @@ class Model:
         self.rules: dict[str, Any] = {**dataclasses.asdict(bounds), "initial": initial, "hooks": self.hooks}
         self.rules[OF_ACTIONS] = {}
         self.deferred: list[Callable[[], None]] = []  # run once every mechanism is installed
+        self._with_numbers: Callable[[], Model] | None = None  # if bounds are unknown, the same model with values
         self._taken: set[tuple[object, str]] = set()
         self.usage = Usage()
         self.has_custom_updates = False

@@ -22,6 +22,8 @@ from tidegauge.model.kafka.mechanisms.controller.kraft import elect, store_unles
 from tidegauge.model.kafka.mechanisms.controller.reassignment import assign_replica_and_elect
 from tidegauge.model.kafka.mechanisms.failures.restarts import register_uncleanly_and_elect
 from tidegauge.model.language import SetValue, action, none, protocol, require
+from tidegauge.model.language._sizeless import needs_numbers
+from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.expr import Op, walk
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.scalars import as_truth
@@ -70,6 +72,18 @@ def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
             state.quorum.isr = set()
         require(succession.follows(state, replica))
 
+    if model._with_numbers:
+        found = _inputs(model._with_numbers(), without_isr=without_isr)
+        # Other inputs add elections, which is safe at any bounds. Any other answer must not depend on them.
+        form = Form(model.state(), None, [is_candidate], [], model.domains, model.rules)
+        if (without_isr or _is_usual(found)) and needs_numbers(form):
+            raise ModelError(
+                "which elections this rule makes possible may depend on the bounds",
+                where=definition(model.rule("succession.follows")),
+                why="Proofs for all sizes and the export to TLA+ need the same actions at all bounds",
+                instead="Elect from outside the ISR without reading a log, an epoch or a bound",
+            )
+        return found
     probe = protocol(
         "kafka", variables=model.state(), actions=[is_candidate], domains=model.domains, mechanisms=model.rules
     )
@@ -79,6 +93,10 @@ def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
         paths = {str(probe.cells[node.value].path) for node in walk(step.expressions()) if node.op is Op.READ}
         read |= paths - {f"quorum.{name}{own}" for name in ("fenced", "shutting_down", "removed")}
     return read if probe.steps else None
+
+
+def _is_usual(inputs: set[str] | None) -> bool:
+    return all(path.startswith(("quorum.isr", "quorum.eligible", "quorum.last_leader")) for path in inputs or ())
 
 
 def _add_optional(model: Model, *actions: ActionFunction) -> None:
@@ -99,8 +117,7 @@ def _complete(model: Model, original: object) -> None:
             )
         return
     if is_replaced or is_user_rule(features.election):
-        usual = ("quorum.isr", "quorum.eligible", "quorum.last_leader")
-        if is_replaced or not all(path.startswith(usual) for path in _inputs(model, without_isr=False) or ()):
+        if is_replaced or not _is_usual(_inputs(model, without_isr=False)):
             _add_optional(model, unfence_and_elect_another, elect_when_possible)
         if "register_uncleanly" in map(name_of, model.parts):
             _add_optional(model, register_uncleanly_and_elect)
