@@ -46,8 +46,13 @@ def is_false(condition: Any) -> bool:
     return bool(condition._term is t.FALSE if is_symbolic(condition) else condition.expr is FALSE)
 
 
-def needs_numbers(form: Form) -> bool:
-    """Whether a guard reads a bound, or a part of the state whose values may depend on one."""
+def cancelled() -> list[t.Term]:
+    """The numbers in comparisons such as `n < n + 3` so far. Ordinary staging decides those only at some bounds."""
+    return draft.cancelled if (draft := _symbolic_draft()) else []
+
+
+def needs_numbers(form: Form, others: Iterable[t.Term]) -> bool:
+    """Whether a guard or one of the `others` reads a bound, or a part of the state whose values may depend on one."""
 
     def is_sized(term: t.Term) -> bool:
         domain = term.args[0].domain if term.op is t.Op.EQUAL else term.domain
@@ -57,8 +62,8 @@ def needs_numbers(form: Form) -> bool:
         scalar = domain.element if isinstance(domain, Set) else domain
         return term.op is t.Op.BOUND or (is_read and (isinstance(scalar, Sequence) or scalar.sort == INT))
 
-    guards = (term for each in form.actions() for case in each.cases for term in case.guard)
-    return any(map(is_sized, t.walk(guards)))
+    guards = [term for each in form.actions() for case in each.cases for term in case.guard]
+    return any(map(is_sized, t.walk([*guards, *others])))
 
 
 def by_parameters(condition: Truth, then: Truth, otherwise: Truth) -> Truth:

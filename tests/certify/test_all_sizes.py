@@ -307,7 +307,12 @@ def test_a_custom_election_rule_is_proved_unless_a_search_violates_it(variant, o
 
 @pytest.mark.parametrize(
     ("variant", "outside"),
-    [("kraft/kip-966", "(quorum.leader_epoch > 20)"), ("kraft/kafka-3", "state.replicas[replica].log.is_empty")],
+    [
+        ("kraft/kip-966", "(quorum.leader_epoch > 20)"),
+        ("kraft/kafka-3", "state.replicas[replica].log.is_empty"),
+        ("kraft/kafka-3", "(state.next_record >= state.next_record + 3)"),  # a search sees False below 3 records
+        ("kraft/kip-966", "(state.next_epoch == state.next_epoch + 20)"),
+    ],
 )
 def test_an_election_rule_whose_kind_depends_on_the_bounds_is_refused(variant, outside, tmp_path):
     with pytest.raises(ModelError) as refused:

@@ -114,6 +114,7 @@ class Draft:
         self.ranges: dict[Term, Term] = {}
         self.sites: dict[Term, object] = {}  # of the variables that have few enough values to be unrolled
         self.quantifying: list[tuple[object, list[Loop]]] = []
+        self.cancelled: list[Term] = []  # numbers that have dropped out of a comparison, as in `n < n + 3`
         self.refusal: Refused | None = None
         self.ignores_guards = self.is_ruled_out = False
         self._scope = t.TRUE

@@ -22,8 +22,8 @@ from tidegauge.model.kafka.mechanisms.controller.kraft import elect, store_unles
 from tidegauge.model.kafka.mechanisms.controller.reassignment import assign_replica_and_elect
 from tidegauge.model.kafka.mechanisms.failures.restarts import register_uncleanly_and_elect
 from tidegauge.model.language import SetValue, action, none, protocol, require
-from tidegauge.model.language._sizeless import needs_numbers
-from tidegauge.model.language._symbolic import Form
+from tidegauge.model.language._sizeless import cancelled, needs_numbers
+from tidegauge.model.language._symbolic import Form, Term
 from tidegauge.model.language.expr import Op, walk
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.scalars import as_truth
@@ -65,18 +65,21 @@ def _and_elect(restart: ActionFunction) -> ActionFunction:
 def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
     """The cells on which the election of some replica depends, besides that replica's own entries at the controller.
     None if no replica can be elected."""
+    hidden: list[Term] = []  # filled when `is_candidate` is staged
 
     @action
     def is_candidate(state: State, replica: Replica, *, succession: Succession) -> None:
         if without_isr:
             state.quorum.isr = set()
-        require(succession.follows(state, replica))
+        follows = succession.follows(state, replica)
+        hidden.extend(cancelled())
+        require(follows)
 
     if model._with_numbers:
         found = _inputs(model._with_numbers(), without_isr=without_isr)
         # Other inputs add elections, which is safe at any bounds. Any other answer must not depend on them.
         form = Form(model.state(), None, [is_candidate], [], model.domains, model.rules)
-        if (without_isr or _is_usual(found)) and needs_numbers(form):
+        if (without_isr or _is_usual(found)) and needs_numbers(form, hidden):
             raise ModelError(
                 "which elections this rule makes possible may depend on the bounds",
                 where=definition(model.rule("succession.follows")),
