@@ -187,3 +187,19 @@ def test_a_trace_is_read_with_its_rule() -> None:
     ended = tidegauge("replay", str(trace))
     assert (ended.code, "--spec" in ended.err) == (2, True)
     assert tidegauge("replay", str(trace), "--spec", "mine/mine.toml").code == 0
+
+
+@pytest.mark.parametrize("name", ["eligible_anyway", "isr_ignored"])
+def test_a_variable_named_like_the_isr_or_elr_can_make_an_election_possible(name: str) -> None:
+    Path("rule.py").write_text(
+        f"def ours(state, replica):\n    return state.quorum.isr.has(replica) | state.quorum.{name}\n\n"
+    )
+    Path("own.py").write_text(
+        "from tidegauge.model.language import Bool\n\n"
+        f"def install(model):\n    model.controller_variables({name}=Bool())\n"
+    )
+    Path("own.toml").write_text(
+        'title = "Mine"\nvariant = "kraft/kip-966"\nmechanisms = ["own.py"]\ninvariants = ["NoAcknowledgedLoss"]\n'
+        '[features]\nelection = "rule.py:ours"\n[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\n'
+    )
+    assert "elect_when_possible" in {step.action for step in load_spec("own.toml").protocol().steps}

@@ -99,7 +99,8 @@ def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
 
 
 def _is_usual(inputs: set[str] | None) -> bool:
-    return all(path.startswith(("quorum.isr", "quorum.eligible", "quorum.last_leader")) for path in inputs or ())
+    variables = {path.partition("[")[0] for path in inputs or ()}
+    return variables <= {"quorum.isr", "quorum.eligible", "quorum.last_leader"}
 
 
 def _add_optional(model: Model, *actions: ActionFunction) -> None:
