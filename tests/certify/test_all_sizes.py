@@ -357,6 +357,13 @@ def test_a_fixed_number_of_crashes_is_in_the_headline(name, bounds, is_lifted):
     assert ("crash" not in next(certify_report(found, 999)).text) is is_lifted
 
 
+def test_a_size_among_the_settings_is_not_lifted():
+    with pytest.raises(UsageError, match="epochs"):
+        tidegauge.certify("kraft/kip-966", all_sizes=True, features={"epochs": "5"}, time_limit=0.001)
+    result = CliRunner().invoke(command, ["kraft/kip-966", "--all-sizes", "--set", "epochs=5", "--time-limit", "0.1s"])
+    assert isinstance(result.exception, UsageError)
+
+
 def test_the_table_chooses_the_proof(tmp_path):
     def chosen(table, all_sizes=False, **bounds):
         subject, prove = requested(load_spec(written(tmp_path, f"{HEAD}{TWO}[certify]\n{table}")), all_sizes, bounds)
