@@ -320,7 +320,8 @@ def _staged(form: Form, invariant: PredicateFunction) -> Predicate:
     try:
         return form.predicate(invariant)
     except Refused as error:
-        error.instead += f". To export without {invariant.name}, select the other invariants with --invariant"
+        if "--invariant" not in error.instead:
+            error.instead += f". To export without {invariant.name}, select the other invariants with --invariant"
         raise
 
 

@@ -7,11 +7,9 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import combinations
 from typing import Any, Protocol, TypeVar, overload
 
-from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.loops import Span
 from tidegauge.model.language._symbolic.scalars import Value, every, wrap
-from tidegauge.model.language.domains import INT, Map, Record, Sequence, Set
 from tidegauge.model.language.draft import _symbolic_draft
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.quantifiers import all_of, implies, where
@@ -46,24 +44,11 @@ def is_false(condition: Any) -> bool:
     return bool(condition._term is t.FALSE if is_symbolic(condition) else condition.expr is FALSE)
 
 
-def cancelled() -> list[t.Term]:
-    """The numbers in comparisons such as `n < n + 3` so far. Ordinary staging decides those only at some bounds."""
-    return draft.cancelled if (draft := _symbolic_draft()) else []
-
-
-def needs_numbers(form: Form, others: Iterable[t.Term]) -> bool:
-    """Whether a guard or one of the `others` reads a bound, or a part of the state whose values may depend on one."""
-
-    def is_sized(term: t.Term) -> bool:
-        domain = term.args[0].domain if term.op is t.Op.EQUAL else term.domain
-        if isinstance(domain, Record | Map):  # unless it is compared, its keys and the parts that are read decide
-            return term.op is t.Op.EQUAL or (isinstance(domain, Map) and domain.key.sort == INT)
-        is_read = term.op is t.Op.STATE or term.op in t.READS
-        scalar = domain.element if isinstance(domain, Set) else domain
-        return term.op is t.Op.BOUND or (is_read and (isinstance(scalar, Sequence) or scalar.sort == INT))
-
-    guards = [term for each in form.actions() for case in each.cases for term in case.guard]
-    return any(map(is_sized, t.walk([*guards, *others])))
+def may_depend_on_bounds(condition: Any) -> bool:
+    """In symbolic staging: the function has looked at a number of the state so far, or its result has a bound."""
+    draft = _symbolic_draft()
+    terms = t.walk([condition._term] if is_symbolic(condition) else [])
+    return bool(draft and draft.has_seen_numbers) or any(each.op is t.Op.BOUND for each in terms)
 
 
 def by_parameters(condition: Truth, then: Truth, otherwise: Truth) -> Truth:

@@ -278,7 +278,9 @@ def test_code_that_needs_a_bound_is_refused_with_its_line_and_works_elsewhere(tm
 
 
 def electing(folder, variant, outside):
-    code = f"""def ours(state, replica):
+    code = f"""from tidegauge.model.language import copy_of
+
+def ours(state, replica):
     quorum = state.quorum
     return ~quorum.fenced.has(replica) & (quorum.isr.has(replica) | quorum.isr.is_empty & {outside})
 """
@@ -312,6 +314,7 @@ def test_a_custom_election_rule_is_proved_unless_a_search_violates_it(variant, o
         ("kraft/kafka-3", "state.replicas[replica].log.is_empty"),
         ("kraft/kafka-3", "(state.next_record >= state.next_record + 3)"),  # a search sees False below 3 records
         ("kraft/kip-966", "(state.next_epoch == state.next_epoch + 20)"),
+        ("kraft/kip-966", "(copy_of(quorum).leader_epoch - copy_of(quorum).leader_epoch > 20)"),
     ],
 )
 def test_an_election_rule_whose_kind_depends_on_the_bounds_is_refused(variant, outside, tmp_path):

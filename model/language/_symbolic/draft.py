@@ -14,7 +14,7 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.loops import Loop, Span
 from tidegauge.model.language._symbolic.scalars import Refused, every, term_of, unsupported, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
-from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Set
+from tidegauge.model.language.domains import INT, Domain, Map, Record, Scalar, Set
 from tidegauge.model.language.draft import Impossible
 from tidegauge.model.language.source_location import here
 
@@ -52,6 +52,7 @@ class Place:
 
     def part(self, step: str | Term, domain: Domain) -> Place:
         has_key = t.TRUE
+        self.draft.has_seen_numbers |= _is_numeric(domain)
         if isinstance(step, Term) and isinstance(self.domain, Map):
             keys = every(self.domain.key)
             over = self.draft.ranges.get(step)
@@ -73,6 +74,7 @@ class Place:
 
     def read(self) -> Term:
         draft = self.draft
+        draft.has_seen_numbers |= isinstance(self.domain, Record | Map)  # in a copy, parts are not seen one by one
         value = draft.at(draft.state, self.path)
         for time, condition in reversed(self._replacements()):
             # The new value may be the old container, which the reference would then follow.
@@ -91,6 +93,11 @@ class Place:
     def _refuse(self) -> None:
         keys = (each for each in self.path if isinstance(each, Term))
         raise Refused("this refers to a value that may have been replaced", "Look it up again, or use copy_of", *keys)
+
+
+def _is_numeric(domain: Domain) -> bool:
+    inner = domain.key if isinstance(domain, Map) else domain.element if isinstance(domain, Set) else domain
+    return not isinstance(inner, Record) and (not isinstance(inner, Scalar) or inner.sort == INT)
 
 
 class Draft:
@@ -114,7 +121,7 @@ class Draft:
         self.ranges: dict[Term, Term] = {}
         self.sites: dict[Term, object] = {}  # of the variables that have few enough values to be unrolled
         self.quantifying: list[tuple[object, list[Loop]]] = []
-        self.cancelled: list[Term] = []  # numbers that have dropped out of a comparison, as in `n < n + 3`
+        self.has_seen_numbers = False  # has looked at a part of the state whose values may depend on a bound
         self.refusal: Refused | None = None
         self.ignores_guards = self.is_ruled_out = False
         self._scope = t.TRUE

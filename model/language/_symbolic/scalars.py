@@ -44,7 +44,7 @@ class Value:
 
     def __eq__(self, other: object) -> Any:
         ours, theirs = pair(self, other)
-        return wrap(_noted(t.equal(ours, theirs), ours, theirs))
+        return wrap(t.equal(ours, theirs))
 
     def __hash__(self) -> int:
         raise Refused("a Python set or dictionary needs the value of this key", "Use a function of it", self._term)
@@ -56,16 +56,9 @@ class Value:
 def _operator(build: Callable[[Term, Term], Term], is_reflected: bool = False) -> Any:
     def apply(self: Value, other: object) -> Any:
         ours, theirs = self._term, term_of(other, self._term.domain)
-        return wrap(_noted(build(theirs, ours) if is_reflected else build(ours, theirs), ours, theirs))
+        return wrap(build(theirs, ours) if is_reflected else build(ours, theirs))
 
     return apply
-
-
-def _noted(made: Term, ours: Term, theirs: Term) -> Term:
-    is_cancelled = made.op is Op.CONSTANT and ours is not theirs and Op.CONSTANT not in (ours.op, theirs.op)
-    if is_cancelled and (draft := _symbolic_draft()):
-        draft.cancelled.append(ours)
-    return made
 
 
 class _Scalar(Value):

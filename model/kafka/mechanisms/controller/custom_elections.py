@@ -22,8 +22,8 @@ from tidegauge.model.kafka.mechanisms.controller.kraft import elect, store_unles
 from tidegauge.model.kafka.mechanisms.controller.reassignment import assign_replica_and_elect
 from tidegauge.model.kafka.mechanisms.failures.restarts import register_uncleanly_and_elect
 from tidegauge.model.language import SetValue, action, none, protocol, require
-from tidegauge.model.language._sizeless import cancelled, needs_numbers
-from tidegauge.model.language._symbolic import Form, Term
+from tidegauge.model.language._sizeless import may_depend_on_bounds
+from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.expr import Op, walk
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.scalars import as_truth
@@ -65,26 +65,26 @@ def _and_elect(restart: ActionFunction) -> ActionFunction:
 def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
     """The cells on which the election of some replica depends, besides that replica's own entries at the controller.
     None if no replica can be elected."""
-    hidden: list[Term] = []  # filled when `is_candidate` is staged
+    is_sized: list[bool] = []  # filled when `is_candidate` is staged
 
     @action
     def is_candidate(state: State, replica: Replica, *, succession: Succession) -> None:
         if without_isr:
             state.quorum.isr = set()
         follows = succession.follows(state, replica)
-        hidden.extend(cancelled())
+        is_sized.append(may_depend_on_bounds(follows))
         require(follows)
 
     if model._with_numbers:
         found = _inputs(model._with_numbers(), without_isr=without_isr)
         # Other inputs add elections, which is safe at any bounds. Any other answer must not depend on them.
-        form = Form(model.state(), None, [is_candidate], [], model.domains, model.rules)
-        if (without_isr or _is_usual(found)) and needs_numbers(form, hidden):
+        Form(model.state(), None, [is_candidate], [], model.domains, model.rules).actions()
+        if (without_isr or _is_usual(found)) and any(is_sized):
             raise ModelError(
                 "which elections this rule makes possible may depend on the bounds",
                 where=definition(model.rule("succession.follows")),
                 why="Proofs for all sizes and the export to TLA+ need the same actions at all bounds",
-                instead="Elect from outside the ISR without reading a log, an epoch or a bound",
+                instead="Write it without reading a log or a number, or use a search or a proof with bounds",
             )
         return found
     probe = protocol(
