@@ -93,6 +93,7 @@ def main() -> None:
     print(f"{'proof':15} {'3,any':12} {seconds:7.1f} s {memory:7,.0f} MiB")
     share = figures["proof"]["3,4,4,8,8"][0] / figures["plain search"]["3,2,2,3,1"][0]
     print(f"The proof at 3,4,4,8,8 takes {share:.0%} of the CPU time of the plain search at 3,2,2,3,1.")
+    print(f"The proof for all sizes takes {seconds / figures['proof']['3,4,4,8,8'][0]:.1f} times as long as that one.")
     if given.plot:
         given.plot.write_text(plot(figures), encoding="utf-8")
 
