@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, View, each_broker, first_view
 from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State, is_true_leader
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
-from tidegauge.model.language._sizeless import listed, numbered
+from tidegauge.model.language._sizeless import is_symbolic, listed, numbered
 
 
 @lemma
@@ -44,9 +44,11 @@ def candidates_keep_commits(state: State, *, rules: Rules) -> Truth:
 
 def _keepers(state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int) -> list[Truth]:
     """For each broker, that it cannot lose what is committed at this offset: it has the record and has reached some
-    broker's epoch, and so has every possible leader of that epoch or a later one."""
+    epoch, and so has every possible leader of that epoch or a later one."""
     committed = state.visible[offset]
-    ways = [_settled(state, everyone, offset, each.floor) for _, each in everyone]
+    # If any epoch will do, some broker's does. SAT is faster with constants, and z3 without the quantifier.
+    epochs: Iterable[Epoch] = [each.floor for _, each in everyone] if is_symbolic(committed) else state.requests
+    ways = [_settled(state, everyone, offset, epoch) for epoch in epochs]
     return [
         any_of(committed.is_none, *(has[broker] & leaders_are for has, leaders_are in ways)) for _, broker in everyone
     ]
@@ -57,7 +59,7 @@ def _settled(
 ) -> tuple[dict[Broker, Truth], Truth]:
     """Whether each broker has reached the epoch with the committed record, and all that may lead from it on."""
     has = {each: each.stored[offset].is_record(state.visible[offset]) & (each.floor >= epoch) for _, each in everyone}
-    return has, all_of(epoch.is_some, *(implies(each.may_lead_after(epoch - 1), has[each]) for each in has))
+    return has, all_of(epoch >= 0, *(implies(each.may_lead_after(epoch - 1), has[each]) for each in has))
 
 
 @lemma
