@@ -360,6 +360,12 @@ def test_a_fixed_number_of_crashes_is_in_the_headline(name, bounds, is_lifted):
     assert ("crash" not in next(certify_report(found, 999)).text) is is_lifted
 
 
+def test_the_command_lifts_a_fixed_count_if_asked(tmp_path):
+    options = ["--all-sizes", "--crashes", "unbounded", "--time-limit", "0.1s", "--json", str(tmp_path / "out.json")]
+    CliRunner().invoke(command, ["releases/kafka-4.4-fixed", *options], prog_name="certify")
+    assert "crashes" in json.loads((tmp_path / "out.json").read_text(encoding="utf-8"))["all_sizes"]
+
+
 def test_a_size_among_the_settings_is_not_lifted():
     with pytest.raises(UsageError, match="epochs"):
         tidegauge.certify("kraft/kip-966", all_sizes=True, features={"epochs": "5"}, time_limit=0.001)
