@@ -44,11 +44,11 @@ def is_false(condition: Any) -> bool:
     return bool(condition._term is t.FALSE if is_symbolic(condition) else condition.expr is FALSE)
 
 
-def may_depend_on_bounds(condition: Any) -> bool:
-    """In symbolic staging: the function has looked at a number of the state so far, or its result has a bound."""
+def bounds_watch() -> Callable[[], bool]:
+    """For after symbolic staging: whether this step has looked at a number of the state, or requires something of a
+    bound."""
     draft = _symbolic_draft()
-    terms = t.walk([condition._term] if is_symbolic(condition) else [])
-    return bool(draft and draft.has_seen_numbers) or any(each.op is t.Op.BOUND for each in terms)
+    return lambda: draft.has_seen_numbers or any(each.op is t.Op.BOUND for each in t.walk(draft.guard))
 
 
 def by_parameters(condition: Truth, then: Truth, otherwise: Truth) -> Truth:

@@ -278,7 +278,7 @@ def test_code_that_needs_a_bound_is_refused_with_its_line_and_works_elsewhere(tm
 
 
 def electing(folder, variant, outside):
-    code = f"""from tidegauge.model.language import copy_of
+    code = f"""from tidegauge.model.language import all_of, copy_of
 
 def ours(state, replica):
     quorum = state.quorum
@@ -321,6 +321,36 @@ def test_an_election_rule_whose_kind_depends_on_the_bounds_is_refused(variant, o
     with pytest.raises(ModelError) as refused:
         symbolic_form(electing(tmp_path, variant, outside))[0].actions()
     assert Path(refused.value.where.file).name == "own.py"
+
+
+def test_an_election_rule_may_loop_over_replicas(tmp_path):
+    spec = electing(tmp_path, "kraft/kafka-3", "all_of(each.up for each in state.replicas.values())")
+    assert "elect_when_possible" in {each.name for each in symbolic_form(spec)[0].actions()}
+
+
+def test_a_bound_in_the_guard_of_an_election_rule_is_refused(tmp_path):
+    (tmp_path / "guard.py").write_text(
+        """from tidegauge.model.language import require
+
+def install(model):
+    def guarded(follows):
+        def rule(state, replica):
+            require(~state.quorum.isr.is_empty | (model.bounds.epochs > 5))
+            return follows(state, replica)
+        return rule
+    model.wrap("succession.follows", guarded)
+    model.replace("QuietMeansLed")
+    model.replace("LedIfPossible")
+    model.replace("ReplicasRejoin")
+    model.replace("AcknowledgedIsReadable")
+""",
+        encoding="utf-8",
+    )
+    electing(tmp_path, "kraft/kafka-3", "True")
+    path = tmp_path / "spec.toml"
+    path.write_text('mechanisms = ["guard.py"]\n' + path.read_text(encoding="utf-8"), encoding="utf-8")
+    with pytest.raises(ModelError, match="depend on the bounds"):
+        symbolic_form(load_spec(str(path)))[0].actions()
 
 
 @pytest.mark.slow

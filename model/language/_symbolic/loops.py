@@ -55,6 +55,16 @@ def listed(over: Term) -> list[Term] | None:
     return None
 
 
+def _version(table: Any) -> Term:
+    """Its value, only to notice a change. That is no look at the numbers in it."""
+    draft = _symbolic_draft()
+    seen = draft and draft.has_seen_numbers
+    term: Term = table._term
+    if draft:
+        draft.has_seen_numbers = seen
+    return term
+
+
 class Span:
     """`item(x)` for each x of a range: what `log.offsets` and the keys of a map are."""
 
@@ -63,11 +73,11 @@ class Span:
 
     def __init__(self, over: Term, item: Callable[[Any], Any] = lambda each: each, table: Any = None) -> None:
         self.over, self.item, self._table = over, item, table
-        self._before = None if table is None else table._term
+        self._before = None if table is None else _version(table)
 
     def _stored(self, key: Any) -> Any:
         """A loop over `values()` sees changes, but an index or a slice gives what the list had when it was made."""
-        if self._before and self._before is not self._table._term:
+        if self._before and self._before is not _version(self._table):
             raise Refused("the map has changed since this list was made", "Write copy_of(m).values() or .items()")
         return self.item(key)
 

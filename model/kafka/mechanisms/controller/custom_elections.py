@@ -22,7 +22,7 @@ from tidegauge.model.kafka.mechanisms.controller.kraft import elect, store_unles
 from tidegauge.model.kafka.mechanisms.controller.reassignment import assign_replica_and_elect
 from tidegauge.model.kafka.mechanisms.failures.restarts import register_uncleanly_and_elect
 from tidegauge.model.language import SetValue, action, none, protocol, require
-from tidegauge.model.language._sizeless import may_depend_on_bounds
+from tidegauge.model.language._sizeless import bounds_watch
 from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.expr import Op, walk
 from tidegauge.model.language.marks import ActionFunction
@@ -65,26 +65,25 @@ def _and_elect(restart: ActionFunction) -> ActionFunction:
 def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
     """The cells on which the election of some replica depends, besides that replica's own entries at the controller.
     None if no replica can be elected."""
-    is_sized: list[bool] = []  # filled when `is_candidate` is staged
+    watches = []  # one for each time that `is_candidate` is staged
 
     @action
     def is_candidate(state: State, replica: Replica, *, succession: Succession) -> None:
+        watches.append(bounds_watch())
         if without_isr:
             state.quorum.isr = set()
-        follows = succession.follows(state, replica)
-        is_sized.append(may_depend_on_bounds(follows))
-        require(follows)
+        require(succession.follows(state, replica))
 
     if model._with_numbers:
         found = _inputs(model._with_numbers(), without_isr=without_isr)
         # Other inputs add elections, which is safe at any bounds. Any other answer must not depend on them.
         Form(model.state(), None, [is_candidate], [], model.domains, model.rules).actions()
-        if (without_isr or _is_usual(found)) and any(is_sized):
+        if (without_isr or _is_usual(found)) and any(each() for each in watches):
             raise ModelError(
                 "which elections this rule makes possible may depend on the bounds",
                 where=definition(model.rule("succession.follows")),
                 why="Proofs for all sizes and the export to TLA+ need the same actions at all bounds",
-                instead="Write it without reading a log or a number, or use a search or a proof with bounds",
+                instead="Read no log or number in it and copy no whole record, or use a search or a proof with bounds",
             )
         return found
     probe = protocol(
