@@ -59,7 +59,7 @@ def _settled(
 ) -> tuple[dict[Broker, Truth], Truth]:
     """Whether each broker has reached the epoch with the committed record, and all that may lead from it on."""
     has = {each: each.stored[offset].is_record(state.visible[offset]) & (each.floor >= epoch) for _, each in everyone}
-    return has, all_of(epoch >= 0, *(implies(each.may_lead_after(epoch - 1), has[each]) for each in has))
+    return has, all_of(epoch >= 0, *(implies(each._may_lead_after(epoch - 1), has[each]) for each in has))
 
 
 @lemma

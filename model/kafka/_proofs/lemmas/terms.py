@@ -252,9 +252,9 @@ class Broker:
 
     def may_succeed(self, epoch: Epoch) -> Truth:
         """It may lead a later epoch with the log that it has."""
-        return any_of(self.intact & self.is_candidate, self.may_lead_after(epoch))
+        return any_of(self.intact & self.is_candidate, self._may_lead_after(epoch))
 
-    def may_lead_after(self, epoch: Epoch) -> Truth:
+    def _may_lead_after(self, epoch: Epoch) -> Truth:
         return any_of(may & (later > epoch) for later, may in self.leaderships)
 
     @cached_property
