@@ -31,7 +31,8 @@ class Key(NamedTuple):
 
 
 def unsupported(what: str) -> ModelError:
-    return ModelError(f"a proof for all sizes cannot handle {what}", instead="Write it differently, or give bounds")
+    instead = "Use a proof with bounds or, if this is custom code, write it differently"
+    return ModelError(f"a proof for all sizes cannot handle {what}", instead=instead)
 
 
 def mapped(function: Callable[..., Formula], *trees: Tree) -> Tree:
