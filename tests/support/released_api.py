@@ -1,8 +1,8 @@
 """Records the Python names and command-line flags of a release, and compares a record with today's code.
 
 To record one, run this file with the release on `PYTHONPATH`: `released_api.py PACKAGE > api.txt`, where PACKAGE is
-`tidegauge`. A line has a module, then its names: `name`, `name(required,optional=,*,keyword=)` or `Class.member`.
-A line that starts with `$` has a command and its flags.
+`tidegauge`. A line has a public module, then its names: `name`, `name(required,optional=,*,keyword=)` or
+`Class.member`. A line that starts with `$` has a command and its flags.
 """
 
 import ast
@@ -113,6 +113,8 @@ def _entries(module, path):
     for name, node in nodes.items():
         value = getattr(module, name)
         yield _entry(name, value)
+        if node is None and inspect.isclass(value) and "._" in value.__module__:  # no other line has its members
+            (node,) = ast.parse(inspect.getsource(value)).body
         for member, child in _defined(node.body) if isinstance(node, ast.ClassDef) else ():
             if not isinstance(child, ast.AnnAssign):  # fields are in the constructor
                 yield _entry(f"{name}.{member}", getattr(value, member))
@@ -125,7 +127,7 @@ def record(package):
     root = Path(importlib.import_module(f"{prefix}model").__file__).parent.parent
     for path in sorted([*root.glob("__init__.py"), *(root / "model").rglob("*.py"), *(root / "checker").rglob("*.py")]):
         name = (prefix + ".".join(path.relative_to(root).with_suffix("").parts)).removesuffix(".__init__")
-        if "checker.cli." not in name:  # the flags are their interface
+        if "checker.cli." not in name and "._" not in name:  # the flags are the interface of the first
             yield " ".join([name, *_entries(importlib.import_module(name), path)])
 
 

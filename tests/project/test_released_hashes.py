@@ -1,0 +1,42 @@
+"""The shipped specs and named variants of 2d996a79 keep their content hashes, on which checkpoints depend."""
+
+import pytest
+from checkpoint_identities import identity_of
+from source_tree import ROOT
+
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
+
+RECORDS = ROOT / "tests/data/releases"
+THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
+FAST = ("published/kip-279", "brokers/kip-279", "kraft/kafka-4-messages", "policies/truncation", "kraft/kip-966")
+
+
+def rows(name):
+    return [line.split() for line in (RECORDS / name).read_text(encoding="utf-8").splitlines()]
+
+
+def specs():
+    latest = {name: rest for name, *rest in rows("4490167/specs.txt") + rows("2d996a79/specs.txt")}
+    for name, (model, packing, _) in latest.items():
+        is_slow = name.startswith(("releases/", "policies/"))
+        marks = [] if name in FAST else [pytest.mark.slow] if is_slow else THOROUGH
+        yield pytest.param(name, model, packing, id=name, marks=marks)
+
+
+def variants():
+    for name, bounds, expected in rows("2d996a79/variants.txt"):
+        size = Bounds(*map(int, bounds.split(",")))
+        marks = THOROUGH if size.replicas > 2 else [] if name in FAST else [pytest.mark.slow]
+        yield pytest.param(name, size, expected, id=f"{name}-{size.replicas}", marks=marks)
+
+
+@pytest.mark.parametrize(("name", "model", "packing"), list(specs()))
+def test_a_shipped_spec_keeps_its_model_and_layout(name, model, packing):
+    today = identity_of(load_spec(name))
+    assert (today["model"], today["packing"]) == (model, packing)
+
+
+@pytest.mark.parametrize(("name", "bounds", "expected"), list(variants()))
+def test_a_named_variant_keeps_its_model(name, bounds, expected):
+    assert kafka(NAMED_VARIANTS[name], bounds).content_hash == expected
