@@ -9,6 +9,7 @@ from pathlib import Path
 
 import click
 
+from tidegauge.checker.brokers.assess._refusals import not_understood
 from tidegauge.checker.brokers.assess._version import note_other_versions, stated_version
 from tidegauge.checker.brokers.assess.assessment import Assessment, GroupResult, _Finding, assess
 from tidegauge.checker.brokers.assess.decide import _ONE_RECORD
@@ -84,7 +85,8 @@ def command(
     modelled settings are printed or stored. Each verdict is about a model, once of the release and once with its known
     bugs fixed. The report ends with the known losses that the model does not have.
 
-    Exit codes: 0 assessed, and no required scenario loses data; 1 one does; 2 bad or ambiguous input; 3 inconclusive.
+    Exit codes: 0 assessed, and no required scenario loses data; 1 one does; 2 bad or ambiguous input, or with --require
+    input that was not fully understood; 3 inconclusive.
     """
     inputs = read_inputs(files)
     kafka = kafka or _named(stated_version(inputs))
@@ -112,6 +114,8 @@ def command(
     for file, result in zip(spec_files, found.groups, strict=False):
         write_text(file, _spec_text(found, result))
     stored.raise_failure()
+    if found.exit_code is ExitCode.MISTAKE:
+        raise not_understood(found._doubts)
     return found.exit_code
 
 

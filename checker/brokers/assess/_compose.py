@@ -180,7 +180,7 @@ class Project:
         inputs._origins.append(Origin(syntax, service.layers[0].where, _variables.prefix(service.variables, image)))
         inputs.versions += _version(image, tag, where)
         if image is None:
-            inputs.note(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
+            inputs.doubt(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
         if (topics := found.get("create.topics")) and topics.where:
             inputs.note(topics.where, "KAFKA_CREATE_TOPICS is not read; only some other images create its topics")
         self._nodes[service.name] = service.layers[0].where

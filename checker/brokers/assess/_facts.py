@@ -66,6 +66,8 @@ class Scope:
     #: KafkaTopic resources, and `kafka-topics --create` commands.
     resources: list[SourceLocation] = field(default_factory=list)
     commands: list[SourceLocation] = field(default_factory=list)
+    #: Those of the group's notes that keep a required scenario from passing.
+    doubts: Sequence[str] = ()
 
 
 @dataclass(slots=True)
@@ -122,12 +124,20 @@ class Inputs:
     _origins: list[Origin] = field(default_factory=list)
     _producer_files: list[str] = field(default_factory=list)
     _per_broker: dict[str, set[str]] = field(default_factory=dict)
+    _doubts: set[str] = field(default_factory=set)
 
     def note(self, where: SourceLocation, text: str) -> None:
         self.remarks.setdefault(text, {})[where] = None
 
-    def notes(self) -> Iterator[str]:
+    def doubt(self, where: SourceLocation, text: str) -> None:
+        """A note on something that could change a modelled setting. No required scenario passes with one."""
+        self._doubts.add(text := f"not understood: {text}")
+        self.note(where, text)
+
+    def notes(self, *, only_doubts: bool = False) -> Iterator[str]:
         for text, places in self.remarks.items():
+            if only_doubts and text not in self._doubts:
+                continue
             more = f" and {len(places) - _PLACES_NAMED:,} more" if len(places) > _PLACES_NAMED else ""
             yield f"{', '.join(map(str, list(places)[:_PLACES_NAMED]))}{more}: {text}."
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Final
 
 from tidegauge.model.errors import SourceLocation, UsageError
@@ -25,6 +26,11 @@ def with_commands(error: UsageError) -> UsageError:
     """The error, with a note that the command line prints unwrapped."""
     error.add_note(_COMMANDS)
     return error
+
+
+def not_understood(doubts: Sequence[str]) -> UsageError:
+    what = "--require passes only if all that could change a modelled setting is understood"
+    return with_commands(UsageError(what, why=" ".join(doubts), instead=INSTEAD))
 
 
 def in_zookeeper_mode(where: SourceLocation | None) -> UsageError:

@@ -109,7 +109,8 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
 
 def _scope(inputs: Inputs) -> Scope:
     has_dynamic = bool(inputs.nodes or inputs.cluster)
-    return Scope(inputs._origins, inputs._producer_files, has_dynamic, inputs._per_broker, inputs.brokers)
+    scope = Scope(inputs._origins, inputs._producer_files, has_dynamic, inputs._per_broker, inputs.brokers)
+    return replace(scope, doubts=list(inputs.notes(only_doubts=True)))
 
 
 def _place(scope: Scope, name: str, topic: Topic, is_managed: bool) -> None:
