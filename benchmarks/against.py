@@ -28,7 +28,7 @@ from tidegauge.checker.spec import load_spec
 
 ROOT = Path(__file__).resolve().parent.parent
 SPECS = {"released": "all-operations.toml", "fixed": "all-operations-fixed.toml"}
-WITHOUT_A_FIX = {"last-known-leader", "dropped-directory"}
+WITHOUT_A_FIX = {"last-known-leader", "dropped-directory", "raised-min-isr"}
 WALKS, FEWEST_EVENTS, WARM_UP = 10_000, 100, 500
 
 

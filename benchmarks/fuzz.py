@@ -30,8 +30,8 @@ ROOT = Path(__file__).resolve().parent.parent
 MOST_EVENTS, MILLION, BATCH = 20_000_000, 1_000_000, 50
 FOR_EACH_SEED = {"forgotten-expansion", "re-election"}
 FOR_SOME_SEED = {"overtaken-request", "cancelled-reassignment"}
-WITHOUT_A_FIX = {"last-known-leader", "dropped-directory"}
-EXPLAINED = {*FOR_EACH_SEED, *FOR_SOME_SEED, *WITHOUT_A_FIX, "replaced-replica", "raised-min-isr", "elr-unassigned"}
+WITHOUT_A_FIX = {"last-known-leader", "dropped-directory", "raised-min-isr"}
+EXPLAINED = {*FOR_EACH_SEED, *FOR_SOME_SEED, *WITHOUT_A_FIX, "replaced-replica", "elr-unassigned"}
 
 
 class Search:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
 from tidegauge.checker.brokers.assess._bugs import TRIGGERS, assumed_fixes, not_assessed
@@ -12,9 +12,12 @@ from tidegauge.checker.brokers.assess.decide import Answer
 from tidegauge.checker.brokers.assess.settings import ELR
 from tidegauge.checker.text import listed, steps_text
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.kafka.releases import _DROPPED_DIRECTORY, Release
+from tidegauge.model.kafka.releases import _DROPPED_DIRECTORY, _ELR_SWITCHED_OFF, _RAISED_MIN_ISR, Release
 
-_WITHOUT_ELR: Final = f"a setting protects against this bug: {ELR}=0, but then one failed disk can lose data"
+_WITHOUT_ELR: Final = (
+    f"a setting protects against each bug above that needs ELR: {ELR}=0, but then one failed disk can lose data; "
+    f"{_ELR_SWITCHED_OFF.mitigation}"
+)
 
 
 class Row(NamedTuple):
@@ -154,15 +157,21 @@ def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
             advice = "; ".join(filter(None, (advice, _replacement_text(result))))
         unsafe.setdefault(advice, []).append(Row(_extended(cell.scenario.title, cell), cell, advice))
     yield from (row for rows in unsafe.values() for row in rows)
-    found = filter(None, (assumptions(release, cell) for cell in result.cells))
-    fixed = ", ".join(dict.fromkeys(name for each in found for name in each["fixed"]))
-    advice = f'assumes fixes that no release has ({fixed}), and that nothing under "Not assessed" happens'
+    advice = f'assumes {fixes_text(release, result.cells)}, and that nothing under "Not assessed" happens'
     yield from _safe_rows(result.cells, advice=advice)
+
+
+def fixes_text(release: Release, cells: Iterable[Cell]) -> str:
+    """The bugs that are switched off in the cells without a loss."""
+    found = filter(None, (assumptions(release, cell) for cell in cells))
+    names = dict.fromkeys(name for each in found for name in each["fixed"])
+    unpatched = f"; none is proposed for {_RAISED_MIN_ISR.name}" if _RAISED_MIN_ISR.name in names else ""
+    return f"fixes that no release has ({', '.join(names)}{unpatched})"
 
 
 def _replacement_text(result: GroupResult) -> str:
     """Only where a replaced disk is safe, or has a fix."""
-    text = f"instead of dropping it, {_DROPPED_DIRECTORY.mitigation}"
+    text = _DROPPED_DIRECTORY.mitigation
     cell = next((each for each in result.cells if each.scenario.name == "replaced-disk"), None)
     if cell and cell.fix and cell.fix.answer:
         return f"apply the fix for a replaced disk and, {text}"

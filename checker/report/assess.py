@@ -44,7 +44,7 @@ _BOUNDS: Final = (
     "combination of scenarios."
 )
 _RELEASED: Final = "the release with its modelled bugs; - is not checked"
-_FIXED: Final = "what the settings allow, with proposed fixes that no release has"
+_FIXED: Final = "what the settings allow, with those bugs switched off; no release is like that"
 _NO_LOSS: Final = 'in the model, within the bounds, with no delayed fetch and nothing under "Not assessed"'
 _TOPICS_IN_COMMANDS: Final = 20
 _GATE: Final = {Verdict.HOLDS: "passed", Verdict.VIOLATED: "FAILED", Verdict.INCONCLUSIVE: "inconclusive"}

@@ -29,6 +29,7 @@ PROPOSALS: Final = {
     631: "The Quorum-based Kafka Controller",
     679: "Producer will enable the strongest delivery guarantee by default",
     841: "Fenced replicas should not be allowed to join the ISR in KRaft",
+    858: "Handle JBOD broker disk failure in KRaft",
     903: "Replicas with stale broker epoch should not be allowed to join the ISR",
     966: "Eligible Leader Replicas",
 }

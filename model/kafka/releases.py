@@ -42,8 +42,9 @@ class Evidence:
 class KnownBug:
     """A bug, or another way to lose records that the settings do not suggest.
 
-    `spec` is the shipped spec that shows it, and `fix` switches it off there. `features` switch it on in the release's
-    preset, and are empty if that leaves it out. `failures` says what must happen for a loss."""
+    `spec` is the shipped spec that shows it, if the model can, and `fix` switches it off there, if a remedy is
+    proposed. `features` switch it on in the release's preset, and are empty if that leaves it out. `failures` says
+    what must happen for a loss, and `mitigation` is the precaution that an operator can take."""
 
     name: str
     summary: str
@@ -86,7 +87,7 @@ REPLACED_REPLICA: Final = KnownBug(
     needs_elr=True,
     needs_reassignment=True,
     failures="two reassignments while a replica is down, then the leader fails",
-    mitigation="restore the ISR between reassignments",
+    mitigation="add a removed replica again only after the ISR has been back at min ISR",
     evidence=Evidence("cluster", ("4.3.1", "4.4.0")),
 )
 FENCED_LEADER: Final = KnownBug(
@@ -115,7 +116,7 @@ _DROPPED_DIRECTORY: Final = KnownBug(
     fix={"failed_directory": "replaced"},
     needs_elr=True,
     failures="one failed disk, removed from log.dirs, and clean shutdowns",
-    mitigation="put a new, formatted disk in its place",
+    mitigation="replace a failed disk with a formatted one; do not drop it from log.dirs",
     evidence=Evidence("cluster", ("4.2.2", "4.3.1", "4.4.0")),
 )
 _OVERTAKEN_REQUEST: Final = KnownBug(
@@ -126,6 +127,7 @@ _OVERTAKEN_REQUEST: Final = KnownBug(
     features={"isr_refusal": "same-partition-epoch"},
     fix={"isr_refusal": "new-partition-epoch"},
     failures="a request that arrives after its retry, a fenced follower and one election",
+    mitigation="let no proxy deliver requests of a closed connection to a controller",
     evidence=Evidence("cluster", ("3.9.2", "4.0.2", "4.2.2", "4.3.1", "4.4.0")),
 )
 _CANCELLED_REASSIGNMENT: Final = KnownBug(
@@ -137,6 +139,7 @@ _CANCELLED_REASSIGNMENT: Final = KnownBug(
     needs_elr=True,
     needs_reassignment=True,
     failures="a reassignment is cancelled and repeated, then the leader fails",
+    mitigation="cancel a reassignment only while enough original replicas are in the ISR",
     evidence=Evidence("cluster", ("4.0.2", "4.2.2", "4.3.1", "4.4.0")),
 )
 _UNFLUSHED_RESTART: Final = KnownBug(
@@ -146,16 +149,18 @@ _UNFLUSHED_RESTART: Final = KnownBug(
     "losses/unflushed-restart",
     fix={"page_cache": "lost-or-flushed"},
     failures="a process crash, then a power loss",
+    mitigation="with flush.messages=1, run sync before you restart a killed broker",
     evidence=Evidence("model", read=("4.3.1",)),
 )
+#: No fix is proposed: the patch for `min_insync_fencing=partition-epoch` broke real brokers (docs/losses.md).
 _RAISED_MIN_ISR: Final = KnownBug(
     "raised-min-isr",
     "A leader that has not heard of a higher min.insync.replicas commits alone while its follower enters the ELR",
     "PartitionChangeBuilder.maybePopulateTargetElr, Partition.maybeIncrementLeaderHW",
     "losses/raised-min-isr",
-    fix={"min_insync_fencing": "partition-epoch"},
     needs_elr=True,
     failures="min.insync.replicas is raised from 1 to 2, one election, no crash",
+    mitigation="set min ISR only while all replicas are in sync and no metadata lags",
     evidence=Evidence("cluster", ("4.0.2", "4.2.2", "4.3.1", "4.4.0")),
 )
 _LATE_OFFSET: Final = KnownBug(
@@ -174,6 +179,7 @@ _TRIMMED_EPOCH: Final = KnownBug(
     "lifecycle/trimmed-epoch-loss",
     fix={"fetch_at_log_start": "out-of-range"},
     failures="deletion up to a diverged follower's log end, lost fetch responses and three elections, no crash",
+    mitigation="delete records only while all replicas are in sync",
     evidence=Evidence("cluster", ("4.3.1", "4.4.0")),
 )
 _PRE_CRASH_FETCH: Final = KnownBug(
@@ -186,12 +192,49 @@ _PRE_CRASH_FETCH: Final = KnownBug(
     failures="a fetch that outlasts a power loss, a restart and a second fencing, then an election",
     evidence=Evidence("classes", ("4.3.1", "4.4.0")),
 )
+_FUTURE_LOG: Final = KnownBug(
+    "future-log",
+    "A broker restarted during a move between log directories replaces its log with the shorter copy",
+    "LogManager.recoverAbandonedFutureLogs",
+    failures="a move between log directories, late metadata and clean stops, no crash",
+    mitigation="let a move between log directories finish before you stop that broker",
+    evidence=Evidence("cluster", ("3.9.2", "4.3.1", "4.4.0")),
+)
+_ELR_SWITCHED_OFF: Final = KnownBug(
+    "elr-switched-off",
+    "After ELR is switched off, a broker that restarts uncleanly stays in the ELR and is elected",
+    "ReplicationControlManager.handleBrokerShutdown, PartitionChangeBuilder.isValidNewLeader",
+    needs_elr=True,
+    failures="one power loss and clean stops, then ELR is switched off",
+    mitigation="switch ELR off only while every partition's ELR is empty",
+    evidence=Evidence("cluster", ("4.3.1", "4.4.0")),
+)
+_REMOVED_LAST_LEADER: Final = KnownBug(
+    "removed-last-leader",
+    "A leader removed by a reassignment becomes the last known leader, and is elected with an empty log",
+    "PartitionChangeBuilder.canElectLastKnownLeader, LeaderAcceptor",
+    needs_elr=True,
+    needs_reassignment=True,
+    failures="two replaced disks, two reassignments and two process crashes",
+    evidence=Evidence("classes", ("4.3.1", "4.4.0")),
+)
+_CONTROLLER_EXCEPTION: Final = KnownBug(
+    "controller-exception",
+    "A reassignment completes onto a failed disk, and the controller then throws when that broker registers",
+    "PartitionChangeBuilder.canElectLastKnownLeader, PartitionRegistration.directory",
+    needs_elr=True,
+    needs_reassignment=True,
+    failures="min.insync.replicas=1, a reassignment and one failed disk",
+    evidence=Evidence("classes", ("4.3.1", "4.4.0")),
+)
 
 _ALWAYS: Final = (
     *(_FORGOTTEN_EXPANSION, _OVERTAKEN_REQUEST, _UNFLUSHED_RESTART),
-    *(_LATE_OFFSET, _TRIMMED_EPOCH, _PRE_CRASH_FETCH),
+    *(_LATE_OFFSET, _TRIMMED_EPOCH, _PRE_CRASH_FETCH, _FUTURE_LOG),
 )
-_SINCE_ELR: Final = (*_ALWAYS, _DROPPED_DIRECTORY, _CANCELLED_REASSIGNMENT, _RAISED_MIN_ISR)
+_SINCE_ELR: Final = (*_ALWAYS, _DROPPED_DIRECTORY, _CANCELLED_REASSIGNMENT, _RAISED_MIN_ISR, _ELR_SWITCHED_OFF)
+#: The further bugs need a reassignment that completes while a target replica is out of sync.
+_SINCE_4_3: Final = (REPLACED_REPLICA, *_SINCE_ELR, _REMOVED_LAST_LEADER, _CONTROLLER_EXCEPTION)
 
 
 def _by_evidence(bugs: Iterable[KnownBug]) -> tuple[KnownBug, ...]:
@@ -243,12 +286,8 @@ RELEASES: Final[Mapping[str, Release]] = {
         ),
         Release("4.1", "4.1.2", supports_elr=True, elr_by_default=True, bugs=(RE_ELECTION, *_SINCE_ELR)),
         Release("4.2", "4.2.1", supports_elr=True, elr_by_default=True, bugs=(RE_ELECTION, *_SINCE_ELR)),
-        Release(
-            "4.3", "4.3.1", supports_elr=True, elr_by_default=True, bugs=(RE_ELECTION, REPLACED_REPLICA, *_SINCE_ELR)
-        ),
-        Release(
-            "4.4", "4.4.0", supports_elr=True, elr_by_default=True, bugs=(RE_ELECTION, REPLACED_REPLICA, *_SINCE_ELR)
-        ),
+        Release("4.3", "4.3.1", supports_elr=True, elr_by_default=True, bugs=(RE_ELECTION, *_SINCE_4_3)),
+        Release("4.4", "4.4.0", supports_elr=True, elr_by_default=True, bugs=(RE_ELECTION, *_SINCE_4_3)),
     )
 }
 CURRENT: Final = RELEASES["4.4"]

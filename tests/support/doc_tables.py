@@ -276,13 +276,16 @@ def loss(bug):
     releases, evidence = affected(bug)
     rows = [("Releases", releases), ("Trigger", bug.failures), ("Evidence", evidence)]
     rows.append(("Code", ", ".join(f"`{name}`" for name in bug.source.split(", "))))
-    if not bug.spec:
-        return f"{bug.summary}.\n\n{table(('', ''), rows)}"
+    if bug.mitigation:
+        rows.append(("Precaution", bug.mitigation))
     fix = " ".join(f"--set {name}={rule}" for name, rule in bug.fix.items())
     spec = "losses/re-election" if bug is RE_ELECTION else bug.spec  # whose own spec stops an epoch short of the loss
-    rows.append(("Model", f"`tidegauge check {spec}`; without the loss, add `{fix}`"))
-    if (ROOT / (run := f"tests/data/kafka-runs/{bug.name}.json")).exists():
-        rows.append(("Kafka's classes", f"`tidegauge conform replay {run}`"))
+    if spec:
+        rows.append(("Model", f"`tidegauge check {spec}`" + (fix and f"; without the loss, add `{fix}`")))
+    if run := next((ROOT / "tests/data/kafka-runs").rglob(f"{bug.name}.json"), None):
+        rows.append(("Kafka's classes", f"`tidegauge conform replay {run.relative_to(ROOT)}`"))
+    if not spec:
+        return f"{bug.summary}.\n\n{table(('', ''), rows)}"
     if bug.evidence.level == "cluster":
         forced = RELEASES["4.3"].preset if bug is RE_ELECTION else spec
         command = f"tidegauge lab run {forced.rpartition('/')[2]}-NoAcknowledgedLoss"

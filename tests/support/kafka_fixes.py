@@ -17,9 +17,7 @@ PARTITION = ("kafka_2.13", "kafka.cluster.Partition")
 REPLICA = ("kafka-server", "org.apache.kafka.server.replica.Replica")
 BUILDER = ("kafka-metadata", "org.apache.kafka.controller.PartitionChangeBuilder")
 REPLICATION = ("kafka-metadata", "org.apache.kafka.controller.ReplicationControlManager")
-TOPIC_DELTA = ("kafka-metadata", "org.apache.kafka.image.TopicDelta")
 
-HAS_ELR = "if (partition.elr.length != 0 || partition.lastKnownElr.length != 0) {"
 # Each edit is a class, a text that it contains once, and the replacement, in which … stands for that text.
 FIXES = {
     # Every new leader epoch forgets the followers' offsets.
@@ -49,25 +47,6 @@ FIXES = {
     ],
     # Only assigned replicas are eligible. This also fixes the cancelled reassignment.
     "replaced-replica": [(BUILDER, "targetElr = candidateSet.stream()", "….filter(targetReplicas::contains)")],
-    # A change starts a new partition epoch, so the leader cannot shrink the ISR until it has read the change.
-    # makeLeader takes the value from the metadata cache, because the log's configuration is updated only afterwards.
-    # If it were read at each commit, a deposed leader could use a lower value until makeFollower has run.
-    "raised-min-isr": [
-        (REPLICATION, HAS_ELR, "{"),
-        (TOPIC_DELTA, HAS_ELR, "{"),
-        (PARTITION, "private def effectiveMinIsr(", "@volatile private var topicMinIsr: Option[Int] = None\n…"),
-        (
-            PARTITION,
-            "val isNewLeader = !isLeader\n",
-            """…topicMinIsr = Option(metadataCache.topicConfig(topic).getProperty("min.insync.replicas"))
-                .map(_.toInt)\n""",
-        ),
-        (
-            PARTITION,
-            "leaderLog.config.minInSyncReplicas.min(",
-            "topicMinIsr.getOrElse(leaderLog.config.minInSyncReplicas).min(",
-        ),
-    ],
 }
 
 

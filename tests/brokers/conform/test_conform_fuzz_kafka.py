@@ -23,6 +23,11 @@ RUNS = {
     path.stem: _runs.stored_run(json.loads(path.read_text(encoding="utf-8")), path)[1]
     for path in sorted((ROOT / "tests/data/kafka-runs").glob("*.json"))
 }
+UNATTRIBUTED = {
+    "controller-exception": "NoException",
+    "removed-last-leader": "NoAcknowledgedLoss",
+    "trimmed-epoch": "NoDivergenceBelowHighWatermark",
+}
 SEED, WALKS = 301, 160
 #: As the release table has it: from 1 to 2, with one election. The stored run needs makeLeader to see the old value.
 RAISED_BY_ONE = """set-min-isr A 0, fence C, metadata A, set-min-isr A 1, write A, clock, isr-timer A, alter-request A,
@@ -65,6 +70,13 @@ def causes(ask):
     return {name: run.violation.cause if run.violation else run.recovery for name, run in replays.items()}
 
 
+def unattributed(ask):
+    """What each stored run without a known cause violates, with none of its events skipped."""
+    paths = (ROOT / "tests/data/kafka-runs/unattributed").glob("*.json")
+    runs = {path.stem: _runs.replay(ask, _runs.stored_run(json.loads(path.read_bytes()), path)[1]) for path in paths}
+    return {name: run.violation.invariant for name, run in runs.items() if not run.skipped}
+
+
 def walks(ask, count, seed=1):
     start = {"do": "start", "seed": seed, "groups": _fuzz.GROUPS}
     return ask([start, *[{"do": "walk", "with_events": True}] * count])[1:]
@@ -103,6 +115,9 @@ class TestAsReleased:
         assert (run.violation.invariant, run.violation.cause) == ("NoAcknowledgedLoss", cause)
         assert tuple(step.event for step in run.steps) == RUNS[cause]
         assert [is_lost(step.state) for step in run.steps] == [False] * (len(run.steps) - 1) + [True]
+
+    def test_the_constructed_runs_end_in_their_violations(self, kafka):
+        assert unattributed(kafka) == UNATTRIBUTED
 
     def test_raising_min_isr_loses_a_record_with_one_election(self, kafka):
         run = scripted(kafka, RAISED_BY_ONE)
@@ -196,6 +211,7 @@ def test_the_stored_runs_lose_the_same_on_4_4():
         pytest.skip(str(error))
     with _fuzz.cluster("4.4.0") as ask:
         assert causes(ask) == {name: name for name in RUNS}
+        assert unattributed(ask) == UNATTRIBUTED
         assert scripted(ask, RAISED_BY_ONE).violation.cause == "raised-min-isr"
 
 
@@ -255,6 +271,7 @@ def test_electing_the_last_known_leader_does_not_explain_the_loss_of_a_later_rec
 def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
     with _fuzz.cluster(DEFAULT, fixed_classes(tmp_path)) as ask:
         assert causes(ask) == {name: "caught-up" if name in FIXED_BY else name for name in RUNS}
+        assert unattributed(ask) == UNATTRIBUTED
         assert _runs.replay(ask, events_of(COMMITTED_WHEN_DEPOSED)).recovery == "caught-up"
         assert _runs.replay(ask, events_of(FORGOTTEN_WHEN_ANSWERED)).recovery == "caught-up"
         assert scripted(ask, REASSIGNED_BELOW_MIN_ISR).violation.cause == "last-known-leader"

@@ -131,6 +131,7 @@ def run(trace, version="4.3.1", *controls):
         (DROPPED_DIRECTORY, "failed-directory=replaced", ("m0",)),
         (OVERTAKEN, "late-requests=dropped", ("m0",)),
         (CANCELLED, "eligible.leader.replicas.version=0", ("m0",)),
+        (RAISED_MIN_ISR, "eligible.leader.replicas.version=0", ("m0",)),
         (RE_ELECTION, "metadata=on-time", ()),
         (FORGOTTEN, "metadata=on-time", ()),
         (RAISED_MIN_ISR, "metadata=on-time", ()),
