@@ -25,6 +25,7 @@ from tidegauge.checker.outcome import PROOF, InvariantOutcome
 from tidegauge.checker.prove._rounds import certificates
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
+from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.suite._overview import DIVERGENCE, LOSS
 from tidegauge.checker.suite._stretch import Stretch, raised
@@ -49,7 +50,8 @@ def proved_by_lemmas(spec: Spec, options: Options) -> list[str]:
 
 def stretches(spec: Spec, names: Sequence[str], options: Options) -> Iterator[Stretch]:
     is_provable = True
-    for number, (bound, changes) in enumerate(raised(spec)):
+    alone = ("log_size", "losses") if isinstance(spec.protocol_source, KafkaSource) else ()  # not part of this audit
+    for number, (bound, changes) in enumerate(each for each in raised(spec) if each[0] not in alone):
         found = {name: InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in names}
         states, reasons = 0, tuple[str, ...]()
         try:

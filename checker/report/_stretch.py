@@ -83,8 +83,8 @@ def _conclusion(stretches: Sequence[Stretch]) -> str:
         for result in (CHANGED, UNKNOWN)
     )
     if changed:
-        return f"A verdict changes with more {changed}. To print the counterexamples:"
-    return f"No verdict changed, but some are unknown with more {unknown}." if unknown else "No verdict changed."
+        return f"A verdict changes with a larger bound on {changed}. To print the counterexamples:"
+    return f"No verdict changed{unknown and f', but some are unknown with a larger bound on {unknown}'}."
 
 
 def stretch_document(spec: Spec, outcome: Outcome, stretches: Sequence[Stretch], stored: _Stored) -> dict[str, Any]:

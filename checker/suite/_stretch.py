@@ -27,7 +27,7 @@ UNKNOWN: Final = "unknown"
 
 #: The bounds of the Kafka model that are raised, each with one that rises too if the two are equal. Otherwise the
 #: further record would fit no log, and the further crash could lose nothing.
-_KAFKA: Final = {"epochs": "", "records": "log_size", "crashes": "losses", "replicas": ""}
+_KAFKA: Final = {"epochs": "", "records": "log_size", "crashes": "losses", "replicas": "", "log_size": "", "losses": ""}
 _ENDS_ALL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
 
 
@@ -68,8 +68,11 @@ def worst_verdict(outcome: Outcome, stretches: Sequence[Stretch]) -> Verdict:
 
 def stretchable(spec: Spec) -> list[str]:
     """The bounds that are raised: all those of a custom protocol."""
-    names = _KAFKA if isinstance(spec.protocol_source, KafkaSource) else spec.used_bounds()
-    return [name for name in names if name in spec.used_bounds() and name not in spec.unbounded]
+    used = spec.used_bounds()
+    names = list(_KAFKA if isinstance(spec.protocol_source, KafkaSource) else used)
+    if isinstance(spec.protocol_source, KafkaSource) and used.get("losses", 0) >= used.get("crashes", 0):
+        names.remove("losses")  # every crash may lose records already
+    return [name for name in names if name in used and name not in spec.unbounded]
 
 
 def raised(spec: Spec) -> Iterator[tuple[str, dict[str, int]]]:

@@ -291,16 +291,28 @@ def test_stretch_says_what_became_of_each_verdict(more, limit, result, code):
 
 
 @pytest.mark.parametrize(
-    ("bounds", "records", "crashes"),
-    [({}, {"log_size": 3}, {"losses": 2}), ({"log_size": 1, "losses": 0}, {}, {})],
+    ("bounds", "records", "crashes", "alone"),
+    [
+        ({}, {"log_size": 3}, {"losses": 2}, [{"log_size": 3}]),
+        ({"log_size": 1, "losses": 0}, {}, {}, [{"log_size": 2}, {"losses": 1}]),
+    ],
 )
-def test_stretch_raises_four_bounds_of_kafka_with_those_that_limit_them(bounds, records, crashes):
+def test_stretch_raises_each_bound_of_kafka_with_those_that_limit_it(bounds, records, crashes, alone):
     assert [changes for _, changes in raised(load_spec("policies/truncation").changed(bounds))] == [
         {"epochs": 4},
         {"records": 3, **records},
         {"crashes": 2, **crashes},
         {"replicas": 4},
+        *alone,
     ]
+
+
+@pytest.mark.slow
+def test_stretch_finds_a_loss_that_needs_only_a_longer_log():
+    chosen = ("--log-size=1", "--invariant=NoAcknowledgedLoss", "--max-states=300000", "--method=search")
+    ended, document = reported("check", "brokers/kafka-7415-broken", *chosen, "--stretch")
+    steps = {each["bound"]: each["invariants"]["NoAcknowledgedLoss"]["steps"] for each in document["stretch"]}
+    assert (ended.code, steps["log_size"]) == (1, 13)
 
 
 def test_a_violated_property_is_not_stretched():
