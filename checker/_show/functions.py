@@ -66,6 +66,12 @@ def functions_run_by(stage: Callable[[], object]) -> list[Function]:
     return [each for each in found if not any(other.contains(each) and other.name != "lambda" for other in found)]
 
 
+def runs_custom_code(stage: Callable[[], object] | None) -> bool:
+    """Whether it calls a function of the user's. Generated code, such as a dataclass's, is in the file `<string>`."""
+    files = {code.co_filename for code in _calls(stage)} - {"<string>"} if stage else ()
+    return not all(SourceLocation(file, 0).is_ours for file in files)
+
+
 def _calls(stage: Callable[[], object]) -> Iterator[CodeType]:
     called: dict[tuple[str, int, str], CodeType] = {}  # equal code in two files compares equal
 

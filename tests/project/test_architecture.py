@@ -31,7 +31,8 @@ checker/coverage  checker/spec  checker/start
 checker/_tla  checker/compile  checker/trace
 checker/outcome  checker/explore  checker/export
 checker/exercise  checker/search
-checker/_auto  checker/audit  checker/progress  checker/reduced  checker/simulate
+checker/audit  checker/progress  checker/reduced  checker/simulate
+checker/_auto
 checker/run
 checker/certify
 checker/suite

@@ -216,13 +216,6 @@ def test_the_method_of_a_spec_is_the_default_of_every_command():
     assert (ended.code, document["specs"][0]["result"]["explored"]["distinct"]) == (0, 0)
 
 
-def test_the_gate_does_not_pass_an_unchecked_claim_that_an_action_is_never_enabled():
-    spec = written(SAFE, 'method = "auto"\nnever_enabled = ["count"]\nexpect.Safe = "holds"')
-    assert tidegauge("gate", spec, "--workers", "1").code == 3
-    Path("child.toml").write_text(f'extends = "{spec}"')
-    assert tidegauge("gate", "child.toml", "--workers", "1").code == 0
-
-
 def test_an_unreachable_target_is_set_apart_from_the_verdict():
     ended = tidegauge("check", written(SAFE), "--method", "auto", "--invariant", "Safe", "--reach", "state.n == 9")
     assert (ended.code, "REACHED. state.n" in ended.out) == (1, True)

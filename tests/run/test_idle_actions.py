@@ -1,0 +1,109 @@
+"""A proof is easy where an action cannot run, so `auto` looks for the actions that custom code touches."""
+
+import json
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+from tiny_protocols import source
+
+from tidegauge.checker._auto import actions
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import load_spec
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+#: `n` stops at 8, and `pad` makes the space larger than the search for actions.
+SMALL = "var n: Range(0, 9)\nvar x y: Bool()\naction count: s.n < 8 -> s.n = s.n + 1\ninvariant safe: ~s.x\n"
+LARGE = SMALL + "var pad: Set(Range(0, 19))\naction grow(k: Range(0, 19)): s.pad.add(k)\n"
+DEAD = "action dead: s.n == 9 -> s.y = True\n"
+#: No walk is long enough for it.
+DEEP = "var m: Range(0, 200)\naction climb: s.m < 200 -> s.m = s.m + 1\naction deep: s.m == 200 -> s.y = True\n"
+IDLE, NOT_IDLE, UNSEEN = "action never enabled", "action enabled after all", "action not seen"
+LOSS = "NoAcknowledgedLoss"
+BOUNDS = "[bounds]\nreplicas = 2\nlog_size = 1\nrecords = 1\nepochs = 2\ncrashes = 0\nlosses = 0\n"
+
+
+def written(text, idle=(), name="own.toml"):
+    """A spec that inherits `auto` from `base.toml`; with that name, one that states it."""
+    Path("own.py").write_text(source(text))
+    base = 'title = "t"\nprotocol = "own.py:tiny"\ninvariants = ["Safe"]\nmethod = "auto"\nexpect.Safe = "holds"\n'
+    Path("base.toml").write_text(base)
+    Path(name).write_text((base if name == "base.toml" else 'extends = "base.toml"\n') + f"never_enabled = {[*idle]}")
+    return name
+
+
+def gated(*arguments):
+    """The exit code, and the kinds of the unexpected findings and of the notices, by name."""
+    ended = tidegauge("gate", *arguments, "--workers", "1", "--json", "out.json")
+    document = json.loads(Path("out.json").read_text())
+    schema("result").validate(document)
+    (judged,) = document["specs"]
+    findings, notices = (
+        {each["name"]: each["kind"] for each in judged.get(key, ()) if each["kind"] != "as wished"}
+        for key in ("findings", "notices")
+    )
+    return ended.code, findings, notices
+
+
+@pytest.mark.parametrize(
+    ("text", "idle", "unseen"),
+    [
+        pytest.param(SMALL + DEEP, (), (), id="only the search sees it"),
+        pytest.param(SMALL + DEAD, ("dead",), (), id="by a complete search"),
+        pytest.param(LARGE + DEAD + "lemma low: s.n < 9", ("dead",), (), id="by a lemma"),
+        pytest.param(LARGE + DEAD, ("dead",), (), id="by induction"),
+        pytest.param(LARGE + "action dead: False -> s.y = True", ("dead",), (), id="without steps"),
+        pytest.param(LARGE + DEEP, (), ("deep",), id="can run, but late"),
+    ],
+)
+def test_only_what_is_shown_is_called_never_enabled(monkeypatch, text, idle, unseen):
+    monkeypatch.setattr(actions, "WALKS", 100)
+    monkeypatch.setattr(actions, "MOST_STATES", 5000)
+    outcome = check(load_spec(written(text)))
+    assert (outcome.invariants[0].method, outcome.never_enabled, outcome._unseen) == ("proof", idle, unseen)
+
+
+def test_a_dead_action_is_a_notice_that_fails_strict_unless_it_is_declared():
+    assert gated(written(SMALL + DEAD)) == (0, {}, {"dead": IDLE})
+    assert gated("own.toml", "--strict") == (1, {"dead": IDLE}, {})
+    assert gated(written(SMALL + DEAD, ["dead"], "base.toml"), "--strict") == (0, {}, {})
+
+
+def test_a_false_never_enabled_fails_strict_and_a_spec_that_asks_for_auto_itself():
+    assert gated(written(SMALL, ["count"])) == (0, {}, {"count": NOT_IDLE})
+    assert gated("own.toml", "--strict") == (1, {"count": NOT_IDLE}, {})
+    assert gated(written(SMALL, ["count"], "base.toml")) == (1, {"count": NOT_IDLE}, {})
+
+
+@pytest.mark.slow
+def test_an_action_that_is_not_seen_is_named_and_passes_strict():
+    assert gated(written(LARGE + DEEP), "--strict") == (0, {}, {"deep": UNSEEN})
+    assert gated(written(LARGE + DEEP, ["deep"], "base.toml"))[:2] == (3, {"deep": "inconclusive"})
+    ended = tidegauge("check", written(LARGE + DEEP), "--workers", "1", "--json", "out.json")
+    assert (json.loads(Path("out.json").read_text())["not_seen"], "deep" in ended.out) == (["deep"], True)
+
+
+def on_preset(text):
+    head = f'title = "t"\nextends = "releases/kafka-4.4-fixed"\ninvariants = {[LOSS]}\n'
+    Path("own.toml").write_text(f'{head}{text}\n{BOUNDS}[expect]\n{LOSS} = "holds"\n')
+    return "own.toml"
+
+
+@pytest.mark.slow
+def test_a_shipped_model_without_claims_is_not_walked():
+    assert "walking" not in check(load_spec(on_preset("")), Options(_judges_idle=True)).phases
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("relation", "found"), [(">", {"propose_expansion": IDLE}), (">=", {})])
+def test_a_rule_under_which_no_follower_joins_the_isr_fails_strict(relation, found):
+    body = f"state.replicas[leader].positions[follower] {relation} state.replicas[leader].log.length"
+    Path("rule.py").write_text(f"def ours(state, leader, follower):\n    return {body}\n")
+    assert gated(on_preset('[features]\nisr_expansion = "rule.py:ours"'), "--strict") == (len(found), found, {})
+
+
+@pytest.mark.slow
+def test_a_false_never_enabled_on_a_preset_fails_strict():
+    assert gated(on_preset('never_enabled = ["propose_shrink"]'), "--strict") == (1, {"propose_shrink": NOT_IDLE}, {})
