@@ -4,26 +4,27 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from operator_files import SECRET, USUAL, groups, inputs, is_noted, line_of, refusal
+from operator_files import (
+    APACHE,
+    BITNAMI,
+    CONFLUENT,
+    ENV,
+    SECRET,
+    TWO,
+    USUAL,
+    client,
+    compose,
+    doubted,
+    groups,
+    inputs,
+    is_noted,
+    line_of,
+    refusal,
+)
 
 from tidegauge.checker.brokers.assess._version import stated_version
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
-
-APACHE, CONFLUENT, BITNAMI = "apache/kafka:4.3.1", "confluentinc/cp-kafka:8.1.0", "bitnami/kafka:4.1"
-ENV = f"KAFKA_PROCESS_ROLES=broker,controller\nKAFKA_DEFAULT_REPLICATION_FACTOR=3\nKAFKA_SSL_KEY_PASSWORD={SECRET}\n"
-TWO = "KAFKA_MIN_INSYNC_REPLICAS=2"
-
-
-def compose(variables=TWO, image=APACHE, more="", prefix="KAFKA_"):
-    """Three brokers. `more` continues the service that they share."""
-    lines = "".join(f"    - {each}\n" for each in (ENV.replace("KAFKA_", prefix) + variables).splitlines())
-    services = "".join(f"  node{n}:\n    <<: *node\n" for n in range(3))
-    return f"x-node: &node\n  image: {image}\n  environment:\n{lines}  {more}\nservices:\n{services}"
-
-
-def client(definition):
-    return f"{compose()}  setup:\n    image: {APACHE}\n    {definition}\n"
 
 
 @pytest.mark.parametrize(
@@ -89,6 +90,16 @@ def test_environment_overrides_extended_services_and_env_files():
     assert [each.settings for each in groups(text)] == [replace(USUAL, flushes=True)]
 
 
+def test_as_in_compose_a_repeated_env_file_keeps_its_place_and_null_resets_a_command():
+    Path("a.env").write_text(f"{ENV}{TWO}")
+    Path("b.env").write_text("KAFKA_MIN_INSYNC_REPLICAS=1")
+    text = f"""services:
+      base: {{image: {APACHE}, command: sleep infinity, env_file: [a.env, b.env]}}
+      x-broker: {{extends: base, command: null, env_file: a.env, scale: 3}}
+    """
+    assert [each.settings for each in groups(text)] == [replace(USUAL, min_isr=1)]
+
+
 def test_an_env_file_that_a_service_uses_is_read_once():
     assert groups(f"{ENV}KAFKA_MIN_INSYNC_REPLICAS=1", compose(more="env_file: file0"))[0].settings == USUAL
 
@@ -106,27 +117,13 @@ def test_an_env_file_that_a_service_uses_is_read_once():
         (compose("KAFKA_PROCESS_ROLES=\nKAFKA_ZOOKEEPER_CONNECT=a:1"), "ZOOKEEPER"),
         (compose() + f"  controller: {{image: {APACHE}}}", TWO),
         (compose().rpartition("  node2")[0], "FACTOR"),
-        (compose(more="volumes: [./a:/mnt/shared/config/:ro]"), "volumes"),
-        (compose(more="configs: [{source: a, target: /opt/kafka/config/server.properties}]"), "configs"),
-        (compose(more="secrets: [{source: a, target: /mnt/shared/config/server.properties}]"), "secrets"),
-        (compose(more="volumes: [./a:/mnt/shared]"), "volumes"),
-        (compose(image=CONFLUENT, more="volumes: [./a:/etc/confluent/docker/kafka.properties.template]"), "volumes"),
-        (compose(more="command: kafka-server-start.sh /a.properties"), "command"),
-        (compose(more="entrypoint: /start.sh"), "entrypoint"),
-        (compose(more="command: export KAFKA_MIN_INSYNC_REPLICAS=1; /etc/kafka/docker/run"), "command"),
         (compose(more="env_file: missing.env"), "env_file"),
         (compose(more=f"env_file: {SECRET * 50}"), "env_file"),
         (compose(more="extends: node0"), "extends"),
         (compose() + "include: [a.yml]", "include"),
-        (client("command: kafka-configs --alter --add-config min.insync.replicas=1"), "command"),
         (client("command: kafka-topics --create --topic a --replication-factor $$N"), "command"),
         (client("command: kafka-topics --create --topic a --replica-assignment 1"), "command"),
-        (client("command: kafka-topics --create --topic a --config $$CONFIG"), "command"),
-        (client("command: kafka-topics --create $$OPTIONS"), "command"),
         (client("command: kafka-topics --create --topic a --config flush.messages=1,flush.messages=2"), "command"),
-        (client('command: [sh, -c, "kafka-topics --create --topic a\\n --replication-factor 3"]'), "command"),
-        (client("command: kafka-configs --alter --topic a --add-config-file /a"), "command"),
-        (client("command: kafka-configs --alter --topic a --add-config ${CONFIG}"), "command"),
         (compose() + "  shop: {image: a, environment: {SPRING_KAFKA_PRODUCER_ACKS: 1}}", "SPRING"),
         ("services:\n  shop: {image: a, environment: {KAFKA_MIN_INSYNC_REPLICAS: 2}}", "shop"),
         (f'{ENV}A="{SECRET}\n{TWO}', 'A="'),
@@ -251,16 +248,28 @@ def test_a_script_that_is_not_read_is_noted(text, noted):
         (APACHE, "KAFKA_LOG_DIRS=/var/lib/kafka/data", "volumes: [disk:/var/lib/kafka]", False, True),
         (APACHE, "KAFKA_LOG_DIRS=/var/lib/kafka/other", "volumes: [disk:/var/lib/kafka]", False, False),
         (CONFLUENT, "A=", "tmpfs: /var/lib/kafka", False, True),
+        ("apache/kafka-native", "KAFKA_LOG_DIRS=/var/lib/kafka/data", "tmpfs: /var/lib/kafka", True, False),
+        (APACHE, "A=", "volumes: [ram:/tmp/kafka-logs]", True, False),
+        (APACHE, "A=", "volumes: [bound:/tmp/kafka-logs]", True, False),
+        (APACHE, "A=", "volumes: [/dev/shm/a:/tmp/kafka-logs]", True, False),
+        (APACHE, "A=", "volumes: [{type: bind, source: /srv/../dev/shm/a, target: /tmp//kafka-logs/}]", True, False),
+        (APACHE, "A=", "volumes: [disk:/tmp/kafka-logs]\n  tmpfs: /tmp/kafka-logs/orders-0", True, False),
+        (APACHE, "KAFKA_LOG_DIRS=/a/../b", "volumes: [disk:/a]\n  tmpfs: /b", True, False),
         (CONFLUENT, "A=", "tmpfs: /var/lib/kafka/data", True, False),
     ],
 )
 def test_each_image_has_its_own_log_directory(image, variable, more, ephemeral, assumed):
-    (group,) = groups(compose(variable, image, more) + "volumes: {disk: , memory: {driver_opts: {type: tmpfs}}}")
+    volumes = """volumes:
+      disk:
+      memory: {driver_opts: {type: tmpfs}}
+      ram: {driver_opts: {type: ramfs}}
+      bound: {driver_opts: {type: none, o: bind, device: /dev/shm/a}}"""
+    (group,) = groups(compose(variable, image, more) + volumes)
     assert (group.settings.ephemeral, "storage" in group.assumed) == (ephemeral, assumed)
 
 
 def test_a_volume_that_nothing_fills_holds_no_configuration():
     text = compose() + "    volumes: [config:/mnt/shared/config]\n"
-    assert groups(text + "volumes: {config: }")[0].settings == USUAL
+    assert not doubted(text + "volumes: {config: {name: shop_config}}")
     for rest in ("volumes: {config: {external: true}}", "  fill: {volumes: [config:/a]}\nvolumes: {config: }"):
-        assert refusal(text + rest).where.line == line_of(text, "volumes")
+        assert f"file0:{line_of(text, 'volumes')}" in doubted(text + rest)

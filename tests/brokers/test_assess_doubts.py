@@ -5,6 +5,23 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from operator_files import (
+    BITNAMI,
+    CONFLUENT,
+    ENV,
+    EPHEMERAL,
+    KAFKA,
+    TWO,
+    client,
+    compose,
+    doubted,
+    line_of,
+    pool,
+    resource,
+    topic,
+)
+
+from tidegauge.checker.brokers.assess.inputs import read_inputs
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -25,3 +42,225 @@ def test_a_doubt_stops_a_pass_and_hides_no_loss(image, scenario, code, verdict):
     schema("result").validate(document)
     assert (ended.code, document["exit_code"], document["required"]) == (code, code, {scenario: verdict})
     assert ("a.yaml:3" in ended.err) == (code == 2)
+
+
+def node(more, **options):
+    return compose(more=more, **options)
+
+
+def variable(text, **options):
+    return compose(f"{TWO}\n{text}", **options)
+
+
+def service(definition, name="shop"):
+    return f"{compose()}  {name}: {{{definition}}}\n"
+
+
+def log_on(volume):
+    return node("volumes: [a:/tmp/kafka-logs]") + f"volumes: {{a: {volume}}}"
+
+
+def script(text):
+    return client(f"command: [sh, -c, {json.dumps(text)}]")
+
+
+def with_metadata(text, line):
+    return text.replace("  labels", f"  {line}\n  labels")
+
+
+def kafka_status(*conditions, more=""):
+    return f"{KAFKA}status:\n  conditions: [{', '.join(conditions)}]\n  {more}\n"
+
+
+READY = "{type: Ready, status: 'True'}"
+CREATE = "kafka-topics --create --topic a"
+
+#: The doubt is on the first line with the second part.
+DOUBTS = [
+    (node("volumes: [./a:/mnt/shared/config/:ro]"), "volumes"),
+    (node("volumes: [./a:/mnt/shared]"), "volumes"),
+    (node("volumes: [./a:/data/../opt/kafka/bin/kafka-run-class.sh]"), "volumes"),
+    (node("volumes: [./a:/docker-entrypoint-initdb.d]", image=BITNAMI), "volumes"),
+    (node("volumes: [./a:/etc/confluent/docker/kafka.properties.template]", image=CONFLUENT), "volumes"),
+    (node("volumes: ['./a:${TARGET:-/a}']"), "volumes"),
+    (node("configs: [{source: a, target: /opt/kafka/config/server.properties}]"), "configs"),
+    (node("secrets: [{source: a, target: /mnt/shared/config/server.properties}]"), "secrets"),
+    (node("volumes: ['${DATA}:/tmp/kafka-logs']"), "volumes"),
+    (node("volumes: [/tmp/a:/tmp/kafka-logs]"), "volumes"),
+    (node("volumes: [{type: cluster, source: a, target: /tmp/kafka-logs}]"), "volumes"),
+    (log_on("{driver: zram}"), "volumes"),
+    (log_on("{external: true}"), "volumes"),
+    (log_on("{driver_opts: {type: nfs, o: async}}"), "volumes"),
+    (variable("KAFKA_METADATA_LOG_DIR=/a", more="tmpfs: /a"), "tmpfs"),
+    (variable("KAFKA_PROCESS_ROLES=controller", more="tmpfs: /tmp"), "tmpfs"),
+    (compose() + "    volumes: [a:/mnt/shared/config]\nvolumes: {a: {name: filled}}", "volumes"),
+    (client("command: kafka-topics --list\n    volumes: [./a:/opt/kafka/bin]"), "volumes"),
+    (compose() + "configs: {a: {content: acks=1}}", "configs"),
+    (node("volumes_from: [other]"), "volumes_from"),
+    (node("pre_start:\n    - image: a"), "pre_start"),
+    (node("command: kafka-server-start.sh /a.properties"), "command"),
+    (node("entrypoint: /start.sh"), "entrypoint"),
+    (node("entrypoint: /opt/bitnami/scripts/kafka/run.sh", image=BITNAMI), "entrypoint"),
+    (node("command: /etc/kafka/docker/run KAFKA_LOG_DIRS=/dev/shm"), "command"),
+    (node("command: sh -c 'KAFKA_LOG_DIRS=/dev/shm /etc/kafka/docker/run'"), "command"),
+    (node("command: sh -c 'cat /a >> /etc/kafka/docker/configure; /etc/kafka/docker/run'"), "command"),
+    (node("command: sh -c 'wait.sh && /etc/kafka/docker/run'"), "command"),
+    (node("healthcheck: {test: [CMD, /check]}"), "healthcheck"),
+    (node("pre_stop: [{command: rm -r /tmp/kafka-logs}]"), "pre_stop"),
+    (node("env_file: [{path: local.env, required: false}]"), "env_file"),
+    (variable("KAFKA_OPTS=-Xmx1g kafka.Kafka /a.properties"), "OPTS"),
+    (variable("JAVA_TOOL_OPTIONS=-javaagent:/a.jar"), "JAVA"),
+    (variable("KAFKA_JMX_PORT=1 @/a"), "JMX"),
+    (variable("LD_PRELOAD=libeatmydata.so"), "LD_"),
+    (variable("${MORE}"), "MORE"),
+    (variable("KAFKA_MOUNTED_CONF_DIR=/a", image=BITNAMI), "MOUNTED"),
+    (variable("KAFKA_NODE_ID_COMMAND=/a", image=BITNAMI), "COMMAND"),
+    (variable("KAFKA_CONFLUENT_LOG_PLACEMENT_CONSTRAINTS=a", image=CONFLUENT), "PLACEMENT"),
+    (variable("KAFKA_LOG_DIRS=${LOGS}"), "LOGS"),
+    (variable('"KAFKA_BROKER_RACK=a\\nunclean.leader.election.enable=true"'), "RACK"),
+    (variable("KAFKA_BROKER_RACK=a\\"), "RACK"),
+    *(
+        (script(text), "command")
+        for text in (
+            "kafka-features.sh downgrade --feature eligible.leader.replicas.version=0",
+            "kafka-storage format --release-version 3.9",
+            "kafka-reassign-partitions --execute --reassignment-json-file /a",
+            "kafka-leader-election --election-type unclean",
+            "kafka-configs --alter --add-config min.insync.re''plicas=1",
+            "kafka-configs --alter --topic a --add-config-file /a",
+            "kafka-configs --alter --topic a --add-config a=1,${CONFIG}",
+            "kafka-console-producer --topic a --request-required-acks 1",
+            "kafka-console-producer --topic a --command-config /a",
+            f"{CREATE} --replication-f 1",
+            f"{CREATE} -replication-factor 1",
+            f"{CREATE} --config $$CONFIG",
+            f"{CREATE} $$OPTIONS",
+            f"{CREATE}\n --replication-factor 3",
+            f"for a in 'a --replication-factor 1'; do {CREATE}$$a; done",
+            "echo a#b; /a",
+            "echo a # b \\\n/a",
+            'echo "$$(echo $$(/a))"',
+            "cat /a | sh",
+            "curl -X POST http://rest/topics",
+            "echo 'a",
+        )
+    ),
+    (service("image: redpandadata/redpanda, command: topic create a -r 1"), "shop"),
+    (service("image: example/kafka-gitops"), "shop"),
+    (service("image: python, command: python -m admin node0:1"), "shop"),
+    (service("image: bash, command: /a.sh, depends_on: {node0: {}}"), "shop"),
+    (service("build: ., depends_on: [node0]", name="create-topics"), "create-topics"),
+    (service("image: a, environment: {JAVA_OPTS: -Dproducer.acks=1}"), "shop"),
+    (service("image: a, environment: {TOPIC_REPLICATION_FACTOR: 1}"), "shop"),
+    (node("volumes: [./a/b:/tmp/kafka-logs]") + "  shop: {image: a, command: rm -r /a/b, volumes: [./a:/a]}", "shop"),
+    (compose() + "overrides:\n  a: b", "overrides"),
+    (f"{ENV}CLASSPATH=/a", "CLASSPATH"),
+    (f'{ENV}KAFKA_BROKER_RACK="a\\nmin.insync.replicas=1"', "RACK"),
+    ("node.id=1\nlog.dirs=/a,/dev/shm/b", "log.dirs"),
+    ("node.id=1\nconfluent.log.placement.constraints={}", "confluent"),
+    ("All configs for broker 1 are:\n  log.dirs=/dev/shm/a sensitive=false synonyms={}", "log.dirs"),
+    (f"{KAFKA}    image: example/kafka\n", "image"),
+    (f"{KAFKA}    configFrom:\n      name: a\n", "configFrom"),
+    (f"{KAFKA}      ${{NAME}}: 1\n", "NAME"),
+    (f"{KAFKA}    template: {{kafkaContainer: {{env: [{{name: KAFKA_HOME, value: /mnt}}]}}}}\n", "template"),
+    (f"{KAFKA}    template: {{kafkaContainer: {{volumeMounts: [{{mountPath: /mnt/../var}}]}}}}\n", "template"),
+    (f"{KAFKA}    jvmOptions: {{-XX: {{VMOptionsFile: /mnt/a}}}}\n", "jvmOptions"),
+    (f"{KAFKA}    jvmOptions: {{javaSystemProperties: [{{name: user.a, value: b c}}]}}\n", "jvmOptions"),
+    (KAFKA.replace("topicOperator: {}", "topicOperator: {image: a}"), "image"),
+    (kafka_status(READY, "{type: Warning, reason: KafkaStorage}"), "conditions"),
+    (kafka_status(READY, "{type: Warning, reason: KafkaMinInsyncReplicas}"), "conditions"),
+    (kafka_status("{type: Ready, status: 'False'}"), "conditions"),
+    (kafka_status("{type: ReconciliationPaused, status: 'True'}"), "conditions"),
+    (kafka_status(READY, more="kafkaNodePools: [{name: a}, {name: b}]") + pool(), "kafkaNodePools"),
+    (KAFKA + pool("{type: persistent-claim, medium: Memory}"), "medium"),
+    (KAFKA + topic() + f"status: {{conditions: [{READY}], replicasChange: {{state: ongoing}}}}", "status"),
+    (KAFKA + with_metadata(topic(), "generation: 2") + "status: {observedGeneration: 1}", "status"),
+    *(
+        (KAFKA + with_metadata(topic(), line), line)
+        for line in (
+            "generation: 1",
+            "deletionTimestamp: now",
+            "annotations: {strimzi.io/managed: 'false'}",
+            "annotations: {strimzi.io/pause-reconciliation: 'True'}",
+            "annotations: {argocd.argoproj.io/hook: Skip}",
+        )
+    ),
+    (KAFKA + topic().replace("strimzi.io/cluster", "cluster"), "name: orders"),
+    (KAFKA.replace("shop", "shop\n  namespace: a") + with_metadata(topic(), "namespace: b"), "name: orders"),
+    (KAFKA + pool(roles="broker") + pool(EPHEMERAL, "controller"), "ephemeral"),
+    (KAFKA + pool("{type: persistent-claim, class: ramdisk}"), "ramdisk"),
+    (f"{KAFKA}    metadataVersion: ${{VERSION}}\n", "metadataVersion"),
+    (f'{KAFKA}    authorization: {{superUsers: ["a\\nunclean.leader.election.enable=true"]}}\n', "authorization"),
+    (KAFKA + resource("KafkaBridge", "a", "producer: {config: {acks: 1}}"), "acks"),
+    (f"{KAFKA}---\n{{apiVersion: batch/v1, kind: Job, spec: {{}}}}", "Job"),
+]
+
+HARMLESS = [
+    compose(),
+    node("volumes: [./a:/tmp/kafka-logs, ./b:/etc/kafka/secrets:ro, ./c:/opt/jmx-exporter, '${PWD}/d:/a']"),
+    node("volumes: [/bitnami/kafka, ./a.jks:/bitnami/kafka/config/certs/a.jks]", image=BITNAMI),
+    node("profiles: [a]\n  x-note: a\n  restart: always\n  command: sh -c 'sleep 5; exec /etc/kafka/docker/run'"),
+    node("healthcheck: {test: 'kafka-topics.sh --bootstrap-server=a:1 --list >/dev/null 2>&1 || exit 1'}"),
+    log_on("{driver: local, driver_opts: {type: none, o: bind, device: /srv/a}}"),
+    variable("KAFKA_OPTS=-Xmx1g -Djava.security.auth.login.config=/a -javaagent:/jmx_prometheus.jar=1:/a\nTZ=UTC"),
+    script(f"set -e\n# It's (not) ready\nuntil nc -z a 1; do echo 'wait; a'; done\nfor a in b; do {CREATE}; done"),
+    script(f"{CREATE} \\\n --config cleanup.policy=compact,delete && echo $$(date)"),
+    script("kafka-configs --alter --entity-type users --entity-name a --add-config 'SCRAM-SHA-256=[password=a,b=c]'"),
+    service("image: danielqsj/kafka-exporter, command: --kafka.server=node0:9092"),
+    service("image: provectuslabs/kafka-ui, depends_on: [node0]"),
+    node("healthcheck: {test: 'unset JMX_PORT; KAFKA_OPTS= kafka-broker-api-versions --bootstrap-server a:1'}"),
+    service("image: celery, environment: {CELERY_ACKS_LATE: 1}"),
+    service("image: postgres, healthcheck: {test: pg_isready -U $$USER}"),
+    service("build: ., command: npm start, environment: {KAFKA_BROKERS: node0, TOPIC_REPLICATION_FACTOR: 3}"),
+    kafka_status(READY, "{type: Warning, reason: DeprecatedFields}", more="kafkaNodePools: [{name: a}]") + pool(),
+    f"{KAFKA}    image: quay.io/strimzi/kafka:1.0.0-kafka-4.3.1\n    jvmOptions: {{-Xmx: 1g, -XX: {{UseG1GC: true}}}}",
+    KAFKA + with_metadata(topic(), "generation: 2") + f"status: {{observedGeneration: 2, conditions: [{READY}]}}",
+    KAFKA + with_metadata(pool(), "annotations: {owner: a, argocd.argoproj.io/sync-wave: '1'}"),
+    KAFKA + resource("KafkaConnect", "a", "config: {config.storage.replication.factor: -1}"),
+]
+
+
+@pytest.mark.parametrize(("text", "part"), DOUBTS, ids=range(len(DOUBTS)))
+def test_a_doubt_names_the_line(text, part):
+    assert f"file0:{line_of(text, part)}" in doubted(text)
+
+
+@pytest.mark.parametrize("text", HARMLESS, ids=range(len(HARMLESS)))
+def test_what_is_harmless_is_no_doubt(text):
+    assert not doubted(text)
+
+
+@pytest.mark.parametrize(
+    ("name", "other", "content", "is_doubt"),
+    [
+        ("compose.yaml", "docker-compose.override.yml", "", True),
+        ("kafka.yml", "kafka.override.yaml", "", True),
+        ("rendered.yaml", "compose.override.yaml", "", False),
+        ("compose.yaml", ".env", "COMPOSE_FILE=compose.yaml:more.yaml", True),
+        ("compose.yaml", ".env", "COMPOSE_FILE=compose.yaml", False),
+    ],
+)
+def test_files_that_compose_finds_by_itself(name, other, content, is_doubt):
+    Path(name).write_text(compose())
+    Path(other).write_text(content)
+    doubts = read_inputs([Path(name)]).notes(only_doubts=True)
+    assert [each.partition(": ")[0] for each in doubts] == [f"{other}:1"] * is_doubt
+
+
+def test_a_configuration_in_bitnamis_data_folder_is_a_doubt():
+    text = compose(image=BITNAMI) + "    volumes: [./a:/bitnami/kafka]"
+    assert not doubted(text)
+    Path("a/config").mkdir(parents=True)
+    Path("a/config/server.properties").touch()
+    assert doubted(text) == {f"file0:{line_of(text, 'volumes')}"}
+
+
+@pytest.mark.parametrize(("more", "places"), [("namespace: a", set()), ("patches: [a]", {"kustomization.yaml:1"})])
+def test_a_kustomization_may_patch_the_file_beside_it(more, places):
+    Path("kustomization.yaml").write_text(f"resources: [file0]\n{more}")
+    assert doubted(KAFKA) == places
+
+
+def test_a_node_without_a_version_is_a_doubt_unless_it_is_given():
+    text = compose() + "    image: apache/kafka:latest"
+    assert (doubted(text, kafka=None), doubted(text)) == ({f"file0:{line_of(text, 'latest')}"}, set())

@@ -5,41 +5,26 @@ from dataclasses import replace
 
 import pytest
 import yaml
-from operator_files import SECRET, USUAL, groups, inputs, is_noted, line_of, refusal
+from operator_files import (
+    EPHEMERAL,
+    KAFKA,
+    PERSISTENT,
+    SECRET,
+    USUAL,
+    groups,
+    inputs,
+    is_noted,
+    line_of,
+    pool,
+    refusal,
+    resource,
+    topic,
+)
 
 from tidegauge.checker.brokers.assess import _yaml
 from tidegauge.checker.brokers.assess._version import stated_version
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
-
-KAFKA = f"""\
-apiVersion: kafka.strimzi.io/v1
-kind: Kafka
-metadata:
-  name: shop
-spec:
-  kafka:
-    version: 4.3.1
-    config:
-      auto.create.topics.enable: false
-      default.replication.factor: 3
-      min.insync.replicas: "2"  # café
-      ssl.key.password: {SECRET}
-"""
-PERSISTENT, EPHEMERAL = "{type: persistent-claim}", "{type: ephemeral}"
-
-
-def resource(kind, name, spec, cluster="shop"):
-    head = f"---\napiVersion: kafka.strimzi.io/v1beta2\nkind: {kind}\nmetadata:\n  name: {name}\n"
-    return f"{head}  labels:\n    strimzi.io/cluster: {cluster}\nspec:\n  {spec}\n"
-
-
-def pool(storage=PERSISTENT, roles="broker, controller", replicas=3):
-    return resource("KafkaNodePool", "a", f"replicas: {replicas}\n  roles: [{roles}]\n  storage: {storage}")
-
-
-def topic(spec="partitions: 1", name="orders", cluster="shop"):
-    return resource("KafkaTopic", name, spec, cluster)
 
 
 @pytest.mark.parametrize(
@@ -106,8 +91,11 @@ def test_lists_and_files_as_people_save_them(text):
         (pool(roles="broker") + pool(EPHEMERAL, "controller"), False),
         (f"    storage: {EPHEMERAL}\n", True),
         (f"    storage: {EPHEMERAL}\n{pool()}", False),
+        (pool() + pool(EPHEMERAL, replicas=0), False),
+        (pool() + pool(EPHEMERAL, replicas=0) + "status: {replicas: 1, nodeIds: [3]}", True),
+        (pool() + pool(EPHEMERAL, "controller") + "status: {roles: [broker, controller]}", True),
     ],
-    ids=range(7),
+    ids=range(10),
 )
 def test_any_ephemeral_volume_of_a_broker_counts(pools, ephemeral):
     assert groups(KAFKA + pools)[0].settings == replace(USUAL, ephemeral=ephemeral)
@@ -121,7 +109,7 @@ def test_the_version_comes_from_the_file_unless_it_is_given():
     assert is_noted(group, old, "3.7.0")
     assert not group.settings.elr, "an upgrade does not enable it"
     assert not groups(KAFKA + "    metadataVersion: 4.0-IV3\n")[0].settings.elr
-    assert refusal(KAFKA + "status: {kafkaVersion: 4.2.0}", kafka=None).where.line == 13
+    assert refusal(KAFKA + "status: {kafkaVersion: 4.2.0}", kafka=None).where.line == 14
 
 
 @pytest.mark.parametrize(
@@ -143,9 +131,6 @@ def test_the_version_comes_from_the_file_unless_it_is_given():
         (topic(cluster="other"), "other"),
         (topic().removeprefix("---\n"), "kind: KafkaTopic"),
         (topic().replace("kafka.strimzi.io", "platform.confluent.io"), "confluent"),
-        (topic() + "status:\n  conditions:\n  - {type: Ready, status: 'False'}\n", "Ready"),
-        (topic().replace("  labels", "  annotations: {strimzi.io/managed: 'false'}\n  labels"), "managed"),
-        (topic().replace("  labels", "  generation: 2\n  labels") + "status: {observedGeneration: 1}\n", "status"),
         (pool(replicas=2), "default.replication.factor"),
         (pool() + topic("replicas: 4"), "replicas: 4"),
         (pool("{type: $TYPE}"), "$TYPE"),
@@ -189,9 +174,9 @@ def test_other_resources_are_named(kind, word):
 
 def test_aliases_count_as_what_they_stand_for():
     levels = "".join(f"a{n + 1}: &a{n + 1} [{', '.join([f'*a{n}'] * 10)}]\n" for n in range(30))
-    assert refusal(f"{KAFKA}a0: &a0 x\n{levels}").where.line == 19
+    assert refusal(f"{KAFKA}a0: &a0 x\n{levels}").where.line == 20
     nested = "".join(f"a{n + 1}: &a{n + 1} [*a{n}]\n" for n in range(99))
-    assert refusal(f"{KAFKA}a0: &a0 x\n{nested}").where.line == 13 + 64
+    assert refusal(f"{KAFKA}a0: &a0 x\n{nested}").where.line == 14 + 64
 
 
 def test_the_size_is_limited(monkeypatch):
@@ -200,7 +185,32 @@ def test_the_size_is_limited(monkeypatch):
     assert refusal(KAFKA + "\n").where.file == "file0"
 
 
-def test_own_keys_come_before_merged_ones_and_earlier_before_later():
+@pytest.mark.parametrize(("as_kubectl", "z"), [(False, "d"), (True, "b")])
+def test_merge_keys_as_compose_and_kubectl_apply_them(as_kubectl, z):
     text = "a: &a {x: a, y: a}\nb: &b {<<: *a, y: b, z: b}\nc: &c {x: c, w: c}\nd: {z: d, <<: [*b, *c]}\n"
-    (tree,) = _yaml.documents(text, "file")
-    assert {key: tree["d"][key].text for key in tree["d"].mapping()} == {"x": "a", "y": "b", "z": "d", "w": "c"}
+    (tree,) = _yaml.documents(text, "file", as_kubectl=as_kubectl)
+    assert {key: tree["d"][key].text for key in tree["d"].mapping()} == {"x": "a", "y": "b", "z": z, "w": "c"}
+
+
+@pytest.mark.parametrize(
+    ("more", "changes"),
+    [
+        ("<<: {min.insync.replicas: 1}", {"min_isr": 1}),
+        ('!!merge "<<": {min.insync.replicas: 1}', {"min_isr": 1}),
+        ("<<: {min.insync.replicas: 3}\n      <<: {min.insync.replicas: 1}", {"min_isr": 1}),
+        ("<<: {default.replication.factor: 010}", {"replicas": 8}),
+    ],
+)
+def test_yaml_is_read_as_kubectl_reads_it(more, changes):
+    assert groups(f"{KAFKA}      {more}\n")[0].settings == replace(USUAL, **changes)
+
+
+def test_a_file_of_irrelevant_resources_is_skipped():
+    user = resource("KafkaUser", "a", "authentication: {type: tls}")
+    (group,) = groups(user, KAFKA)
+    assert (group.settings, is_noted(group, user, "apiVersion")) == (USUAL, True)
+
+
+def test_a_topic_that_no_operator_applies_does_not_hide_the_defaults():
+    weak = KAFKA.replace("factor: 3", "factor: 1").replace("topicOperator", "userOperator")
+    assert [each.settings.replicas for each in groups(weak + topic("replicas: 3"))] == [3, 1]

@@ -48,3 +48,57 @@ def is_noted(group, text, part, file="file0"):
     """Whether a note names the first line with `part`."""
     place = f"{file}:{line_of(text, part)}"
     return any(place in note.split(": ")[0].split(", ") for note in group.notes)
+
+
+def doubted(*texts, **options):
+    """The places that keep a required scenario from passing."""
+    found = groups(*texts, **options)
+    assert all(set(each._scope.doubts) <= each.notes for each in found)
+    return {place for each in found[0]._scope.doubts for place in each.split(": ")[0].split(", ")}
+
+
+APACHE, CONFLUENT, BITNAMI = "apache/kafka:4.3.1", "confluentinc/cp-kafka:8.1.0", "bitnami/kafka:4.1"
+ENV = f"KAFKA_PROCESS_ROLES=broker,controller\nKAFKA_DEFAULT_REPLICATION_FACTOR=3\nKAFKA_SSL_KEY_PASSWORD={SECRET}\n"
+TWO = "KAFKA_MIN_INSYNC_REPLICAS=2"
+
+
+def compose(variables=TWO, image=APACHE, more="", prefix="KAFKA_"):
+    """Three brokers. `more` continues the service that they share."""
+    lines = "".join(f"    - {each}\n" for each in (ENV.replace("KAFKA_", prefix) + variables).splitlines())
+    services = "".join(f"  node{n}:\n    <<: *node\n" for n in range(3))
+    return f"x-node: &node\n  image: {image}\n  environment:\n{lines}  {more}\nservices:\n{services}"
+
+
+def client(definition):
+    return f"{compose()}  setup:\n    image: {APACHE}\n    {definition}\n"
+
+
+KAFKA = f"""\
+apiVersion: kafka.strimzi.io/v1
+kind: Kafka
+metadata:
+  name: shop
+spec:
+  entityOperator: {{topicOperator: {{}}}}
+  kafka:
+    version: 4.3.1
+    config:
+      auto.create.topics.enable: false
+      default.replication.factor: 3
+      min.insync.replicas: "2"  # café
+      ssl.key.password: {SECRET}
+"""
+PERSISTENT, EPHEMERAL = "{type: persistent-claim}", "{type: ephemeral}"
+
+
+def resource(kind, name, spec, cluster="shop"):
+    head = f"---\napiVersion: kafka.strimzi.io/v1beta2\nkind: {kind}\nmetadata:\n  name: {name}\n"
+    return f"{head}  labels:\n    strimzi.io/cluster: {cluster}\nspec:\n  {spec}\n"
+
+
+def pool(storage=PERSISTENT, roles="broker, controller", replicas=3):
+    return resource("KafkaNodePool", "a", f"replicas: {replicas}\n  roles: [{roles}]\n  storage: {storage}")
+
+
+def topic(spec="partitions: 1", name="orders", cluster="shop"):
+    return resource("KafkaTopic", name, spec, cluster)

@@ -1,20 +1,23 @@
 """Docker Compose files: which services are Kafka nodes, what their images make of them, and which topics they create.
 
-Source (read): the Compose specification, and the images' scripts that `_variables` names.
+Source: compose-go (read, and run as `docker compose config`), and the images' scripts that `_variables` names (read).
 """
 
 from __future__ import annotations
 
 import re
+import shlex
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
-from pathlib import Path, PurePosixPath
+from pathlib import Path
 from typing import Final
 
-from tidegauge.checker.brokers.assess import _variables, _yaml
-from tidegauge.checker.brokers.assess._commands import read_commands
+from tidegauge.checker.brokers.assess import _mounts, _variables, _yaml
+from tidegauge.checker.brokers.assess._commands import START, Commands
 from tidegauge.checker.brokers.assess._facts import Inputs, Origin, Syntax, Values
+from tidegauge.checker.brokers.assess._harmless import SETTING, check_client, normal
+from tidegauge.checker.brokers.assess._mounts import Mount
 from tidegauge.checker.brokers.assess._refusals import INSTEAD, with_commands
 from tidegauge.checker.brokers.assess._variables import Image
 from tidegauge.checker.brokers.assess._yaml import Tree
@@ -25,20 +28,34 @@ from tidegauge.model.text_files import read_text
 EXTENDS_LIMIT: Final = 16
 
 _RENDER: Final = "Pass the output of docker compose config"
+_COMMAND: Final = "this command may change topics or settings"
 _IMAGES: Final = {
     Image.APACHE: r"apache/kafka(?:-native)?",
     Image.CONFLUENT: r"confluentinc/(?:cp-kafka|cp-server|cp-enterprise-kafka|confluent-local)",
     Image.BITNAMI: r"bitnami(?:legacy|secure)?/kafka",
 }
-_IMAGE_SCRIPT: Final = re.compile(r"/etc/(?:confluent|kafka)/docker/run\b|/opt/bitnami/scripts/kafka/run\.sh")
 _SERVER: Final = re.compile(r"kafka-server-start|kafka\.Kafka\b")
 _CLIENT: Final = re.compile(r"kafka-(?:topics|configs|acls|console|storage)|\b(?:sleep infinity|tail -f)")
-_SHELL: Final = re.compile(r"(?<!\S)-[a-z]{0,4}c[a-z]{0,4}(?!\S)")
-_SCRIPT: Final = re.compile(r"(?<![\w-])(?!kafka-(?:topics|configs|acls|console|storage))[\w-]+\.sh\b")
-_CONFIG: Final = re.compile(
-    r".*/(?:server|kafka|broker|controller)\.properties|(?:/mnt/shared|(?:/opt)?(?:/bitnami)?/kafka)/config(?:/kraft)?"
-    r"|/mnt/shared|/etc/(?:confluent|kafka)/docker(?:/(?:run|configure|launch|kafka\.properties\.template))?"
+_OF_KAFKA: Final = re.compile(
+    r"kafka|kcat|redpanda|\brpk\b|strimzi|confluent|topic|producer|jikkou|bootstrap.?server|:\d?909\d", re.IGNORECASE
 )
+#: Images that are named after Kafka and do not administer it of their own accord.
+_APPLICATIONS: Final = re.compile(
+    r"\b(?:ui|console|exporter|registry|connect|rest|ksql\w*|control-center|zookeeper|prometheus|alertmanager|flink)\b"
+)
+#: A script, a command in a variable, or a request to Kafka Connect.
+_OPAQUE: Final = re.compile(r"\.sh\b|^(?:\S*sh (?:-\w+ )?)?\$|^\S*sh [^-]|/connectors")
+_TOP_KEYS: Final = "version name services networks volumes configs secrets models include"
+#: The keys that are read, and those that concern only resources, networks, privileges or when a service starts.
+_SERVICE_KEYS: Final = """
+    image build extends environment env_file entrypoint command healthcheck post_start pre_stop volumes tmpfs configs
+    secrets deploy scale annotations attach blkio_config cap_add cap_drop cgroup cgroup_parent container_name cpu_count
+    cpu_percent cpu_period cpu_quota cpu_shares cpus cpuset depends_on dns dns_opt dns_search domainname expose
+    external_links extra_hosts group_add hostname init ipc label_file labels links logging mac_address mem_limit
+    mem_reservation mem_swappiness memswap_limit network_mode networks oom_kill_disable oom_score_adj pids_limit
+    platform ports privileged profiles pull_policy read_only restart security_opt shm_size stdin_open stop_grace_period
+    sysctls tty ulimits user userns_mode uts working_dir"""
+_DEFAULT_FILE: Final = re.compile(r"(?:docker-)?compose\.ya?ml")
 _KAFKA_LOG, _SAMPLE_LOG = "/tmp/kafka-logs", "/tmp/kraft-combined-logs"
 _CONFLUENT_LOG, _BITNAMI_LOG = "/var/lib/kafka/data", "/bitnami/kafka/data"
 _DEFAULT_LOGS: Final = (_KAFKA_LOG, _SAMPLE_LOG, _CONFLUENT_LOG, _BITNAMI_LOG)
@@ -54,7 +71,7 @@ class _Service:
     variables: Values = field(default_factory=dict)
 
     def get(self, key: str) -> Tree:
-        return next((each[key] for each in self.layers if each[key]), Tree(self.layers[0].where))
+        return next((each[key] for each in self.layers if key in each.mapping()), Tree(self.layers[0].where))
 
     def every(self, key: str) -> Iterator[Tree]:
         for layer in reversed(self.layers):
@@ -62,6 +79,10 @@ class _Service:
 
     def command(self) -> str:
         return " ".join(word for key in ("entrypoint", "command") for word in self.get(key).words())
+
+    def mounts(self, volumes: Tree) -> list[Mount]:
+        keys = ("volumes", "tmpfs", "configs", "secrets")
+        return [_mounts.mount(key, entry, volumes) for key in keys for entry in self.every(key)]
 
     def image(self) -> tuple[Image | None, str]:
         """With the tag. A service that is built may be anything."""
@@ -98,6 +119,7 @@ class Project:
         self._inputs = inputs
         self._documents: dict[Path, Tree] = {}
         self._nodes: dict[str, SourceLocation] = {}
+        self._names: set[tuple[str, str]] = set()
         self._brokers = 0
         self._is_partial = False
         self._voters = 0
@@ -106,27 +128,50 @@ class Project:
         """Raises `UsageError`."""
         if document["include"]:
             raise UsageError("the included files may define brokers", where=document["include"].where, instead=_RENDER)
-        before, services, private = len(self._nodes), _services(document), _private_volumes(document)
-        for name in (each for each in services.mapping() if not each.startswith("x-")):
-            if name in self._nodes:
-                what = f"this service is also defined at {self._nodes[name]}"
-                raise UsageError(what, where=services[name].where, instead=_RENDER)
-            service = self._service(name, services)
-            is_node = _is_node(service)
-            _read_commands(self._inputs, service, is_node)
-            if is_node:
-                self._node(service, document["volumes"], private)
-            elif _variables.is_of_node(service.own):
-                self._inputs.note(services[name].where, "this service is not counted: its command starts no broker")
-            else:
-                _variables.warn_about_acks(self._inputs, service.variables)
-        if len(self._nodes) == before:
+        inputs, tree, volumes = self._inputs, _services(document), document["volumes"]
+        self._check_file(document, tree)
+        names = [name for name in tree.mapping() if tree is not document or not name.startswith("x-")]
+        services = [self._service(name, tree) for name in names]
+        mounts = {each.name: each.mounts(volumes) for each in services}
+        uses = Counter(source for each in mounts.values() for source in {mount.source for mount in each} - {""})
+        nodes = {each.name: each for each in services if _is_node(each)}
+        if not nodes:
             what = "this is a Compose file in which no service is known to be a Kafka broker"
-            raise with_commands(UsageError(what, where=services.where, instead=INSTEAD))
+            raise with_commands(UsageError(what, where=tree.where, instead=INSTEAD))
+        shared = {source for source, count in uses.items() if count > 1}
+        logs = [log for name, node in nodes.items() for log in self._node(node, mounts[name], shared)]
+        for other in (each for each in services if each.name not in nodes):
+            _mounts.check_targets(inputs, mounts[other.name] if other.image()[0] else (), (), shared)
+            _other(
+                inputs, other, nodes, has_a_log=any(log.overlaps(each) for log in logs for each in mounts[other.name])
+            )
+
+    def _check_file(self, document: Tree, services: Tree) -> None:
+        """Compose merges files, and finds some of them by itself."""
+        for where in () if services is document else document.others(_TOP_KEYS):
+            self._inputs.doubt(where, "this key of a Compose file is not known")
+        for content in (each[0]["content"] for each in document["configs"].mapping().values()):
+            check_client(self._inputs, "", content.text or "", content.where)
+        for section, tree in (("services", services), ("volumes", document["volumes"])):
+            for name, where in (tree.places or {}).items():
+                if section == "services" and name in self._nodes:
+                    what = f"this service is also defined at {self._nodes[name]}"
+                    raise UsageError(what, where=tree[name].where, instead=_RENDER)
+                if (section, name) in self._names and tree[name].pairs:
+                    self._inputs.doubt(where, "Compose merges this with its namesake in another file")
+                self._names.add((section, name))
         file = Path(document.where.file)
-        for other in (file.with_name(f"{file.stem}.override{suffix}") for suffix in (".yml", ".yaml")):
-            if other.is_file():
-                self._inputs.note(SourceLocation(str(other), 0), "Compose may merge this file, which was not read")
+        is_default = _DEFAULT_FILE.fullmatch(file.name)
+        for stem in ("compose", "docker-compose") if is_default else (file.stem,):
+            for other in (file.with_name(f"{stem}.override{suffix}") for suffix in (".yml", ".yaml")):
+                if other.is_file():
+                    self._inputs.doubt(SourceLocation(str(other), 1), "Compose merges this file, which was not read")
+        if (env := file.with_name(".env")).is_file():
+            text = read_text(env, limit=SIZE_LIMIT, fallback="latin-1")
+            for found in re.finditer(r"(?m)^[ \t]*(?:export )?COMPOSE_FILE\b[ =:'\"]*([^'\"\n]*)", text):
+                if found[1].strip().removeprefix("./") != file.name and (is_default or file.name in found[1]):
+                    where = SourceLocation(str(env), text.count("\n", 0, found.start()) + 1)
+                    self._inputs.doubt(where, "COMPOSE_FILE makes Compose read other files")
 
     def brokers(self, nodes: int) -> int:
         """Zero if the cluster, of which `nodes` are known from all files, may have more."""
@@ -144,8 +189,9 @@ class Project:
             service.layers.append(layer)
         for layer in reversed(service.layers):
             service.own |= _variables.by_name(_environment(layer["environment"]))
-        for entry in service.every("env_file"):
-            service.variables |= self._env_file(service, entry)
+        files = [self._env_file(service, entry) for entry in service.every("env_file")]
+        for each in {id(each): each for each in files}.values():  # a file that is listed again keeps its first place
+            service.variables |= each
         service.variables |= service.own
         return service
 
@@ -160,8 +206,9 @@ class Project:
         """Applications' env files are seldom shared, so only a likely broker must have its own."""
         options, reference = (entry, entry["path"]) if entry.pairs else (Tree(entry.where), entry)
         is_needed = options["required"].text != "false" and _is_likely(service)
-        if not is_needed and not _is_file(reference):
-            self._inputs.note(reference.where, "this env file was not found")
+        if not is_needed and not _mounts.is_file(reference.where, reference.text or ""):
+            remark = self._inputs.doubt if _is_likely(service) else self._inputs.note
+            remark(reference.where, "this env file was not found")
             return {}
         path, is_raw = _existing(reference), options["format"].text == "raw"
         parsed = self.env_files.setdefault(path.resolve(), {})
@@ -170,19 +217,24 @@ class Project:
             parsed[is_raw] = _variables.parse_env(text, str(path), is_raw)
         return parsed[is_raw]
 
-    def _node(self, service: _Service, volumes: Tree, private: Collection[str]) -> None:
+    def _node(self, service: _Service, mounts: Sequence[Mount], shared: Collection[str]) -> list[Mount]:
+        """Gives the mounts that hold its log."""
         inputs, (image, tag) = self._inputs, service.image()
         found = _variables.properties(inputs, service.variables, image)
         node, where = _variables.node_of(inputs, found), service.get("image").where
-        _require_variables_apply(service, image, private)
+        _variables.check_node(inputs, service.variables)
+        _check_start(inputs, service, image)
+        # Confluent's image writes kafka.properties and never opens server.properties.
+        unused = "/etc/kafka/server.properties" if image is Image.CONFLUENT else ""
+        logs = [normal(each) for each in _logs(inputs, service, found)]
+        _mounts.check_targets(inputs, [each for each in mounts if each.target != unused], logs, shared)
         inputs.static.append(node)
         syntax = Syntax.COMPOSE_MAPPING if service.get("environment").items is None else Syntax.COMPOSE_LIST
         inputs._origins.append(Origin(syntax, service.layers[0].where, _variables.prefix(service.variables, image)))
-        inputs.versions += _version(image, tag, where)
+        inputs.versions += (versions := list(_version(image, tag, where)))
+        inputs._without_version += [] if versions else [where]
         if image is None:
             inputs.doubt(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
-        if (topics := found.get("create.topics")) and topics.where:
-            inputs.note(topics.where, "KAFKA_CREATE_TOPICS is not read; only some other images create its topics")
         self._nodes[service.name] = service.layers[0].where
         if voters := found.get(_variables.VOTERS):
             self._voters = max(self._voters, voters.text.count("@"))
@@ -191,28 +243,23 @@ class Project:
             scale = service.get("scale") or service.get("deploy")["replicas"] or service.get("deploy")["mode"]
             self._is_partial |= scale.text not in (None, "1")
             self._brokers += 1
-            _storage(inputs, service, _logs(service, found), volumes)
+        if image in (Image.APACHE, Image.CONFLUENT) and "kafka-native" not in (service.get("image").text or ""):
+            mounts = [Mount("volume", "", _CONFLUENT_LOG, where), *mounts]  # the image's own hides any mount above it
+        metadata = [normal(found["metadata.log.dir"].text)] if "metadata.log.dir" in found else logs[:1]
+        of_logs = [] if node.roles == "controller" else list(_mounts.holders(mounts, logs, where))
+        of_metadata = list(_mounts.holders(mounts, metadata, where))
+        _mounts.read_storage(inputs, of_logs, of_metadata, service.layers[0].where)
+        return of_logs + of_metadata
 
 
 def _listed(tree: Tree) -> Sequence[Tree]:
     return tree.items if tree.items is not None else [tree] if tree else []
 
 
-def _path(reference: Tree) -> Path:
-    return Path(reference.where.file).parent / (reference.text or "").replace("\0", "")
-
-
-def _is_file(reference: Tree) -> bool:
-    try:
-        return _path(reference).is_file()
-    except OSError:  # its message quotes the name
-        return False
-
-
 def _existing(reference: Tree) -> Path:
-    if not _is_file(reference):
+    if not _mounts.is_file(reference.where, reference.text or ""):
         raise UsageError("the file named here was not found", where=reference.where, instead=_RENDER)
-    return _path(reference)
+    return Path(reference.where.file).parent / (reference.text or "")
 
 
 def _environment(environment: Tree) -> Iterator[Setting]:
@@ -237,75 +284,100 @@ def _is_node(service: _Service) -> bool:
     is_configured = _variables.is_of_node(service.variables) and _is_likely(service)
     if _SERVER.search(command):
         return True
-    if _IMAGE_SCRIPT.search(command):  # Confluent's other images have the same script
+    if re.search(START, command):  # Confluent's other images have the same script
         return is_known or is_configured
     if is_configured:
         return not _CLIENT.search(command)
     return is_known and not (command or service.get("entrypoint"))
 
 
-def _require_variables_apply(service: _Service, image: Image | None, private: Collection[str]) -> None:
-    command = service.command()
-    if command and (_SERVER.search(command) or not _IMAGE_SCRIPT.search(command)):
-        what = "this service starts Kafka by a command of its own, so its variables may not apply"
-        where = (service.get("command") or service.get("entrypoint")).where
-        raise with_commands(UsageError(what, where=where, instead=INSTEAD))
-    mounts = [each for each in _mounts(service, "volumes") if _source(each[1]) not in private]
-    for target, entry in (*mounts, *_mounts(service, "configs"), *_mounts(service, "secrets")):
-        # Confluent's image writes kafka.properties and never opens server.properties.
-        if _CONFIG.fullmatch(target) and not (image is Image.CONFLUENT and target.endswith("server.properties")):
-            what = "this mount may hold a server.properties or a start script, which can override the variables"
-            instead = "Pass that file instead, with --set for the variables that apply, or ask the cluster"
-            raise with_commands(UsageError(what, where=entry.where, instead=instead))
+def _check_start(inputs: Inputs, service: _Service, image: Image | None) -> None:
+    """Bitnami's image applies the variables in its entrypoint, and the others in their command."""
+    command, entrypoint = service.command(), service.get("entrypoint")
+    skips_setup = image is Image.BITNAMI and entrypoint and "entrypoint.sh" not in command
+    if skips_setup or (command and not re.search(START, command)):
+        where = (service.get("command") or entrypoint).where
+        inputs.doubt(where, "this service starts Kafka by a command of its own, so its variables may not apply")
+    _check_keys(inputs, service)
+    for where, _ in _unknown_commands(inputs, service, has_files=True):
+        inputs.doubt(where, _COMMAND)
 
 
-def _mounts(service: _Service, key: str) -> Iterator[tuple[str, Tree]]:
-    for entry in service.every(key):
-        parts = (entry["target"].text or "" if entry.pairs else entry.text or "").split(":")
-        if target := next((each for each in reversed(parts) if each.startswith("/")), None):
-            yield target.rstrip("/"), entry
+def _check_keys(inputs: Inputs, service: _Service) -> None:
+    for where in (where for layer in service.layers for where in layer.others(_SERVICE_KEYS)):
+        inputs.doubt(where, "this key may change what the service runs or where it keeps its files")
 
 
-def _logs(service: _Service, found: Values) -> Sequence[str]:
+def _other(inputs: Inputs, service: _Service, nodes: Collection[str], has_a_log: bool) -> None:
+    """A service that is there to administer Kafka must be understood in full. Of any other application, only what the
+    file says about Kafka must be: its code is no input."""
+    image, where = service.get("image").text or "", service.layers[0].where
+    links = [" ".join([*(each.pairs or ()), *each.words()]) for each in service.every("depends_on")]
+    text = " ".join([service.command(), *links, *(f"{name} {each.text}" for name, each in service.variables.items())])
+    is_client = _names_kafka(f"{service.name} {text}", nodes)
+    is_application = _APPLICATIONS.search(image) and not service.get("build")
+    is_named = _OF_KAFKA.search(image) or (is_client and re.search("topic|init|setup|admin|provision", service.name))
+    is_tool = (is_named and not is_application) or has_a_log or service.get("volumes_from")
+    if _variables.is_of_node(service.own) and not is_application:
+        inputs.note(where, "this service is not counted: its command starts no broker")
+    elif is_client or is_tool:
+        _variables.check_application(inputs, service.variables)
+    if is_tool or service.get("pre_start") or service.get("provider"):
+        _check_keys(inputs, service)
+    if is_tool and not is_application and not (service.image()[0] or service.command()):
+        inputs.doubt(where, "what this service runs is not known, and may change topics or settings")
+    elif is_client and not (is_tool or is_application):
+        inputs.note(where, "this application is not read; it may choose its own acks and create topics")
+    for place, command in _unknown_commands(inputs, service, has_files=has_a_log):
+        is_about_kafka = _names_kafka(command, nodes) or (is_client and _OPAQUE.search(command))
+        has_only_options = is_application and command.startswith("-")
+        if SETTING.search(command) or (not has_only_options and (is_tool or is_about_kafka)):
+            inputs.doubt(place, _COMMAND)
+
+
+def _names_kafka(text: str, nodes: Collection[str]) -> bool:
+    return bool(_OF_KAFKA.search(text)) or not set(re.findall(r"[\w-]+", text)).isdisjoint(nodes)
+
+
+def _unknown_commands(inputs: Inputs, service: _Service, has_files: bool) -> Iterator[tuple[SourceLocation, str]]:
+    """Reads all that the service runs, and gives the text of what is not understood."""
+    start = [each for each in (service.get("entrypoint"), service.get("command")) if each]
+    hooks = [[each["command"]] for key in ("post_start", "pre_stop") for each in service.every(key)]
+    tests = [each["test"] for each in service.every("healthcheck") if each["test"]]
+    lines = [(trees[-1].where, [word for each in trees for word in _words(each)]) for trees in (start, *hooks) if trees]
+    for test in tests[-1:]:
+        kind, *words = ["CMD-SHELL", test.text] if test.text is not None else [*test.words()] or ["NONE"]
+        lines.append((test.where, ["sh", "-c", " ".join(words)] if kind == "CMD-SHELL" else words))
+    for where, words in lines:
+        text = " ".join(words)
+        commands = Commands(inputs, where, has_files, starts=has_files and bool(re.search(START, text)))
+        is_idle = re.fullmatch(r"(?:/bin/)?(?:ba)?sh", text)
+        if not (is_idle or (commands.script(text) if len(words) == 1 else commands.run(words))):
+            yield where, text
+
+
+def _words(command: Tree) -> list[str]:
+    """Compose splits a string as a shell would, but expands nothing."""
+    try:
+        return [each for each in shlex.split(command.text) if each.strip()] if command.text else list(command.words())
+    except ValueError:
+        raise UsageError("a quote in this command is not closed", where=command.where) from None
+
+
+def _logs(inputs: Inputs, service: _Service, found: Values) -> Sequence[str]:
     """The log directories; all the usual ones if they are not known."""
     image = service.image()[0]
     # The other images set log.dirs, which overrides log.dir.
     if setting := found.get("log.dirs") or (found.get("log.dir") if image in (Image.APACHE, None) else None):
-        return _DEFAULT_LOGS if _is_placeholder(setting.text) else setting.text.split(",")
+        if not _is_placeholder(setting.text):
+            return setting.text.split(",")
+        inputs.doubt(setting.where or service.layers[0].where, "the log directory is a placeholder")
+        return _DEFAULT_LOGS
     if image is Image.APACHE:  # any variable replaces the image's own server.properties
         return [_KAFKA_LOG if found else _SAMPLE_LOG]
     if image is Image.CONFLUENT:
         return [_SAMPLE_LOG if "confluent-local" in (service.get("image").text or "") else _CONFLUENT_LOG]
     return [_BITNAMI_LOG] if image else _DEFAULT_LOGS
-
-
-def _storage(inputs: Inputs, service: _Service, logs: Sequence[str], volumes: Tree) -> None:
-    """Each log directory is on the innermost mount above it."""
-    mounts: dict[str, tuple[Tree, bool] | None] = {"/dev/shm": (service.layers[0], True)}
-    if service.image()[0] in (Image.APACHE, Image.CONFLUENT):
-        mounts[_CONFLUENT_LOG] = None  # the image's anonymous volume hides any mount above it
-    mounts |= {target: (entry, True) for target, entry in _mounts(service, "tmpfs")}
-    for target, entry in _mounts(service, "volumes"):
-        options = entry if entry.pairs and entry["type"].text == "tmpfs" else volumes[_source(entry)]["driver_opts"]
-        mounts[target] = entry, options["type"].text == "tmpfs"
-    for log in (PurePosixPath(each.strip()) for each in logs):
-        inner = max((each for each in mounts if log.is_relative_to(each)), key=len, default="")
-        if (mount := mounts.get(inner)) is None:
-            inputs.lacks_storage = True
-            inputs.note(service.layers[0].where, "no volume is known to hold the log; removing the container loses it")
-        elif mount[1]:
-            inputs.is_ephemeral = True
-            inputs.note(mount[0].where, "the log is on a tmpfs, so any stop may lose all of it")
-
-
-def _private_volumes(document: Tree) -> set[str]:
-    """Named volumes that start empty and are mounted once, so that nothing else puts a file there."""
-    uses = Counter(word.partition(":")[0] for word in _services(document).words())
-    return {name for name, each in document["volumes"].mapping().items() if not any(each) and uses[name] == 1}
-
-
-def _source(mount: Tree) -> str:
-    return (mount["source"].text or "") if mount.pairs else (mount.text or "").partition(":")[0]
 
 
 def _version(image: Image | None, tag: str, where: SourceLocation) -> Iterator[Setting]:
@@ -314,13 +386,3 @@ def _version(image: Image | None, tag: str, where: SourceLocation) -> Iterator[S
         yield Setting("version", found[0], where)
     elif found and int(found[1]) >= 7:  # Confluent Platform 7.9 is Kafka 3.9, 8.0 is 4.0; the patch levels differ
         yield Setting("version", f"{int(found[1]) - 4}.{found[2]}", where)
-
-
-def _read_commands(inputs: Inputs, service: _Service, is_node: bool) -> None:
-    for key in ("entrypoint", "command", "post_start", "healthcheck"):
-        tree = service.get(key)
-        text = " ".join(tree.words())
-        is_shell = key == "healthcheck" or bool(_SHELL.search(text if key == "post_start" else service.command()))
-        read_commands(inputs, text, tree.where, is_node=is_node, is_shell=is_shell)
-        if key != "healthcheck" and (is_node or service.image()[0]) and _SCRIPT.search(_IMAGE_SCRIPT.sub("", text)):
-            inputs.note(tree.where, "this command runs a script that was not read; it may change topics or settings")

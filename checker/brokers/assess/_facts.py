@@ -124,6 +124,7 @@ class Inputs:
     _origins: list[Origin] = field(default_factory=list)
     _producer_files: list[str] = field(default_factory=list)
     _per_broker: dict[str, set[str]] = field(default_factory=dict)
+    _without_version: list[SourceLocation] = field(default_factory=list)
     _doubts: set[str] = field(default_factory=set)
 
     def note(self, where: SourceLocation, text: str) -> None:

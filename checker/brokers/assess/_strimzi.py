@@ -1,16 +1,18 @@
 """Strimzi's resources Kafka, KafkaNodePool and KafkaTopic.
 
 Source: KafkaClusterSpec, KafkaConfiguration, KafkaBrokerConfigurationBuilder, KafkaTopicSpec and TopicOperatorUtil
-(Strimzi for Kafka 4.3.1, read).
+(Strimzi for Kafka 4.3.1, read). `_strimzi_doubts` checks all that is not read here.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Sequence
+from pathlib import Path
 from typing import Final
 
 from tidegauge.checker.brokers._ignored import meant
+from tidegauge.checker.brokers.assess import _strimzi_doubts, _yaml
 from tidegauge.checker.brokers.assess._facts import (
     NODE_SETTINGS,
     NOT_OF_NODES,
@@ -21,11 +23,13 @@ from tidegauge.checker.brokers.assess._facts import (
     Syntax,
     Values,
 )
+from tidegauge.checker.brokers.assess._harmless import check_setting
 from tidegauge.checker.brokers.assess._refusals import INSTEAD, in_zookeeper_mode, with_commands
 from tidegauge.checker.brokers.assess._yaml import Tree
 from tidegauge.checker.brokers.assess.settings import NOT_MODELLED, REPLICATION, TOPIC_SETTINGS
-from tidegauge.checker.brokers.configuration import Setting, _is_placeholder
+from tidegauge.checker.brokers.configuration import SIZE_LIMIT, Setting, _is_placeholder
 from tidegauge.model.errors import UsageError
+from tidegauge.model.text_files import read_text
 
 _KINDS: Final = ("Kafka", "KafkaNodePool", "KafkaTopic")
 _OTHER_KINDS: Final = {
@@ -36,7 +40,6 @@ _OTHER_KINDS: Final = {
     "HelmRelease": "a Helm release",
     "Kustomization": "a Kustomize file",
 }
-_UNRELATED_KINDS: Final = ("KafkaUser", "KafkaBridge", "KafkaRebalance", "KafkaConnectS2I")
 _MODELLED: Final = (*NODE_SETTINGS, *NOT_OF_NODES)
 #: kubectl reads YAML 1.1.
 _BOOLEANS: Final = {**dict.fromkeys(("y", "yes", "on"), "true"), **dict.fromkeys(("n", "no", "off"), "false")}
@@ -48,29 +51,28 @@ def is_kubernetes(document: Tree) -> bool:
     return any({"kind", "apiVersion"} <= set(each.pairs or ()) for each in document.items or [document])
 
 
-def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
-    """Those of one file that `read_resources` takes. Raises `UsageError` if there are none."""
-    found: list[Tree] = []
-    others: list[Tree] = []
-    for each in (each for document in documents for each in _flattened(document)):
+def resources(documents: Sequence[Tree]) -> list[Tree]:
+    """Those of one file. Raises `UsageError`."""
+    found = [each for document in documents for each in _flattened(document)]
+    for each in found:
         kind, is_strimzi = each["kind"].text, (each["apiVersion"].text or "").startswith("kafka.strimzi.io/")
         if not kind:
             raise UsageError("this document has no kind", where=each.where, instead="Add it, or remove the document")
         if kind in (*_KINDS, "Topic", "KafkaCluster") and not is_strimzi:
             what = f"this {kind} resource is not Strimzi's, and assess does not read it"
             raise with_commands(UsageError(what, where=each["apiVersion"].where, instead=INSTEAD))
-        if is_strimzi and kind not in (*_KINDS, *_OTHER_KINDS, *_UNRELATED_KINDS):
+        if is_strimzi and kind not in _KINDS and meant(kind, _KINDS):
             instead = f"Check its spelling: assess reads {', '.join(_KINDS)}"
             raise UsageError("this kind of Strimzi resource is not known", where=each["kind"].where, instead=instead)
-        (found if kind in _KINDS else others).append(each)
-    if not found:
-        first = (others or documents)[0]
-        name = _OTHER_KINDS.get(first["kind"].text or "", "a Kubernetes manifest")
-        what = f"this is {name}; assess reads only Strimzi's {', '.join(_KINDS)}"
-        raise with_commands(UsageError(what, where=first.where, instead=INSTEAD))
-    for each in others:
-        inputs.note(each.where, "this kind of resource is not read")
-    return found
+    return [*(found or documents), *_kustomizations(Path(documents[0].where.file))]
+
+
+def _kustomizations(file: Path) -> list[Tree]:
+    """One in the same folder that lists the file may patch it."""
+    other = file.with_name("kustomization.yaml")
+    text = read_text(other, limit=SIZE_LIMIT, fallback="latin-1") if other != file and other.is_file() else ""
+    is_listed = re.search(rf"(?<![\w.-]){re.escape(file.name)}", text)
+    return _yaml.documents(text, str(other)) if is_listed else []
 
 
 def _flattened(document: Tree) -> Iterator[Tree]:
@@ -89,20 +91,30 @@ def _flattened(document: Tree) -> Iterator[Tree]:
 def read_resources(inputs: Inputs, found: Sequence[Tree]) -> None:
     """The resources of all files. Raises `UsageError`."""
     kafkas, pools, topics = ([each for each in found if each["kind"].text == kind] for kind in _KINDS)
-    for each in found:
-        _require_applied(each)
+    if found and not (kafkas or pools or topics):
+        name = _OTHER_KINDS.get(found[0]["kind"].text or "", "a Kubernetes manifest")
+        what = f"this is {name}; assess reads only Strimzi's {', '.join(_KINDS)}"
+        raise with_commands(UsageError(what, where=found[0].where, instead=INSTEAD))
     for each in (*pools, *topics):
         if kafkas and not any(_belongs(each, kafka) for kafka in kafkas):
             what = f"this {each['kind'].text} is labelled for a cluster other than the one at {kafkas[0].where}"
             raise UsageError(what, where=_cluster(each).where, instead="Assess each cluster with its own resources")
     for kafka in kafkas:
-        _kafka(inputs, kafka, [each["spec"] for each in pools if _belongs(each, kafka)])
-    for pool in pools:
-        _storage(inputs, pool["spec"]["storage"], _has_brokers(pool["spec"]))
+        _kafka(inputs, kafka, [each for each in pools if _belongs(each, kafka)])
+    for pool in filter(_has_nodes, pools):
+        _storage(inputs, pool["spec"]["storage"], _has_brokers(pool))
     for topic in topics:
         _topic(inputs, topic)
     if topics and any(map(_creates_topics, kafkas)):
         inputs.declare("", None, {}, kafkas[0].where)
+    elif kafkas and (idle := [each for each in topics if not _has_operator(each, kafkas[0])]):
+        inputs.note(idle[0].where, "no Topic Operator is known to apply this, so the defaults are assessed too")
+        inputs.declare("", None, {}, kafkas[0].where)
+    for each in found:
+        if each["kind"].text in _KINDS:
+            _strimzi_doubts.check(inputs, each, kafkas, pools)
+        else:
+            _strimzi_doubts.check_other(inputs, each)
     inputs.lacks_storage |= bool(topics) and not (kafkas or pools)
 
 
@@ -110,6 +122,10 @@ def _creates_topics(kafka: Tree) -> bool:
     """Whether a producer gets a topic with the defaults by naming it."""
     name = "auto.create.topics.enable"
     return _setting(name, kafka["spec"]["kafka"]["config"][name]).text.lower() != "false"
+
+
+def _has_operator(topic: Tree, kafka: Tree) -> bool:
+    return bool(topic["status"].pairs or kafka["spec"]["entityOperator"]["topicOperator"])
 
 
 def _cluster(resource: Tree) -> Tree:
@@ -120,26 +136,6 @@ def _belongs(resource: Tree, kafka: Tree) -> bool:
     """Namespaces are not compared: the Topic Operator may watch another one."""
     names = (_cluster(resource).text, kafka["metadata"]["name"].text)
     return names[0] == names[1] or any(not name or _is_placeholder(name) for name in names)
-
-
-def _require_applied(resource: Tree) -> None:
-    """Strimzi refuses some changes, such as a topic's replicas without Cruise Control, and keeps the old value."""
-    annotations, status = resource["metadata"]["annotations"], resource["status"]
-    signs = [
-        annotations[f"strimzi.io/{name}"]
-        for name, value in (("managed", "false"), ("pause-reconciliation", "true"))
-        if annotations[f"strimzi.io/{name}"].text == value
-    ]
-    signs += [
-        each
-        for each in status["conditions"].sequence()
-        if (each["type"].text, each["status"].text) in (("Ready", "False"), ("NotReady", "True"))
-    ]
-    seen, latest = status["observedGeneration"], resource["metadata"]["generation"]
-    signs += [seen] if latest and seen.text != latest.text else []
-    if sign := next(filter(None, (*signs, status["replicasChange"])), None):
-        what = f"this {resource['kind'].text} is not ready, paused or unmanaged, so its spec may not be in effect"
-        raise with_commands(UsageError(what, where=sign.where, instead=INSTEAD))
 
 
 def _kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
@@ -153,8 +149,12 @@ def _kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
     inputs._origins.append(Origin(Syntax.STRIMZI, resource.where))
     inputs.not_modelled.update(name for key, name in _IMPLIED.items() if spec[key])
     inputs.versions += _versions(spec["version"], status["kafkaVersion"])
+    if image := re.fullmatch(_strimzi_doubts.IMAGE, spec["image"].text or ""):
+        inputs.versions.append(Setting("version", image[1], spec["image"].where))
     inputs.metadata_versions += _versions(spec["metadataVersion"], status["kafkaMetadataVersion"])
-    counts = [each["replicas"].text or "" for each in pools if _has_brokers(each)]
+    if spec["metadataVersion"] and not any(_versions(spec["metadataVersion"])):
+        inputs.doubt(spec["metadataVersion"].where, "this metadata version, which decides on ELR, is not known")
+    counts = [each["spec"]["replicas"].text or "" for each in pools if _has_brokers(each) and _has_nodes(each)]
     if not counts:
         _storage(inputs, spec["storage"], has_brokers=True)
     elif all(re.fullmatch(r"[0-9]{1,9}", each) for each in counts):
@@ -167,8 +167,18 @@ def _versions(*trees: Tree) -> Iterator[Setting]:
             yield Setting("version", found[1], tree.where)
 
 
+def _has_nodes(pool: Tree) -> bool:
+    """Strimzi does not remove brokers that still hold partitions, or their role; the status shows what it kept."""
+    status = pool["status"]
+    return (
+        pool["spec"]["replicas"].text != "0"
+        or status["replicas"].text not in (None, "0")
+        or any(status["nodeIds"].words())
+    )
+
+
 def _has_brokers(pool: Tree) -> bool:
-    return set(pool["roles"].words()) != {"controller"}
+    return {*pool["spec"]["roles"].words(), *pool["status"]["roles"].words()} != {"controller"}
 
 
 def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
@@ -179,6 +189,9 @@ def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
     volumes = storage["volumes"].sequence() if storage["type"].text == "jbod" else [storage]
     if has_brokers and len(volumes) > 1:
         inputs.note(storage.where, "a failed JBOD volume counts as a replaced disk; offline volumes are not modelled")
+    for name in filter(None, (each["class"] for each in volumes)):
+        remark = inputs.doubt if re.search(r"ram|mem|tmp|shm|ephemeral|scratch", name.text or "") else inputs.note
+        remark(name.where, "this storage class is assumed to keep its data when a pod or its node restarts")
     for kind in (each["type"] for each in volumes):
         if kind.text not in ("ephemeral", "persistent-claim"):
             instead = "Write ephemeral or persistent-claim, or jbod with volumes of these"
@@ -187,7 +200,7 @@ def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
             inputs.is_ephemeral = True
             inputs.note(kind.where, "ephemeral storage goes with its pod, so any stop may lose a broker's whole log")
         elif kind.text == "ephemeral":
-            inputs.note(kind.where, "controllers on ephemeral storage can lose the metadata, which is not modelled")
+            inputs.doubt(kind.where, "controllers on ephemeral storage can lose the metadata, which is not modelled")
 
 
 def _topic(inputs: Inputs, resource: Tree) -> None:
@@ -226,6 +239,8 @@ def _config(inputs: Inputs, config: Tree, known: Collection[str]) -> Values:
                 instead = f"A topic has spec.replicas, and in config {', '.join(known)}"
                 raise UsageError(f"Kafka rejects {what}", where=config[key].where, instead=instead)
             inputs.note(config[key].where, f"Kafka ignores {what}")
+        else:
+            check_setting(inputs, key, "", config.mapping()[key][0].where)
     return values
 
 

@@ -23,6 +23,7 @@ from tidegauge.checker.brokers.assess._facts import (
     Unknown,
     Values,
 )
+from tidegauge.checker.brokers.assess._harmless import check_client, check_setting, check_variable
 from tidegauge.checker.brokers.assess._refusals import INSTEAD, in_zookeeper_mode, with_commands
 from tidegauge.checker.brokers.assess.settings import ACKS, DEFAULT_REPLICATION, NOT_MODELLED
 from tidegauge.checker.brokers.configuration import SIZE_LIMIT, Setting, _is_placeholder
@@ -81,7 +82,7 @@ def parse_env(text: str, file: str, is_raw: bool = False) -> Values:
         found, where = _ASSIGNMENT.match(text, position), SourceLocation(file, line)
         if found is None:
             raise UsageError("this line of an env file is not NAME=VALUE", where=where, instead="Check its quotes")
-        value = found["double"] if found["single"] is None else found["single"]
+        value = found["single"] if found["double"] is None else re.sub(r"\\[nr]", "\n", found["double"])
         if found["bare"] is not None:
             value = found["bare"].partition(" #")[0].strip(" \t")
         if found["name"]:
@@ -103,6 +104,7 @@ def read_env_file(inputs: Inputs, text: str, file: str) -> None:
     node = node_of(inputs, properties(inputs, variables, None))
     inputs._origins.append(Origin(Syntax.ENV, SourceLocation(file, 0), prefix(variables, None)))
     if is_of_node(variables):
+        check_node(inputs, variables)
         inputs.static.append(node)
         return
     for each in variables.values():  # an application may create topics from these
@@ -110,7 +112,7 @@ def read_env_file(inputs: Inputs, text: str, file: str) -> None:
             what = f"a broker ignores {name}, and nothing shows that this env file is a broker's"
             raise with_commands(UsageError(what, where=each.where, instead=INSTEAD))
     inputs.fragments.append(node.values)
-    warn_about_acks(inputs, variables)
+    check_application(inputs, {name: each for name, each in variables.items() if _property(name) not in NODE_SETTINGS})
 
 
 def prefix(names: Iterable[str], image: Image | None) -> str:
@@ -156,13 +158,21 @@ def node_of(inputs: Inputs, found: Values) -> Node:
     return Node(values, known.get("node.id") or known.get("broker.id", ""), known.get(ROLES, ""))
 
 
-def warn_about_acks(inputs: Inputs, variables: Mapping[str, Setting]) -> None:
-    """An application's variables mean what it makes of them, but one that weakens acks must not pass unseen."""
+def check_node(inputs: Inputs, variables: Mapping[str, Setting]) -> None:
+    for name, each in variables.items():
+        check_variable(inputs, name, each.text, each.where or SourceLocation("", 0), are_properties=True)
+        check_setting(inputs, _property(name), each.text, each.where or SourceLocation("", 0))
+
+
+def check_application(inputs: Inputs, variables: Mapping[str, Setting]) -> None:
+    """--set can settle a variable that plainly names acks."""
     for name, each in variables.items():
         is_acks = name.upper().endswith("_ACKS") and re.search("KAFKA|PRODUCER", name.upper())
         if is_acks and each.text.strip().lower() not in ("all", "-1"):
             reason = "this variable may set a producer's acks to something other than all"
             inputs.producers.append({ACKS: Unknown(ACKS, "", each.where, reason=reason)})
+        else:
+            check_client(inputs, name, each.text, each.where or SourceLocation("", 0))
 
 
 def _property(name: str) -> str:

@@ -25,6 +25,8 @@ def stated_version(inputs: Inputs) -> str:
     if _minor(first) not in RELEASES:
         what = f"this is Kafka {first.text}, whose rules assess does not have"
         raise UsageError(what, where=first.where, instead=f"{instead} to assess these settings on that release")
+    for where in inputs._without_version:
+        inputs.doubt(where, f"the version here may not be {first.text}; --kafka would state it")
     return first.text
 
 

@@ -34,6 +34,8 @@ class Tree:
     is_plain: bool = False
     is_tagged: bool = False
     size: int = 1
+    #: Where each key of a mapping is.
+    places: dict[str, SourceLocation] | None = None
 
     def __bool__(self) -> bool:
         return (self.text, self.items, self.pairs) != (None, None, None)
@@ -57,6 +59,11 @@ class Tree:
         self._require(self.items is not None, "a list")
         return [] if self.items is None else self.items
 
+    def others(self, known: str) -> Iterator[SourceLocation]:
+        """Where this mapping has a key that is not among the words of `known`, nor an extension such as x-note."""
+        unknown = {key for key in self.mapping() if not key.startswith("x-")} - set(known.split())
+        return (where for key, where in (self.places or {}).items() if key in unknown)
+
     def words(self) -> Iterator[str]:
         """Every scalar value within."""
         yield from () if self.text is None else (self.text,)
@@ -69,7 +76,7 @@ class Tree:
             raise UsageError(f"{expected} is expected here", where=self.where, instead=instead)
 
 
-def documents(text: str, file: str) -> list[Tree]:
+def documents(text: str, file: str, *, as_kubectl: bool = False) -> list[Tree]:
     """Without the empty ones. Raises `UsageError`."""
     if len(text) > SIZE_LIMIT:
         raise UsageError("a YAML or JSON file may have at most 16 MiB", where=SourceLocation(file, 0))
@@ -77,7 +84,7 @@ def documents(text: str, file: str) -> list[Tree]:
     text = re.sub(r"[\x01-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufffe\uffff]", "?", text).replace("\n\ufeff", "\n")
     if text.lstrip().startswith(("{", "[")):
         text = re.sub(r"\\u[dD][89a-fA-F]", r"\\u00", text.replace("\t", " "))
-    builder = _Builder(file)
+    builder = _Builder(file, as_kubectl)
     try:
         for event in yaml.parse(text, _LOADER):
             builder.add(event)
@@ -99,9 +106,9 @@ def _malformed(text: str, file: str, indexes: list[int]) -> UsageError:
 class _Builder:
     """`open` has the unfinished collections with their anchors. Mappings collect keys and values in `items`."""
 
-    def __init__(self, file: str) -> None:
+    def __init__(self, file: str, as_kubectl: bool) -> None:
         self.open: list[tuple[Tree, str | None]] = [(Tree(SourceLocation(file, 1), items=[]), None)]
-        self._file = file
+        self._file, self._as_kubectl = file, as_kubectl
         self._anchors: dict[str, tuple[Tree, int]] = {}
         self._depths = [0]
         self._count = 0
@@ -110,8 +117,10 @@ class _Builder:
         where = SourceLocation(self._file, event.start_mark.line + 1)
         is_tagged = bool(getattr(event, "tag", None)) and not _STANDARD_TAG.fullmatch(event.tag)
         if isinstance(event, yaml.ScalarEvent):
-            is_plain = not event.style
+            is_plain = not event.style or (event.tag or "").endswith((":merge", ":int", ":bool", ":null"))
             text = None if is_plain and event.value in ("", "~", "null", "Null", "NULL") else event.value
+            if is_plain and re.fullmatch(r"\+?0[0-7]{1,20}", event.value):  # octal for kubectl and for Compose
+                text = str(int(event.value, 8))
             self._count += 1
             self._attach(Tree(where, text, is_plain=is_plain, is_tagged=is_tagged), event.anchor, 0)
         elif isinstance(event, yaml.CollectionStartEvent):
@@ -121,7 +130,7 @@ class _Builder:
         elif isinstance(event, yaml.CollectionEndEvent):
             tree, anchor = self.open.pop()
             is_mapping = isinstance(event, yaml.MappingEndEvent)
-            self._attach(_paired(tree) if is_mapping else tree, anchor, self._depths.pop() + 1)
+            self._attach(_paired(tree, self._as_kubectl) if is_mapping else tree, anchor, self._depths.pop() + 1)
         elif isinstance(event, yaml.AliasEvent):
             if event.anchor not in self._anchors:
                 raise UsageError("this alias has no finished anchor before it", where=where)
@@ -142,17 +151,25 @@ class _Builder:
             self._anchors[anchor] = tree, depth
 
 
-def _paired(tree: Tree) -> Tree:
-    """A mapping's own keys come before merged ones, and earlier merged ones before later ones."""
-    items, merged = tree.sequence(), []
-    own: dict[str, list[Tree]] = {}
+def _paired(tree: Tree, as_kubectl: bool) -> Tree:
+    """In a list of merged mappings the earlier counts. For Compose a mapping's own keys come before merged ones; for
+    kubectl a merge key replaces the keys above it (both run)."""
+    items = tree.sequence()
+    pairs: dict[str, list[Tree]] = {}
+    places: dict[str, SourceLocation] = {}
+    merged: set[str] = set()
     for key, value in zip(items[::2], items[1::2], strict=True):
         if key.pairs is not None:  # what the parser makes of {{ name }}
             return Tree(tree.where, "{{}}")
-        if key.text == "<<" and key.is_plain:
-            merged += value.items or [value]
-        else:
-            own.setdefault(key.text or "", []).append(value)
-    for name, values in (pair for other in merged for pair in other.mapping().items()):
-        own.setdefault(name, values)
-    return Tree(tree.where, pairs=own, is_tagged=tree.is_tagged, size=tree.size)
+        if (name := key.text or "") != "<<" or not key.is_plain:
+            if name in merged or name not in pairs:
+                pairs[name], places[name] = [], key.where
+                merged.discard(name)
+            pairs[name].append(value)
+            continue
+        kept = set() if as_kubectl else set(pairs)
+        for other in reversed(value.items or [value]):
+            for name in (each for each in other.mapping() if each not in kept):
+                pairs[name], places[name] = other.mapping()[name], (other.places or {})[name]
+                merged.add(name)
+    return Tree(tree.where, pairs=pairs, is_tagged=tree.is_tagged, size=tree.size, places=places)

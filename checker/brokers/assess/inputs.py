@@ -25,9 +25,10 @@ from tidegauge.checker.brokers.assess._facts import (
     Topic,
     Values,
 )
+from tidegauge.checker.brokers.assess._harmless import check_setting
 from tidegauge.checker.brokers.assess._refusals import INSTEAD, in_zookeeper_mode, with_commands
 from tidegauge.checker.brokers.assess.settings import ACKS, ELR, FLUSH, NOT_MODELLED, REPLICATION, TOPIC_SETTINGS
-from tidegauge.checker.brokers.configuration import SIZE_LIMIT, Setting, _as_kafka_reads, parse_properties
+from tidegauge.checker.brokers.configuration import SIZE_LIMIT, Setting, _as_kafka_reads, _entries, parse_properties
 from tidegauge.model.errors import SourceLocation, UsageError
 from tidegauge.model.text_files import decode_text, read_bytes
 
@@ -75,7 +76,7 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
         elif other.name == ENV:
             env_files[file] = text
         else:
-            resources += _read_tree(inputs, project, text, other)
+            resources += _read_tree(project, text, other)
     for file, text in env_files.items():
         if file.resolve() not in project.env_files:
             _variables.read_env_file(inputs, text, str(file))
@@ -86,7 +87,7 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
     return inputs
 
 
-def _read_tree(inputs: Inputs, project: _compose.Project, text: str, other: Format) -> list[_yaml.Tree]:
+def _read_tree(project: _compose.Project, text: str, other: Format) -> list[_yaml.Tree]:
     """Returns Strimzi's resources, which refer to those of other files."""
     is_general = other.name in (YAML, JSON)
     try:
@@ -94,7 +95,8 @@ def _read_tree(inputs: Inputs, project: _compose.Project, text: str, other: Form
     except UsageError as error:
         raise with_commands(error if is_general else other.refusal("assess", INSTEAD)) from None
     if any(map(_strimzi.is_kubernetes, documents)):
-        return _strimzi.resources(inputs, documents)
+        merged = _yaml.documents(text, other.where.file, as_kubectl=True) if "<<" in text else documents
+        return _strimzi.resources(merged)
     if documents and all(map(_compose.is_compose, documents)) and (is_general or _compose.has_images(documents[0])):
         for document in documents:
             project.read(document)
@@ -120,6 +122,8 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
         what = "this file has no Kafka setting that assess knows"
         raise with_commands(UsageError(what, where=where, why=why, instead=INSTEAD))
     _require_kraft(found)
+    for entry in _entries(text, file):
+        check_setting(inputs, entry.key, entry.value, SourceLocation(file, entry.line))
     if other := next((found[name] for name in _OTHER_ACKS if name in found), None):
         instead = f"Leave out this file and pass --set {ACKS}=VALUE"
         raise UsageError(f"assess reads {ACKS}, but not {other.name}", where=other.where, instead=instead)
@@ -235,6 +239,8 @@ def _section(inputs: Inputs, kind: str, name: str, where: SourceLocation) -> Val
 def _keep(inputs: Inputs, values: Values, setting: Setting) -> None:
     if setting.text == "null":
         return
+    if setting.text and setting.where and re.search(r"^log\.dirs?$|placement\.constraints$", setting.name):
+        check_setting(inputs, setting.name, setting.text, setting.where)
     if setting.name in NOT_MODELLED:
         inputs.not_modelled.add(setting.name)
     elif setting.name in (*TOPIC_SETTINGS, *NODE_SETTINGS, _ROLES, _ZOOKEEPER):

@@ -1,0 +1,79 @@
+"""Which variables and settings are known to leave the modelled settings alone. Any other is a doubt.
+
+Source (read): kafka-run-class.sh, the images' scripts that `_variables` names, and Strimzi's kafka_run.sh.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from typing import Final
+
+from tidegauge.checker.brokers.assess._facts import Inputs
+from tidegauge.checker.brokers.assess.settings import DEFAULT_REPLICATION
+from tidegauge.model.errors import SourceLocation
+
+#: A modelled setting in any spelling, or Confluent's replacement for the replication factor.
+SETTING: Final = re.compile(
+    r"(?<![a-z])acks|required.?acks|replication.?factor|in.?sync.?replicas|unclean.?leader|flush.(?:interval.)?messages"
+    r"|placement.constraints",
+    re.IGNORECASE,
+)
+#: Where Linux usually keeps files in memory.
+MEMORY: Final = re.compile(r"(?:/dev|/run|/var/run)(?:/|$)")
+
+_PLAIN_VARIABLE: Final = re.compile(
+    r"TZ|LANG|LC_\w+|LOG_DIR|FIPS_MODE|ALLOW_PLAINTEXT_LISTENER|BITNAMI_DEBUG|(?i:(?:https?|no)_proxy)"
+    r"|CONFLUENT_(?:METRICS|SUPPORT|LICENSE|TELEMETRY)\w*|(?:OTEL|AWS)_\w+|STRIMZI_USE_FINALIZERS"
+    r"|\w+_(?:ID|PORT|HOST|NAME|HOSTNAME|URL|ENDPOINT|USER|USERNAME|PASSWORD|SECRET|TOKEN|KEY|DB|VERSION|TAG)"
+)
+_JVM_VARIABLE: Final = re.compile(r"\w+_OPTS|\w+_OPTIONS|EXTRA_ARGS|\w*JMX_(?:PORT|HOSTNAME)")
+_JVM_OPTION: Final = re.compile(
+    r"-(?:server|ea|name|loggc|verbose\S*|X(?:m[snx]|ss|log|share)\S*|XX:(?!Flags|VMOptionsFile|On)\S+|-add-\w+=\S+"
+    r"|D(?:com\.sun|sun|java\.(?:rmi|security|net|awt|util)|javax|jdk|log4j2?|kafka\.logs|org\.apache\.kafka"
+    r"|zookeeper|file|user|otel|networkaddress|com\.redhat)\.\S+|javaagent:\S*(?:jmx|jolokia|opentelemetry)\S*)"
+)
+#: The images make a property of a KAFKA_ variable, or ignore it, except for these few that their scripts read.
+_PROPERTY: Final = re.compile(
+    r"KAFKA_(?!HOME|MOUNTED_|CONF_|SKIP_|CREATE_TOPICS|.*(?:_COMMAND|(?:OPTS|REPLICAS|FACTOR|ENABLE|MESSAGES)_FILE)$)"
+    r"[\w.-]+"
+)
+_OF_CONFLUENT: Final = re.compile(
+    r"confluent\.(?:license|support|metrics|telemetry|reporters|balancer|metadata|security|authorizer|http|schema"
+    r"|cluster\.link|consumer|command|monitoring|oauth|oidc|sso)\b"
+)
+
+
+def check_variable(inputs: Inputs, name: str, text: str, where: SourceLocation, *, are_properties: bool) -> None:
+    """One of a node. `are_properties` if its image writes the KAFKA_ variables into a file."""
+    if _JVM_VARIABLE.fullmatch(name):
+        if name.endswith(("PORT", "HOSTNAME")) and len(text.split()) < 2:
+            return
+        if not all(_JVM_OPTION.fullmatch(each) for each in text.split() if each not in ("kafkaServer", "\\")):
+            inputs.doubt(where, "these options of the JVM may load code or replace Kafka's arguments")
+    elif not (_PLAIN_VARIABLE.fullmatch(name) or (are_properties and _PROPERTY.fullmatch(name))):
+        inputs.doubt(where, "this variable may change how Kafka is configured or started")
+    elif re.search(r"(?<!\\)[\n\r]|\\\\\n|\\\Z", text.strip()):
+        inputs.doubt(where, "a line break or a final backslash in this value adds or hides another setting")
+
+
+def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation) -> None:
+    """One of a node. Apache Kafka has no other names for the modelled settings, and ignores those it does not know."""
+    if name.startswith("confluent.") and not _OF_CONFLUENT.match(name):
+        inputs.doubt(where, "this setting of Confluent Server may change how topics are replicated")
+    elif re.search(r"[$%]\{|\{\{|^\$", name):
+        inputs.doubt(where, "the name of this setting is a placeholder")
+    elif name in ("log.dirs", "log.dir", "metadata.log.dir") and any(map(MEMORY.match, map(normal, text.split(",")))):
+        inputs.doubt(where, "this directory is usually in memory, where a stop may lose the whole log")
+
+
+def check_client(inputs: Inputs, name: str, text: str, where: SourceLocation) -> None:
+    """A setting of an application means what that makes of it, but must not name another value for a modelled one."""
+    factors = {each.values[DEFAULT_REPLICATION].text for each in inputs.static if DEFAULT_REPLICATION in each.values}
+    usual = {"acks": {"all", "-1"}, "ctor": {"-1", *(factors or {"1"})}}.get(name[-4:].lower(), set())
+    if SETTING.search(f"{name}={text}") and text.strip().lower() not in usual:
+        inputs.doubt(where, "with this, an application may choose its own acks or create topics with other settings")
+
+
+def normal(path: str) -> str:
+    return re.sub("^/+", "/", posixpath.normpath(path.strip()))
