@@ -65,7 +65,8 @@ def invariants(context: click.Context, _parameter: click.Parameter, incomplete: 
     from tidegauge.checker.spec import load_spec
 
     try:  # the option has no value yet, for which click leaves the arguments before it unread
-        return _starting(incomplete, load_spec(context.args[0]).vocabulary().invariants)
+        vocabulary = load_spec(context.args[0]).vocabulary()
+        return _starting(incomplete, (*vocabulary.invariants, *vocabulary._on_request))
     except (TidegaugeError, IndexError):
         return []
 

@@ -50,7 +50,7 @@ def command(
         elif action is None:
             lines = list(protocol_report(subject, subject.window().full_protocol(), console.width))
         else:
-            lines = list(part_report(subject.window().full_protocol(), action, console.width))
+            lines = list(part_report(subject.window().full_protocol()._including([action]), action, console.width))
     console.show(lines)
     return ExitCode.PASSED
 

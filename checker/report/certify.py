@@ -14,6 +14,7 @@ from tidegauge.checker.report._suggestion import suggestion_lines
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
+from tidegauge.checker.spec._meaning import assuming, assumption_of, skipped
 from tidegauge.checker.spec.wording import _sizes_text, bounds_text, in_words, merges_text, rules_text, weakened_text
 from tidegauge.checker.text import (
     BLANK,
@@ -49,6 +50,8 @@ def certify_report(found: Certification, width: int, every_lemma: bool = False) 
     yield from _summary(found, width)
     yield BLANK
     yield from _table(found.invariants, width)
+    for name, text in skipped(found.spec, (each.name for each in found.invariants if each.is_proved)).items():
+        yield from wrapped(f"{name} {text}.", width, Style.WARNING, "  ")
     unproved = [each for each in found.lemmas if not each.is_proved]
     if found.any_size:  # the others were only given up with these
         unproved = [each for each in unproved if each.reason or each.status is not Status.UNKNOWN]
@@ -87,7 +90,7 @@ def _headline(found: Certification) -> str:
     if found.is_proved:
         hold = agreeing(len(claims), "hold")
         proved = f"PROVED: {found.spec.name}. {names} {hold}{sizes or ' in every reachable state at these bounds'}."
-        return f"{proved} {weakened_text(found.spec)}".rstrip()
+        return " ".join(filter(None, (proved, assuming(found.spec), weakened_text(found.spec))))
     what = f"of {names}" if found.unproved else "that every value stays in its domain"
     stopped = f": {found.stopped.text}" if found.stopped else ""
     return f"NOT PROVED: {found.spec.name}. No inductive proof {what} was found{sizes}{stopped}."
@@ -98,6 +101,7 @@ def _summary(found: Certification, width: int) -> Iterator[Line]:
     yield from labelled("rules", spec.title, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
     yield from labelled("merges", merges_text(spec), width)
+    yield from labelled("assumes", assumption_of(spec), width)
     yield from labelled("bounds", _sizes_text(spec, found.any_size), width)
     if found.steps:
         proved = sum(each.is_proved for each in found.lemmas)
@@ -224,6 +228,7 @@ def certification_document(found: Certification) -> dict[str, Any]:
         **spec.model_document(),
         "bounds": spec.all_bounds(),
         **({"all_sizes": list(found.any_size)} if found.any_size else {}),
+        **({"assumes": assumed} if (assumed := assumption_of(spec)) else {}),
         "proved": found.is_proved,
         "in_domains": found.in_domains,
         "invariants": [_claim_document(each) for each in found.invariants],

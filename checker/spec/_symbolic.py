@@ -33,6 +33,7 @@ def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[s
         raise UsageError(what, where=spec.place("initial"), instead="Remove the table")
     source = source._as_staged()
     unknown = unknown_bounds(source.variant, source.size, fixed)
-    form = symbolic_kafka(source.variant, source.size, unknown, source.mechanisms.paths, source.mechanisms.chosen)
     own = [] if spec.user_invariants is None else _properties(spec.user_invariants.path, ())
+    mechanisms, requested = source.mechanisms, {*spec._requested} - {each.name for each in own}
+    form = symbolic_kafka(source.variant, source.size, unknown, mechanisms.paths, mechanisms.chosen, requested)
     return replace(form, functions=[*form.functions, *own]), unknown

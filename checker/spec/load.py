@@ -75,6 +75,7 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
     blank = Spec(document.name, source, user_invariants(top), document=document)
     with blaming(document.place("bounds")):
         vocabulary = _named_by(top) if is_trusted else blank.vocabulary()
+    vocabulary = replace(vocabulary, invariants=(*vocabulary.invariants, *vocabulary._on_request))
     _want_in_place(top, vocabulary)
     invariants = _properties(top, vocabulary)
     quick = top.table("quick")
@@ -238,7 +239,8 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
         notes = notes if spec.all_features() == blank.all_features() else ""  # they describe its own rules
         notes = _OLDER_RULES if _is_older(blank, spec, document) else notes
         blank = replace(blank, title=spec.title, source=spec.source, notes=notes)
-    vocabulary, own = blank.vocabulary(), (NO_DEADLOCK,) if document.get("invariant") == NO_DEADLOCK else ()
+    vocabulary = blank.vocabulary()
+    own = [name for name in (*vocabulary._on_request, NO_DEADLOCK) if name == document.get("invariant")]
     return blank.changed(invariants=(*vocabulary.invariants, *own, *vocabulary.progress))
 
 

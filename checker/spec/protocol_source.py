@@ -64,6 +64,16 @@ class Vocabulary:
     actions: dict[str, tuple[Parameter, ...]]
     predicates: dict[str, Predicate] = field(default_factory=dict)
     progress: tuple[str, ...] = ()
+    _protocol: Protocol | None = field(default=None, compare=False, repr=False, kw_only=True)
+
+    @property
+    def _on_request(self) -> tuple[str, ...]:
+        """Further invariants that may be selected, and are not staged until then."""
+        return self._protocol._unrequested if self._protocol else ()
+
+    def _including(self, names: Iterable[str]) -> Vocabulary:
+        wanted = {*names}.intersection(self._on_request)
+        return vocabulary_of(self._protocol._including(wanted)) if self._protocol and wanted else self
 
     @property
     def properties(self) -> tuple[str, ...]:
@@ -78,6 +88,7 @@ def vocabulary_of(protocol: Protocol) -> Vocabulary:
         {action.name: action.parameters for action in protocol.actions},
         {predicate.name: predicate for predicate in (*protocol.properties, *protocol.witnesses)},
         tuple(each.name for each in protocol.progress),
+        _protocol=protocol,
     )
 
 

@@ -35,8 +35,10 @@ def symbolic_kafka(
     unknown: Mapping[str, int],
     mechanisms: Collection[Path | str] = (),
     settings: Mapping[str, str] | None = None,
+    requested: Collection[str] = (),
 ) -> Form:
-    """As `kafka`, with an unknown integer from some least value on for each `unknown` bound."""
+    """As `kafka`, with an unknown integer from some least value on for each `unknown` bound, and with the `requested`
+    invariants."""
     sizes = replace(bounds)
     for name, least in unknown.items():
         object.__setattr__(sizes, name, bound(name, least))  # `Bounds` itself accepts only numbers
@@ -44,11 +46,13 @@ def symbolic_kafka(
     model._with_numbers = partial(assemble, variant, bounds, None, mechanisms, settings)
     for finish in model.deferred:
         finish()
+    functions = [*marked(model, Role.INVARIANT), *marked(model, Role.WITNESS), *marked(model, Role.LEMMA)]
+    requested = {*requested} - {each.name for each in functions}
     return Form(
         model.state(),
         STARTS[model.features.start],
         [part for part in model.parts if isinstance(part, ActionFunction)],
-        [*marked(model, Role.INVARIANT), *marked(model, Role.WITNESS), *marked(model, Role.LEMMA)],
+        [*functions, *(each for each in model._on_request if each.name in requested)],
         model.domains,
         model.rules,
         model._meanings,

@@ -27,6 +27,7 @@ from tidegauge.model.language import Protocol, protocol
 from tidegauge.model.language.domains import Domain
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
 from tidegauge.model.language.reductions import Reduction
+from tidegauge.model.language.staging import adding
 
 #: Staged protocols that are kept in case they are asked for again: half a megabyte each at usual bounds, more at the
 #: largest.
@@ -151,7 +152,14 @@ def _stage(model: Model) -> Protocol:
     shortcuts = {
         "NoDivergenceBelowHighWatermark": tuple(stage for each, stage in sources if rules_out_divergence(each))
     }
-    return replace(staged, actions=tuple(actions), _records=records, _shortcuts=shortcuts)
+    return replace(
+        staged,
+        actions=tuple(actions),
+        _records=records,
+        _shortcuts=shortcuts,
+        _on_request={each.name: partial(adding, marked=[each], mechanisms=model.rules) for each in model._on_request},
+        _assumes=model._assumes,
+    )
 
 
 def _staged(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protocol:

@@ -6,7 +6,7 @@ from typing import Final
 
 from tidegauge.model.kafka._extension.features import Feature
 from tidegauge.model.kafka._extension.order import FEATURE_ORDER, in_order
-from tidegauge.model.kafka._proofs import lemmas, reductions
+from tidegauge.model.kafka._proofs import assumption, lemmas, reductions
 from tidegauge.model.kafka.core import controller, fetch, follower, invariants, leader, quiet, runs, synchrony
 from tidegauge.model.kafka.mechanisms.clients import _batched, consumers, ledger, reads, retries
 from tidegauge.model.kafka.mechanisms.controller import (
@@ -104,6 +104,7 @@ MODULES: Final = (
     _long_responses,
     _leftovers,
     _fetch_range,
+    assumption,
 )
 
 SHIPPED_FEATURES: Final[dict[str, Feature]] = in_order(

@@ -8,7 +8,7 @@ parameters fixed is a *step*: a guard and updates, all over the cells of the sta
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
@@ -104,6 +104,12 @@ class Protocol:
     _shortcuts: Mapping[str, tuple[Callable[[], Predicate], ...]] = field(
         default_factory=dict, compare=False, repr=False, kw_only=True
     )
+    #: Adds an invariant that is staged only if it is selected, and so is no part of the content hash until then.
+    _on_request: Mapping[str, Callable[[Protocol], Protocol]] = field(
+        default_factory=dict, compare=False, repr=False, kw_only=True
+    )
+    #: Completes "assuming that …", if the steps leave out runs that an operator must rule out.
+    _assumes: str = field(default="", compare=False, repr=False, kw_only=True)
     #: Stages the declared reductions on first use. Like lemmas, they are no part of the content hash.
     reductions: Callable[[], Declared] | None = field(default=None, compare=False, repr=False)
     #: Only of a reduced protocol: guarded updates that are applied to every state, in order, before it is stored.
@@ -211,9 +217,21 @@ class Protocol:
     def witness_names(self) -> tuple[str, ...]:
         return tuple(witness.name for witness in self.witnesses)
 
+    @property
+    def _unrequested(self) -> tuple[str, ...]:
+        """The invariants that can still be added. Anything else of the same name hides one."""
+        return tuple(name for name in self._on_request if name not in self._stagers)
+
+    def _including(self, names: Iterable[str]) -> Protocol:
+        """With those of the named invariants that are staged on request."""
+        result = self
+        for name in filter({*names}.__contains__, self._unrequested):
+            result = self._on_request[name](result)
+        return result
+
     def selecting(self, invariants: Sequence[str], witnesses: Sequence[str] | None = None) -> Protocol:
         """The same protocol with only the named properties (and witnesses, unless all are to stay), in that order."""
-        chosen = _named("invariant", self.properties, invariants)
+        chosen = _named("invariant", self._including(invariants).properties, invariants)
         return replace(
             self,
             invariants=tuple(each for each in chosen if not isinstance(each, LivenessProperty)),

@@ -88,7 +88,7 @@ TOPICS = {
     "Elections and reassignment": """controller start election election_by_hand election_order reassignment removal
         reassignment_completes reassignment_cancels reassignment_ends log_deletion""",
     "Crashes and restarts": """crash flush page_cache failed_directory checkpoint recovery restart request_fencing
-        shutdown clean_stops offline_replicas""",
+        shutdown clean_stops offline_replicas unclean_stops""",
     "Retention and batches": """retention retention_limit restarted_high_watermark response_log_start
         fetch_at_log_start batches overlapping_batch batch_restart""",
     "Compaction": "compaction cleaning_limit tombstone_removal last_batch",
@@ -202,7 +202,7 @@ def variants():
 def properties():
     kinds = {"Invariant": {}, "Liveness property": {}, "Witness": {}}
     for label, variant in variants():
-        model = kafka(variant, SMALLEST)
+        model = kafka(variant, SMALLEST)._including(["Durability", "Agreement"])
         for rows, predicates in zip(kinds.values(), (model.invariants, model.progress, model.witnesses), strict=True):
             for each in predicates:
                 rows.setdefault(each.name, (f"`{each.name}`", " ".join(each.summary.split()), f"`{label}`"))

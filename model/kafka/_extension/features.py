@@ -145,7 +145,7 @@ class Features:
         gates_commit = self.commit_allowed != "always" or self.has_eligible_replicas
         unused = {
             "crashes": self.crash == "none",
-            "min_insync": self.acks == "unobserved" and not gates_commit,
+            "min_insync": self.acks == "unobserved" and not gates_commit and self.unclean_stops == "any",
             "losses": not self.takes_losses,
         }
         return tuple(name for name, is_unused in unused.items() if is_unused)

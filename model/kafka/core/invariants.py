@@ -126,6 +126,41 @@ class _Logs:
 _WHOLE: Final = _Logs()
 
 
+# The two invariants of the design
+
+
+@invariant(exercised_by=LOSS)
+def durability(state: State, *, _logs: _Logs = _WHOLE) -> Truth:
+    """Every acknowledged record is in some replica's log, and in the leader's while that is up and has taken over."""
+    is_in_some_log = all_of(
+        implies(is_acknowledged, any_of(_logs.keeps(state, replica, offset, record) for replica in state.replicas))
+        for record in state.acknowledged
+        for offset, is_acknowledged in _logs.cases(state.acknowledged[record], state.visible)
+    )
+    return all_of(is_in_some_log, no_acknowledged_loss(state, _logs=_logs))
+
+
+@invariant(exercised_by=DIVERGENCE)
+def agreement(state: State, *, _logs: _Logs = _WHOLE) -> Truth:
+    """No two replicas hold different records below both high watermarks."""
+
+    def agree(one: Replica, other: Replica) -> Truth:
+        left, right = state.replicas[one], state.replicas[other]
+        return all_of(
+            implies((at < left.high_watermark) & (at < right.high_watermark), _logs.agree_at(state, one, other, at))
+            for at in left.log.offsets
+        )
+
+    return all_pairs(state.replicas, agree)
+
+
+#: For each of their weaker forms: what it skips, and the invariant that does not.
+_STRONGER: Final = {
+    "NoAcknowledgedLoss": ("states without a leader", durability.name),
+    "NoDivergenceBelowHighWatermark": ("replicas in different epochs or yet to truncate", agreement.name),
+}
+
+
 # Invariants of the published models
 
 
@@ -314,6 +349,7 @@ def install(model: Model) -> None:
     model.add(*PUBLISHED, record_below_high_watermark, second_election, epochs_used_up)
     if features.uses_epoch_caches and features.acks != "unobserved":
         model.add(no_acknowledged_loss, no_divergence_below_high_watermark, no_visible_rollback)
+        model._on_request += [durability, agreement]
         model.add(offset_epoch_identifies_record, no_epoch_ahead_of_replica)
         if features.controller == "kraft":
             model.add(loss_is_certain)

@@ -1,0 +1,95 @@
+"""The assumption on unclean stops. No protocol keeps a record whose every copy is destroyed, so `Durability` needs one.
+
+It is a guard on crashes, and so allows less than Kafka does. Every verdict that depends on it names it.
+"""
+
+from __future__ import annotations
+
+import functools
+from dataclasses import replace
+from typing import Any, Final
+
+from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._extension.features import CRASHING, Feature, Features
+from tidegauge.model.kafka._proofs.lemmas.terms import electable
+from tidegauge.model.kafka.core.state import Replica, State, _changes_min_insync
+from tidegauge.model.language import Set, Truth, all_of, copy_of, declares, lemma, minimum, require
+from tidegauge.model.language._sizeless import key_count
+from tidegauge.model.language.marks import ActionFunction
+
+#: The features that switch it on.
+ASSUMED: Final = {"unclean_stops": "below-min-isr"}
+
+FEATURES: Final = (
+    Feature(
+        "unclean_stops",
+        ("any", *ASSUMED.values()),
+        "whether to assume that fewer than min ISR brokers have stopped uncleanly and not yet rejoined the ISR",
+        CRASHING,
+    ),
+)
+
+
+def assumption(features: Features, min_insync: int) -> str:
+    """Completes "assuming that …"; empty if nothing is assumed."""
+    if features.unclean_stops == "any":
+        return ""
+    if (min_insync == 1) is True:
+        return "no broker stops uncleanly (min.insync.replicas is 1)"
+    return "fewer than min.insync.replicas brokers have stopped uncleanly and not yet rejoined the ISR"
+
+
+def limit_unclean_stops(state: State, replica: Replica, *, min_insync: int) -> None:
+    """The assumption: fewer than min.insync.replicas brokers are recovering at any time."""
+    state.recovering.add(replica)
+    require(state.recovering.size < (state.quorum.min_insync if _changes_min_insync(state) else min_insync))
+
+
+def _noting_rejoined(action: ActionFunction) -> ActionFunction:
+    """Every action is watched, since a missed return would forbid more crashes than the assumption says."""
+
+    @functools.wraps(action.function)
+    def note_rejoined(state: State, *parameters: Any, **rules: Any) -> Any:
+        """A broker has rejoined once it is up and in the controller's ISR, whichever comes last."""
+        was_in, was_down = copy_of(state.quorum.isr), state.recovering.filter(lambda each: ~state.replicas[each].up)
+        result = action.function(state, *parameters, **rules)
+        running = state.quorum.isr.filter(lambda each: state.replicas[each].up)
+        state.recovering = state.recovering.minus(running.minus(was_in)).minus(running.intersection(was_down))
+        return result
+
+    return replace(action, function=note_rejoined)
+
+
+@lemma
+def stopped_brokers_are_recovering(state: State, *, min_insync: int) -> Truth:
+    """Every broker that is down after an unclean stop is recovering, and fewer than min.insync.replicas are."""
+
+    def is_counted(replica: Replica) -> Truth:
+        own = state.replicas[replica]
+        return own.up | state.recovering.has(replica) | (own.clean if declares(own, "clean") else False)
+
+    return all_of(state.recovering.size < min_insync, all_of(is_counted(replica) for replica in state.replicas))
+
+
+@lemma
+def one_candidate_is_intact(state: State, *, min_insync: int) -> Truth:
+    """The ISR, the ELR and the recovering brokers together have min.insync.replicas members, so the ISR or the ELR has
+    one that is not recovering."""
+    return electable(state).union(state.recovering).size >= minimum(min_insync, key_count(state.replicas))
+
+
+def install(model: Model) -> None:
+    if model.features.unclean_stops == "any":
+        return
+    model._assumes = assumption(model.features, model.bounds.min_insync)
+    meaning = "History: the brokers that have stopped uncleanly and not yet rejoined the ISR."
+    model.variables(recovering=(Set(model.replica), meaning))
+    model.on("crash", limit_unclean_stops)
+    model.add(stopped_brokers_are_recovering)
+    if model.features.has_eligible_replicas:
+        model.add(one_candidate_is_intact)
+
+    def watch_every_step() -> None:
+        model.parts[:] = (_noting_rejoined(each) if isinstance(each, ActionFunction) else each for each in model.parts)
+
+    model.deferred.append(watch_every_step)
