@@ -13,7 +13,7 @@ from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import CRASHING, Feature, Features
 from tidegauge.model.kafka._proofs.lemmas.terms import electable
 from tidegauge.model.kafka.core.state import Replica, State, _changes_min_insync
-from tidegauge.model.language import Set, Truth, all_of, copy_of, declares, lemma, minimum, require
+from tidegauge.model.language import Set, Truth, all_of, any_of, copy_of, declares, lemma, minimum, require
 from tidegauge.model.language._sizeless import key_count
 from tidegauge.model.language.marks import ActionFunction
 
@@ -66,7 +66,7 @@ def stopped_brokers_are_recovering(state: State, *, min_insync: int) -> Truth:
 
     def is_counted(replica: Replica) -> Truth:
         own = state.replicas[replica]
-        return own.up | state.recovering.has(replica) | (own.clean if declares(own, "clean") else False)
+        return any_of(own.up, state.recovering.has(replica), own.clean if declares(own, "clean") else False)
 
     return all_of(state.recovering.size < min_insync, all_of(is_counted(replica) for replica in state.replicas))
 
