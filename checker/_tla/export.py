@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 from tidegauge.checker._tla.module import Files, Module
+from tidegauge.checker.prove._all_sizes.audit import Audit
 from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._messages import merged_steps
-from tidegauge.checker.spec._symbolic import symbolic_form
+from tidegauge.checker.spec._symbolic import lifted_bounds, staged_above, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.checker.text import listed
@@ -51,7 +53,7 @@ def _module(spec: Spec) -> Module:
 
 
 def _audited(spec: Spec, module: Module) -> bool:
-    """Raises `ModelError` if the two stagings differ at small bounds. False if they cannot be compared there."""
+    """Raises `ModelError` if the two stagings differ. False if they cannot be compared at small bounds."""
     try:
         small = spec._resized({name: min(spec.all_bounds()[name], 4) for name in SIZES})
         protocol, system = small.protocol(), System(module.form)
@@ -62,6 +64,11 @@ def _audited(spec: Spec, module: Module) -> bool:
     finite.audit()
     for each in (each for each in protocol.invariants if each.name in claims):
         finite.audit_claim(each.name, each.place, claims[each.name], each.expr)
+    lifted = lifted_bounds(small, ())
+    above = Audit(system, partial(staged_above, small, lifted), min(finite.sizes[name] for name in lifted))
+    above.steps()
+    for predicate in (each for each in module.invariants if each.name in claims):
+        above.claim(predicate)
     return True
 
 

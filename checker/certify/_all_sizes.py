@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 from tidegauge.checker.certify.result import Certification, Claim, Status
@@ -11,6 +12,7 @@ from tidegauge.checker.certify.run import _diagnosed, _updated, _want_no_audit
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.prove._all_sizes.audit import Audit
 from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.proof import Induction
 from tidegauge.checker.prove._all_sizes.solver import Context, tuned
@@ -18,7 +20,7 @@ from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.prove._rounds import certificates
 from tidegauge.checker.prove.induction import IN_DOMAINS, InductionCertificate
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._symbolic import lifted_bounds, symbolic_form
+from tidegauge.checker.spec._symbolic import lifted_bounds, staged_above, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelError, UsageError
@@ -55,7 +57,7 @@ def certify_all_sizes(
                 form, _ = symbolic_form(found.spec, {*spec.all_bounds()} - {*lifted})
                 attempt = _Attempt(found.spec, form, options, clock, Context(seed, on_refuted))
             with clock.phase("comparing stagings"):
-                attempt.audit()
+                attempt.audit(lifted)
             first, hypothesis = attempt.at_small_bounds()
             small = _updated(found, attempt.protocol, first)
             found = _for_all_sizes(small, (), attempt.failures)
@@ -86,7 +88,7 @@ class _Attempt:
     """`failures` says why a claim was given up, and `steps` how many of how many were checked."""
 
     def __init__(self, spec: Spec, form: Form, options: Options, clock: Clock, context: Context) -> None:
-        self._options, self._clock, self._context = options, clock, context
+        self._spec, self._options, self._clock, self._context = spec, options, clock, context
         self.protocol = protocol = spec.full_protocol()
         self._goals = protocol.selecting(spec.invariants).invariants
         self._system = System(form)
@@ -113,14 +115,21 @@ class _Attempt:
         self._system.holds(predicate)
         return predicate
 
-    def audit(self) -> None:
+    def audit(self, lifted: Collection[str]) -> None:
         """A lemma that differs between the stagings is given up. Anything else that does is an error."""
+        above = Audit(self._system, partial(staged_above, self._spec, lifted), min(SMALL[name] for name in lifted))
+        if self._spec.code:
+            above.steps()
         self._finite.audit()
         for each in self._goals:
             self._audit(each)
+            if self._spec.code:
+                above.claim(self._symbolic[each.name])
         for each in (each for each in self.protocol.lemmas if each.name not in self.failures):
             try:
                 self._audit(each)
+                if not (each.place and each.place.is_ours):
+                    above.claim(self._symbolic[each.name])
             except ModelError:
                 self.failures[each.name] = "differs between the stagings"
 
@@ -151,11 +160,13 @@ class _Attempt:
                 for name in goals:
                     if name not in hypothesis and not induction.implies(self._symbolic[name]):
                         self.failures[name] = "not shown to follow from the lemmas"
+                    elif not induction.defines(self._symbolic[name]):
+                        self.failures[name] = "may read a missing key or offset"
                 if not (goals := [name for name in goals if name not in self.failures]):
                     break
                 if (failure := next(induction.failures(self._clock.observer, first=step), None)) is None:
                     self.steps = len(induction.steps), len(self._system.steps)
-                    return [*hypothesis, *goals]
+                    return [name for name in (*hypothesis, *goals) if name not in self.failures]
             self.failures[failure.name], step = f"not shown for all sizes after {failure.step}", failure.step
             if failure.name != IN_DOMAINS:
                 certificate, hypothesis = self.at_small_bounds()

@@ -7,11 +7,13 @@ from dataclasses import replace
 
 from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.spec.proof import COUNTS, SIZES
+from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.user_invariants import _properties
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka._symbolic import symbolic_kafka, unknown_bounds
 from tidegauge.model.language._symbolic import Form
+from tidegauge.model.language.protocol import Protocol
 
 
 def lifted_bounds(spec: Spec, kept: Collection[str]) -> tuple[str, ...]:
@@ -19,6 +21,13 @@ def lifted_bounds(spec: Spec, kept: Collection[str]) -> tuple[str, ...]:
     used = spec.used_bounds()
     counts = (name for name in COUNTS if name in spec.unbounded or (used.get(name) and name not in kept))
     return tuple(name for name in (*SIZES, *counts) if name in used)
+
+
+def staged_above(spec: Spec, bounds: Collection[str], size: int) -> tuple[Protocol, dict[str, int]]:
+    """The ordinary staging with these bounds raised to at least `size`, and all its bounds."""
+    with sized_for_proofs():
+        larger = spec._resized({name: max(spec.all_bounds()[name], size) for name in bounds})
+        return larger.full_protocol(), larger.all_bounds()
 
 
 def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[str, int]]:

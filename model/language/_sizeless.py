@@ -9,7 +9,7 @@ from typing import Any, Protocol, TypeVar, overload
 
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.loops import Span
-from tidegauge.model.language._symbolic.scalars import Value, every, wrap
+from tidegauge.model.language._symbolic.scalars import Value, every, term_of, wrap
 from tidegauge.model.language.draft import _symbolic_draft
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.quantifiers import all_of, implies, where
@@ -49,6 +49,16 @@ def bounds_watch() -> Callable[[], bool]:
     bound."""
     draft = _symbolic_draft()
     return lambda: draft.has_seen_numbers or any(each.op is t.Op.BOUND for each in t.walk(draft.guard))
+
+
+def marked_unless(condition: Any, number: Any, mark: Callable[[Any], Any]) -> Any:
+    """`where(condition, number, mark(number))`. The mark stands for a fault, so its constants are no thresholds."""
+    if not (draft := _symbolic_draft()):
+        return where(condition, number, mark(number))
+    magnitude, largest = draft.magnitudes[term_of(number)], draft.largest
+    made = where(condition, number, mark(number))
+    draft.magnitudes[term_of(made)], draft.largest = magnitude, largest
+    return made
 
 
 def by_parameters(condition: Truth, then: Truth, otherwise: Truth) -> Truth:

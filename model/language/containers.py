@@ -363,6 +363,8 @@ def copy_of(value: Value) -> Value:
         return {name: copy_of(part) for name, part in value.items()}
     if type(value) in (list, tuple, _Current):
         return (tuple if isinstance(value, tuple) else list)(map(copy_of, value))
+    if hasattr(type(value), "_copy_of"):  # what stands for a list in `_symbolic`
+        return value._copy_of()
     return copy(value) if isinstance(value, Composite) else value
 
 

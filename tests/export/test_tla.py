@@ -158,6 +158,16 @@ def test_custom_code_that_tells_the_stagings_apart_is_not_exported():
     assert Path(refused.value.where.file).name == "own.py"
 
 
+@pytest.mark.parametrize("condition", ["isinstance(log.capacity, int)", "log[-1].epoch == 0", "log.length < 31"])
+def test_custom_code_is_audited_above_its_numbers_or_refused(condition):
+    body = f"    log = state.replicas['A'].log\n    return (log.length < 5) | ({condition})\n"
+    Path("own.py").write_text(OWN + body)
+    Path("s.toml").write_text(SPEC + "[bounds]\nreplicas = 2\n")
+    with pytest.raises(ModelError) as refused:
+        exported(load_spec("s.toml"))
+    assert Path(refused.value.where.file).name == "own.py"
+
+
 def test_custom_code_that_cannot_be_audited_is_exported_with_a_note():
     Path("s.toml").write_text(SPEC)
     notes = []

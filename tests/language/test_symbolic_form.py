@@ -1,5 +1,6 @@
 """The symbolic form means what ordinary staging does, and code that could tell the two apart is refused."""
 
+import copy
 import itertools
 import random
 
@@ -260,6 +261,12 @@ def got_before_a_change(state, of=lambda table: table):
     return own.up
 
 
+def copied_before_a_change(state, of, part=lambda each: each):
+    copies = of(state)
+    state.marks[state.at], state.nodes["A"].up = ~state.marks[state.at], True
+    return any_of(part(each) for each in copies)
+
+
 def assigned_choice(state):
     state.best = where(state.flag, none, where(state.at > 0, maximum(state.at, 1), none))
     return state.best.is_some
@@ -272,6 +279,8 @@ def assigned_choice(state):
         members_in_each_turn,
         sliced_before_a_change,
         got_before_a_change,
+        lambda state: copied_before_a_change(state, lambda s: copy.copy(s.marks.values())),
+        lambda state: copied_before_a_change(state, lambda s: copy_of(s.marks.values()[1:])),
         lambda state: where(state.flag, 20 - state.at, none).is_none,
         lambda state: where(state.flag, state.ones.last, none) >= 0,
         lambda state: first(((state.marks[each], each + 1) for each in state.marks), otherwise=none) < 0,
@@ -297,6 +306,13 @@ def test_code_that_would_mean_something_else_is_refused(condition):
     "condition",
     [
         assigned_choice,
+        lambda state: copied_before_a_change(state, lambda s: copy_of(s.marks.values())),
+        lambda state: copied_before_a_change(state, lambda s: copy_of(s.marks.items()), lambda pair: pair[1]),
+        lambda state: copied_before_a_change(state, lambda s: copy_of(s.nodes.values()), lambda own: own.up),
+        lambda state: copied_before_a_change(state, lambda s: copy_of([s.nodes.values()])[0][:1], lambda own: own.up),
+        lambda state: copied_before_a_change(
+            state, lambda s: [first([], otherwise=record(own=s.nodes["A"]))], lambda each: each["own"].up
+        ),
         lambda state: any_of(state.seen.has(a) & (b > a) for a in state.seen.members() for b in state.seen.members()),
         lambda state: sliced_before_a_change(state, of=copy_of),
         lambda state: got_before_a_change(state, of=copy_of),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import chain, groupby, product
 from typing import Any
 
@@ -128,17 +128,18 @@ class Finite:
             if solver.prove_each(self._circuit.iff(self(ours), self.now.holds(theirs))) != Proved():
                 raise _differs(name, place)
 
-    def audit(self) -> None:
+    def audit(self, without: Collection[str] = ()) -> None:
         """Raise `ModelError` unless the initial states are the same, and so is each step in every state in which ours
-        has no model error. The induction shows that there is none."""
+        has no model error. The induction shows that there is none. The actions `without` are skipped."""
         starts = [
             each for step in self.system.starts for _, each in self._instances(step) if self(each.guard) != c.FALSE
         ]
         ours = {tuple(value for each in self._values(step.after) for value in each.values) for step in starts}
         if ours != set(self.protocol.initial) or any(self(step.guard) != c.TRUE for step in starts):
             raise _differs("the initial state", None)
-        theirs = {(step.action, step.arguments): step for step in self.protocol.steps}
-        for name, steps in groupby(self.system.steps, lambda step: step.action.name):
+        theirs = {(step.action, step.arguments): step for step in self.protocol.steps if step.action not in without}
+        wanted = (step for step in self.system.steps if step.action.name not in without)
+        for name, steps in groupby(wanted, lambda step: step.action.name):
             with self.solver() as solver:
                 for arguments, each in chain.from_iterable(map(self._instances, steps)):
                     if not self._agrees(solver, each, theirs.pop((name, arguments), None)):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from tidegauge.checker.observer import Observer
@@ -99,6 +99,11 @@ class Induction:
     def implies(self, goal: Predicate) -> bool:
         with _Goals(self, self._claims, f.TRUE) as goals:
             return goals.follow(self._system.holds(goal))
+
+    def defines(self, *predicates: Predicate) -> bool:
+        """Whether the claims rule out that these read a missing key, or an offset that cannot exist."""
+        with _Goals(self, self._claims, f.TRUE) as goals:
+            return all(goals.follow(self._system.holds(replace(p, term=p.is_defined)), IN_DOMAINS) for p in predicates)
 
     def failures(self, observer: Observer, first: str = "") -> Iterator[Failure]:
         """Nothing if the claims hold initially and every step preserves them. The step of that name comes `first`."""

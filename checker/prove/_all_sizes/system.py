@@ -70,8 +70,9 @@ class System:
         self._now = Lowering(self.before)
         self._variables: dict[tuple[str, int], Formula] = {}
         self._hints = form.hints()
-        self.starts = list(self._steps(form.initial()))
-        self.steps = [step for action in form.actions() for step in self._steps(action)]
+        self.actions = [form.initial(), *form.actions()]
+        self.starts = list(self._steps(self.actions[0]))
+        self.steps = [step for action in self.actions[1:] for step in self._steps(action)]
 
     def _steps(self, action: Action) -> Iterator[Step]:
         for case in action.cases:

@@ -16,7 +16,7 @@ from tidegauge.model.kafka.bounds import LARGEST_BOUND
 from tidegauge.model.kafka.core.state import ReplicaState
 from tidegauge.model.kafka.epoch_cache import NOT_KNOWN, UNDEFINED, EpochEnd, _compare
 from tidegauge.model.language import MapValue, Number, Truth, where
-from tidegauge.model.language._sizeless import is_symbolic
+from tidegauge.model.language._sizeless import is_symbolic, marked_unless
 from tidegauge.model.user_code import definition, line_in
 
 
@@ -172,7 +172,7 @@ def _name(function: Callable[..., Any]) -> str:
 
 def _inside(cut: Cut, log_end: Number | int) -> Cut:
     """The cut, changed so that one beyond the log's end is a fault: truncating to there would change nothing."""
-    return Cut(where(cut.offset <= log_end, cut.offset, _mirrored(cut.offset)), cut.finished)
+    return Cut(marked_unless(cut.offset <= log_end, cut.offset, _mirrored), cut.finished)
 
 
 def _mirrored(offset: Number | int) -> Any:

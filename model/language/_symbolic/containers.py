@@ -73,6 +73,15 @@ class RecordValue(_Container, containers.RecordValue):
         self._set(name, self._declared(name), value)
 
 
+class _Entries(Span):
+    def __init__(self, table: MapValue, pick: Callable[[Any, Any], Any]) -> None:
+        super().__init__(every(table._domain.key), lambda key: pick(key, table[key]), table)
+        self._pick = pick
+
+    def _copy_of(self) -> Span:
+        return _Entries(containers.copy_of(self._table), self._pick)
+
+
 class MapValue(_Container, containers.MapValue):
     def __iter__(self) -> Iterator[Any]:
         return Span(every(self._domain.key)).iterated_by(sys._getframe(1))
@@ -81,10 +90,10 @@ class MapValue(_Container, containers.MapValue):
         return Span(every(self._domain.key))
 
     def values(self) -> Any:
-        return Span(every(self._domain.key), self.__getitem__, self)
+        return _Entries(self, lambda _, value: value)
 
     def items(self) -> Any:
-        return Span(every(self._domain.key), lambda key: (key, self[key]), self)
+        return _Entries(self, lambda key, value: (key, value))
 
     def __getitem__(self, key: object) -> Any:
         return self._get(term_of(key, self._domain.key), self._domain.value)

@@ -19,6 +19,7 @@ from tidegauge.model.language.draft import Impossible
 from tidegauge.model.language.source_location import here
 
 Path = tuple["str | Term", ...]  # names of fields, and keys
+Constant = tuple[int, "SourceLocation | None"]  # and where it is used
 
 
 class Check(NamedTuple):
@@ -122,6 +123,8 @@ class Draft:
         self.sites: dict[Term, object] = {}  # of the variables that have few enough values to be unrolled
         self.quantifying: list[tuple[object, list[Loop]]] = []
         self.has_seen_numbers = False  # has looked at a part of the state whose values may depend on a bound
+        self.largest: Constant = (0, None)
+        self.magnitudes: dict[Term, int] = {}
         self.refusal: Refused | None = None
         self.ignores_guards = self.is_ruled_out = False
         self._scope = t.TRUE
@@ -139,6 +142,31 @@ class Draft:
         if loops.listed(over if over.op is Op.RANGE else every(over.domain.element)) is not None:
             self.sites[variable] = site
         return Loop(variable, over)
+
+    def declared(self, term: Term) -> Any:
+        """The domain of a variable, or of what is read from the state. None if it is computed."""
+        return self.ranges[term].domain.element if term in self.ranges else t.declared(term, self.state.domain)
+
+    def note(self, *numbers: Term) -> None:
+        """Of two numbers that meet, both count: `length - 2 > 3` is about 5."""
+        if (total := sum(map(self._magnitude, numbers))) > self.largest[0]:
+            self.largest = total, here()
+
+    def _magnitude(self, number: Term) -> int:
+        if number not in self.magnitudes:
+            self.magnitudes[number] = self._magnitude_of(number)
+        return self.magnitudes[number]
+
+    def _magnitude_of(self, number: Term) -> int:
+        """What constants contribute to a number. The lower limit of a domain is one."""
+        if number.domain is not t.INTEGER or number.op is Op.CONSTANT:
+            return abs(number.value) if number.domain is t.INTEGER else 0
+        if domain := self.declared(number):
+            return self._magnitude(term_of(domain.without_none.low))
+        parts = [self._magnitude(each) for each in number.args]
+        if number.op is Op.MULTIPLY:
+            return max(parts[0], 1) * max(parts[1], 1)
+        return sum(parts) if number.op in (Op.ADD, Op.SUBTRACT) else max(parts, default=0)
 
     # The state
 

@@ -10,7 +10,6 @@ from __future__ import annotations
 import dis
 import sys
 from collections.abc import Callable, Iterable, Iterator
-from copy import copy
 from dataclasses import dataclass
 from functools import cache, partial, reduce
 from types import CodeType, FrameType, GeneratorType
@@ -20,9 +19,11 @@ from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.memory import Memory, seen_by
 from tidegauge.model.language._symbolic.scalars import Choice, Refused, Value, pair, term_of, unsupported, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
+from tidegauge.model.language.containers import copy_of
 from tidegauge.model.language.domains import Set
 from tidegauge.model.language.draft import _symbolic_draft
 from tidegauge.model.language.scalars import Scalarlike, none
+from tidegauge.model.language.source_location import in_user_code
 
 _GET_ITER: Final = dis.opmap["GET_ITER"]
 _QUANTIFY: Final = (
@@ -80,6 +81,15 @@ class Span:
         if self._before and self._before is not _version(self._table):
             raise Refused("the map has changed since this list was made", "Write copy_of(m).values() or .items()")
         return self.item(key)
+
+    def __copy__(self) -> Span:
+        refused = Refused("Python's copy of this list has no symbolic form", "Write copy_of(...)")
+        refused.where = in_user_code(sys._getframe())
+        raise refused
+
+    def _copy_of(self) -> Span:
+        """Each item is made when it is asked for, which is refused once the map has changed."""
+        return Span(self.over, lambda key: copy_of(self._stored(key)))
 
     def __iter__(self) -> Iterator[Any]:
         return self.iterated_by(sys._getframe(1))
@@ -143,6 +153,9 @@ class Members(Span):
 
     __next__ = unsupported("next()")
     _is_used = False
+
+    def _copy_of(self) -> Span:
+        return self
 
     def iterated_by(self, frame: FrameType) -> Iterator[Any]:
         if self._is_used:
@@ -246,13 +259,9 @@ def _begins_at_0(value: object) -> bool:
     """Whether ordinary staging is known to have -1 for the none below this number."""
     if not isinstance(value, Scalarlike):
         return True
-    term, draft = term_of(value), _symbolic_draft()
-    if term.op in (Op.STATE, Op.NEXT):
-        term = t.node(Op.FIELD, term.domain, draft.state, value=term.value)
-    if term.op not in (*t.READS, Op.VARIABLE):
-        return term.op is Op.LENGTH
-    domain = t.part_domain(term) if term.op in t.READS else draft.ranges[term].domain.element
-    return term_of(domain.without_none.low) is t.ZERO
+    term = term_of(value)
+    domain = _symbolic_draft().declared(term)
+    return term_of(domain.without_none.low) is t.ZERO if domain else term.op is Op.LENGTH
 
 
 def _only(loops: tuple[Loop, ...], what: str) -> Loop:
@@ -285,7 +294,7 @@ def first(cases: Iterable[tuple[Any, Any]], *, otherwise: Any) -> Any:
             raise Refused("this first() has no symbolic form", "Give one value for each number", loop.variable)
         later.append(loop.variable)
         otherwise = _either(partial(loop.first, term_of(condition, t.BOOLEAN)), value, otherwise)
-    return copy(otherwise) if isinstance(otherwise, Value) else otherwise
+    return copy_of(otherwise)
 
 
 def _extreme(of_two: Op, of_all: Op, values: tuple[Any, ...]) -> Any:

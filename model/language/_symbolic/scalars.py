@@ -44,6 +44,7 @@ class Value:
 
     def __eq__(self, other: object) -> Any:
         ours, theirs = pair(self, other)
+        _note(ours, theirs)
         return wrap(t.equal(ours, theirs))
 
     def __hash__(self) -> int:
@@ -56,6 +57,7 @@ class Value:
 def _operator(build: Callable[[Term, Term], Term], is_reflected: bool = False) -> Any:
     def apply(self: Value, other: object) -> Any:
         ours, theirs = self._term, term_of(other, self._term.domain)
+        _note(ours, theirs)
         return wrap(build(theirs, ours) if is_reflected else build(ours, theirs))
 
     return apply
@@ -165,9 +167,16 @@ def term_of(value: Any, domain: Domain | None = None) -> Term:
         codes = (code for code, flag in zip(element.codes(), flags, strict=True) if flag.value)
         term = t.node(Op.SET, value._domain, *(t.constant(code, element) for code in codes))
     else:
-        return _literal(value, domain or t.INTEGER)
+        return _note(_literal(value, domain or t.INTEGER))
     if domain is not None and domain is not term.domain and _shape(term.domain) != _shape(domain):
         raise Refused("these values are not of one domain at all bounds", "Declare both with the same domain")
+    return _note(term)
+
+
+def _note(term: Term, *others: Term) -> Term:
+    """Simplification may drop a number, so it is noted when it is used."""
+    if term.domain is t.INTEGER and (draft := _symbolic_draft()):
+        draft.note(term, *others)
     return term
 
 

@@ -13,7 +13,8 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._subsets import Subsets
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.containers import RecordValue
-from tidegauge.model.language._symbolic.draft import Check, Draft, Place
+from tidegauge.model.language._symbolic.draft import Check, Constant, Draft, Place
+from tidegauge.model.language._symbolic.gaps import Gaps
 from tidegauge.model.language._symbolic.loops import listed
 from tidegauge.model.language._symbolic.scalars import Refused, every, member, term_of, want_plain_none, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
@@ -44,13 +45,15 @@ class Case:
 
 @dataclass(frozen=True)
 class Action:
-    """It has one case unless Python needed the value of a parameter. Cases that are never enabled are left out."""
+    """It has one case unless Python needed the value of a parameter. Cases that are never enabled are left out.
+    `largest` is the largest constant that it uses."""
 
     name: str
     summary: str
     place: SourceLocation | None
     parameters: tuple[Parameter, ...]
     cases: tuple[Case, ...]
+    largest: Constant = (0, None)
 
 
 @dataclass(frozen=True)
@@ -59,6 +62,8 @@ class Predicate:
     summary: str
     place: SourceLocation | None
     term: Term
+    is_defined: Term  # see `gaps`
+    largest: Constant
 
 
 @dataclass
@@ -76,6 +81,7 @@ class Form:
 
     def __post_init__(self) -> None:
         self._record = Record(**self.variables)
+        self._is_defined = Gaps(self._record).is_defined
         for each in _scalars(self._record):
             want_plain_none(each)
 
@@ -89,10 +95,11 @@ class Form:
     def predicate(self, marked: PredicateFunction) -> Predicate:
         function = marked.function
         after = [wrap(self._state(Op.NEXT))] if compares_states(function) else []
-        unrolled: set[object] = set()
-        while not (found := self._run(function, Draft(self._state(Op.STATE), self.mechanisms, unrolled), after)):
-            pass
-        return Predicate(marked.name, inspect.getdoc(function) or "", definition(function), found[0])
+        draft = Draft(self._state(Op.STATE), self.mechanisms, set())
+        while not (found := self._run(function, draft, after)):
+            draft = Draft(self._state(Op.STATE), self.mechanisms, draft.unrolled)
+        source = inspect.getdoc(function) or "", definition(function)
+        return Predicate(marked.name, *source, found[0], self._is_defined(found[0]), draft.largest)
 
     def hints(self) -> list[tuple[list[Term], Term]]:
         """Conditions on a step, written `(before, after, parameter, …)`, each with the variables of its parameters."""
@@ -114,15 +121,16 @@ class Form:
     def _action(self, function: Function, state: Term) -> Action:
         parameters = parameters_of(function, self.domains)
         unrolled: set[object] = set()
-        while (cases := self._cases(function, state, parameters, unrolled)) is None:
+        while (found := self._cases(function, state, parameters, unrolled)) is None:
             pass
-        return Action(function.__name__, inspect.getdoc(function) or "", definition(function), parameters, cases)
+        return Action(function.__name__, inspect.getdoc(function) or "", definition(function), parameters, *found)
 
     def _cases(
         self, function: Function, state: Term, parameters: tuple[Parameter, ...], unrolled: set[object]
-    ) -> tuple[Case, ...] | None:
+    ) -> tuple[tuple[Case, ...], Constant] | None:
         """None if more has to be unrolled."""
-        cases = []
+        cases: list[Case] = []
+        largest: Constant = (0, None)
         choices = [
             [member(each.domain, code) for code in each.domain.codes()] if each.name in unrolled else [_variable(each)]
             for each in parameters
@@ -138,11 +146,18 @@ class Form:
                 return None
             values = {name: t.field(draft.state, name) for name in self.variables}
             updates = {name: new for name, new in values.items() if (new.op, new.value) != (Op.STATE, name)}
+            largest = max(largest, draft.largest, key=lambda each: each[0])
             if not draft.is_ruled_out:
+                guard = t.both(*draft.guard)
+                for holds in (
+                    self._is_defined(guard),
+                    *(t.implies(guard, self._is_defined(x)) for x in updates.values()),
+                ):
+                    draft.checks += [Check(holds, "reads what is not there", None)] * (holds is not t.TRUE)
                 cases.append(Case(arguments, tuple(dict.fromkeys(draft.guard)), updates, tuple(draft.checks)))
             elif draft.checks:
                 cases.append(Case(arguments, (t.FALSE,), updates, tuple(draft.checks)))
-        return tuple(cases)
+        return tuple(cases), largest
 
     def _run(self, function: Function, draft: Any, arguments: list[Any]) -> tuple[Term] | None:
         """The result, or none after adding to what is unrolled."""

@@ -259,6 +259,13 @@ def part_domain(read: Term, whole: Domain | None = None) -> Any:
     return container.value if read.op is Op.ENTRY else container.slot
 
 
+def declared(term: Term, variables: Record) -> Any:
+    """The domain of the variable or the part that a term reads. None if it is computed."""
+    if term.op in (Op.STATE, Op.NEXT):
+        return variables.fields[term.value]
+    return part_domain(term) if term.op in READS else None
+
+
 def same(one: Term, other: Term, known: Collection[Term]) -> Term:
     """Whether two keys are equal, where the `known` conditions hold."""
     is_same = equal(one, other)

@@ -1,0 +1,63 @@
+"""Tiny protocols (see `tiny_protocols`) for the proof for all sizes. The domain `Slot` has `size` values."""
+
+from pathlib import Path
+from unittest import mock
+
+from tiny_protocols import distances, source
+
+from tidegauge.checker.certify import _all_sizes
+from tidegauge.checker.options import Options
+from tidegauge.checker.prove._all_sizes.finite import Finite
+from tidegauge.checker.prove._all_sizes.system import System
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import ModelError, ModelFault
+from tidegauge.model.language._symbolic import Form, bound
+
+ERROR = "a model error"
+
+
+def _source(text):
+    return source(text).replace("(top=1):", "(log_size=3):\n    size, Slot = log_size, Range(0, log_size - 1)")
+
+
+def _form(_name, *, variables, initial, actions, invariants, lemmas, **_):
+    return Form(variables, initial, actions, [*invariants, *lemmas], {}, {})
+
+
+def staged(text, size=None):
+    """Symbolically, unless a size is given."""
+    names = {}
+    exec(compile(_source(text), "own.py", "exec"), names)
+    if size is None:
+        names["protocol"] = _form
+    return names["tiny"](size or bound("log_size", 1))
+
+
+def searched(text, size):
+    """What a plain search violates at one size: the names of invariants, or `ERROR`."""
+    try:
+        return set(distances(staged(text, size)))
+    except (ModelError, ModelFault):
+        return {ERROR}
+
+
+def audited(text, size, theirs=None):
+    """Compares the symbolic staging of a text with the ordinary one of the same, or of another."""
+    form, ordinary = staged(text), staged(theirs or text, size)
+    finite = Finite(System(form), ordinary, {"log_size": size})
+    finite.audit()
+    for ours, each in zip(form.functions, ordinary.invariants, strict=False):
+        finite.audit_claim(each.name, None, finite.system.holds(form.predicate(ours)), each.expr)
+    return finite
+
+
+def certified(text, symbolic=None, **options):
+    """The whole proof, in the working directory. Only the Kafka model has a symbolic form, so one is supplied."""
+    file = Path(f"own{len(list(Path().glob('own*.py')))}.py")
+    file.write_text(_source(text), encoding="utf-8")
+    form = staged(symbolic or text)
+    names = [each.name for each in form.functions if each.role.value == "@invariant" and each.name != "Unselected"]
+    spec = file.with_suffix(".toml")
+    spec.write_text(f'title = "t"\nprotocol = "{file}:tiny"\ninvariants = {names}\n', encoding="utf-8")
+    with mock.patch.object(_all_sizes, "symbolic_form", return_value=(form, {})):
+        return _all_sizes.certify_all_sizes(load_spec(spec), Options(workers=1, **options), diagnose=False)
