@@ -22,9 +22,8 @@ from tidegauge.model.language.protocol import NO_DEADLOCK, Parameter, Predicate,
 #: Symmetry sorts individuals, but tries every order of those that look alike: 8! is 40,320 orders for one state.
 MOST_INDIVIDUALS: Final = 8
 
-#: A packed state fits a cache line: eight words of 64 bits. (5 replicas with logs of 4, 4 records and 5 epochs take 242
-#: bits in the published models, and 493 with most mechanisms of the crash model switched on.)
-MOST_BITS: Final = 512
+#: The search loops are unrolled over the words of a state, so the time to compile them grows with its width.
+MOST_BITS: Final = 2_048
 
 #: A proof packs no states. This limit only refuses bounds that would take very long even to stage.
 MOST_BITS_IN_PROOFS: Final = 8_192

@@ -262,7 +262,7 @@ def test_features_of_a_mechanism_are_validated(setting):
 
 def test_a_mechanism_that_is_too_large_is_refused_before_staging():
     with pytest.raises(SpecError, match="bits"):
-        spec(f"{IMPORTS}def install(model):\n    model.variables(x=Set(Range(0, 900)))\n")
+        spec(f"{IMPORTS}def install(model):\n    model.variables(x=Set(Range(0, 2_048)))\n")
 
 
 def test_expectations_are_not_inherited_once_a_mechanism_is_added():

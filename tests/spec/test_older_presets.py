@@ -109,7 +109,7 @@ def test_a_feature_switches_off_the_messages_that_it_rules_out(features, kept):
     assert messages_of(written) == messages_of(load_spec(PRESET).changed(features=features)) == kept
 
 
-@pytest.mark.parametrize(("size", "kept"), [(2, {SEPARATE, LATE}), (3, {LATE}), (4, set())])
+@pytest.mark.parametrize(("size", "kept"), [(4, {SEPARATE, LATE}), (16, {LATE}), (17, set())])
 def test_bounds_that_are_too_large_with_the_messages_switch_them_off_except_in_proofs(size, kept):
     bounds = {"replicas": 5, "log_size": size, "records": size, "epochs": max(4, size + 1)}
     spec = load_spec(PRESET).changed(bounds)
@@ -119,7 +119,7 @@ def test_bounds_that_are_too_large_with_the_messages_switch_them_off_except_in_p
 
 
 def test_smaller_bounds_and_proofs_get_the_messages_back():
-    tables = "[bounds]\nreplicas = 5\nlog_size = 4\nrecords = 4\nepochs = 5\n[quick]\nreplicas = 2\n[certify]\n"
+    tables = "[bounds]\nreplicas = 5\nlog_size = 17\nrecords = 17\nepochs = 18\n[quick]\nreplicas = 2\n[certify]\n"
     Path("large.toml").write_text(f'title = "Large"\nextends = "releases/kafka-4.4-fixed"\n{tables}')
     spec, rules = load_spec("large.toml"), load_spec("releases/kafka-4.4-fixed").all_features()
     assert messages_of(spec) == set()

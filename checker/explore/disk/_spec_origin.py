@@ -3,18 +3,23 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Collection
 from contextlib import suppress
 from dataclasses import asdict
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 from tidegauge.checker.cache import key_of, version_of
 from tidegauge.checker.explore.disk._corrections import CORRECTIONS
 from tidegauge.checker.explore.disk._subject import Subject
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.kafka_size import estimate
 from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.model.kafka import Variant
+from tidegauge.model.kafka._custom_code import MERGED
 from tidegauge.model.language.protocol import Protocol
+
+_FORMER_MOST_BITS: Final = 512
 
 
 def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[str, Any]:
@@ -33,10 +38,24 @@ def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[
 def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
     """The spec with the rules that its search began with. A checkpoint without an origin is older than the messages."""
     if checkpoint is not None:
-        with suppress(OSError, ValueError, TypeError, RecursionError):  # resuming reports the damage
+        with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
             files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
-            if any("origin" not in json.loads(file.read_bytes()) for file in files if file.is_file()):
+            identities = [json.loads(file.read_bytes()) for file in files if file.is_file()]
+            if any("origin" not in each for each in identities):
                 return spec._before_messages()
+            return _as_narrowed(spec, identities[0]["origin"]["subject"]["features"])
+    return spec
+
+
+def _as_narrowed(spec: Spec, features: Collection[str]) -> Spec:
+    """Without the messages that 0.3.0 left out to fit its limit. `features` are those that the checkpoint set."""
+    source = spec.protocol_source
+    if not isinstance(source, KafkaSource):
+        return spec
+    absent = MERGED.keys() - {*features, *source._stated}
+    merged = {name: rule for name, rule in MERGED.items() if name in absent and getattr(source.rules, name) != rule}
+    if merged and estimate(source.variant, source.size, source.mechanisms).bits > _FORMER_MOST_BITS:
+        return spec.changed(features=merged)
     return spec
 
 
