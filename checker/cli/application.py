@@ -18,7 +18,7 @@ from click.exceptions import NoArgsIsHelpError
 
 from tidegauge.checker.limits import LimitReached, interrupt, room_for_depth
 from tidegauge.checker.text import one_line
-from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, UsageError, nearest
+from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, UsageError, _warned, nearest
 
 NAME = "tidegauge"
 ARGUMENTS = "tidegauge.arguments"  # the key of the command line in click's context
@@ -142,6 +142,7 @@ def application() -> None:
 def run(arguments: Sequence[str]) -> int:
     """Run one command and return the exit code. Any error is reported on standard error."""
     _prepare_streams()
+    _warned.clear()
     if question := os.environ.get(COMPLETION_VARIABLE):
         from tidegauge.checker.cli.completion import answer
 

@@ -41,6 +41,7 @@ from tidegauge.model.kafka.core.initial import want_possible
 from tidegauge.model.kafka.protocol import _fitting, assemble
 from tidegauge.model.kafka.registry import _HIDEABLE
 from tidegauge.model.kafka.variant import _MESSAGES, named_variant
+from tidegauge.model.language import _in_place
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
 from tidegauge.model.user_code import _files_read
@@ -147,6 +148,7 @@ class KafkaSource:
             with _files_read() as files:
                 staged = _fitting(*arguments, keep=self._stated)
             kept[:] = [(staged, files)]
+        _in_place.warn(kept[0][0]._in_place)
         return kept[0][0]
 
     def _as_staged(self) -> KafkaSource:

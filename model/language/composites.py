@@ -98,7 +98,7 @@ class Composite:
             source = self._source._part()
             targets = source._addresses(self._base + offset)
             if isinstance(domain, Set) and getattr(value, "_is_updated", False) and targets == _addresses(value):
-                draft_of("a set")._augmented.clear()
+                draft_of("a set")._stored_back()
                 return  # the second half of `m[k] |= other`
             moved, kept = dict(targets), []
             for condition, origin in _origins(value):

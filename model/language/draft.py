@@ -66,6 +66,8 @@ class Draft(Source):
         self._faults = Faults()
         self.clashes = self._faults.reported
         self._augmented: set[int] = set()  # changed only by `local |= other`, which a property may do to its own draft
+        self._in_place: list[SourceLocation | None] = []  # the lines that did so
+        self._awaits_store = False  # the last of them may be the first half of `state.members |= other`
         self._failed_before: list[Expr] = []  # for each condition of the guard: where it no longer counts
         self._replaced: dict[int, list[Replacement]] = {}
         self._followed: list[Followed] = []
@@ -99,6 +101,13 @@ class Draft(Source):
         self.assigned[leaf] = here()
         self._unread.add(leaf)
         self._augmented.discard(leaf)
+
+    def _stored_back(self) -> None:
+        """The set that `|=` changed is assigned to its own place."""
+        self._augmented.clear()
+        if self._awaits_store:
+            self._in_place.pop()
+        self._awaits_store = False
 
     def allow_overwriting(self) -> None:
         """Let later code replace what has been assigned so far."""

@@ -123,6 +123,8 @@ class Protocol:
     _replaced: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: The error that custom code had with them, if it had one.
     _conflict: str = field(default="", compare=False, repr=False, kw_only=True)
+    #: Custom lines that change a set of the state through a local name, for a cache to warn of again.
+    _in_place: tuple[SourceLocation, ...] = field(default=(), compare=False, repr=False, kw_only=True)
 
     @cached_property
     def lemmas(self) -> tuple[Predicate, ...]:

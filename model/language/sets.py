@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import inspect
 import itertools
+import sys
 from collections.abc import Callable, Iterator
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._in_place import assigns_name
 from tidegauge.model.language._strays import Stray, stray, strays_of
 from tidegauge.model.language.composites import Composite, Value, _strays, lift_composite, load
 from tidegauge.model.language.domains import Bool, Scalar, Set, shown_outside
@@ -111,6 +113,9 @@ class SetValue(Composite):
         self._assign(self._domain, 0, result)
         draft._augmented = draft.assigned.keys() - assigned
         self._is_updated = True
+        frame = sys._getframe(2)
+        draft._in_place.append(here())
+        draft._awaits_store = not assigns_name(frame.f_code, frame.f_lasti)
         return self
 
     def __le__(self, other: object) -> Truth:

@@ -12,13 +12,14 @@ import inspect
 import math
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, partial
 from typing import Any, TypeVar
 
 from tidegauge.model.advice import explained
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._in_place import warn
 from tidegauge.model.language._meanings import checked_meanings
 from tidegauge.model.language._step_invariants import StepInvariant
 from tidegauge.model.language.asking import Staged
@@ -78,6 +79,7 @@ class _Stage:
     mechanisms: Mapping[str, object]
     staged: Staged
     has_after: bool = False  # the function is also given the state after a step, as further cells
+    in_place: dict[SourceLocation, None] = field(default_factory=dict)
 
     def draft(self, shows_gaps: bool = False) -> Draft:
         cells = list(self.cells)
@@ -155,6 +157,7 @@ def protocol(
         reductions=_reductions(stage, list(reductions)),
         _meanings=checked_meanings(variables, meanings or {}),
         _stagers=_stagers(stage, [*lemmas, *terminal, *actions, *invariants, *witnesses, *progress], initial),
+        _in_place=tuple(stage.in_place),
     )
     result.check()
     want_tellable(result)
@@ -296,8 +299,13 @@ def _call(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[obje
     state = view(stage.record, draft, 0)
     if stage.has_after:
         chosen = [view(stage.record, draft, len(stage.cells))]
-    with _located(function), being_staged(draft):
-        return function(state, *chosen, **mechanisms_for(function, stage.mechanisms))
+    try:
+        with _located(function), being_staged(draft):
+            return function(state, *chosen, **mechanisms_for(function, stage.mechanisms))
+    finally:
+        custom = [place for place in draft._in_place if place and not place.is_ours]
+        stage.in_place.update(dict.fromkeys(custom))
+        warn(custom)
 
 
 @contextmanager

@@ -1,0 +1,32 @@
+"""The warning for `local |= other` on a set of the state. Programs for 0.2.0 expect only the name to change."""
+
+from __future__ import annotations
+
+import dis
+from collections.abc import Iterable
+from functools import lru_cache
+from types import CodeType
+from typing import Final
+
+from tidegauge.model.errors import SourceLocation, _warned
+
+_WARNING: Final = (
+    "tidegauge: warning: %s: this changes a set of the state, through a local name for it. For a new set, write "
+    "a = a | b, and likewise with & and -. To change the state, name its place: state.a |= b."
+)
+
+
+def warn(places: Iterable[SourceLocation]) -> None:
+    for place in places:
+        if place not in _warned:
+            import logging  # slow to import; unlike `warnings`, no filter turns it into an exception
+
+            _warned.add(place)
+            logging.getLogger("tidegauge").warning(_WARNING, place)
+
+
+@lru_cache(maxsize=256)
+def assigns_name(code: CodeType, offset: int) -> bool:
+    """Whether the result of the operator at this offset goes to a plain name, and not to a field or an entry."""
+    later = (each.opname for each in dis.get_instructions(code) if each.offset > offset)
+    return next((name for name in later if name != "EXTENDED_ARG"), "").startswith("STORE_")
