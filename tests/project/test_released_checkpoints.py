@@ -1,4 +1,4 @@
-"""Checkpoints of 4490167 resume, unless a wrong result was corrected: then the error names the correction.
+"""Checkpoints of earlier releases resume, unless a wrong result was corrected: then the error names the correction.
 
 If a shipped spec fails here, restore its hash, or add the correction to `checker/explore/disk/_corrections.py`.
 """
@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from checkpoint_identities import blamed, identity_of, named_in, write_released
+from command_line import tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker.options import Options
@@ -23,12 +24,12 @@ THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 
-def unpacked(name):
+def unpacked(name, record=RECORD):
     """The spec of a recorded checkpoint, and the options that resume it."""
-    with zipfile.ZipFile(RECORD / "checkpoint.zip") as archive:
+    with zipfile.ZipFile(record / "checkpoint.zip") as archive:
         archive.extractall(members=[each for each in archive.namelist() if each.startswith(f"{name}/")])
     search = json.loads(Path(name, "search.json").read_bytes())
-    spec = load_spec(search["spec"]).changed(invariants=search.get("invariants"))
+    spec = load_spec(search["spec"]).changed(search.get("bounds"), invariants=search.get("invariants"))
     return spec, Options(**search["options"], resume=Path(name, "kept"))
 
 
@@ -63,6 +64,42 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
     assert found == expected
     assert marks
     assert (options.resume / "marks").read_bytes().startswith(marks), "it started again"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name",
+    [
+        "kafka-4.4-plain",
+        "too-wide-plain",
+        *(
+            pytest.param(each, marks=THOROUGH)
+            for each in ("kafka-4.4-reduced", "truncation-plain", "truncation-reduced")
+        ),
+    ],
+)
+def test_a_checkpoint_of_2d996a79_resumes_to_its_result(name):
+    spec, options = unpacked(name, RECORD.with_name("2d996a79"))
+    marks = (options.resume / "marks").read_bytes()
+    outcome = check(spec, options)
+    found, expected = (
+        result_document(outcome._spec or spec, outcome, {}),
+        json.loads(Path(name, "result.json").read_bytes()),
+    )
+    assert (results(found), found["merged_steps"]) == (results(expected), expected["merged_steps"])
+    assert bool(outcome.reductions) is name.endswith("reduced")
+    assert marks
+    assert (options.resume / "marks").read_bytes().startswith(marks), "it started again"
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_the_command_resumes_a_search_that_was_too_wide_for_messages_and_says_so():
+    unpacked("too-wide-plain", RECORD.with_name("2d996a79"))
+    arguments = "--replicas=5 --log-size=3 --records=3 --no-symmetry --no-reductions --depth=4 --workers=1"
+    ended = tidegauge("check", "releases/kafka-4.3", *arguments.split(), "--resume=too-wide-plain/kept", "--json=-")
+    found, expected = json.loads(ended.out), json.loads(Path("too-wide-plain/result.json").read_bytes())
+    assert (results(found), found["merged_steps"]) == (results(expected), expected["merged_steps"])
 
 
 @pytest.mark.parametrize(

@@ -2,23 +2,30 @@
 
 import json
 import re
+import shutil
 import subprocess
 import sys
 import tarfile
+from dataclasses import asdict
+from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker.brokers.conform import _runs
 from tidegauge.checker.brokers.conform.difference_file import difference_document, load_differences
+from tidegauge.checker.outcome import unfinished
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
+from tidegauge.checker.suite import compare
 from tidegauge.checker.suite.judgement import require_expectations
-from tidegauge.checker.trace.trace_file import load, render, trace_path
+from tidegauge.checker.trace.trace_file import load, read_document, render, trace_path
+from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.evaluate import step_text
 
-FIRST, SECOND, THIRD = "84beac0", "8675894", "4490167"
+FIRST, SECOND, THIRD, FOURTH = "84beac0", "8675894", "4490167", "2d996a79"
 THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 
 pytestmark = [
@@ -30,7 +37,10 @@ pytestmark = [
 @pytest.fixture(scope="module")
 def released(tmp_path_factory):
     folder = tmp_path_factory.mktemp("releases")
-    for release in (FIRST, SECOND, THIRD):
+    for release in (FIRST, SECOND, THIRD, FOURTH):
+        if release == FOURTH:  # its archive has only what changed
+            for part in ("specs", "counterexamples", "documents"):
+                shutil.copytree(folder / THIRD / part, folder / FOURTH / part)
         with tarfile.open(ROOT / "tests/data/releases" / release / "files.tar.xz") as archive:
             archive.extraction_filter = getattr(tarfile, "data_filter", None)
             archive.extractall(folder / release)
@@ -45,7 +55,12 @@ def python(*arguments):
 
 @pytest.mark.parametrize(
     ("release", "count"),
-    [(FIRST, 61), pytest.param(SECOND, 108, marks=pytest.mark.slow), pytest.param(THIRD, 173, marks=pytest.mark.slow)],
+    [
+        (FIRST, 61),
+        pytest.param(SECOND, 108, marks=pytest.mark.slow),
+        pytest.param(THIRD, 173, marks=pytest.mark.slow),
+        pytest.param(FOURTH, 188, marks=THOROUGH),
+    ],
 )
 def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
     paths = sorted((released / release).glob("specs/*/*.toml"))
@@ -56,7 +71,7 @@ def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
 
 
 def test_every_shipped_spec_and_counterexample_keeps_its_name(released):
-    folder = released / THIRD
+    folder = released / FOURTH
     names = {f"{path.parent.name}/{path.stem}" for path in folder.glob("specs/*/*.toml")}
     assert names - set(shipped_specs()) == set()
     assert all(trace_path(path.stem).name == path.name for path in folder.glob("counterexamples/*"))
@@ -79,9 +94,20 @@ def test_every_trace_opens_whole(released, release, pattern, count):
         assert (trace.predicate.name, trace.is_counterexample) == (stored["invariant"], True)
 
 
-@pytest.mark.parametrize(("pattern", "count"), [("lifecycle-kafka-5634-*", 2), pytest.param("*", 235, marks=THOROUGH)])
-def test_every_compact_trace_opens_whole(released, pattern, count):
-    paths = sorted((released / THIRD / "counterexamples").glob(pattern))
+@pytest.mark.parametrize(
+    ("release", "pattern", "count"),
+    [
+        (THIRD, "lifecycle-kafka-5634-*", 2),
+        pytest.param(THIRD, "*", 235, marks=THOROUGH),
+        pytest.param(FOURTH, "losses-raised-min-isr-*", 1, marks=pytest.mark.slow),
+        pytest.param(FOURTH, "*", 16, marks=THOROUGH),
+    ],
+)
+def test_every_compact_trace_opens_whole(released, release, pattern, count):
+    paths = sorted((released / release / "counterexamples").glob(pattern))
+    if release == FOURTH:
+        earlier = {path.read_bytes() for path in (released / THIRD / "counterexamples").iterdir()}
+        paths = [path for path in paths if path.read_bytes() not in earlier]
     assert len(paths) == count
     for path in paths:
         stored, trace = json.loads(path.read_bytes()), load(path).trace
@@ -90,10 +116,18 @@ def test_every_compact_trace_opens_whole(released, pattern, count):
 
 
 @pytest.mark.parametrize(
-    ("pattern", "count"), [("*-5634-*", 1), ("published-*", 4), pytest.param("*", 13, marks=pytest.mark.slow)]
+    ("release", "pattern", "count"),
+    [
+        (THIRD, "*-5634-*", 1),
+        (THIRD, "published-*", 4),
+        pytest.param(THIRD, "*", 13, marks=pytest.mark.slow),
+        (FOURTH, "releases-kafka-4.4-No*", 1),
+        pytest.param(FOURTH, "too-wide-*", 1, marks=pytest.mark.slow),
+        pytest.param(FOURTH, "*", 14, marks=THOROUGH),
+    ],
 )
-def test_every_full_trace_opens_whole(released, pattern, count):
-    paths = sorted((released / THIRD / "traces").glob(pattern))
+def test_every_full_trace_opens_whole(released, release, pattern, count):
+    paths = sorted((released / release / "traces").glob(pattern))
     assert len(paths) == count
     for path in paths:
         stored, opened = json.loads(path.read_bytes()), load(path)
@@ -102,27 +136,43 @@ def test_every_full_trace_opens_whole(released, pattern, count):
         for key in ("steps", "invariant", "witness", "loop"):
             assert again.get(key) == stored.get(key)
         assert fields(stored) - fields(again) == set()
+        if release == FOURTH:
+            assert (opened.warning, again["states"]) == ("", stored["states"])
 
 
-@pytest.mark.parametrize("release", [FIRST, SECOND, THIRD])
+@pytest.mark.parametrize("release", [FIRST, SECOND, THIRD, pytest.param(FOURTH, marks=pytest.mark.slow)])
 def test_stored_documents_match_the_current_schema(released, release):
     folder = released / release / "documents"
     for kind in json.loads((folder / "commands.json").read_bytes()):
         schema("result").validate(json.loads((folder / f"{kind}.json").read_bytes()))
 
 
-def test_there_is_a_record_of_every_kind_of_document(released):
-    documents = [json.loads(path.read_bytes()) for path in (released / THIRD).glob("*/*.json")]
+@pytest.mark.parametrize(("release", "more"), [(THIRD, ()), (FOURTH, ("kafka-run", "fuzz", "fuzz-against"))])
+def test_there_is_a_record_of_every_kind_of_document(released, release, more):
+    documents = [json.loads(path.read_bytes()) for path in (released / release).glob("*/*.json")]
     kinds = "trace steps result comparison proof list gate diff mutation sweep simulation conformance differences disk"
-    wanted = {f"tidegauge/{kind}/1" for kind in (*kinds.split(), "assessment", "certification", "lab")}
+    wanted = {f"tidegauge/{kind}/1" for kind in (*kinds.split(), "assessment", "certification", "lab", *more)}
     assert {each["schema"] for each in documents if "schema" in each} == wanted
 
 
-def test_a_stored_lab_run_matches_the_current_schema(released):
-    schema("result").validate(json.loads((released / THIRD / "documents" / "lab.json").read_bytes()))
+@pytest.mark.parametrize(
+    ("release", "name"),
+    [(THIRD, "lab"), *((FOURTH, name) for name in ("lab", "fuzz", "fuzz-against", "overview", "all-sizes"))],
+)
+def test_documents_of_long_runs_match_the_current_schema(released, release, name):
+    schema("result").validate(json.loads((released / release / f"documents/{name}.json").read_bytes()))
 
 
-@pytest.mark.parametrize("release", [SECOND, THIRD])
+def test_stored_runs_of_kafka_open_whole(released):
+    paths = sorted((released / FOURTH / "kafka-runs").iterdir())
+    assert len(paths) == 3
+    for path in paths:
+        stored = read_document(path, _runs.SCHEMA, "run")
+        version, events = _runs.stored_run(stored, path)
+        assert (version, [asdict(each) for each in events]) == (stored["kafka"], stored["events"])
+
+
+@pytest.mark.parametrize("release", [SECOND, THIRD, FOURTH])
 def test_stored_findings_about_real_brokers_open_whole(released, release):
     folder = released / release / "documents"
     schema("result").validate(json.loads((folder / "conformance.json").read_bytes()))
@@ -154,6 +204,41 @@ def test_documents_only_gain_fields(released, monkeypatch):
         for path in released.glob(f"*/documents/{kind}.json"):
             lost |= fields(json.loads(path.read_bytes()), kind) - fields(current, kind)
     assert not lost
+
+
+def cells(document, keys):
+    rows = ((row["spec"], row["invariants"]) for row in document["results"])
+    return {(spec, name): [cell[key] for key in keys] for spec, row in rows for name, cell in row.items()}
+
+
+@pytest.mark.parametrize(
+    "is_checked", [pytest.param(False, marks=pytest.mark.slow), pytest.param(True, marks=THOROUGH)]
+)
+def test_the_overview_keeps_its_rows_and_cells(released, is_checked, monkeypatch):
+    """Checking takes minutes. Without it, each cell is inconclusive, but still has its place and bounds."""
+    if not is_checked:
+        monkeypatch.setattr(compare, "check", lambda spec, *_: unfinished(spec.invariants, Stopped.TIME_LIMIT))
+    tidegauge("overview", "--workers", "1", "--json", "overview.json")
+    then, now = (json.loads(Path(each, "overview.json").read_bytes()) for each in (released / FOURTH / "documents", ""))
+    keys = ("bounds", "verdict", "steps") if is_checked else ("bounds",)
+    assert len(cells(then, keys)) == 18
+    assert {place: cells(now, keys).get(place) for place in cells(then, keys)} == cells(then, keys)
+    assert set(then["invariants"]) <= set(now["invariants"])
+    assert not is_checked or fields(then) - fields(now) == set()
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        pytest.param("policy", marks=pytest.mark.slow),
+        *(pytest.param(each, marks=THOROUGH) for each in ("rule", "mechanism")),
+    ],
+)
+def test_the_projects_that_new_made_pass(released, name, monkeypatch):
+    monkeypatch.chdir(released / FOURTH / "projects" / name)
+    ended = tidegauge("gate", ".", "--workers", "1")
+    assert ended.code == 0, ended.out
+    assert name != "policy" or "2 passed" in python("-m", "pytest", "-q").stdout
 
 
 def test_old_imports_in_a_custom_policy_warn_with_their_file(released):

@@ -1,4 +1,4 @@
-"""A mechanism written for 4490167, which uses its every hook and call of `Model`, gives the same results."""
+"""A mechanism written for a release, which uses its every hook and call of `Model`, gives the same results."""
 
 import json
 import re
@@ -15,23 +15,25 @@ from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka.hooks import HOOKS
 from tidegauge.model.kafka.protocol import assemble
 
-RECORD = ROOT / "tests/data/releases/4490167"
+RECORDS = ROOT / "tests/data/releases"
 
 
-@pytest.fixture(autouse=True)
-def _unpacked(elsewhere, monkeypatch):  # noqa: ARG001
-    with tarfile.open(RECORD / "files.tar.xz") as archive:
-        archive.extraction_filter = getattr(tarfile, "data_filter", None)
-        archive.extractall(members=[each for each in archive if each.name.startswith("mechanism/")])
+@pytest.fixture(autouse=True, params=["4490167", pytest.param("2d996a79", marks=pytest.mark.slow)])
+def record(request, elsewhere, monkeypatch):  # noqa: ARG001
+    for release in dict.fromkeys(["4490167", request.param]):  # the later has only what changed
+        with tarfile.open(RECORDS / release / "files.tar.xz") as archive:
+            archive.extraction_filter = getattr(tarfile, "data_filter", None)
+            archive.extractall(members=[each for each in archive if each.name.startswith("mechanism/")])
     monkeypatch.chdir("mechanism")
+    return RECORDS / request.param
 
 
 def stored(name):
     return json.loads(Path(name).read_bytes())
 
 
-def test_it_uses_every_hook_and_call_of_the_release(monkeypatch):
-    line = re.search(r"(?m)^tidegauge\.model\.kafka\.assembly .*", (RECORD / "api.txt").read_text(encoding="utf-8"))
+def test_it_uses_every_hook_and_call_of_the_release(record, monkeypatch):
+    line = re.search(r"(?m)^.* Model\.variables.*", (record / "api.txt").read_text(encoding="utf-8"))
     methods, spec, calls = set(re.findall(r" Model\.(\w+)\(", line[0])), load_spec("spec.toml"), []
 
     def watched(name, method):
