@@ -60,6 +60,7 @@ def _named(version: str) -> Release:
 )
 @click.option("--as-released", is_flag=True, help="Make the release's known bugs count for --require and --spec.")
 @click.option("--quick", is_flag=True, help="Skip single bugs and fixes; with --require, the other scenarios too.")
+@click.option("--verbose", is_flag=True, help="Print the whole plan, the commands for each change, and the evidence.")
 @click.option("--report", type=PATH, metavar="DIR", help="Also write the result and every counterexample as HTML.")
 @click.option("--spec", type=PATH, metavar="FILE", help="Also write a spec for `check`; further groups get FILE-2, ...")
 @search_options("max_states", "time_limit", "memory_limit", "cache", "workers")
@@ -71,6 +72,7 @@ def command(
     require: tuple[str, ...],
     as_released: bool,
     quick: bool,
+    verbose: bool,
     report: Path | None,
     spec: Path | None,
     options: Options,
@@ -83,7 +85,7 @@ def command(
     Each FILE is a server.properties, producer properties, Strimzi resources, a Docker Compose or env file, or the
     output of `kafka-topics --describe`, `kafka-configs --describe` or `kafka-features describe`. Only the values of
     modelled settings are printed or stored. Each verdict is about a model, once of the release and once with its known
-    bugs fixed. The report ends with the known losses that the model does not have.
+    bugs fixed. The report opens with a plan, and names the known losses that the model does not have.
 
     Exit codes: 0 assessed, and no required scenario loses data; 1 one does; 2 bad or ambiguous input, or with --require
     input that was not fully understood; 3 inconclusive.
@@ -110,7 +112,9 @@ def command(
     more = [] if report is None else stored.add_report(report, assess_pages(found))
     more += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
     document = assess_document(found, stored.paths)
-    emit(lambda width: (*assess_report(found, stored.paths, width), *more), document, json_file, quiet)
+    emit(
+        lambda width: (*assess_report(found, stored.paths, width, _verbose=verbose), *more), document, json_file, quiet
+    )
     for file, result in zip(spec_files, found.groups, strict=False):
         write_text(file, _spec_text(found, result))
     stored.raise_failure()

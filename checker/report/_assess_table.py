@@ -1,4 +1,4 @@
-"""The table that begins the report of `assess`: each scenario of each group, as released and with the bugs fixed."""
+"""The table in the detailed report of `assess`: each scenario of each group, as released and with the bugs fixed."""
 
 from __future__ import annotations
 

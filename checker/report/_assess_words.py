@@ -84,7 +84,7 @@ def _extent(scenario: str, answer: Answer) -> str:
     return extents.get(scenario, "")
 
 
-def _extended(text: str, cell: Cell) -> str:
+def extended(text: str, cell: Cell) -> str:
     """A loss may need the further broker or the other min ISR, and not the operation itself."""
     return text + _extent(cell.scenario.name, cell.answer)
 
@@ -108,7 +108,7 @@ def _safe_rows(cells: tuple[Cell, ...], prefix: str = "", advice: str = "") -> I
         if cell.answer.verdict is Verdict.HOLDS:
             alike.setdefault(cell.answer.method, []).append(cell)
     for each in alike.values():
-        names = (_extended(cell.scenario.name, cell) for cell in each)
+        names = (extended(cell.scenario.name, cell) for cell in each)
         yield Row(prefix + ", ".join(names), each[0], advice)
 
 
@@ -118,7 +118,7 @@ def _released_rows(result: GroupResult) -> Iterator[Row]:
         yield Row("every scenario, by elections alone", inherited)
         return
     unsafe = (cell for cell in cells if cell.answer.verdict is not Verdict.HOLDS)
-    yield from (Row(_extended(cell.scenario.title, cell), cell, cell.answer.reason) for cell in unsafe)
+    yield from (Row(extended(cell.scenario.title, cell), cell, cell.answer.reason) for cell in unsafe)
     yield from _safe_rows(cells, advice='assumes that nothing under "Not assessed" happens')
 
 
@@ -126,14 +126,14 @@ def _bug_rows(result: GroupResult) -> Iterator[Row]:
     for each in result.bugs:
         yield from _safe_rows(each.cells, f"{each.bug.name}, in ", "the present settings protect there")
         for cell in (cell for cell in each.cells if cell.answer.verdict is not Verdict.HOLDS):
-            yield Row(_extended(f"{each.bug.name}, in {cell.scenario.name}", cell), cell, _protection_text(each, cell))
+            yield Row(extended(f"{each.bug.name}, in {cell.scenario.name}", cell), cell, _protection_text(each, cell))
 
 
 def _protection_text(result: BugResult, cell: Cell) -> str:
     if result.bug.needs_elr:
         return "; ".join(filter(None, (cell.answer.reason, _WITHOUT_ELR)))
     if cell.fix and cell.fix.answer:
-        return _fix_text(cell.fix, "a setting protects against this bug in that scenario")
+        return _fix_text(cell.fix, "a setting protects against each bug above in its scenario")
     if cell.fix:
         return "no stricter setting protects" if cell.fix.is_conclusive else "it is unknown whether a setting protects"
     return cell.answer.reason or "no other settings were tried"
@@ -155,18 +155,22 @@ def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
         advice = _fix_text(cell.fix) if cell.fix else cell.answer.reason
         if cell.scenario.name == _DROPPED_DIRECTORY.name and cell.answer.trace:
             advice = "; ".join(filter(None, (advice, _replacement_text(result))))
-        unsafe.setdefault(advice, []).append(Row(_extended(cell.scenario.title, cell), cell, advice))
+        unsafe.setdefault(advice, []).append(Row(extended(cell.scenario.title, cell), cell, advice))
     yield from (row for rows in unsafe.values() for row in rows)
-    advice = f'assumes {fixes_text(release, result.cells)}, and that nothing under "Not assessed" happens'
+    names = switched_off(release, result.cells)
+    fixed = ", ".join(names) + unpatched_text(names)
+    advice = f'assumes fixes that no release has ({fixed}), and that nothing under "Not assessed" happens'
     yield from _safe_rows(result.cells, advice=advice)
 
 
-def fixes_text(release: Release, cells: Iterable[Cell]) -> str:
-    """The bugs that are switched off in the cells without a loss."""
+def switched_off(release: Release, cells: Iterable[Cell]) -> list[str]:
+    """The bugs that the cells without a loss take as fixed."""
     found = filter(None, (assumptions(release, cell) for cell in cells))
-    names = dict.fromkeys(name for each in found for name in each["fixed"])
-    unpatched = f"; none is proposed for {_RAISED_MIN_ISR.name}" if _RAISED_MIN_ISR.name in names else ""
-    return f"fixes that no release has ({', '.join(names)}{unpatched})"
+    return list(dict.fromkeys(name for each in found for name in each["fixed"]))
+
+
+def unpatched_text(names: Iterable[str]) -> str:
+    return f"; none is proposed for {_RAISED_MIN_ISR.name}" if _RAISED_MIN_ISR.name in names else ""
 
 
 def _replacement_text(result: GroupResult) -> str:
@@ -174,7 +178,7 @@ def _replacement_text(result: GroupResult) -> str:
     text = _DROPPED_DIRECTORY.mitigation
     cell = next((each for each in result.cells if each.scenario.name == "replaced-disk"), None)
     if cell and cell.fix and cell.fix.answer:
-        return f"apply the fix for a replaced disk and, {text}"
+        return f"apply the fix for a replaced disk, and {text}"
     return text if cell and cell.answer.verdict is Verdict.HOLDS else ""
 
 

@@ -1,4 +1,4 @@
-"""The report of `assess`: a table of all groups and then their details, the same as HTML, and the JSON document."""
+"""The report of `assess`: a plan and then a summary or the details, the same as HTML, and the JSON document."""
 
 from __future__ import annotations
 
@@ -9,12 +9,14 @@ from typing import Any, Final
 
 from tidegauge.checker.brokers.assess._bugs import TRIGGERS, bugs_of, not_assessed
 from tidegauge.checker.brokers.assess._fixes import costs, instructions
-from tidegauge.checker.brokers.assess.assessment import Assessment, Cell, GroupResult
+from tidegauge.checker.brokers.assess.assessment import Assessment, Cell, GroupResult, _warnings
 from tidegauge.checker.brokers.assess.decide import Answer
 from tidegauge.checker.brokers.assess.settings import EPOCHS, LOSS, RECORDS
 from tidegauge.checker.export.page import page
 from tidegauge.checker.export.template import filled
 from tidegauge.checker.files import SIGN
+from tidegauge.checker.report._assess_plan import HEADING, hanging, in_groups, plan, plan_lines, step_text
+from tidegauge.checker.report._assess_summary import assumption_text, bug_texts, verdict_texts
 from tidegauge.checker.report._assess_table import (
     RULES,
     WORDS,
@@ -46,26 +48,57 @@ _BOUNDS: Final = (
 _RELEASED: Final = "the release with its modelled bugs; - is not checked"
 _FIXED: Final = "what the settings allow, with those bugs switched off; no release is like that"
 _NO_LOSS: Final = 'in the model, within the bounds, with no delayed fetch and nothing under "Not assessed"'
+_LEGEND: Final = ((RULES[0], _RELEASED), (RULES[1], _FIXED), (WORDS[Verdict.HOLDS], _NO_LOSS), ("bounds", _BOUNDS))
 _TOPICS_IN_COMMANDS: Final = 20
 _GATE: Final = {Verdict.HOLDS: "passed", Verdict.VIOLATED: "FAILED", Verdict.INCONCLUSIVE: "inconclusive"}
 
 
-def assess_report(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
-    """The whole report."""
-    results = worst_first(found)
+def assess_report(found: Assessment, stored: Stored, width: int, *, _verbose: bool = True) -> Iterator[Line]:
+    """The whole report. The short one has the same notes and conclusions."""
+    notes = [each for text in _input_notes(found) for each in wrapped(text, width, Style.WARNING)]
+    yield from (*notes, BLANK) if notes else ()
+    yield from plan_lines(found, width, is_whole=_verbose)
+    yield BLANK
+    yield from (_details if _verbose else _summary)(found, stored, width)
+    for text, verdict in _conclusions(found):
+        yield from wrapped(text, width, STYLE_OF[verdict])
+
+
+def _summary(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
+    for result in worst_first(found):
+        yield from wrapped(_heading(result), width, Style.HEADING)
+        yield from hanging("- ", ", ".join(_given(result)), width)
+        for text, style in verdict_texts(result):
+            yield from hanging("- ", text, width, style)
+    yield from wrapped(f"Known bugs of Kafka {found.release.checked} (docs/losses.md)", width, Style.HEADING)
+    for text in bug_texts(found):
+        yield from hanging("- ", text, width)
+    yield from wrapped(assumption_text(found), width)
+    where = f" Counterexamples are in {_folder(lost)}." if (lost := _lost(found, stored)) else ""
+    yield from wrapped(f"--verbose adds commands and evidence.{where}", width, Style.FAINT)
+
+
+def _lost(found: Assessment, stored: Stored) -> list[tuple[Cell, Path]]:
+    cells = (cell for each in worst_first(found) for cell in (*each._released, *each.all_cells))
+    return [(cell, path) for cell in cells if (path := _path(cell.answer, stored))]
+
+
+def _folder(lost: list[tuple[Cell, Path]]) -> Path:
+    return min((path.parent for _, path in lost), key=lambda each: len(each.parts))
+
+
+def _details(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
     yield from wrapped(_title(found), width, Style.HEADING)
     yield from table_lines(found, width)
     yield BLANK
-    for label, text in _common_facts(found):
+    for label, text in _LEGEND:
         yield from labelled(label, text, width)
-    for result in results:
+    for result in worst_first(found):
         yield BLANK
         yield from _group_lines(found, result, width)
-    cells = (cell for each in results for cell in (*each._released, *each.all_cells))
-    if lost := [(cell, path) for cell in cells if (path := _path(cell.answer, stored))]:
-        folder = min((path.parent for _, path in lost), key=lambda each: len(each.parts))
+    if lost := _lost(found, stored):
         yield BLANK
-        yield line(f"Counterexamples are in {folder}. To print the first:", Style.HEADING)
+        yield line(f"Counterexamples are in {_folder(lost)}. To print the first:", Style.HEADING)
         yield line(f"  {explaining(lost[0][0].answer.spec, lost[0][1])}")
     yield BLANK
     yield line(f"Modelled bugs of Kafka {found.release.checked}", Style.HEADING)
@@ -77,8 +110,6 @@ def assess_report(found: Assessment, stored: Stored, width: int) -> Iterator[Lin
         yield from wrapped(f"{name}: {loss.failures}", width, margin="  ")
         yield from wrapped(f"evidence: {evidence}", width, Style.FAINT, "    ")
     yield line("  docs/losses.md describes each, as do --report and --json.", Style.FAINT)
-    for text, verdict in _conclusions(found):
-        yield from wrapped(text, width, STYLE_OF[verdict])
 
 
 def _title(found: Assessment) -> str:
@@ -124,28 +155,33 @@ def _heading(result: GroupResult) -> str:
     return f"Group {result.number}: {named + also if topics else default}"
 
 
-def _common_notes(found: Assessment) -> set[str]:
-    return set.intersection(*(each.group.notes for each in found.groups)) if len(found.groups) > 1 else set()
+def _input_notes(found: Assessment) -> Iterator[str]:
+    groups: dict[str, list[int]] = {}
+    for result in found.groups:
+        for note in result.group.notes - _warnings(result, found.release):
+            groups.setdefault(note, []).append(result.number)
+    for note in sorted(groups):
+        yield f"Note{in_groups(groups[note], found)}: {note}"
+    if assumed := _assumed(found):
+        yield f"Assumed, since no input states it: {', '.join(assumed)}."
+    if found.not_modelled:
+        yield f"Not modelled: {', '.join(found.not_modelled)}."
 
 
-def _common_facts(found: Assessment) -> list[tuple[str, str]]:
-    facts = {
-        RULES[0]: _RELEASED,
-        RULES[1]: _FIXED,
-        WORDS[Verdict.HOLDS]: _NO_LOSS,
-        "bounds": _BOUNDS,
-        "not modelled": ", ".join(found.not_modelled),
-        "note": " ".join(sorted(_common_notes(found))),
-    }
-    return [(label, text) for label, text in facts.items() if text]
+def _assumed(found: Assessment) -> list[str]:
+    return sorted({pair for result in found.groups for pair in pairs(result.group.assumed)})
+
+
+def _given(result: GroupResult) -> list[str]:
+    settings = result.group.settings.as_kafka()
+    return pairs({name: value for name, value in settings.items() if name not in result.group.assumed})
 
 
 def _facts(found: Assessment, result: GroupResult) -> list[tuple[str, str]]:
-    group, settings = result.group, result.group.settings.as_kafka()
     facts = {
-        "settings": ", ".join(pairs({name: value for name, value in settings.items() if name not in group.assumed})),
-        "assumed": ", ".join(pairs(group.assumed)),
-        "note": " ".join(sorted(group.notes - _common_notes(found))),
+        "settings": ", ".join(_given(result)),
+        "assumed": ", ".join(pairs(result.group.assumed)),
+        "note": " ".join(sorted(_warnings(result, found.release))),
     }
     return [(label, text) for label, text in facts.items() if text]
 
@@ -167,8 +203,7 @@ def _conclusions(found: Assessment) -> Iterator[tuple[str, Verdict]]:
     if names := [name for name in passed if name in lost]:
         text = f"As released, Kafka {found.release.version} CAN LOSE DATA in {listed(names)}."
         yield f"{text} With --as-released, that fails.", Verdict.VIOLATED
-    assumed = sorted({pair for result in found.groups for pair in pairs(result.group.assumed)})
-    if assumed and passed:
+    if passed and (assumed := _assumed(found)):
         yield f"Passing assumes what no input states: {', '.join(assumed)}.", Verdict.INCONCLUSIVE
 
 
@@ -203,7 +238,10 @@ def assess_pages(found: Assessment) -> dict[str, str]:
         title=_title(found),
         columns=scenario_names(found),
         words=WORDS,
-        facts=_common_facts(found),
+        facts=_LEGEND,
+        inputs=list(_input_notes(found)),
+        plan_heading=HEADING,
+        plan=list(map(step_text, plan(found))),
         groups=groups,
         bugs=list(_bug_texts(found)),
         notes=notes,
@@ -250,6 +288,7 @@ def assess_document(found: Assessment, stored: Stored) -> dict[str, Any]:
         "required_as_released": found._as_released,
         "not_modelled": list(found.not_modelled),
         "unmodelled_losses": unmodelled_document(found.release, not_assessed(found.release)),
+        "plan": [{"kind": each.kind, "text": each.text, "against": list(each.against)} for each in plan(found)],
         "groups": [_group(found.release, result, stored) for result in found.groups],
     }
 

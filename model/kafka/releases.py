@@ -44,7 +44,8 @@ class KnownBug:
 
     `spec` is the shipped spec that shows it, if the model can, and `fix` switches it off there, if a remedy is
     proposed. `features` switch it on in the release's preset, and are empty if that leaves it out. `failures` says
-    what must happen for a loss, and `mitigation` is the precaution that an operator can take."""
+    what must happen for a loss, and `mitigation` is the precaution that an operator can take. `_faults` counts the
+    crashes, failed disks and lost messages that the loss needs, which ranks the precautions."""
 
     name: str
     summary: str
@@ -57,6 +58,7 @@ class KnownBug:
     failures: str = field(default="", compare=False)
     mitigation: str = field(default="", compare=False)
     evidence: Evidence = field(default=Evidence(), compare=False)
+    _faults: int = field(default=0, compare=False, kw_only=True)
 
     def evidence_for(self, version: str) -> Literal["run", "read", "inferred"]:
         """Whether it was run on the minor release `version`, read in its source, or inferred from other releases."""
@@ -64,6 +66,9 @@ class KnownBug:
             return "run"
         return "read" if any(each.startswith(f"{version}.") for each in self.evidence.read) else "inferred"
 
+
+#: Parts of two INFO lines. Committed records are gone if the last has a lower offset than the second.
+_LOG_SIGNS: Final = ("Follower", "high watermark", "Truncating to offset")
 
 RE_ELECTION: Final = KnownBug(
     "re-election",
@@ -118,6 +123,7 @@ _DROPPED_DIRECTORY: Final = KnownBug(
     failures="one failed disk, removed from log.dirs, and clean shutdowns",
     mitigation="replace a failed disk with a formatted one; do not drop it from log.dirs",
     evidence=Evidence("cluster", ("4.2.2", "4.3.1", "4.4.0")),
+    _faults=1,
 )
 _OVERTAKEN_REQUEST: Final = KnownBug(
     "overtaken-request",
@@ -129,6 +135,7 @@ _OVERTAKEN_REQUEST: Final = KnownBug(
     failures="a request that arrives after its retry, a fenced follower and one election",
     mitigation="let no proxy deliver requests of a closed connection to a controller",
     evidence=Evidence("cluster", ("3.9.2", "4.0.2", "4.2.2", "4.3.1", "4.4.0")),
+    _faults=2,
 )
 _CANCELLED_REASSIGNMENT: Final = KnownBug(
     "cancelled-reassignment",
@@ -151,6 +158,7 @@ _UNFLUSHED_RESTART: Final = KnownBug(
     failures="a process crash, then a power loss",
     mitigation="with flush.messages=1, run sync before you restart a killed broker",
     evidence=Evidence("model", read=("4.3.1",)),
+    _faults=2,
 )
 #: No fix is proposed: the patch for `min_insync_fencing=partition-epoch` broke real brokers (docs/losses.md).
 _RAISED_MIN_ISR: Final = KnownBug(
@@ -181,6 +189,7 @@ _TRIMMED_EPOCH: Final = KnownBug(
     failures="deletion up to a diverged follower's log end, lost fetch responses and three elections, no crash",
     mitigation="delete records only while all replicas are in sync",
     evidence=Evidence("cluster", ("4.3.1", "4.4.0")),
+    _faults=2,
 )
 _PRE_CRASH_FETCH: Final = KnownBug(
     "pre-crash-fetch",
@@ -208,6 +217,7 @@ _ELR_SWITCHED_OFF: Final = KnownBug(
     failures="one power loss and clean stops, then ELR is switched off",
     mitigation="switch ELR off only while every partition's ELR is empty",
     evidence=Evidence("cluster", ("4.3.1", "4.4.0")),
+    _faults=1,
 )
 _REMOVED_LAST_LEADER: Final = KnownBug(
     "removed-last-leader",

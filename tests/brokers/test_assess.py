@@ -55,7 +55,9 @@ def test_a_single_replica_with_every_output():
 def test_every_output_names_the_losses_that_a_passed_gate_does_not_cover(kafka, with_elr):
     losses = ["trimmed-epoch", "future-log", "pre-crash-fetch", "late-offset"]
     names = [*losses[:2], *with_elr, *losses[2:]]
-    ended, group = assessed(f"--kafka {kafka} --quick --require elections --report pages --spec s.toml", "node.id=1")
+    ended, group = assessed(
+        f"--kafka {kafka} --quick --require elections --report pages --spec s.toml --verbose", "node.id=1"
+    )
     unmodelled = json.loads(Path("out.json").read_text())["unmodelled_losses"]
     assert (ended.code, group["scenarios"]["elections"]["verdict"], list(unmodelled)) == (0, "holds", names)
     assert group["as_released"]["elections"]["assumes"]["not_assessed"] == losses

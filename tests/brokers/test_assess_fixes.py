@@ -162,10 +162,11 @@ def result(number, letters, name="t"):
 
 
 @pytest.mark.parametrize(("required", "order"), [((), "546321"), (("process-crash",), "654321")])
-def test_the_report_begins_with_the_worst_group(required, order):
+def test_the_details_begin_with_the_worst_group(required, order):
     rows = ["hhhhhh", "hhhhhV", "hh?hhh", "hhVVhh", "hhVVVh", "hVhhhh"]
     found = Assessment(KAFKA, tuple(result(n, row, "x" * 249) for n, row in enumerate(rows, 1)), required)
     lines = [each.text for each in assess_report(found, {}, 80)]
+    lines = lines[lines.index("") + 1 :]  # after the plan
     bands = [lines[2:9], lines[10:17]]
     assert "".join(re.findall(r"(\d) x+… \+1", bands[0][0] + bands[1][0])) == order
     assert max(map(len, lines[:17])) <= 80

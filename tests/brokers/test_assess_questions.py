@@ -3,14 +3,14 @@
 import random
 from dataclasses import replace
 from functools import cache
-from types import SimpleNamespace
 
 import pytest
+from assess_answers import stand_in
 from command_line import schema
 from operator_files import USUAL
 
 from tidegauge.checker.brokers.assess.assessment import assess
-from tidegauge.checker.brokers.assess.decide import Answer, Decider, _includes
+from tidegauge.checker.brokers.assess.decide import Decider, _includes
 from tidegauge.checker.brokers.assess.groups import Group
 from tidegauge.checker.brokers.assess.settings import SCENARIOS, _combined, _released_spec, spec_for
 from tidegauge.checker.observer import SILENT
@@ -97,27 +97,7 @@ def test_a_search_that_reached_its_limit_is_not_repeated(monkeypatch):
 
 @pytest.fixture
 def proofs(monkeypatch):
-    """In place of the model, what it gives for three replicas and ELR. Collects the specs that it calls safe."""
-    safe = []
-
-    def worked_out(_decider, spec, _method):
-        rules, size = spec.all_features(), spec.bounds
-        has_spare = size.min_insync < size.replicas
-        losses = (
-            rules["positions"] == "kept",
-            has_spare and rules["known_metadata"] == "drops-request",
-            has_spare and rules["isr_refusal"] == "same-partition-epoch",
-            rules["removal"] == "leaves-isr" or rules["min_insync_fencing"] == "none",
-            rules["failed_directory"] == "dropped",
-            size.losses and size.crashes >= size.min_insync and rules["flush"] == "never",
-        )
-        if any(losses):
-            return Answer(Verdict.VIOLATED, spec, "replay", SimpleNamespace(steps=()))
-        safe.append(spec)
-        return Answer(Verdict.HOLDS, spec, "proof")
-
-    monkeypatch.setattr(Decider, "_worked_out", worked_out)
-    return safe
+    return stand_in(monkeypatch)
 
 
 @pytest.mark.parametrize(("min_isr", "expansions", "count"), [(2, "stricter-settings", 4), (3, "current-settings", 3)])

@@ -36,6 +36,7 @@ _ORDER: Final = (
     *("rolling-restart", "reassignment", "min-isr-change", "elections"),
 )
 _ELECTIONS: Final = SCENARIOS["elections"]
+_RAISING: Final = f"With ELR, raising {MIN_ISR} can itself lose a write ({_RAISED_MIN_ISR.name})."
 
 
 @dataclass(frozen=True, slots=True)
@@ -192,13 +193,17 @@ def assess(
 def with_warnings(result: GroupResult, release: Release) -> GroupResult:
     """Fixes are checked without other bugs and with settings that never change. A group without ELR does not list the
     bugs that ELR would bring."""
+    return replace(result, group=replace(result.group, notes=result.group.notes | _warnings(result, release)))
+
+
+def _warnings(result: GroupResult, release: Release) -> set[str]:
     changed = {name for cell in result.all_cells if cell.fix for name in cell.fix.changes}
     notes = set()
     if ELR in changed and (names := ", ".join(bug.name for bug in bugs_of(release) if bug.needs_elr)):
         notes.add(f"The fix {ELR}=1 exposes known bugs: {names}.")
     if MIN_ISR in changed and result.group.settings.elr and _RAISED_MIN_ISR in release.bugs:
-        notes.add(f"With ELR, raising {MIN_ISR} can itself lose a write ({_RAISED_MIN_ISR.name}).")
-    return replace(result, group=replace(result.group, notes=result.group.notes | notes))
+        notes.add(_RAISING)
+    return notes
 
 
 @dataclass(frozen=True, slots=True)
