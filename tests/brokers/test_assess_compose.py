@@ -120,6 +120,8 @@ def test_an_env_file_that_a_service_uses_is_read_once():
         (compose(more="env_file: missing.env"), "env_file"),
         (compose(more=f"env_file: {SECRET * 50}"), "env_file"),
         (compose(more="extends: node0"), "extends"),
+        (client(f"command: {'a' * 2**18}"), "command"),
+        (client("command: echo 'a"), "command"),
         (compose() + "include: [a.yml]", "include"),
         (client("command: kafka-topics --create --topic a --replication-factor $$N"), "command"),
         (client("command: kafka-topics --create --topic a --replica-assignment 1"), "command"),

@@ -26,6 +26,7 @@ from tidegauge.model.errors import SourceLocation, UsageError
 from tidegauge.model.text_files import read_text
 
 EXTENDS_LIMIT: Final = 16
+COMMAND_LIMIT: Final = 2**17
 
 _RENDER: Final = "Pass the output of docker compose config"
 _COMMAND: Final = "this command may change topics or settings"
@@ -344,6 +345,9 @@ def _unknown_commands(inputs: Inputs, service: _Service, has_files: bool) -> Ite
     start = [each for each in (service.get("entrypoint"), service.get("command")) if each]
     hooks = [[each["command"]] for key in ("post_start", "pre_stop") for each in service.every(key)]
     tests = [each["test"] for each in service.every("healthcheck") if each["test"]]
+    for each in (*start, *(hook for (hook,) in hooks), *tests):
+        if sum(map(len, each.words())) > COMMAND_LIMIT:
+            raise UsageError("a command may have at most 128 KiB", where=each.where, instead="Move it to a script")
     lines = [(trees[-1].where, [word for each in trees for word in _words(each)]) for trees in (start, *hooks) if trees]
     for test in tests[-1:]:
         kind, *words = ["CMD-SHELL", test.text] if test.text is not None else [*test.words()] or ["NONE"]

@@ -76,4 +76,4 @@ def check_client(inputs: Inputs, name: str, text: str, where: SourceLocation) ->
 
 
 def normal(path: str) -> str:
-    return re.sub("^/+", "/", posixpath.normpath(path.strip()))
+    return re.sub("^/+", "/", posixpath.normpath(path.strip()))[:4096]  # no path of Linux is longer
