@@ -209,6 +209,7 @@ HARMLESS = [
     service("image: danielqsj/kafka-exporter, command: --kafka.server=node0:9092"),
     service("image: provectuslabs/kafka-ui, depends_on: [node0]"),
     node("healthcheck: {test: 'unset JMX_PORT; KAFKA_OPTS= kafka-broker-api-versions --bootstrap-server a:1'}"),
+    service("image: kafka-kdc, build: ., command: sh /init.sh", name="kdc"),
     service("image: celery, environment: {CELERY_ACKS_LATE: 1}"),
     service("image: postgres, healthcheck: {test: pg_isready -U $$USER}"),
     service("build: ., command: npm start, environment: {KAFKA_BROKERS: node0, TOPIC_REPLICATION_FACTOR: 3}"),

@@ -312,12 +312,12 @@ def _check_keys(inputs: Inputs, service: _Service) -> None:
 def _other(inputs: Inputs, service: _Service, nodes: Collection[str], has_a_log: bool) -> None:
     """A service that is there to administer Kafka must be understood in full. Of any other application, only what the
     file says about Kafka must be: its code is no input."""
-    image, where = service.get("image").text or "", service.layers[0].where
+    image, where = "" if service.get("build") else service.get("image").text or "", service.layers[0].where
     links = [" ".join([*(each.pairs or ()), *each.words()]) for each in service.every("depends_on")]
     text = " ".join([service.command(), *links, *(f"{name} {each.text}" for name, each in service.variables.items())])
     is_client = _names_kafka(f"{service.name} {text}", nodes)
-    is_application = _APPLICATIONS.search(image) and not service.get("build")
-    is_named = _OF_KAFKA.search(image) or (is_client and re.search("topic|init|setup|admin|provision", service.name))
+    is_application = _APPLICATIONS.search(image)
+    is_named = _OF_KAFKA.search(image) or (is_client and re.search("topic|init|setup|admin|provis|tool", service.name))
     is_tool = (is_named and not is_application) or has_a_log or service.get("volumes_from")
     if _variables.is_of_node(service.own) and not is_application:
         inputs.note(where, "this service is not counted: its command starts no broker")
