@@ -60,7 +60,9 @@ def cause_of(found: Diagnosis) -> Cause:
     worst = min(found.judgements, key=lambda each: kinds.KINDS.index(each.kind), default=None)
     losing = [each for each in found.leaders(found.starts) if each.loses]
     damage = "".join(f" {each.text}" for each in found.judgements if each.kind in kinds.LASTING)
-    if gone := ranges_of(span for span in found.spans if not span.holders):
+    if found._finished:
+        return _cause_with_move(found, found._finished[1], {each.leader for each in losing}, damage)
+    if gone := ranges_of(span for span in found.spans if span.is_committed and not span.holders):
         extra = f" {worst.text}" if worst and worst.kind in (kinds.NO_FOLDER, kinds.NOWHERE) else ""
         return Cause(0, "Committed records are in no given log", f"{sentence(ranges_text(gone))}{extra}{damage}")
     if found.leading and not found.whole:
@@ -69,11 +71,24 @@ def cause_of(found: Diagnosis) -> Cause:
         rank = 1 if worst.kind is kinds.NO_FOLDER else 6 + kinds.KINDS.index(worst.kind)
         return Cause(rank, worst.kind.title, worst.text)
     brokers, text = {each.leader for each in losing}, sentence(lacks_text(losing))
+    for each in found.judgements:
+        if each.kind is kinds._LEFTOVER_ELR and brokers.intersection(each.brokers):
+            return Cause(6 + kinds.KINDS.index(each.kind), each.kind.title, f"{text} {each.text}")
     if any(each.kind is kinds.EMPTY and each.brokers[0] in brokers for each in found.judgements):
         return Cause(3, "An empty replica can be elected", text)
     if all(each.how is How.UNCLEAN for start in found.starts for each in start.elected if each.leader in brokers):
         return Cause(5, "An unclean election can pick a lagging replica", text)
     return Cause(4, "A replica that lacks committed records can be elected", text)
+
+
+def _cause_with_move(found: Diagnosis, finished: Diagnosis, losing: set[int], damage: str) -> Cause:
+    """A loss that finishing the move would not prevent comes first."""
+    moves = (each for each in found.judgements if each.kind is kinds._FUTURE_LOG)
+    text = " ".join(each.text + (" It can then be elected." if each.brokers[0] in losing else "") for each in moves)
+    if finished.whole:
+        return Cause(6 + kinds.KINDS.index(kinds._FUTURE_LOG), kinds._FUTURE_LOG.title, f"{text}{damage}")
+    worse = cause_of(finished)
+    return worse._replace(text=f"{worse.text} {text}")
 
 
 def _only_on(found: Diagnosis) -> str:
@@ -177,7 +192,7 @@ def _also_loses(plan: Plan, loss: Loss) -> bool:
 
 def _open_text(found: Diagnosis, plan: Plan) -> str:
     """Why a partition is undecided; empty if the plan's unconfirmed losses say it all."""
-    unsettled = [each for each in found.judgements if each.kind not in (kinds.SETTING, kinds.UNCONFIRMED)]
+    unsettled = [each for each in found.judgements if each.kind not in kinds._OF_ELECTIONS]
     reasons = [each.text for each in unsettled if each.kind.weight is Weight.INCONCLUSIVE]
     lasting = [each.text for each in unsettled if each.kind in (*kinds.LASTING, kinds.SAME_EPOCH, kinds.AHEAD)]
     is_named = any(not loss.is_committed for loss in plan.losses_by_partition.get(found.name, ()))

@@ -33,7 +33,7 @@ LOSSES = {
     "trimmed-epoch": (TRIMMED_LOSS, "4.3.1"),
     "last-replica-standing-3.9": ("kafka-3.9-NoAcknowledgedLoss", "3.9.2"),
 }
-_UNUSED = shutil.ignore_patterns("*index", "*.snapshot", "*.tmp", ".lock", "bootstrap.checkpoint")
+UNUSED = shutil.ignore_patterns("*index", "*.snapshot", "*.tmp", ".lock", "bootstrap.checkpoint")
 
 
 class _Stop(Exception):
@@ -48,7 +48,7 @@ def capture(loss, folder):
 
     def save(name):
         for identity in live.glob("*/meta.properties"):
-            shutil.copytree(identity.parent, folder / name / identity.parent.name, ignore=_UNUSED)
+            shutil.copytree(identity.parent, folder / name / identity.parent.name, ignore=UNUSED)
 
     def after(number, driver):
         is_last = number == len(plan.moves)
@@ -95,8 +95,8 @@ def require_kept_throughout(folder):
         require_kept(root, is_lost=root.name == "stopped")
 
 
-def pack(folder):
-    with tarfile.open(ARCHIVE, "w:xz") as archive:
+def pack(folder, target=ARCHIVE):
+    with tarfile.open(target, "w:xz") as archive:
         for file in sorted(each for each in folder.rglob("*") if each.is_file()):
             if file.match("broker-*/__cluster_metadata-0/*"):
                 continue

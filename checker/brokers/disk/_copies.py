@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 from tidegauge.checker.brokers.disk import judgements as kinds
 from tidegauge.checker.brokers.disk.committed import is_superseded, size
 from tidegauge.checker.brokers.disk.findings import Copy, Diagnosis
 from tidegauge.checker.brokers.disk.partitions import Partition
+from tidegauge.checker.brokers.disk.replicas import Replica
 
 #: Faults that a copy would spread.
 _UNFIT: Final = (*kinds.LASTING, kinds.CUT_LOG, kinds.CACHE, kinds.AHEAD, kinds.UNREADABLE, kinds.POSSIBLE_HOLE)
@@ -59,13 +61,23 @@ def copies_for(found: Diagnosis) -> list[Copy]:
     is_predicted = all(each.kind is not kinds.NOT_JUDGED for each in found.judgements)
     electable = [each.leader for each in found.leaders(starts)] if is_predicted else replicas
     wanted = {broker for broker in electable if stakes[broker] > stakes[source]} | brokers_with(found, *kinds.LASTING)
-    folder, tail = replicas[source].folder, replicas[source].log.tail
-    torn = (tail.file.name, tail.position) if tail else None
     return [
-        Copy(found.name, source, folder, target, replicas[target].folder, replicas[target].is_absent, torn)
+        copy_of(found.name, replicas[source], replicas[target])
         for target in sorted(wanted)
         if _can_replace(found, partition, source, target)
     ]
+
+
+def copy_of(name: str, source: Replica, target: Replica) -> Copy:
+    torn = (tail.file.name, tail.position) if (tail := source.log.tail) else None
+    return Copy(name, source.broker, source.folder, target.broker, target.folder, target.is_absent, torn)
+
+
+def with_moves_finished(found: Diagnosis) -> tuple[Diagnosis, list[Copy]]:
+    """The diagnosis on which a repair is planned, and its copies. A future log gets what its current log will have."""
+    own, after = found._finished or ((), found)
+    copies = {each.to_broker: each for each in copies_for(after)}
+    return after, [*copies.values(), *(replace(copies.get(at.to_broker, at), target=at.target) for at in own)]
 
 
 def _can_replace(found: Diagnosis, partition: Partition, source: int, target: int) -> bool:

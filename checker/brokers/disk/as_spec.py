@@ -16,7 +16,7 @@ from tidegauge.checker.brokers.configuration import UNCLEAN_ELECTION
 from tidegauge.checker.brokers.disk.cluster import Registration
 from tidegauge.checker.brokers.disk.elections import Rules, restart_variant
 from tidegauge.checker.brokers.disk.findings import Diagnosis
-from tidegauge.checker.brokers.disk.judgements import CORRUPT, HOLE, brokers_text
+from tidegauge.checker.brokers.disk.judgements import _LEFTOVER_ELR, CORRUPT, HOLE, brokers_text
 from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
 from tidegauge.checker.brokers.disk.partitions import Block, Partition, Ranks
 from tidegauge.checker.brokers.disk.replicas import Epochs, loaded_epochs
@@ -60,6 +60,8 @@ def disk_spec(diagnosis: Diagnosis) -> str:
         raise _too_little(diagnosis, "its records are already lost", _REPORT)
     if diagnosis.offline or any(each.kind in (HOLE, CORRUPT) for each in diagnosis.judgements):
         raise _too_little(diagnosis, "a log has a hole, is corrupt or is offline", _REPORT)
+    if any(each.kind is _LEFTOVER_ELR and each.brokers for each in diagnosis.judgements):
+        raise _too_little(diagnosis, "it still has an ELR, although ELR is off", _REPORT)
     assigned = replace(partition, replicas={broker: partition.replicas[broker] for broker in now.replicas})
     initial = _initial(diagnosis, assigned, now, rules)
     name, variant = _variant(rules)

@@ -101,11 +101,26 @@ def elected_uncleanly(found: Situation, rules: Rules, outcome: Outcome) -> Outco
 
 def _after(found: Situation, rules: Rules, before: Quorum, event: str, replica: int) -> Outcome:
     quorum = _take(_model_for(found, rules), before, event, replica, event == "register" and bool(found.clean[replica]))
+    if before.elr and not rules.elr:
+        quorum = _with_leftover_elr(before, quorum, event, replica)
     if quorum.leader == NO_LEADER:
         return elected_uncleanly(found, rules, Outcome(quorum)) if rules.unclean else Outcome(quorum)
     if quorum.leader in before.isr:
         return Outcome(quorum, How.IN_SYNC)
     return Outcome(quorum, How.ELIGIBLE if quorum.leader in before.elr else How.LAST_KNOWN)
+
+
+def _with_leftover_elr(before: Quorum, after: Quorum, event: str, replica: int) -> Quorum:
+    """Corrects a step of the model without ELR. Switching the feature off leaves the ELR in place, and an unclean
+    restart no longer shrinks it. The next change of the partition can elect from it, and clears it in any case
+    (PartitionChangeBuilder.isValidNewLeader and maybeUpdateRecordElr, 4.3.1, read and run)."""
+    is_changed = before.leader == NO_LEADER if event == "unfence" else replica in before.isr
+    if not is_changed:
+        return after._replace(elr=before.elr)
+    staying = before.isr if event == "unfence" else before.isr - {replica}
+    if not staying and (eligible := before.elr & after.unfenced):
+        return after._replace(leader=min(eligible), isr=frozenset([min(eligible)]))
+    return after
 
 
 class _Model:

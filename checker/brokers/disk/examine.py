@@ -8,6 +8,8 @@ from itertools import pairwise
 
 from tidegauge.checker.brokers.disk import committed
 from tidegauge.checker.brokers.disk import judgements as kinds
+from tidegauge.checker.brokers.disk._copies import copy_of
+from tidegauge.checker.brokers.disk._future_logs import spans_with
 from tidegauge.checker.brokers.disk.batches import Ending, Tail, _batches_behind
 from tidegauge.checker.brokers.disk.cluster import BrokerChange, Change, Registration
 from tidegauge.checker.brokers.disk.controller import named_starts, situation
@@ -38,17 +40,30 @@ class Examiner:
     def diagnosis(self, name: str) -> Diagnosis:
         topic, number = parsed(name) or (name, 0)
         history = self._cluster.changes(topic, number)
-        now = history[-1].registration if history else None
         try:
             settings = self._topic_settings(topic)
-            located, cleanup = self._read(name, now, settings)
-            partition = compared(topic, number, located.replicas, cleanup)
-            strays = tuple(_only_in_strays(located, cleanup)) if now else ()
-            behind = tuple(_only_behind_damage(partition))
+            located, cleanup = self._read(name, history[-1].registration if history else None, settings)
+            found = self._judged(name, history, located, cleanup)
+            if not (found.partition and any(each.lost for each in located._moves)):
+                return found
+            copies = tuple(copy_of(name, each.current, each.future) for each in located._moves if each.lost)
+            moves = {each.future.broker: each.finished for each in located._moves}
+            replicas = [moves[each.broker].future if each.broker in moves else each for each in located.replicas]
+            after = replace(located, replicas=replicas, _moves=list(moves.values()))
+            return replace(found, _finished=(copies, self._judged(name, history, after, cleanup)))
         except OSError as error:
             return self._undecided(name, history, f"{error.filename} cannot be read: {error.strerror}")
         except UsageError as error:
             return self._undecided(name, history, f"In the metadata log, {error.what}")
+
+    def _judged(self, name: str, history: tuple[Change, ...], located: Located, cleanup: Cleanup) -> Diagnosis:
+        """Raises `OSError`."""
+        topic, number = parsed(name) or (name, 0)
+        now, settings = history[-1].registration if history else None, self._topic_settings(topic)
+        partition = compared(topic, number, located.replicas, cleanup)
+        deleted = [each.current for each in located._moves]
+        strays = tuple(_only_in_strays(located, cleanup)) if now else ()
+        behind = tuple(_only_behind_damage(partition, deleted))
         if why := _incomparable(located.replicas):
             return self._undecided(name, history, why)
         notes = (*_past_elections(history), *_remote(located, settings))
@@ -56,14 +71,15 @@ class Examiner:
         found = Diagnosis(name, judgements, history=history, offline=tuple(located.offline))
         if not located.replicas:
             return replace(found, backups=tuple(located.spare))
-        found = self._with_logs(found, partition, now)
+        found = self._with_logs(found, partition, now, deleted)
         if now:
             found = self._with_elections(found, now, settings.rules)
         if found.weight is Weight.REMARK:
             return found
         folders = (partition.replicas[broker].folder for broker in committed.backup_brokers(partition, found.spans))
         damaged = (each.files[0].parent for each in behind)
-        return replace(found, backups=tuple(dict.fromkeys((*folders, *damaged, *located.spare))))
+        spare = (*located.spare, *(each.folder for each in deleted))
+        return replace(found, backups=tuple(dict.fromkeys((*folders, *damaged, *spare))))
 
     def _topic_settings(self, topic: str) -> TopicSettings:
         if topic not in self._settings:
@@ -86,10 +102,13 @@ class Examiner:
             name, (inconclusive(why),), history=history, backups=(*folders, *self._inventory.renamed(name))
         )
 
-    def _with_logs(self, found: Diagnosis, partition: Partition, now: Registration | None) -> Diagnosis:
+    def _with_logs(
+        self, found: Diagnosis, partition: Partition, now: Registration | None, deleted: Sequence[Replica]
+    ) -> Diagnosis:
         acknowledged = self._question.acknowledged.get(found.name, ())
-        end = committed_end(partition, acknowledged)
-        spans = committed.spans_of(partition, end)
+        end = max([committed_end(partition, acknowledged), *(each.high_watermark or 0 for each in deleted)])
+        spans = tuple(spans_with(partition, deleted, end)) if deleted else committed.spans_of(partition, end)
+        acknowledged = [at for at in acknowledged if not any(each.holds(at, at + 1) for each in deleted)]
         recent = committed.unconfirmed(partition, spans)
         cuts = kept_by_leader(partition, self._question.policy)
 
@@ -138,7 +157,9 @@ class Examiner:
         return _adding(found, *self._election_unknowns(found, now))
 
     def _election_unknowns(self, found: Diagnosis, now: Registration) -> Iterator[Judgement]:
-        if len(found.leading) == len(now.replicas) and not found.leaders(found.starts):
+        if leftover := _leftover_elr(found, now):
+            yield leftover
+        elif len(found.leading) == len(now.replicas) and not found.leaders(found.starts):
             yield inconclusive("No replica can be elected without an unclean election")
         confirmed = [each.registration.replicas for each in found.history if each.offset < self._cluster.confirmed]
         if found.committed and not self._inventory.problems and confirmed[-1:] != [now.replicas]:
@@ -156,6 +177,21 @@ class Examiner:
         for each in found.leaders([*found.starts, *(start for _, starts in found.alternatives for start in starts)]):
             for offsets in () if each.loses else each.unconfirmed:
                 yield Judgement(kinds.UNCONFIRMED, (each.leader,), offsets=offsets)
+
+
+def _leftover_elr(found: Diagnosis, now: Registration) -> Judgement | None:
+    """With a leader, only an unfenced member can be elected from the ELR: when the last in-sync replica is fenced."""
+    if found.rules is None or found.rules.elr:
+        return None
+    members = tuple(sorted(each for each in now.elr if not now.isr or (len(now.isr) == 1 and each in found.unfenced)))
+    if members and (not now.isr or _leader_matters(found)):
+        text = f"ELR is off, but {brokers_text(members)} can still be elected from it, even after an unclean shutdown"
+        text += "" if now.isr else ". If another broker starts first, only an unclean election gives a leader"
+    elif not now.isr:
+        text = "ELR is off and the ISR is empty, so only an unclean election gives a leader"
+    else:
+        return None
+    return Judgement(kinds._LEFTOVER_ELR, members, detail=text)
 
 
 def _leader_matters(found: Diagnosis) -> bool:
@@ -215,10 +251,10 @@ def _only_in_strays(located: Located, cleanup: Cleanup) -> Iterator[Judgement]:
             yield from _only_behind(tail, max(each.intended_start for each in located.replicas), located.replicas)
 
 
-def _only_behind_damage(partition: Partition) -> Iterator[Judgement]:
+def _only_behind_damage(partition: Partition, deleted: Sequence[Replica]) -> Iterator[Judgement]:
     """A power cut can lose a page and keep later ones, which Kafka cannot reach. Raises `OSError`."""
     replicas, starts = partition.replicas.values(), partition.starts
-    for replica in replicas:
+    for replica in (*replicas, *deleted):
         for tail in filter(None, (*replica.log.corrupt, replica.log.tail)):
             yield from _only_behind(tail, starts[replica.broker], replicas)
 

@@ -74,6 +74,8 @@ class Diagnosis:
     offline: tuple[int, ...] = ()
     spans: tuple[Span, ...] = ()
     backups: tuple[Path, ...] = ()
+    #: The copies that finish moves between log directories, and the diagnosis after them.
+    _finished: tuple[tuple[Copy, ...], Diagnosis] | None = None
 
     def leaders(self, starts: Sequence[Start]) -> list[Leading]:
         """The brokers that may be elected after these starts."""

@@ -12,9 +12,10 @@ from typing import Final, cast
 
 from tidegauge.checker.brokers.disk import judgements as kinds
 from tidegauge.checker.brokers.disk import metadata_log, text_files
+from tidegauge.checker.brokers.disk._future_logs import Move, move_of
 from tidegauge.checker.brokers.disk.batches import Checksum, Tail
 from tidegauge.checker.brokers.disk.cluster import BrokerRegistration, Cluster, Registration, replayed
-from tidegauge.checker.brokers.disk.directories import _STAGING, SET_ASIDE, LogDirectory, SmallFiles
+from tidegauge.checker.brokers.disk.directories import _STAGING, SET_ASIDE, LogDirectory, SmallFiles, parsed
 from tidegauge.checker.brokers.disk.encoding import Malformed
 from tidegauge.checker.brokers.disk.judgements import Judgement, inconclusive
 from tidegauge.checker.brokers.disk.replicas import TOPIC_ID, Cleanup, Replica, absent_replica, read_replica
@@ -49,6 +50,7 @@ class Located:
     offline: list[int] = field(default_factory=list)
     not_given: list[int] = field(default_factory=list)
     spare: list[Path] = field(default_factory=list)
+    _moves: list[Move] = field(default_factory=list)
 
 
 class Inventory:
@@ -72,6 +74,7 @@ class Inventory:
         assigned = {each for registration in now for each in registration.directories}
         brokers = {node: _broker(given, self.cluster.brokers.get(node), assigned) for node, given in by_node.items()}
         self.brokers = {node: broker for node, broker in sorted(brokers.items()) if broker.directories}
+        self._promoted = {at: each for each in directories for at in each.set_aside if self._is_promoted(at, each)}
 
     def names(self) -> set[str]:
         """Every partition that is on a disk or in the metadata."""
@@ -102,8 +105,21 @@ class Inventory:
             for each in directory.unreadable:
                 yield Judgement(kinds.UNREADABLE, brokers, (each.file,), detail=each.why)
             for folder in directory.set_aside:
-                what = SET_ASIDE[folder.name.rpartition("-")[2]]
-                yield Judgement(kinds.REMARK, brokers, (folder,), detail=f"{folder} {what}, and is not a replica")
+                if folder not in self._promoted:
+                    what = SET_ASIDE[folder.name.rpartition("-")[2]]
+                    yield Judgement(kinds.REMARK, brokers, (folder,), detail=f"{folder} {what}, and is not a replica")
+
+    def _is_promoted(self, folder: Path, directory: LogDirectory) -> bool:
+        """Whether this is a future log in the directory that the controller has for its replica."""
+        topic, number = parsed(folder.name.rpartition(".")[0]) or ("", 0)
+        changes = self.cluster.changes(topic, number)
+        if not (changes and folder.name.endswith("-future")):
+            return False
+        now, files = changes[-1].registration, SmallFiles(folder)
+        is_ours = files.parse(TOPIC_ID, text_files.parse_topic_id, None) == self.cluster.topics[topic]
+        assigned = dict(zip(now.replicas, now.directories, strict=False))
+        is_assigned = assigned.get(directory.identity.node, "") == directory.identity.directory
+        return is_assigned and (is_ours or bool(files.unreadable))
 
     def _is_stale(self, directory: LogDirectory) -> bool:
         """A broker deletes the shutdown marker when it loads its logs, so an old marker means that it has not."""
@@ -142,12 +158,29 @@ class Inventory:
                 outdated.add(directory.path)
             elif replica.log.epochs:
                 found.spare.append(replica.folder)
-        found.spare += self.renamed(name)
+        for folder in self.renamed(name):
+            if home := self._promoted.get(folder):
+                future = read_replica(name, replace(home, partitions={name: folder}), checksum, cleanup)
+                self._promote(found, replace(future, is_stale=self._is_stale(home)), cleanup)
+            else:
+                found.spare.append(folder)
         if now:
             assigned = dict(zip(now.replicas, now.directories, strict=False))
             for node in now.replicas:
                 self._complete(found, name, node, assigned.get(node, _ANY_DIRECTORY[0]), outdated)
         return found
+
+    def _promote(self, found: Located, future: Replica, cleanup: Cleanup) -> None:
+        """Kafka does so whether or not the current log is online."""
+        node = future.broker
+        if current := next((each for each in found.replicas if each.broker == node), None):
+            found._moves.append(move := move_of(current, future, cleanup))
+            found.replicas[found.replicas.index(current)] = move.future
+            found.judgements.append(move.judgement)
+        else:
+            found.replicas.append(future)
+            text = f"Broker {node} will start with {future.folder}, a copy of a missing log that may have been longer"
+            found.judgements.append(replace(inconclusive(text), files=(future.folder,)))
 
     def _complete(self, found: Located, name: str, node: int, assigned: str, outdated: set[Path]) -> None:
         """Account for an assigned replica that has no folder, or has it in a failed directory."""
@@ -158,13 +191,12 @@ class Inventory:
         has_failed = bool(broker.registered) and assigned not in broker.registered and assigned not in _ANY_DIRECTORY
         own = [each for each in broker.directories if each.identity.directory == assigned]
         present = next((each for each in found.replicas if each.broker == node), None)
-        moved = [path for path in self._set_aside.get(name, ()) if path.name.endswith("-future")]
-        if future := [path for path in moved if any(path.parent == each.path for each in own)]:
-            text = f"Broker {node} will replace its replica with {future[0]}, which is not predicted"
-            found.judgements.append(replace(inconclusive(text), files=tuple(future)))
         if present:
             online = (each.path for each in broker.directories if each.identity.directory in broker.registered)
-            if has_failed and present.directory not in online:
+            if has_failed and present.folder in self._promoted:
+                text = f"The directory of {present.folder} has failed; broker {node} is assumed to start with it"
+                found.judgements.append(inconclusive(text))
+            elif has_failed and present.directory not in online:
                 found.offline.append(node)
         elif has_failed and not broker.new:
             found.offline.append(node)

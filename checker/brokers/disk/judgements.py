@@ -124,6 +124,12 @@ NOWHERE: Final = _kind(
     "Acknowledged records are in no log",
     "no given log has the acknowledged {offsets}",
 )
+_FUTURE_LOG: Final = _kind(
+    "future-log",
+    Weight.WORRY,
+    "An unfinished move between log directories will delete records",
+    "when {brokers} starts, it replaces its log with {file}, which lacks {detail}",
+)
 DIVERGED_BELOW: Final = _kind(
     "diverged-below-high-watermark",
     Weight.WORRY,
@@ -239,6 +245,12 @@ _BEHIND_DAMAGE: Final = _kind(
     "Records are only behind the damage in a segment",
     "{file} has {offsets} behind the damage, which no given replica has and which may have been acknowledged",
 )
+_LEFTOVER_ELR: Final = _kind(
+    "elr-switched-off",
+    Weight.INCONCLUSIVE,
+    "The ELR feature was switched off while in use",
+    "{detail}",
+)
 TAIL: Final = _kind(
     "torn-tail",
     Weight.REMARK,
@@ -263,10 +275,13 @@ PAST_ELECTION: Final = _kind(
 REMARK: Final = _kind("remark", Weight.REMARK, "Other notes", "{detail}")
 #: Damage that replication does not repair.
 LASTING: Final = (HOLE, CORRUPT, DISORDER)
+#: Unknowns that the choice of a leader settles.
+_OF_ELECTIONS: Final = (SETTING, UNCONFIRMED, _LEFTOVER_ELR)
 #: The worst first.
 KINDS: Final = (
-    *(NO_FOLDER, NOWHERE, DIVERGED_BELOW, SAME_EPOCH, HOLE, CORRUPT, MISSING),
+    *(NO_FOLDER, NOWHERE, _FUTURE_LOG, DIVERGED_BELOW, SAME_EPOCH, HOLE, CORRUPT, MISSING),
     *(BEHIND, CUT_LOG, DIVERGED, CACHE, AHEAD, DISORDER),
-    *(NOT_JUDGED, UNREADABLE, SETTING, POSSIBLE_HOLE, NO_MARK, EITHER, UNCONFIRMED, ONLY_IN_STRAY, _BEHIND_DAMAGE),
+    *(NOT_JUDGED, UNREADABLE, SETTING, _LEFTOVER_ELR, POSSIBLE_HOLE, NO_MARK, EITHER, UNCONFIRMED),
+    *(ONLY_IN_STRAY, _BEHIND_DAMAGE),
     *(TAIL, EMPTY, STRAY, PAST_ELECTION, REMARK),
 )

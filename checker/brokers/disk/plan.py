@@ -15,10 +15,10 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from tidegauge.checker.brokers.disk import judgements as kinds
-from tidegauge.checker.brokers.disk._copies import Stake, brokers_with, copies_for, stakes_of
+from tidegauge.checker.brokers.disk._copies import Stake, brokers_with, stakes_of, with_moves_finished
 from tidegauge.checker.brokers.disk.committed import size
 from tidegauge.checker.brokers.disk.controller import situation
-from tidegauge.checker.brokers.disk.elections import Rules, Situation, all_fenced, elected_uncleanly, started
+from tidegauge.checker.brokers.disk.elections import Outcome, Rules, Situation, all_fenced, elected_uncleanly, started
 from tidegauge.checker.brokers.disk.findings import Copy, Diagnosis, Leading, Loss, Plan, Step
 from tidegauge.checker.brokers.disk.judgements import Weight
 from tidegauge.checker.brokers.disk.metadata_records import NO_LEADER
@@ -94,9 +94,13 @@ def _repair_for(partitions: Sequence[Diagnosis], brokers: Iterable[int], plan: P
     if not (plan.losses or plan.undecided):
         return None
     affected = [each for each in partitions if each.weight is not Weight.REMARK]
-    copies = [copy for each in affected for copy in copies_for(each)]
-    repair = plan_for(affected, brokers, copies) if copies else plan
-    return repair if _harm(affected, repair) < _harm(affected, plan) else None
+    repaired = list(map(with_moves_finished, affected))
+    after, copies = [each for each, _ in repaired], [copy for _, some in repaired for copy in some]
+    repair = plan_for(after, brokers, copies) if copies else plan
+    # Stakes leave out the records that only a replaced log has.
+    unsafe = {*plan.losses_by_partition, *plan.undecided}
+    is_needed = any(each._finished for each in affected if each.name in unsafe)
+    return repair if is_needed or _harm(after, repair) < _harm(affected, plan) else None
 
 
 def _harm(partitions: Sequence[Diagnosis], plan: Plan) -> tuple[int, int, int]:
@@ -132,14 +136,16 @@ def _losses(found: Diagnosis, leaders: Mapping[int, Leading], *, is_committed: b
         logs = {leaders[broker].leader for broker in losing}
         inside = (span for span in found.spans if any(start <= span.start < end for start, end in lost))
         spans = (span for span in inside if span.is_committed == is_committed and not span.holders >= logs)
-        sources = tuple(sorted({broker for span in spans for broker in span.holders}))
+        moving = (each for each in found.judgements if each.kind is kinds._FUTURE_LOG)
+        replaced = (at.brokers[0] for at in moving if any(start < at.end and at.first < end for start, end in lost))
+        sources = tuple(sorted({*replaced, *(broker for span in spans for broker in span.holders)}))
         yield Loss(found.name, lost, losing, len(losing) == len(by_leader), sources, is_committed)
 
 
 def _is_open(found: Diagnosis, leaders: Sequence[Leading], origin: Mapping[int, int]) -> bool:
     """Whether the result stays inconclusive for a reason that neither the leader nor a copy settles."""
     replaced = {(broker,) for broker, source in origin.items() if broker != source}
-    left = {each.kind for each in found.judgements if each.brokers not in replaced} - {kinds.SETTING, kinds.UNCONFIRMED}
+    left = {each.kind for each in found.judgements if each.brokers not in replaced} - set(kinds._OF_ELECTIONS)
     is_unknown = kinds.AHEAD in left or (kinds.NO_FOLDER in left and not found.committed)
     damaged = brokers_with(found, *kinds.LASTING)
     is_unsafe = any(each.unconfirmed or (each.leader in damaged and not each.lost) for each in leaders)
@@ -155,7 +161,7 @@ def _wrong_followers(found: Diagnosis, leaders: Mapping[int, Leading], origin: M
         others = (each for each in leaders.values() if each.leader != own)
         stays_apart = any(each.cuts[own] > partition.same_until(own, each.leader) for each in others)
         if stays_apart or own in brokers_with(found, *kinds.LASTING):
-            wrong[broker] = partition.replicas[broker].folder
+            wrong[broker] = partition.replicas[broker].directory / found.name  # a future log has been renamed by then
     return wrong
 
 
@@ -222,7 +228,8 @@ def _best_choice(
     for elect_after in (None, *order) if is_complete else (None,):
         leaders = [_leaders(found, rules, order, elect_after) for rules in possible]
         every = frozenset[int]().union(*leaders)
-        choices.append(_Choice((*_cost(stakes, leaders[0], every), elect_after is not None), elect_after, every))
+        cost = (*_cost(stakes, leaders[0], every), NO_LEADER in every, elect_after is not None)
+        choices.append(_Choice(cost, elect_after, every))
     return min(choices, key=lambda choice: choice.cost)
 
 
@@ -245,6 +252,8 @@ def _cost(stakes: Sequence[Stake], likely: frozenset[int], every: frozenset[int]
 @lru_cache(maxsize=2**16)
 def _leaders(found: Situation, rules: Rules, order: tuple[int, ...], elect_after: int | None) -> frozenset[int]:
     outcomes = all_fenced(found, rules)
+    if not rules.elr:  # the start of any other broker, or the periodic preferred election, clears a leftover ELR
+        outcomes |= {Outcome(each.quorum._replace(elr=frozenset())) for each in outcomes}
     for replica in order:
         outcomes = started(found, rules, outcomes, replica)
         if replica == elect_after:

@@ -1,13 +1,16 @@
-"""`disk` on real clusters: those that `lab` has led into a loss, and one that follows the printed plan."""
+"""`disk` on real clusters: those that `lab` has led into a loss, and those that follow the printed plan."""
 
 import contextlib
 import json
 import os
+import re
 import shlex
+import shutil
 import socket
 import subprocess
 import sys
 import time
+from functools import cache
 from pathlib import Path
 
 import psutil
@@ -16,10 +19,12 @@ from command_line import tidegauge
 from disk_cases import printed_commands
 from forced_losses import LOSSES, capture, require_kept_throughout
 from kafka_sources import fetched, jars
+from stopped_losses import STAGES, cluster, lose_tail, stop_cleanly
 
 from tidegauge.checker.brokers.disk.batches import batches
 from tidegauge.checker.brokers.disk.text_files import offsets_by_partition
 from tidegauge.checker.brokers.lab.nodes import find_jdk
+from tidegauge.checker.brokers.lab.settings import CONTROLLER, HOST
 from tidegauge.model.errors import MissingError
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka, pytest.mark.thorough]
@@ -194,3 +199,99 @@ def test_a_plan_with_copies_loses_nothing(addresses):
     more = produce(addresses[1], 1)  # both replicas must accept these
     assert all(consume(addresses[2], number, 51) == sent[number] + more[number] for number in sent)
     assert all(segments[1, number].read_bytes() == segments[2, number].read_bytes() for number in sent)
+
+
+# Clusters that were stopped just before a loss
+
+
+@pytest.fixture(scope="module")
+def staged(tmp_path_factory):
+    """Each cluster's folder and acknowledged records, made on first use."""
+
+    @cache
+    def stage(name):
+        folder, (lead_into_loss, version) = tmp_path_factory.mktemp(name), STAGES[name]
+        return folder, lead_into_loss(folder, version)
+
+    return stage
+
+
+@pytest.fixture
+def stopped(request, staged, tmp_path, monkeypatch):
+    """A copy of a cluster in `data`, with no node running, and its acknowledged records."""
+    folder, acknowledged = staged(request.param)
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("PATH", f"{tmp_path / 'bin'}{os.pathsep}{os.environ['PATH']}")
+    install_scripts()
+    shutil.copytree(folder, "data")
+    with cluster(tmp_path / "data", STAGES[request.param][1], two_disks="future" in request.param) as run:
+        yield run, acknowledged
+
+
+DISK = "disk", "data", "--config", "data/controller.properties"
+
+
+def document():
+    return json.loads(tidegauge(*DISK, "--json", "-").out)
+
+
+def follow_in_lab(run):
+    """Runs the printed commands, except that `lab` stands in for kafka-server-start.sh. Returns the records read."""
+    nodes, address = run._nodes, ""
+    for command in printed_commands(tidegauge(*DISK).out):
+        if started := re.fullmatch(r"kafka-server-start.sh -daemon (?:controller|broker-(\d)).properties", command):
+            node = int(started[1] or CONTROLLER)
+            if not nodes.is_up(node):  # the plan starts the controllers "unless they are running"
+                nodes.start(node, nodes.ports)
+            address = address or (started[1] and f"{HOST}:{nodes.ports[node]}")
+        elif command.startswith("tidegauge"):
+            assert document()["repair"] is None
+            return follow_in_lab(run)  # "if its plan differs, follow that one"
+        elif "--under-replicated-partitions" in command:
+            wait_until(lambda command=command, address=address: not shell(command.replace("HOST:PORT", address)))
+        else:
+            shell(command.replace("HOST:PORT", address or ""))
+    return run._read_back()
+
+
+def start_first(run, broker):
+    for node in (CONTROLLER, broker):
+        run._nodes.start(node, run._nodes.ports)
+    run._wait("the broker to be unfenced", lambda: run._serves(broker) and not run._is_fenced(broker))
+
+
+@pytest.mark.parametrize("stopped", STAGES, indirect=True)
+def test_the_plan_keeps_every_acknowledged_record(stopped):
+    run, acknowledged = stopped
+    assert (document()["exit_code"], document()["repair"]) == (1, None)
+    assert follow_in_lab(run) == acknowledged
+
+
+@pytest.mark.parametrize("stopped", STAGES, indirect=True)
+def test_starting_broker_2_first_loses_what_was_predicted(stopped):
+    run, acknowledged = stopped
+    (found,) = document()["partitions"]
+    (start,) = (each for each in found["starts"] if each["brokers"] == [2])
+    ((first, end),) = found["if_leads"][1]["lost"]
+    start_first(run, 2)
+    assert [run.partition().leader] == [each["leader"] for each in start["elected"]] == [2]
+    run._start_all()
+    assert (run._read_back(), end) == (acknowledged[:first], len(acknowledged))
+
+
+@pytest.mark.parametrize("stopped", ["future-log"], indirect=True)
+def test_finishing_a_move_keeps_the_only_copy(stopped):
+    run, acknowledged = stopped
+    lose_tail(Path("data/broker-1"))
+    assert [(each["from_broker"], each["to_broker"]) for each in document()["repair"]["copies"]] == [(2, 2)]
+    assert follow_in_lab(run) == acknowledged
+    assert not list(Path("data").glob("*/*-future"))
+
+
+@pytest.mark.parametrize("stopped", ["elr-switched-off"], indirect=True)
+def test_another_broker_clears_a_leftover_elr(stopped):
+    run, acknowledged = stopped
+    start_first(run, 3)
+    assert (run.partition().leader, run.partition().elr) == (-1, ())
+    stop_cleanly(run, 3)
+    assert follow_in_lab(run) == acknowledged

@@ -1,0 +1,281 @@
+"""Future logs and ELRs that outlive their purpose, in directories that real brokers wrote (see `stopped_losses.py`)."""
+
+import json
+import os
+import shutil
+import subprocess
+import tarfile
+from itertools import permutations, product
+from pathlib import Path
+
+import pytest
+from command_line import elsewhere, tidegauge
+from disk_cases import cluster_records, partition_record, printed_commands, setting, write_controller
+from kafka_files import batch, checkpoint, log, metadata, write_broker
+from stopped_losses import ARCHIVE, lose_tail
+
+from tidegauge.checker.brokers.disk.batches import batches
+from tidegauge.checker.brokers.disk.cluster import Registration
+from tidegauge.checker.brokers.disk.controller import situation
+from tidegauge.checker.brokers.disk.diagnosis import Question, diagnose
+from tidegauge.checker.brokers.disk.elections import Rules, all_fenced, started
+from tidegauge.checker.brokers.disk.findings import Step
+from tidegauge.checker.brokers.disk.metadata_records import Kind
+from tidegauge.checker.brokers.disk.settings import StaticConfig
+from tidegauge.checker.brokers.disk.text_files import identity
+
+ROOT = Path("data")
+SEGMENT = f"{0:020}.log"
+#: How many records the clusters with a future log acknowledged.
+WRITTEN = 13
+
+
+@pytest.fixture(autouse=True)
+def _elsewhere(tmp_path, monkeypatch):
+    elsewhere(tmp_path, tmp_path / "cache", monkeypatch)
+
+
+def unpack(name):
+    with tarfile.open(ARCHIVE) as archive:
+        for member in archive:
+            if member.name.startswith(f"{name}/"):
+                (file := ROOT / member.name.removeprefix(f"{name}/")).parent.mkdir(parents=True, exist_ok=True)
+                file.write_bytes(archive.extractfile(member).read())
+
+
+def diagnosed(**question):
+    findings = diagnose([ROOT], Question(configs=[StaticConfig({})], **question))
+    return findings, findings.partitions[0]
+
+
+def kinds(found):
+    return {each.kind.name for each in found.judgements}
+
+
+def steps(plan):
+    return [(each.broker, bool(each.elect)) for each in plan.steps]
+
+
+def make_copies(path=ROOT):
+    """Runs the printed commands up to the first that is not about files."""
+    for command in printed_commands(tidegauge("disk", str(path)).out):
+        if command.startswith("tidegauge"):
+            return
+        subprocess.run(["bash", "-c", command], check=True)
+
+
+# Future logs
+
+
+def moving(name="future-log"):
+    """The current and the future folder of broker 2."""
+    unpack(name)
+    return next(ROOT.glob("broker-2-disk-*/lab-0")), next(ROOT.glob("broker-2-disk-*/lab-0.*-future"))
+
+
+def end_of(folder):
+    return max((each.end_offset for each in batches(folder / SEGMENT)), default=0)
+
+
+@pytest.mark.parametrize(("name", "needs_election"), [("future-log", False), ("future-log-3.9", True)])
+def test_a_shorter_future_log_must_not_lead(name, needs_election):
+    current, future = moving(name)
+    findings, found = diagnosed()
+    assert (findings.exit_code, found.leading[1].lost) == (1, ((end_of(future), WRITTEN),))
+    assert [each.files for each in found.judgements if each.kind.name == "future-log"] == [(future, current)]
+    assert (2,) in [each.brokers for each in found.losing_starts]
+    assert steps(findings.plan)[0] == (1, needs_election)
+    assert (findings.plan.losses, findings.plan.undecided, findings.repair) == ((), (), None)
+    assert current in findings.plan.backups
+
+
+@pytest.mark.parametrize("is_stored", [True, False], ids=["committed", "above-high-watermarks"])
+def test_records_that_only_the_current_log_has_are_copied(is_stored):
+    current, future = moving()
+    lose_tail(ROOT / "broker-1")
+    (ROOT / "broker-1/replication-offset-checkpoint").write_text(checkpoint([("lab", 0, 1)]))
+    (current.parent / "replication-offset-checkpoint").write_text(checkpoint([("lab", 0, WRITTEN if is_stored else 1)]))
+    findings, found = diagnosed(acknowledged={"lab-0": [WRITTEN - 1] * is_stored})
+    (loss,) = findings.plan.losses if is_stored else findings.plan.unconfirmed
+    assert (loss.offsets[-1][1], loss.sources, loss.is_certain) == (WRITTEN, (2,), True)
+    assert "acknowledged-records-in-no-log" not in kinds(found)
+    assert (findings.repair.losses, findings.repair.unconfirmed, findings.repair.undecided) == ((), (), ())
+    make_copies()
+    assert (future / SEGMENT).read_bytes() == (current / SEGMENT).read_bytes()
+    assert (diagnosed()[0].repair, diagnosed()[1].leading[1].unconfirmed, diagnosed()[1].leading[1].lost) == (
+        None,
+        (),
+        (),
+    )
+
+
+def test_a_move_is_finished_even_if_other_brokers_are_not_given():
+    current, future = moving()
+    shutil.rmtree(ROOT / "broker-1")
+    assert [(each.source, each.target) for each in diagnosed()[0].repair.copies] == [(current, future)]
+
+
+@pytest.mark.parametrize("is_longer", [False, True])
+def test_a_future_log_with_every_record_is_the_replica(is_longer):
+    current, future = moving()
+    shutil.copy(current / SEGMENT, future)
+    if is_longer:
+        os.truncate(current / SEGMENT, next(batches(current / SEGMENT)).size)
+    findings, found = diagnosed()
+    assert (findings.exit_code, found.partition.replicas[2].folder, found.leading[1].lost) == (0, future, ())
+
+
+def test_a_diverging_future_log_loses_records_despite_its_length():
+    current, future = moving()
+    first = (current / SEGMENT).read_bytes()[: next(batches(current / SEGMENT)).size]
+    (future / SEGMENT).write_bytes(first + b"".join(batch(offset, 1) for offset in range(1, WRITTEN + 1)))
+    (future / "leader-epoch-checkpoint").write_text(checkpoint([(0, 0), (1, 1)]))
+    (future.parent / "replication-offset-checkpoint").write_text(checkpoint([("lab", 0, 1)]))
+    findings, found = diagnosed()
+    assert (findings.exit_code, found.leading[1].lost) == (1, ((1, WRITTEN),))
+    assert "future-log" in kinds(found)
+    assert (findings.repair or findings.plan).losses == ()
+    assert {current, future} <= set((findings.repair or findings.plan).backups)
+
+
+@pytest.mark.parametrize("why", ["assigned-to-current", "older-topic", "no-topic-id"])
+def test_a_future_log_that_kafka_does_not_promote_is_harmless(why):
+    current, future = moving()
+    if why == "assigned-to-current":
+        one, other = (each.parent / "meta.properties" for each in (current, future))
+        texts = one.read_text(), other.read_text()
+        other.write_text(texts[0])
+        one.write_text(texts[1])
+    elif why == "older-topic":
+        (future / "partition.metadata").write_text("version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAAAg\n")
+    else:
+        (future / "partition.metadata").unlink()
+    findings, found = diagnosed()
+    assert (findings.exit_code, found.partition.replicas[2].folder) == (0, current)
+
+
+def test_a_future_log_can_lead_without_the_current_directory():
+    current, future = moving()
+    shutil.rmtree(current.parent)
+    findings, found = diagnosed()
+    assert (found.offline, found.leading[1].lost) == ((), ((end_of(future), WRITTEN),))
+    assert findings.plan.undecided == ("lab-0",)
+
+
+@pytest.mark.parametrize("failed", ["current", "future"])
+def test_a_failed_directory_does_not_keep_a_future_log_from_leading(failed):
+    current, future = moving()
+    online = identity((future if failed == "current" else current).parent / "meta.properties").directory
+    segment = ROOT / "controller/__cluster_metadata-0" / SEGMENT
+    *_, last = batches(segment)
+    change = metadata(Kind.BROKER_REGISTRATION_CHANGE, 2, {"broker_id": 2, "broker_epoch": 0, "log_dirs": [online]})
+    segment.write_bytes(segment.read_bytes() + batch(last.end_offset, last.epoch, [change]))
+    findings, found = diagnosed()
+    assert (2,) in [each.brokers for each in found.losing_starts]
+    assert (findings.plan.undecided, findings.plan.losses) == (("lab-0",) * (failed == "future"), ())
+
+
+def test_an_unreadable_topic_id_does_not_make_a_future_log_harmless():
+    _, future = moving()
+    (future / "partition.metadata").write_bytes(b"\xff")
+    assert kinds(diagnosed()[1]) == {"future-log", "unreadable-file"}
+
+
+def test_a_move_in_an_archive_is_finished_in_the_unpacked_copy():
+    current, future = moving()
+    lose_tail(ROOT / "broker-1")
+    make_copies(shutil.make_archive("cluster", "tar", ROOT))
+    assert ("unpacked-1" / future.relative_to(ROOT) / SEGMENT).read_bytes() == (current / SEGMENT).read_bytes()
+
+
+@pytest.mark.slow
+def test_the_spec_of_a_shorter_future_log_has_the_loss():
+    moving()
+    assert tidegauge("disk", str(ROOT), "--spec", "t.toml").code == 1
+    assert tidegauge("check", "t.toml", "--invariant", "NoAcknowledgedLoss", "--workers", "1").code == 1
+
+
+# An ELR without the feature
+
+
+def test_a_leftover_elr_elects_a_broker_that_lost_its_tail():
+    unpack("elr-switched-off")
+    findings, found = diagnosed()
+    (start,) = found.losing_starts
+    assert (findings.exit_code, start.brokers, start.elected[0].how.name) == (1, (2,), "ELIGIBLE")
+    assert "elr-switched-off" in kinds(found)
+    assert steps(findings.plan) == [(1, True), (2, False), (3, False)]
+    assert (findings.plan.losses, findings.plan.unconfirmed, findings.plan.undecided) == ((), (), ())
+
+
+def test_a_leftover_elr_is_no_spec():
+    unpack("elr-switched-off")
+    assert tidegauge("disk", str(ROOT), "--spec", "t.toml").code == 2
+    assert not Path("t.toml").exists()
+
+
+def switched_off(ends, isr=(), elr=(), unfenced=()):
+    """Brokers 1 to 3 stopped cleanly, with logs of these lengths."""
+    for broker, end in enumerate(ends, start=1):
+        content = log(*((offset, 0, "x") for offset in range(end)))
+        write_broker(ROOT / str(broker), broker, {"t-0": content}, {"t-0": end}, {"t-0": [(0, 0)]}, broker)
+    partition = partition_record((1, 2, 3), isr, isr[0] if isr else -1, eligible_leader_replicas=elr)
+    write_controller(ROOT, [*cluster_records((1, 2, 3), unfenced), setting("t", "min.insync.replicas", "2"), partition])
+    return diagnosed()
+
+
+@pytest.mark.parametrize("elr", [(2, 3), ()], ids=["left", "cleared"])
+def test_after_clean_stops_nothing_is_at_risk_but_the_plan_must_elect(elr):
+    findings, found = switched_off((1, 2, 2), elr=elr)
+    assert (findings.exit_code, found.losing_starts, kinds(found)) == (3, (), {"elr-switched-off"})
+    assert (findings.plan.steps[0], findings.plan.undecided) == (Step(2, ("t-0",)), ())
+    assert json.loads(tidegauge("disk", str(ROOT), "--json", "-").out)["plan"]["losses"] == []
+
+
+@pytest.mark.parametrize(("unfenced", "code"), [((1,), 0), ((1, 2), 1)])
+def test_a_leftover_elr_beside_a_leader_matters_only_while_its_member_is_unfenced(unfenced, code):
+    findings, found = switched_off((2, 1, 1), isr=(1,), elr=(2,), unfenced=unfenced)
+    assert (findings.exit_code, "elr-switched-off" in kinds(found)) == (code, bool(code))
+
+
+def kafka_elects(isr, elr, unfenced, fencing, order, unclean):
+    """PartitionChangeBuilder.build with the feature off, and when ReplicationControlManager calls it (4.3.1)."""
+    leader, active = min(isr, default=-1), set(unfenced)
+
+    def build(target):
+        nonlocal leader, isr, elr
+        valid = (target or elr) & active
+        leader = leader if leader in valid else min(valid or (active if unclean else ()), default=-1)
+        isr, elr = {leader} if leader >= 0 and leader not in target else target or isr, set()
+
+    for broker in fencing:
+        active.remove(broker)
+        if broker in isr:
+            build(isr - {broker})
+    for broker in order:
+        if broker in isr:
+            build(isr - {broker})
+        active.add(broker)
+        build(isr)
+        if leader >= 0:
+            break
+    return leader
+
+
+@pytest.mark.parametrize("unclean", [False, True])
+def test_elections_from_every_leftover_elr_follow_kafka(unclean):
+    rules, brokers = Rules(elr=False, unclean=unclean, min_isr=3), (0, 1, 2)
+    for roles in product(("isr", "elr", "elr unfenced", "", "unfenced"), repeat=3):
+        isr, elr, others = ({at for at in brokers if name in roles[at]} for name in ("isr", "elr", "unfenced"))
+        if not elr or (not isr and (elr & others or (unclean and others))):  # a leader would have been elected
+            continue
+        now = Registration(brokers, tuple(isr), min(isr, default=-1), 0, elr=tuple(elr))
+        found = situation(now, isr | others, dict.fromkeys(brokers, False))
+        for order in permutations(brokers):
+            outcomes = all_fenced(found, rules)
+            for broker in order:
+                outcomes = started(found, rules, outcomes, broker)
+            expected = {
+                kafka_elects(isr, elr, isr | others, each, order, unclean) for each in permutations(isr | others)
+            }
+            assert {each.quorum.leader for each in outcomes} == expected, (roles, order)
