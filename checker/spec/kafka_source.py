@@ -22,7 +22,6 @@ from tidegauge.checker.spec.protocol_source import (
     unknown_code,
     vocabulary_of,
 )
-from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.checker.spec.table import Table, blaming, shown
 from tidegauge.checker.spec.user_mechanisms import (
     MECHANISMS,
@@ -40,7 +39,7 @@ from tidegauge.model.kafka._extension.loader import rephrase
 from tidegauge.model.kafka.core.initial import want_possible
 from tidegauge.model.kafka.protocol import _fitting, assemble
 from tidegauge.model.kafka.registry import _HIDEABLE
-from tidegauge.model.kafka.variant import _MESSAGES, named_variant
+from tidegauge.model.kafka.variant import _MESSAGES, _Inherited, named_variant
 from tidegauge.model.language import _in_place
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
@@ -322,21 +321,12 @@ def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
             raise table.error(f"the feature {shown(feature)} is {shown(rule)}", feature, instead="Give a string")
         if _is_own(rule) and table.folder(feature) != _folder(top):  # from an extended spec in another folder
             rules[feature] = os.path.relpath(table.folder(feature) / rule, _folder(top))
-    while True:
-        try:
-            return mechanisms.setting(named_variant(name), rules)
-        except UsageError as error:
-            if not (error.key in rules and _is_inherited_addition(table, error.key)):
-                raise table.error(error.what, error.key, why=error.why, instead=error.instead) from error
-            del rules[error.key]
-
-
-def _is_inherited_addition(table: Table, feature: str) -> bool:
-    """A shipped spec may have gained the feature after a spec that extends it was written."""
-    place = table.place(feature)
-    if feature not in _HIDEABLE or place is None or place.file == str(table.document.files[0]):
-        return False
-    return bool(shipped_name(Path(place.file)))
+        elif feature in _HIDEABLE and table.document._is_shipped(FEATURES, feature):
+            rules[feature] = _Inherited(rule)  # a shipped spec may have gained it after the user's code was written
+    try:
+        return mechanisms.setting(named_variant(name), rules)
+    except UsageError as error:
+        raise table.error(error.what, error.key, why=error.why, instead=error.instead) from error
 
 
 def _folder(top: Table) -> Path:

@@ -107,11 +107,11 @@ _AS_RELEASED: Final = {"positions": "kept"}
 #: one does nothing else to its log, and drops it in a new epoch, so a delay leads to no other log.
 _MESSAGES: Final = {
     **_AS_RELEASED,
-    "isr_messages": "separate",
-    "known_metadata": "drops-request",
-    "isr_refusal": "same-partition-epoch",
-    "fetch_requests": "may-be-late",
-    "stale_broker_epoch": "accepted-if-fenced",
+    "isr_messages": _Inherited("separate"),
+    "known_metadata": _Inherited("drops-request"),
+    "isr_refusal": _Inherited("same-partition-epoch"),
+    "fetch_requests": _Inherited("may-be-late"),
+    "stale_broker_epoch": _Inherited("accepted-if-fenced"),
 }
 
 NAMED_VARIANTS: Final[dict[str, Variant]] = {

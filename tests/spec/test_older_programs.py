@@ -202,6 +202,14 @@ def test_messages_that_a_release_has_gained_yield_to_replace(change):
     assert b"Inherited" not in pickle.dumps(RELEASED)
 
 
+@pytest.mark.parametrize("name", ["releases/kafka-4.3", "releases/kafka-4.4-fixed", "kraft/controlled-shutdown"])
+def test_what_a_shipped_spec_has_gained_yields_to_replace(name):
+    rules = load_spec(name).variant
+    changes = {"fetch_fencing": "none", "request_check": "leader-epoch", "admission": "any-life", "shutdown": "none"}
+    for feature, choice in changes.items():
+        assert replace(rules, **{feature: choice}) == rules.changed({feature: choice})
+
+
 def test_messages_that_are_asked_for_do_not_yield():
     with pytest.raises(UsageError, match="fetch_requests"):
         replace(RELEASED, fetch_fencing="none", fetch_requests="may-be-late")
