@@ -9,6 +9,7 @@ Everything here is made of what the command line uses, and says the same. See `d
 from __future__ import annotations
 
 import base64
+import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -28,6 +29,7 @@ from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, load_spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.query import NEVER, REACH, Query
 from tidegauge.checker.spec.staged import spec_of
+from tidegauge.checker.spec.wording import _warnings
 from tidegauge.checker.text import text_of
 from tidegauge.checker.trace.lanes import tell_in_full
 from tidegauge.checker.trace.story import Telling
@@ -183,7 +185,9 @@ def check(
         method=method,
     )
     with live_progress(quiet=not progress) as observer:
-        return _outcome(subject, run_check(subject, options, observer))
+        found = run_check(subject, options, observer)
+    _warn(subject)
+    return _outcome(subject, found)
 
 
 @dataclass(frozen=True)
@@ -239,6 +243,7 @@ def certify(
     )
     with live_progress(quiet=not progress) as observer:
         found = run_certify(subject, options, observer)
+    _warn(subject)
     selected, lemmas = (
         {each.name: each.status.value for each in claims} for claims in (found.invariants, found.lemmas)
     )
@@ -257,6 +262,12 @@ def _spec(given: Checkable) -> Spec:
         return spec_of(given)
     _warned.clear()
     return given if isinstance(given, Spec) else load_spec(given)
+
+
+def _warn(spec: Spec) -> None:
+    """Through the logger, since a filter could turn `warnings.warn` into an exception in a program that works today."""
+    for text in _warnings(spec):
+        logging.getLogger("tidegauge").warning("%s: %s", spec.name, text)
 
 
 def _several(asked: str | Sequence[str]) -> Sequence[str]:

@@ -15,7 +15,15 @@ from tidegauge.checker.spec._meaning import assuming, assumption_of, skipped
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
-from tidegauge.checker.spec.wording import _sizes_text, bounds_text, in_words, merges_text, rules_text, weakened_text
+from tidegauge.checker.spec.wording import (
+    _sizes_text,
+    _warnings,
+    bounds_text,
+    in_words,
+    merges_text,
+    rules_text,
+    weakened_text,
+)
 from tidegauge.checker.text import (
     BLANK,
     Line,
@@ -103,6 +111,7 @@ def _summary(found: Certification, width: int) -> Iterator[Line]:
     yield from labelled("merges", merges_text(spec), width)
     yield from labelled("assumes", assumption_of(spec), width)
     yield from labelled("bounds", _sizes_text(spec, found.any_size), width)
+    yield from labelled("warning", " ".join(_warnings(spec)), width, Style.WARNING)
     if found.steps:
         proved = sum(each.is_proved for each in found.lemmas)
         spare = "; the others are not needed" if found.is_proved and proved < len(found.lemmas) else ""
@@ -229,6 +238,7 @@ def certification_document(found: Certification) -> dict[str, Any]:
         "bounds": spec.all_bounds(),
         **({"all_sizes": list(found.any_size)} if found.any_size else {}),
         **({"assumes": assumed} if (assumed := assumption_of(spec)) else {}),
+        "warnings": _warnings(spec),
         "proved": found.is_proved,
         "in_domains": found.in_domains,
         "invariants": [_claim_document(each) for each in found.invariants],

@@ -68,7 +68,6 @@ class KafkaSource:
     initial: Initial | None = None
     mechanisms: UserMechanisms = field(default_factory=UserMechanisms)
     _states_losses: bool = field(default=False, compare=False, repr=False, kw_only=True)
-    _states_crashes: bool = field(default=False, compare=False, repr=False, kw_only=True)
     # For `_messages.fitted`: the features that the user chose, and the choices that it switched off.
     _stated: frozenset[str] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
     _left_out: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
@@ -169,16 +168,18 @@ class KafkaSource:
         harmless = {name: getattr(Bounds(), name) for name in self.rules.unused_bounds}
         changed = replace(self, size=replace(size, **harmless))
         is_lowered = "losses" in changes and self.size.losses > 0
-        changed = changed._honouring_crashes(is_stated="crashes" in changes and self.size.crashes > 0)
+        if is_lowered and changed._has_unlimited_losses and changed._loses_without_limit():
+            what = "losses=0 sets no limit on a custom crash rule"
+            raise UsageError(what, instead="Give 1 or more, or write a rule that keeps the log")
         return changed._honouring_losses(is_stated=is_lowered)
 
-    def _honouring_crashes(self, *, is_stated: bool) -> KafkaSource:
-        """Raise `UsageError` if crashes = 0 was asked for, now or earlier, and a custom rule crashes regardless."""
-        is_stated = is_stated or self._states_crashes
-        if is_stated and not self.size.crashes and self._assigned_by_crashes():
-            what = "crashes=0 sets no limit on a custom crash rule that does not count its crashes"
-            raise UsageError(what, instead="Give 1 or more, or set crash=none")
-        return replace(self, _states_crashes=is_stated)
+    def _ignored_bounds(self) -> list[str]:
+        """Those that are 0 and do not limit a custom crash rule. A default of 0 losses is not shown as a bound."""
+        if not is_user_rule(self.rules.crash):
+            return []
+        crashes = not self.size.crashes and bool(self._assigned_by_crashes())
+        losses = self._states_losses and not self.size.losses and self._loses_without_limit()
+        return ["crashes"] * crashes + ["losses"] * losses
 
     def _assigned_by_crashes(self) -> list[set[tuple[str, ...]]]:
         """The paths that each crash step assigns."""
@@ -191,12 +192,9 @@ class KafkaSource:
         return [paths for step, paths in assigned if step.action == name or ("crashes_left",) in paths]
 
     def _honouring_losses(self, *, is_stated: bool) -> KafkaSource:
-        """Raise `UsageError` if losses = 0 was asked for, now or earlier, and crashes lose records regardless."""
+        """Raise `UsageError` if losses = 0 was asked for, now or earlier, and shipped crashes lose records anyway."""
         is_stated = is_stated or self._states_losses
-        if is_stated and not self.size.losses and self._loses_without_limit():
-            if self.rules.takes_losses:
-                what = "losses=0 sets no limit on a custom crash rule"
-                raise UsageError(what, instead="Give 1 or more, or write a rule that keeps the log")
+        if is_stated and not self.size.losses and not is_user_rule(self.rules.crash) and self._loses_without_limit():
             what = "losses=0 sets no limit under the ZooKeeper controller"
             raise UsageError(what, instead="Leave out the bound, or set crash=process")
         return replace(self, _states_losses=is_stated)
@@ -244,10 +242,8 @@ class KafkaSource:
                 size = replace(size, **{name: table.bound(name)})
         for name in _useless(size, self.rules):
             raise table.error(f"this spec does not use the bound {name}", name, instead="Remove it")
-        with blaming(table.place("crashes")):
-            changed = replace(self, size=size)._honouring_crashes(is_stated="crashes" in table.values)
         with blaming(table.place("losses")):
-            return changed._honouring_losses(is_stated="losses" in table.values)
+            return replace(self, size=size)._honouring_losses(is_stated="losses" in table.values)
 
     def with_initial(self, table: Table) -> KafkaSource:
         initial = initial_from(table, self.size.replicas)

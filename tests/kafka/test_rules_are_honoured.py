@@ -7,8 +7,10 @@ import pytest
 from command_line import tidegauge
 
 from tidegauge import check
+from tidegauge.checker import library
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.render import spec_text
+from tidegauge.checker.spec.wording import _warnings
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.kafka._extension.templates import MECHANISMS
@@ -90,21 +92,35 @@ def spec_with(base, features, bounds):
     return load_spec("mine.toml")
 
 
-@pytest.mark.parametrize(
-    ("base", "crash"),
-    [("kraft/kip-966", "rule.py:ours"), ("brokers/kip-320", "rule.py:ours"), ("brokers/kip-320", "power")],
-)
-def test_a_stated_bound_of_no_losses_is_refused_where_it_sets_no_limit(base, crash):
-    rule(f"from {MODULES}.crashes import lose_power as ours")
+def test_a_stated_bound_of_no_losses_is_refused_where_it_sets_no_limit():
     with pytest.raises(SpecError, match="losses") as raised:
-        spec_with(base, f'crash = "{crash}"', "losses = 0")
+        spec_with("brokers/kip-320", 'crash = "power"', "losses = 0")
     assert raised.value.where.line == 11
     with pytest.raises(UsageError, match="losses"):
-        spec_with(base, 'crash = "process"', "losses = 0").changed(features={"crash": crash})
-    unlimited = spec_with(base, f'crash = "{crash}"', "")
+        spec_with("brokers/kip-320", 'crash = "process"', "losses = 0").changed(features={"crash": "power"})
+    unlimited = spec_with("brokers/kip-320", 'crash = "power"', "")
     assert "losses" not in unlimited.used_bounds()
     with pytest.raises(UsageError, match="losses"):
         unlimited.changed(bounds={"losses": 0})
+
+
+@pytest.mark.parametrize("base", ["kraft/kip-966", "brokers/kip-320"])
+def test_a_custom_crash_that_ignores_a_stated_bound_of_no_losses_has_a_warning(base):
+    crash = rule(f"from {MODULES}.crashes import lose_power as ours")
+    unlimited = spec_with(base, f'crash = "{crash}"', "")
+    assert ("losses" in unlimited.used_bounds(), _warnings(unlimited)) == (False, [])
+    for stated in (
+        spec_with(base, f'crash = "{crash}"', "losses = 0"),
+        spec_with(base, 'crash = "process"', "losses = 0").changed(features={"crash": crash}),
+        unlimited.changed(bounds={"losses": 0}),
+    ):
+        assert ["losses = 0" in each for each in _warnings(stated)] == [True]
+
+
+def test_a_bound_that_limits_the_losses_of_a_custom_crash_cannot_be_lowered_to_none():
+    crash = rule(f"from {MODULES}.crashes import lose_power as ours")
+    with pytest.raises(UsageError, match="losses"):
+        spec_with("kraft/kip-966", f'crash = "{crash}"', "losses = 1").changed(bounds={"losses": 0})
 
 
 def test_a_custom_crash_that_keeps_the_log_meets_a_bound_of_no_losses():
@@ -149,8 +165,6 @@ def test_a_copy_of_the_bounds_does_not_state_their_defaults():
     spec = spec_with_crash("@action\ndef ours(state, replica: 'Replica'):\n    state.replicas[replica].up = False")
     for copy in (spec.all_bounds(), spec.used_bounds(), spec.all_bounds() | {"epochs": "unbounded"}):
         assert spec.changed(bounds=copy).all_bounds()["crashes"] == 0
-    with pytest.raises(UsageError, match="crashes"):
-        spec.changed(bounds={"crashes": 0})
 
 
 def test_a_custom_crash_that_does_not_count_is_not_disabled_by_a_missing_bound():
@@ -173,10 +187,25 @@ def ours(state, replica: "Replica"):
     Path("again.toml").write_text(spec_text(unlimited, "t", {}), encoding="utf-8")
     assert load_spec("again.toml").used_bounds() == unlimited.used_bounds()
     for bound in ("crashes", "losses"):
-        with pytest.raises(SpecError, match=f"{bound}=0"):
-            spec(f"{bound} = 0")
-        with pytest.raises(UsageError, match=f"{bound}=0"):
-            unlimited.changed(bounds={bound: 0})
+        for stated in (spec(f"{bound} = 0"), unlimited.changed(bounds={bound: 0})):
+            assert [f"{bound} = 0" in each for each in _warnings(stated)] == [True]
+    assert _warnings(spec("crashes = 1")) == []
+
+
+@pytest.mark.slow
+def test_a_custom_crash_runs_on_a_shipped_spec_without_crashes_and_logs_a_warning(caplog):
+    crash = rule("""from tidegauge.model.kafka.follower import checked, fetches
+from tidegauge.model.language import action, minimum, require
+@action
+def ours(state, replica: "Replica", leader: "Replica", *, truncation_policy, fetch_fencing):
+    fetches(state, replica, leader, fetch_fencing)
+    require(checked(state, replica, leader, truncation_policy).diverging)
+    own = state.replicas[replica]
+    own.high_watermark = minimum(state.replicas[leader].high_watermark, own.log.length)
+""")
+    features, name = {"diverging_fetch": "ignored", "crash": crash}, "OnlyCommittedIsRead"
+    found = library.check("kraft/diverging-fetch-counts-broken", features=features, invariants=[name], depth=8)
+    assert (len(found.traces[name]), ["crashes = 0" in each for each in caplog.messages]) == (7, [True])
 
 
 def test_a_custom_crash_that_counts_meets_a_bound_of_no_crashes():
