@@ -75,7 +75,7 @@ class Trace:
     def __str__(self) -> str:
         """The trace, as `tidegauge explain` prints it."""
         trace, spec = self.stored.trace, self.stored.spec
-        return text_of(tell_in_full([trace], spec.name, telling=Telling(WIDTH)))
+        return text_of(tell_in_full([trace], spec.name, " ".join(_warnings(spec)), telling=Telling(WIDTH)))
 
     def to(self, form: str) -> str:
         """The trace in another format: `svg`, `html`, `json`, `mermaid`, `dot`, `graphml` or `itf`."""

@@ -32,7 +32,7 @@ from tidegauge.checker.spec.user_mechanisms import (
 )
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
-from tidegauge.model.kafka._custom_code import optional_messages
+from tidegauge.model.kafka._custom_code import MERGED, Fallback, optional_messages, ruled_out
 from tidegauge.model.kafka._extension.assembly import name_of
 from tidegauge.model.kafka._extension.features import is_user_rule, user_file
 from tidegauge.model.kafka._extension.loader import rephrase
@@ -48,6 +48,8 @@ from tidegauge.model.user_code import _files_read
 VARIANT: Final = "variant"
 FEATURES: Final = "features"
 TRUNCATION: Final = "truncation"  # the feature whose rule may be a file of the user's own
+_FALLBACK: Final = "fallback"  # in a trace
+_VARIABLES: Final = {"fetch_requests": "'late_fetch'", "isr_messages": "'late_copies'"}  # as a printed state has them
 
 #: Named variants in which every property holds (a test checks their specs).
 SAFE: Final = ("published/kip-320", "brokers/kip-320", "brokers/truncate-on-fetch")
@@ -71,9 +73,9 @@ class KafkaSource:
     # For `_messages.fitted`: the features that the user chose, and the choices that it switched off.
     _stated: frozenset[str] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
     _left_out: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    # Also the source that it returned, and the error that custom code had with those choices.
+    # Also the source that it returned.
     _fitted: KafkaSource | None = field(default=None, compare=False, repr=False, kw_only=True)
-    _conflict: str = field(default="", compare=False, repr=False, kw_only=True)
+    _fallback: Fallback = field(default=(), compare=False, repr=False, kw_only=True)
 
     @property
     def features(self) -> dict[str, str]:
@@ -131,13 +133,16 @@ class KafkaSource:
     def names(self) -> dict[str, Any]:
         return {**self.used_bounds(), **HELPERS}
 
-    def protocol(self) -> Protocol:
-        """Nothing of the size of bounds that are too large is made."""
+    def _require_size(self) -> None:
         problems = estimate(self.variant, self.size, self.mechanisms).problems
         if problems:
             bounds = ", ".join(f"{name} {value}" for name, value in self.used_bounds().items())
             what = f"the bounds ({bounds}) are too large to be checked exhaustively: {', '.join(problems)}"
             raise UsageError(what, instead="Choose smaller bounds")
+
+    def protocol(self) -> Protocol:
+        """Nothing of the size of bounds that are too large is made."""
+        self._require_size()
         arguments = self.variant, self.size, self.initial, self.mechanisms.paths, self.mechanisms.chosen
         if not self.code:
             return kafka(*arguments)
@@ -155,7 +160,8 @@ class KafkaSource:
             return self
         with sized_for_proofs(), prints_aside():
             staged = self.protocol()
-        return replace(self, rules=self.rules.changed(dict(staged._replaced)), _conflict=staged._conflict)
+        fallback = (*self._fallback, *staged._fallback)
+        return replace(self, rules=self.rules.changed(dict(staged._replaced)), _fallback=fallback)
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> KafkaSource:
         known = self.bounds()
@@ -232,6 +238,8 @@ class KafkaSource:
         given = {name: _seen_from(folder, rule) for name, rule in changes.items()}
         rules, mechanisms = self.mechanisms.setting(self.rules, given)
         changed = replace(self, rules=rules, folder=folder, mechanisms=mechanisms, _stated=self._stated.union(changes))
+        earlier = (each for each in self._fallback if each[0] not in changes)
+        changed = replace(changed, _fallback=(*earlier, *ruled_out(asdict(self.rules) | given, rules)))
         return changed.validated() if any(map(_is_own, given.values())) else changed
 
     def with_bounds_table(self, table: Table) -> KafkaSource:
@@ -303,8 +311,10 @@ def kafka_source(top: Table) -> KafkaSource:
     if name not in NAMED_VARIANTS:
         raise top.error(f"there is no variant {shown(name)}", VARIANT, instead=nearest(name, NAMED_VARIANTS))
     rules, mechanisms = _rules(top, name)
-    stated = frozenset(top.values.get(FEATURES, ()))
-    return KafkaSource(name, rules, folder=_folder(top), mechanisms=mechanisms, _stated=stated)
+    stated = top.values.get(FEATURES, {})
+    fallback = tuple(ruled_out(asdict(named_variant(name)) | stated, rules))
+    source = KafkaSource(name, rules, folder=_folder(top), mechanisms=mechanisms)
+    return replace(source, _stated=frozenset(stated), _fallback=fallback)
 
 
 def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
@@ -368,8 +378,13 @@ def kafka_source_of(document: Mapping[str, Any], code: Sequence[Path], policy: P
     features = document.get(FEATURES)
     if not isinstance(features, dict):
         raise TraceError("features must be a JSON object")
-    blank = KafkaSource(name, named_variant(name), mechanisms=user_mechanisms_of(document, code))
-    return blank.with_features(_with_files(features, code, policy))
+    reasons = document.get(_FALLBACK, {})
+    if not isinstance(reasons, dict) or not all(key in MERGED and isinstance(reasons[key], str) for key in reasons):
+        raise TraceError(f"{_FALLBACK} must give a text for {' or '.join(MERGED)}")
+    # Messages that its states have were kept then, whatever today's fallback would decide.
+    kept = frozenset(name for name, variable in _VARIABLES.items() if variable in str(document.get("states")))
+    blank = KafkaSource(name, named_variant(name), mechanisms=user_mechanisms_of(document, code), _stated=kept)
+    return replace(blank.with_features(_with_files(features, code, policy)), _fallback=tuple(reasons.items()))
 
 
 def _with_files(features: dict[str, str], code: Sequence[Path], policy: Path | None) -> dict[str, str]:

@@ -8,8 +8,8 @@ from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Final
 
-from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
-from tidegauge.model.kafka._custom_code import MERGED, alternatives, bypassing, optional_messages, refusal
+from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka._custom_code import MERGED, fallback_text, first_fitting, require_no_bypass
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.whereabouts import whereabouts
 from tidegauge.model.kafka._extension.assembly import Model, _Structural
@@ -53,11 +53,10 @@ def kafka(
     if unknown := sorted({*keep} - MERGED.keys()):
         raise UsageError(f"keep cannot have {unknown[0]!r}", instead=f"Give a list with {' or '.join(MERGED)}")
     staged = _fitting(variant, bounds, initial, mechanisms, settings, keep)
-    if merged := [f"{name}={choice}" for name, choice in staged._replaced if name in MERGED]:
+    for name, reason in staged._fallback:
         import logging  # slow to import; unlike `warnings`, no filter turns it into an exception
 
-        reason = staged._conflict or "Messages would bypass custom code."
-        logging.getLogger("tidegauge").warning("kafka() set %s, which can hide a loss: %s", ", ".join(merged), reason)
+        logging.getLogger("tidegauge").warning("kafka(): %s", fallback_text(name, reason))
     return staged
 
 
@@ -72,20 +71,15 @@ def _fitting(
     """As `kafka`, for callers that report merged steps themselves. `keep` may name any feature."""
     if variant.is_shipped and not mechanisms and not settings:
         return _staged_once(variant, bounds, initial)
-    errors: list[TidegaugeError] = []
-    for rules in alternatives(variant, keep):
+
+    def attempt(rules: Variant) -> Protocol:
         assembled = partial(assemble, rules, bounds, initial, mechanisms, settings)
-        try:
-            staged = _stage(assembled())
-        except (ModelError, UsageError) as error:  # such as a name that the messages use too
-            errors.append(error)
-            continue
-        messages = optional_messages(rules, keep)
-        if not messages or not (name := bypassing(assembled(), staged, messages)):
-            replaced = tuple(sorted(asdict(rules).items() - asdict(variant).items()))
-            return replace(staged, _replaced=replaced, _conflict=next((str(each) for each in errors if each.where), ""))
-        errors.append(refusal(rules, name, keep))
-    raise next((each for each in errors if each.where), errors[-1])  # one with a line is the user's
+        staged = _stage(assembled())
+        require_no_bypass(rules, keep, assembled, staged)
+        return replace(staged, _replaced=tuple(sorted(asdict(rules).items() - asdict(variant).items())))
+
+    staged, fallback = first_fitting(variant, keep, attempt)
+    return replace(staged, _fallback=fallback)
 
 
 def assemble(

@@ -97,7 +97,9 @@ def test_a_shipped_model_without_claims_is_not_walked():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("relation", "found"), [(">", {"propose_expansion": IDLE}), (">=", {})])
+@pytest.mark.parametrize(
+    ("relation", "found"), [(">", {"propose_expansion": IDLE}), pytest.param(">=", {}, marks=pytest.mark.thorough)]
+)
 def test_a_rule_under_which_no_follower_joins_the_isr_fails_strict(relation, found):
     body = f"state.replicas[leader].positions[follower] {relation} state.replicas[leader].log.length"
     Path("rule.py").write_text(f"def ours(state, leader, follower):\n    return {body}\n")

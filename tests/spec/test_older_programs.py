@@ -13,7 +13,7 @@ from tidegauge.checker._tla.export import exported
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._messages import merged_steps
 from tidegauge.checker.spec.staged import spec_of
-from tidegauge.checker.spec.wording import merges_text, weakened_text
+from tidegauge.checker.spec.wording import _warnings, merges_text, weakened_text
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.kafka.releases import release
@@ -137,9 +137,9 @@ def on_preset(more):
 
 def test_an_error_that_code_has_only_with_messages_is_shown(caplog):
     written(TYPO)
-    assert "mine.py:5" in merges_text(on_preset('mechanisms = ["mine.py"]').changed({"epochs": 1}))
+    assert "mine.py:5" in _warnings(on_preset('mechanisms = ["mine.py"]').changed({"epochs": 1}))[0]
     assert not caplog.records
-    assert "mine.py:5" in merges_text(spec_of(kafka(RELEASED, SMALL, mechanisms=["mine.py"])))
+    assert "mine.py:5" in _warnings(spec_of(kafka(RELEASED, SMALL, mechanisms=["mine.py"])))[0]
     assert ["isr_messages=merged" in each and "mine.py:5" in each for each in caplog.messages] == [True]
 
 

@@ -129,4 +129,10 @@ CORRECTIONS: Final = (
         "In custom code, a value could be clamped, dropped or changed after it was read, without a model error.",
         lambda subject: subject.has_custom_code,
     ),
+    Correction(
+        "custom-proposals",
+        "0.4.0",
+        "Custom code that assigned a leader's ISR or proposal kept the ISR messages, which bypass it.",
+        lambda subject: subject.is_kafka and subject.has_custom_code,
+    ),
 )

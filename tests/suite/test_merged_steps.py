@@ -1,0 +1,153 @@
+"""A fallback to merged steps that was not asked for fails `--strict`, and every format says why."""
+
+import json
+import warnings
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+
+from tidegauge.checker import library
+from tidegauge.checker.spec import load_shipped, load_spec
+from tidegauge.checker.spec._messages import fallback_of
+from tidegauge.model.errors import TraceError
+
+pytest_plugins = ["pytester"]
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+HEAD = "from tidegauge.model.language import *\n"
+USELESS = """
+def has_leader(state, leader):
+    require(state.replicas[leader].proposal.isr.has(leader))
+
+def install(model):
+    model.before("controller_alters_isr", has_leader)
+"""
+ASSIGNS = """
+@action
+def mine(state, leader: Replica):
+    own = state.replicas[leader]
+    {}
+
+def install(model):
+    model.add(mine)
+"""
+#: The cause, and the way to keep the messages.
+WHY = ("controller_alters_isr", "controller_accepts_late_copy")
+
+
+def written(code=USELESS, features=""):
+    Path("fix.py").write_text(HEAD + code)
+    Path("fix.toml").write_text(f"""title = "A fix"
+extends = "releases/kafka-4.4-fixed"
+mechanisms = ["fix.py"]
+invariants = ["NoAcknowledgedLoss"]
+bounds = {{ replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 0, losses = 0 }}
+features = {{ {features} }}
+expect.NoAcknowledgedLoss = "holds"
+""")
+    return "fix.toml"
+
+
+def reasons(spec):
+    return dict(fallback_of(spec.protocol_source))
+
+
+def says_why(text):
+    return all(each in text.replace("\\", "") for each in WHY)
+
+
+@pytest.mark.parametrize("statement", ['reset(own, "proposal")', "own.isr = own.isr.without(leader)"])
+def test_code_that_assigns_what_a_leader_knows_gets_merged_steps(statement):
+    assert load_spec(written(ASSIGNS.format(statement))).all_features()["isr_messages"] == "merged"
+
+
+@pytest.mark.parametrize("base", ["releases/kafka-4.4-fixed", "losses/all-fixed"])
+def test_a_feature_that_rules_out_the_messages_is_a_fallback_until_that_is_accepted(base):
+    Path("own.toml").write_text(f'extends = "{base}"\nfeatures.request_check = "leader-epoch"')
+    for spec in (load_spec("own.toml"), load_spec(base).changed(features={"request_check": "leader-epoch"})):
+        assert "request_check=partition-epoch" in reasons(spec.changed({"replicas": 2}))["isr_messages"]
+        assert reasons(spec.changed(features={"isr_messages": "merged"})) == {}
+
+
+def test_each_feature_has_its_own_reason():
+    code = USELESS + '    model.on("fetch", lambda state, follower, leader: None)\n'
+    found = reasons(load_spec(written(code)))
+    assert (says_why(found["isr_messages"]), "late_fetch_arrives" in found["fetch_requests"]) == (True, True)
+
+
+def test_bounds_that_are_too_large_are_a_reason_only_while_they_apply():
+    sizes = ({"replicas": 5, "log_size": size, "records": size, "epochs": size + 1} for size in range(3, 40))
+    large = next(spec for spec in map(load_spec("releases/kafka-4.4").changed, sizes) if reasons(spec))
+    assert all("too large" in reason for reason in reasons(large).values())
+    assert reasons(large.changed({"replicas": 2, "log_size": 1, "records": 1, "epochs": 2})) == {}
+
+
+@pytest.mark.parametrize("choice", ["merged", "separate"])
+def test_what_a_spec_states_is_no_fallback(choice):
+    assert reasons(load_spec(written(features=f'isr_messages = "{choice}"'))) == {}
+
+
+def test_no_shipped_spec_falls_back():
+    assert [spec.name for spec in load_shipped(is_trusted=True) if reasons(spec)] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("strict", "code"), [pytest.param((), 0, marks=pytest.mark.thorough), (("--strict",), 1)])
+def test_every_report_of_the_gate_says_why(strict, code):
+    files = {"--json": "out.json", "--junit": "out.xml", "--sarif": "out.sarif", "--summary": "out.md"}
+    options = [f"{option}={file}" for option, file in files.items()]
+    ended = tidegauge("gate", written(), *strict, *options, "--annotations=github", "--report=pages", "--workers=1")
+    annotation, screen = ended.out.split("\n", 1)
+    texts = [annotation, screen, *(Path(file).read_text() for file in (*files.values(), "pages/index.html"))]
+    assert (ended.code, [says_why(text) for text in texts]) == (code, [True] * 7)
+    assert annotation.startswith("::error" if strict else "::warning")
+    schema("result").validate(json.loads(Path("out.json").read_text()))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "command", [("check", "--depth=2"), ("compare", "--max-states=9"), ("certify",), ("simulate", "--walks=9")]
+)
+def test_every_command_says_why(command):
+    ended = tidegauge(*command, written(), "--workers=1", "--json=out.json")
+    document = json.loads(Path("out.json").read_text())
+    schema("result").validate(document)
+    assert (says_why(ended.out), says_why(*document.get("results", [document])[0]["warnings"])) == (True, True)
+
+
+@pytest.mark.slow
+def test_the_api_logs_why_and_a_trace_keeps_it(caplog):
+    with warnings.catch_warnings(action="error"):
+        found = library.check(written(), reach="state.next_record == 1")
+    assert [says_why(each) for each in caplog.messages] == [True]
+    (trace,) = found.traces.values()
+    trace.save("trace.json")
+    schema("trace").validate(document := json.loads(Path("trace.json").read_text()))
+    again = library.load_trace("trace.json", "fix.toml")
+    texts = (str(again), again.to("json"), again.to("html"), tidegauge("explain", "trace.json", "--spec=fix.toml").out)
+    assert [says_why(text) for text in texts] == [True] * 4
+    Path("trace.json").write_text(json.dumps(document | {"fallback": {"isr_messages": 1}}))
+    with pytest.raises(TraceError, match="fallback"):
+        library.load_trace("trace.json", "fix.toml")
+
+
+@pytest.mark.slow
+def test_a_trace_that_was_stored_with_the_messages_opens_with_them():
+    """As one from a release whose fallback missed this code does."""
+    spec = written(ASSIGNS.format('reset(own, "proposal")'), 'isr_messages = "separate"')
+    (trace,) = library.check(spec, reach="state.next_record == 1").traces.values()
+    trace.save("trace.json")
+    assert library.load_trace("trace.json", spec).states == trace.states
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_pytest_passes_and_says_why(pytester):
+    written()
+    test = pytester.makepyfile(
+        "from tidegauge.checker.pytest_plugin import assert_holds\ndef test_it():\n    assert_holds('fix.toml')"
+    )
+    result = pytester.runpytest_subprocess(test, "fix.toml", "-W", "error")
+    result.assert_outcomes(passed=2)
+    assert sum(map(says_why, result.outlines)) == 2
