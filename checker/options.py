@@ -51,8 +51,8 @@ class Options:
     method: str | None = None  # `search`, or `auto` to try induction first; by default the spec's
     _until: frozenset[str] = field(default=frozenset(), repr=False)  # the predicates that end a search once all are met
     _exercised: bool = field(default=True, repr=False)  # whether to test that proved invariants are not vacuous
-    _judges_idle: bool = field(default=False, repr=False)  # whether `never_enabled` is a claim, and not an excuse
     _origin: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)  # for a checkpoint to record
+    _judges_idle: bool = field(default=False, repr=False)  # whether `never_enabled` is a claim, and not an excuse
 
     def __post_init__(self) -> None:
         if self.method not in (None, *METHODS):

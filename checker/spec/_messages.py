@@ -30,7 +30,7 @@ def fitted(source: ProtocolSource, stated: Collection[str] = (), change: _Change
         return change(source)
     left_out = dict(source._left_out)
     whole = replace(source, rules=source.rules.changed(left_out), _stated=source._stated.union(stated), _fitted=None)
-    whole = replace(whole, _fallback=tuple(each for each in source._fallback if each[0] not in left_out))
+    whole = replace(whole, _conflict=tuple(each for each in source._conflict if each[0] not in left_out))
 
     def changed(rules: Variant) -> KafkaSource:
         found = change(replace(whole, rules=rules, _left_out=tuple(differences(whole.rules, rules).items())))
@@ -40,20 +40,20 @@ def fitted(source: ProtocolSource, stated: Collection[str] = (), change: _Change
     def attempt(rules: Variant) -> KafkaSource:
         found = changed(rules)
         found._require_size()
-        for name, reason in found.protocol()._fallback if found.code else ():
+        for name, reason in found.protocol()._conflict if found.code else ():
             raise Misfit(f"{name} does not fit", why=reason)
         return replace(found, _fitted=found)
 
     found, fallback = first_fitting(whole.rules, whole._stated, attempt, otherwise=changed)  # staging reports the error
-    return replace(found, _fallback=(*found._fallback, *fallback))
+    return replace(found, _conflict=(*found._conflict, *fallback))
 
 
 def fallback_of(source: ProtocolSource) -> Fallback:
     """The file of a custom protocol, which may call `kafka()`, may have changed since it was checked."""
     if isinstance(source, KafkaSource):
-        return source._as_staged()._fallback
+        return source._as_staged()._conflict
     with suppress(TidegaugeError), sized_for_proofs(), prints_aside():
-        return source.protocol()._fallback
+        return source.protocol()._conflict
     return ()
 
 

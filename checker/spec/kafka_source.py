@@ -70,12 +70,13 @@ class KafkaSource:
     initial: Initial | None = None
     mechanisms: UserMechanisms = field(default_factory=UserMechanisms)
     _states_losses: bool = field(default=False, compare=False, repr=False, kw_only=True)
+    _states_crashes: bool = field(default=False, compare=False, repr=False, kw_only=True)  # unused, but released
     # For `_messages.fitted`: the features that the user chose, and the choices that it switched off.
     _stated: frozenset[str] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
     _left_out: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    # Also the source that it returned.
+    # Also the source that it returned, and why messages are off although nobody asked for that.
     _fitted: KafkaSource | None = field(default=None, compare=False, repr=False, kw_only=True)
-    _fallback: Fallback = field(default=(), compare=False, repr=False, kw_only=True)
+    _conflict: Fallback = field(default=(), compare=False, repr=False, kw_only=True)
 
     @property
     def features(self) -> dict[str, str]:
@@ -160,8 +161,8 @@ class KafkaSource:
             return self
         with sized_for_proofs(), prints_aside():
             staged = self.protocol()
-        fallback = (*self._fallback, *staged._fallback)
-        return replace(self, rules=self.rules.changed(dict(staged._replaced)), _fallback=fallback)
+        fallback = (*self._conflict, *staged._conflict)
+        return replace(self, rules=self.rules.changed(dict(staged._replaced)), _conflict=fallback)
 
     def with_bounds(self, changes: Mapping[str, int], owner: str) -> KafkaSource:
         known = self.bounds()
@@ -238,8 +239,8 @@ class KafkaSource:
         given = {name: _seen_from(folder, rule) for name, rule in changes.items()}
         rules, mechanisms = self.mechanisms.setting(self.rules, given)
         changed = replace(self, rules=rules, folder=folder, mechanisms=mechanisms, _stated=self._stated.union(changes))
-        earlier = (each for each in self._fallback if each[0] not in changes)
-        changed = replace(changed, _fallback=(*earlier, *ruled_out(asdict(self.rules) | given, rules)))
+        earlier = (each for each in self._conflict if each[0] not in changes)
+        changed = replace(changed, _conflict=(*earlier, *ruled_out(asdict(self.rules) | given, rules)))
         return changed.validated() if any(map(_is_own, given.values())) else changed
 
     def with_bounds_table(self, table: Table) -> KafkaSource:
@@ -314,7 +315,7 @@ def kafka_source(top: Table) -> KafkaSource:
     stated = top.values.get(FEATURES, {})
     fallback = tuple(ruled_out(asdict(named_variant(name)) | stated, rules))
     source = KafkaSource(name, rules, folder=_folder(top), mechanisms=mechanisms)
-    return replace(source, _stated=frozenset(stated), _fallback=fallback)
+    return replace(source, _stated=frozenset(stated), _conflict=fallback)
 
 
 def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
@@ -384,7 +385,7 @@ def kafka_source_of(document: Mapping[str, Any], code: Sequence[Path], policy: P
     # Messages that its states have were kept then, whatever today's fallback would decide.
     kept = frozenset(name for name, variable in _VARIABLES.items() if variable in str(document.get("states")))
     blank = KafkaSource(name, named_variant(name), mechanisms=user_mechanisms_of(document, code), _stated=kept)
-    return replace(blank.with_features(_with_files(features, code, policy)), _fallback=tuple(reasons.items()))
+    return replace(blank.with_features(_with_files(features, code, policy)), _conflict=tuple(reasons.items()))
 
 
 def _with_files(features: dict[str, str], code: Sequence[Path], policy: Path | None) -> dict[str, str]:

@@ -53,7 +53,7 @@ def kafka(
     if unknown := sorted({*keep} - MERGED.keys()):
         raise UsageError(f"keep cannot have {unknown[0]!r}", instead=f"Give a list with {' or '.join(MERGED)}")
     staged = _fitting(variant, bounds, initial, mechanisms, settings, keep)
-    for name, reason in staged._fallback:
+    for name, reason in staged._conflict:
         import logging  # slow to import; unlike `warnings`, no filter turns it into an exception
 
         logging.getLogger("tidegauge").warning("kafka(): %s", fallback_text(name, reason))
@@ -79,7 +79,7 @@ def _fitting(
         return replace(staged, _replaced=tuple(sorted(asdict(rules).items() - asdict(variant).items())))
 
     staged, fallback = first_fitting(variant, keep, attempt)
-    return replace(staged, _fallback=fallback)
+    return replace(staged, _conflict=fallback)
 
 
 def assemble(

@@ -122,7 +122,7 @@ class Protocol:
     #: Features that were asked for and would have bypassed custom code, each with the choice that it has instead.
     _replaced: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Those of them that switch messages on, each with the reason.
-    _fallback: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
+    _conflict: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Custom lines that change a set of the state through a local name, for a cache to warn of again.
     _in_place: tuple[SourceLocation, ...] = field(default=(), compare=False, repr=False, kw_only=True)
 
