@@ -1,0 +1,139 @@
+"""However `--method auto` ends, it says `holds` only of what does, and is settled only if nothing is open."""
+
+from dataclasses import replace
+from itertools import combinations
+
+import pytest
+from tiny_protocols import distances, tiny
+
+from tidegauge.checker import run
+from tidegauge.checker._auto import induction, stored_runs
+from tidegauge.checker._auto.decide import Remainder
+from tidegauge.checker.limits import LimitReached
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check_protocol
+from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model.errors import ModelFault
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+AUTO = Options(method="auto", workers=1)
+MODEL = """
+var n: Range(0, 9)
+var x y: Bool()
+action count: s.n < 8 -> s.n = s.n + 1
+action trip: s.n == 9 -> s.y = True
+invariant proved: ~s.x
+invariant searched: ~s.y
+invariant early: s.n != 1
+invariant late: s.n != 7
+witness near: s.n == 2
+witness far: s.n == 6
+witness never: s.n == 9
+always_reachable ends: s.n == 8
+always_reachable returns: s.n != 8
+"""
+#: The verdict on each after the complete search, and after one that is cut short at 4 steps.
+VERDICTS = {
+    "Searched": (Verdict.HOLDS, Verdict.INCONCLUSIVE),
+    "Early": (Verdict.VIOLATED, Verdict.VIOLATED),
+    "Late": (Verdict.VIOLATED, Verdict.INCONCLUSIVE),
+    "Near": (Verdict.HOLDS, Verdict.HOLDS),
+    "Far": (Verdict.HOLDS, Verdict.INCONCLUSIVE),
+    "Never": (Verdict.INCONCLUSIVE, Verdict.INCONCLUSIVE),
+}
+
+
+def selected(*names):
+    model = tiny(MODEL)
+    witnesses = [name for name in names if name in model.witness_names]
+    return model.selecting(["Proved", *(name for name in names if name not in witnesses)], witnesses)
+
+
+def verdicts(outcome):
+    reached = {name: Verdict.INCONCLUSIVE if at is None else Verdict.HOLDS for name, at in outcome.witnesses.items()}
+    return {each.name: each.verdict for each in outcome.invariants} | reached
+
+
+@pytest.mark.parametrize("names", [(), *combinations(VERDICTS, 2)], ids="-".join)
+def test_what_is_left_is_settled_only_if_all_of_it_is_found(names):
+    for limit in ({}, {"max_states": 5}, {"depth": 4}):
+        outcome = check_protocol(selected(*names), replace(AUTO, **limit))
+        expected = {"Proved": Verdict.HOLDS} | {name: VERDICTS[name][bool(limit)] for name in names}
+        assert verdicts(outcome) == expected
+        assert outcome.verdict is min(
+            expected.values(), key=[Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS].index
+        )
+        assert bool(outcome.reasons) is (Verdict.INCONCLUSIVE in expected.values())
+        assert [each.name for each in outcome.invariants if each.method == "proof"] == ["Proved"]
+
+
+def test_failing_fast_leaves_the_others_open():
+    outcome = check_protocol(selected("Early", "Late", "Searched"), replace(AUTO, fail_fast=True))
+    assert outcome.explored.stopped is Stopped.FAIL_FAST
+    assert [verdicts(outcome)[name] for name in ("Late", "Searched")] == [Verdict.INCONCLUSIVE] * 2
+
+
+@pytest.mark.parametrize(("name", "verdict"), [("Ends", Verdict.HOLDS), ("Returns", Verdict.VIOLATED)])
+def test_liveness_needs_every_state(name, verdict):
+    for model in (selected(name), selected(name, "Near")):
+        assert verdicts(check_protocol(model, AUTO))[name] is verdict
+        short = check_protocol(model, replace(AUTO, max_states=5))
+        assert (short.verdict, short.explored.stopped) == (Verdict.INCONCLUSIVE, Stopped.MAX_STATES)
+
+
+def test_only_a_limit_on_the_search_is_harmless_once_all_is_found():
+    model = selected("Near")
+    left, outcome = Remainder.of(model, model, ["Proved"], exercised=True), check_protocol(model, AUTO)
+    ended = {each: left.settled(replace(outcome, explored=replace(outcome.explored, stopped=each))) for each in Stopped}
+    settled = {each.value for each in Stopped if ended[each].explored.stopped is Stopped.SETTLED}
+    assert settled == {"answered", "fail-fast", "max-states", "depth", "memory-limit", "settled"}
+
+
+@pytest.mark.parametrize("stopped", [Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT])
+@pytest.mark.parametrize("phase", ["proof", "search"])
+def test_an_interruption_keeps_only_what_is_proved(phase, stopped, monkeypatch):
+    def interrupt(*_):
+        raise KeyboardInterrupt if stopped is Stopped.INTERRUPTED else LimitReached(stopped)
+
+    monkeypatch.setattr(*((induction, "certificates") if phase == "proof" else (run, "_checked_by")), interrupt)
+    outcome = check_protocol(selected("Searched", "Ends"), replace(AUTO, cache=False))
+    assert (outcome.verdict, outcome.explored.stopped) == (Verdict.INCONCLUSIVE, stopped)
+    holding = {name for name, each in verdicts(outcome).items() if each is Verdict.HOLDS}
+    assert holding == ({"Proved"} if phase == "search" else set())
+
+
+@pytest.mark.parametrize(
+    ("steps", "names", "is_searched"),
+    [
+        (["count()"] * 6, ("Near", "Far"), False),
+        (["count()"] * 5, ("Near", "Far"), True),
+        (["count()"] * 9, ("Near", "Never"), True),  # the last step is not enabled
+        (["count()"] * 6, ("Near", "Late"), True),
+        (["count()"] * 6, ("Near", "Returns"), True),
+    ],
+)
+def test_stored_runs_spare_the_search_only_if_they_reach_all_that_is_left(steps, names, is_searched, monkeypatch):
+    tree = {}
+    for step in steps:
+        tree = {step: tree}
+    monkeypatch.setattr(stored_runs, "_runs", lambda: tree)
+    outcome, lengths = check_protocol(selected(*names), AUTO), distances(tiny(MODEL))
+    assert bool(outcome.explored.distinct) is is_searched
+    assert outcome.witnesses == {name: lengths.get(name) for name in outcome.witnesses}
+    assert outcome.verdict is check_protocol(selected(*names), Options(workers=1)).verdict
+
+
+def test_a_model_error_is_not_hidden_by_a_reached_witness():
+    text = MODEL + "var m: Range(0, 1)\naction jump: s.n == 8 -> s.m = s.m + 1\n"
+    for _ in ("proved", "cached"):
+        with pytest.raises(ModelFault):
+            check_protocol(tiny(text).selecting(["Proved"], ["Near"]), AUTO)
+
+
+@pytest.mark.parametrize("stored", [b"[", b"1", b'["Late", "Other"]'])
+def test_a_cached_proof_counts_only_for_its_own_goals(stored, monkeypatch):
+    monkeypatch.setattr(type(AUTO.kept()), "load", lambda _, kind, _key: stored if kind == "inductions" else None)
+    model = tiny(MODEL)
+    found = induction.proved_names(model, model.invariants[:1], AUTO, AUTO.clock(run.SILENT))
+    assert set().union(*found) == (set() if b"Late" in stored else {"Proved"})
