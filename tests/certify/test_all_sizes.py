@@ -359,6 +359,47 @@ def test_a_rule_that_tells_the_stagings_apart_fails_the_audit(tmp_path):
         tidegauge.certify(with_rule(tmp_path, "'_symbolic' not in type(state).__module__"), all_sizes=True)
 
 
+SEGMENTS = """from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.language import Bool, Map, action, any_of, copy_of, invariant, require
+
+@action
+def begin_read(state, replica: Replica):
+    state.reading[replica] = True
+
+@action
+def roll_segment(state, leader: Replica):
+    log = state.replicas[leader].log
+    require(log.length >= len("four"))
+    pending = copy_of(state.reading.values())
+    for replica in state.reading:
+        state.reading[replica] = False
+    state.cancelled = {}
+
+@invariant
+def no_read_is_cancelled(state):
+    return ~state.cancelled
+
+def install(model):
+    model.variables(reading=Map(model.replica, Bool()), cancelled=Bool())
+    model.add(begin_read, roll_segment, no_read_is_cancelled)
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("cancelled", "error"),
+    [("any_of(pending)", ""), ("log[-1].epoch > log.last.epoch", "offset"), ("type(log.capacity) is int", "same")],
+)
+def test_custom_code_behind_a_threshold_is_not_proved_by_mistake(cancelled, error, tmp_path):
+    head = f'mechanisms = ["own.py"]\n{HEAD.replace(LOSS, "NoReadIsCancelled")}{TWO}'
+    spec = load_spec(written(tmp_path, head, SEGMENTS.format(cancelled)))
+    if error:
+        with pytest.raises(ModelError, match=error):
+            certify_all_sizes(spec, ONE, diagnose=False)
+    else:
+        assert not certify_all_sizes(spec, ONE, diagnose=False).is_proved
+
+
 @pytest.mark.slow
 def test_a_failed_proof_names_the_replicas_and_what_is_lifted(tmp_path):
     """The published models have no lemmas."""

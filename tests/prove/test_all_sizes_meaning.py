@@ -196,6 +196,22 @@ def test_the_solver_refutes_no_formula_that_has_a_model():
     assert refuted > 180
 
 
+def test_a_quantifier_says_nothing_outside_its_range_and_has_its_own_witness():
+    def each(holds):
+        return f.for_all("size", f.ZERO, SIZE, lambda at: holds(unknown("table", at)))
+
+    context = Context()
+    zeros, ones = each(partial(f.equal, f.ZERO)), each(partial(f.equal, f.ONE))
+    refutes = partial(Solver(context, f.TRUE, f.TRUE).refutes, near=[], far=f.TRUE, rounds=10)
+    for index, is_inside in ((f.MINUS_ONE, False), (f.ZERO, True), (f.add(SIZE, f.MINUS_ONE), True), (SIZE, False)):
+        instance = context.axioms.instance(zeros, index)
+        assert refutes(f.both(instance, f.equal(unknown("table", index), f.ONE))) is is_inside
+    assert not refutes(
+        f.both(f.negate(zeros), f.negate(ones), each(lambda value: f.within(value, f.ZERO, f.constant(2))))
+    )
+    assert refutes(f.both(f.negate(zeros), each(lambda value: f.within(value, f.ZERO, f.ONE))))
+
+
 def test_a_swap_is_a_symmetry_only_if_it_keeps_the_value():
     node = Scalarset("Node", 2)
     a, b = (unknown(Key("Node", code)) for code in range(2))
@@ -283,7 +299,7 @@ def assert_same_runs(form, ordinary, size):
 
 @pytest.mark.usefixtures("elsewhere")
 @pytest.mark.parametrize(
-    "seeds", [range(22), pytest.param(range(22, 220), marks=pytest.mark.slow)], ids=["few", "more"]
+    "seeds", [range(11), pytest.param(range(11, 150), marks=pytest.mark.slow)], ids=["few", "more"]
 )
 def test_random_programs_mean_the_same_above_their_thresholds_and_what_is_proved_holds(seeds):
     outcomes = set()

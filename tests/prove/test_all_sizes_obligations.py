@@ -33,6 +33,7 @@ VIOLATIONS = {
     "initial state": (FLIP + "initial: s.x = LATE\n" + SAFE,),
     "one of the initial states for True False": (FLIP + "initial(b: Bool()): s.x = LATE & (b == {k})\n" + SAFE,),
     "claim about the bound": (FLIP + "invariant safe: implies(LATE, False)",),
+    "lemma about the bound": (FLIP + "lemma fits: implies(LATE, False)\ninvariant safe: implies(LATE, False)",),
     "first action": (X + TRIP + "action flip: s.y = ~s.y\n" + SAFE,),
     "last action": (FLIP + TRIP + SAFE,),
     "first claim": (FLIP + TRIP + SAFE + "invariant other: s.y | ~s.y",),
@@ -78,8 +79,11 @@ ERRORS = {
     "append to a full log": (LOG + "action more: LATE -> s.log.append(True); s.log.pop(0)\n" + SAFE,),
     "pop of an empty log": (LOG + "action less: LATE -> s.log.pop(0)\n" + SAFE,),
     "negative truncation": (LOG + "action cut: LATE -> s.log.truncate(s.log.length - 1); s.log.clear()\n" + SAFE,),
-    "error before a guard": (LOG + "action less: LATE -> s.log.pop(0); require(s.y)\n" + SAFE,),
-    "error of one node": (LOG + "action cut(n: Node): LATE, n == 'C' -> s.log.pop(0); require(False)\n" + SAFE,),
+    "error before a guard": (LOG + "action less: LATE -> s.log.pop(0); require(s.x)\n" + SAFE,),
+    "error of a disabled step": (LOG + "action less: LATE -> s.log.pop(0); require(False)\n" + SAFE,),
+    "error of one node": (
+        LOG + "action cut(n: Node): LATE -> s.log.truncate(s.log.length - count(n == 'C')); s.log.clear()\n" + SAFE,
+    ),
     "write at a missing key": (MARKS + "action set: LATE -> s.m[s.n + 1] = True\n" + SAFE,),
     "missing key in a guard": (MARKS + "action look: LATE, s.m[s.n + 1] -> s.y = True\n" + SAFE,),
     "missing key in an update": (MARKS + "action look: LATE -> s.y = s.m[s.n - 1]\n" + SAFE,),
@@ -147,7 +151,7 @@ def test_a_fault_at_the_small_bounds_is_not_proved():
 def test_of_two_invariants_the_one_with_a_missing_key_is_not_proved():
     text = MARKS + SAFE + "invariant other: implies(size == 5, ~s.m[s.n + 1])\nlemma off: ~any_of(s.m.values())"
     assert proved(certified(text)) == {"Safe", "Off"}
-    assert proved(certified(text.rpartition("\n")[0].replace("~s.m[s.n + 1]", "~s.m[size]"))) == {"Safe"}
+    assert proved(certified(MARKS + SAFE + "invariant other: ~s.y & implies(size == 5, ~s.m[size])")) == {"Safe"}
 
 
 def test_a_solver_that_gives_up_proves_nothing(monkeypatch):
@@ -261,6 +265,7 @@ THRESHOLDS = [
     "s.log.length >= 3 * where(s.y, 2, 3)",
     "s.log.length >= s.limit",
     "s.log.has(5)",
+    "s.log.drop(2).drop(2).length > 1",
     "any_of(s.log.has(at) & (at > 4) for at in s.log.offsets)",
     "s.log.length >= int('6')",
 ]

@@ -159,14 +159,14 @@ class Draft:
 
     def _magnitude_of(self, number: Term) -> int:
         """What constants contribute to a number. The lower limit of a domain is one."""
-        if number.domain is not t.INTEGER or number.op is Op.CONSTANT:
+        if (number.domain is not t.INTEGER and number.op is not Op.DROP) or number.op is Op.CONSTANT:
             return abs(number.value) if number.domain is t.INTEGER else 0
         if domain := self.declared(number):
             return self._magnitude(term_of(domain.without_none.low))
         parts = [self._magnitude(each) for each in number.args]
         if number.op is Op.MULTIPLY:
             return max(parts[0], 1) * max(parts[1], 1)
-        return sum(parts) if number.op in (Op.ADD, Op.SUBTRACT) else max(parts, default=0)
+        return sum(parts) if number.op in (Op.ADD, Op.SUBTRACT, Op.DROP) else max(parts, default=0)
 
     # The state
 
