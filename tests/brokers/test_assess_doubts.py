@@ -218,6 +218,7 @@ HARMLESS = [
     KAFKA + with_metadata(topic(), "generation: 2") + f"status: {{observedGeneration: 2, conditions: [{READY}]}}",
     KAFKA + with_metadata(pool(), "annotations: {owner: a, argocd.argoproj.io/sync-wave: '1'}"),
     KAFKA + resource("KafkaConnect", "a", "config: {config.storage.replication.factor: -1}"),
+    script('echo "a\\\\\n"'),
 ]
 
 

@@ -102,7 +102,7 @@ class Commands:
         words: list[str] = []
         redirect = ""
         for token in _TOKEN.finditer(f"{script}\n"):
-            word = "".join(shlex.split(token["word"].replace("\\\n", ""))).strip() if token["word"] else ""
+            word = "".join(shlex.split(re.sub(r"(\\.)|\\\n", r"\1", token["word"] or ""))).strip()
             if token["stray"] or (self.has_files and ">" in redirect and word and not re.match(r"/dev/\w|\d$", word)):
                 yield ["?"]
             if token["end"]:
