@@ -73,6 +73,7 @@ def kafka_status(*conditions, more=""):
 
 
 READY = "{type: Ready, status: 'True'}"
+DELETE = "strimzi.io/delete-pod-and-pvc: 'true'"
 CREATE = "kafka-topics --create --topic a"
 
 #: The doubt is on the first line with the second part.
@@ -193,6 +194,14 @@ DOUBTS = [
     (f'{KAFKA}    authorization: {{superUsers: ["a\\nunclean.leader.election.enable=true"]}}\n', "authorization"),
     (KAFKA + resource("KafkaBridge", "a", "producer: {config: {acks: 1}}"), "acks"),
     (f"{KAFKA}---\n{{apiVersion: batch/v1, kind: Job, spec: {{}}}}", "Job"),
+    (variable("KAFKA_EXTRA_FLAGS=--override=log.dirs=/dev/shm", image=BITNAMI), "EXTRA"),
+    (node("deploy: {placement: {constraints: [node.hostname == a]}}"), "deploy"),
+    (node("deploy: {update_config: {delay: 1m}}\n  volumes: [./a:/tmp/kafka-logs]"), "deploy"),
+    (service("build: {dockerfile_inline: CMD kafka-features.sh downgrade}"), "shop"),
+    (service("build: {args: [PRODUCER_ACKS=1]}"), "shop"),
+    (service("image: a, volumes: [./controller-1.properties:/a]"), "shop"),
+    (f"{KAFKA}    template: {{pod: {{metadata: {{annotations: {{{DELETE}}}}}}}}}\n", "template"),
+    (KAFKA + pool() + f"  template: {{pod: {{metadata: {{annotations: {{{DELETE}}}}}}}}}\n", "template"),
 ]
 
 HARMLESS = [
@@ -219,6 +228,8 @@ HARMLESS = [
     KAFKA + with_metadata(pool(), "annotations: {owner: a, argocd.argoproj.io/sync-wave: '1'}"),
     KAFKA + resource("KafkaConnect", "a", "config: {config.storage.replication.factor: -1}"),
     script('echo "a\\\\\n"'),
+    node("deploy: {placement: {constraints: [node.hostname == a]}}\n  volumes: [./a:/tmp/kafka-logs]"),
+    node("deploy: {resources: {limits: {memory: 1g}}}"),
 ]
 
 

@@ -46,6 +46,10 @@ _APPLICATIONS: Final = re.compile(
 )
 #: A script, a command in a variable, or a request to Kafka Connect.
 _OPAQUE: Final = re.compile(r"\.sh\b|^(?:\S*sh (?:-\w+ )?)?\$|^\S*sh [^-]|/connectors")
+#: A node's file in a mount, or one of Kafka's tools in an inline Dockerfile.
+_ADMINISTERS: Final = re.compile(
+    r"\b(?:server|broker|controller)[\w-]{0,9}\.properties|kafka-(?:topics|configs|features|reassign|leader)\S*+\s"
+)
 _TOP_KEYS: Final = "version name services networks volumes configs secrets models include"
 #: The keys that are read, and those that concern only resources, networks, privileges or when a service starts.
 _SERVICE_KEYS: Final = """
@@ -250,6 +254,7 @@ class Project:
         of_logs = [] if node.roles == "controller" else list(_mounts.holders(mounts, logs, where))
         of_metadata = list(_mounts.holders(mounts, metadata, where))
         _mounts.read_storage(inputs, of_logs, of_metadata, service.layers[0].where)
+        _check_swarm(inputs, service.get("deploy"), of_logs + of_metadata)
         return of_logs + of_metadata
 
 
@@ -304,6 +309,14 @@ def _check_start(inputs: Inputs, service: _Service, image: Image | None) -> None
         inputs.doubt(where, _COMMAND)
 
 
+def _check_swarm(inputs: Inputs, deploy: Tree, logs: Sequence[Mount]) -> None:
+    """Swarm restarts a service in a new container, on any host that its constraints allow."""
+    is_pinned = any(re.match(r"node\.(?:id|hostname|labels\S*?) *==", each) for each in deploy["placement"].words())
+    if not (is_pinned and all(each.source for each in logs)):
+        for where in deploy.others("resources replicas mode restart_policy labels"):
+            inputs.doubt(where, "Swarm may restart this node without its log, unless it has a volume and a fixed host")
+
+
 def _check_keys(inputs: Inputs, service: _Service) -> None:
     for where in (where for layer in service.layers for where in layer.others(_SERVICE_KEYS)):
         inputs.doubt(where, "this key may change what the service runs or where it keeps its files")
@@ -329,6 +342,9 @@ def _other(inputs: Inputs, service: _Service, nodes: Collection[str], has_a_log:
         inputs.doubt(where, "what this service runs is not known, and may change topics or settings")
     elif is_client and not (is_tool or is_application):
         inputs.note(where, "this application is not read; it may choose its own acks and create topics")
+    for each in (each for key in ("build", "volumes", "configs") for each in service.every(key)):
+        if any(SETTING.search(word) or _ADMINISTERS.search(word) for word in each.words()):
+            inputs.doubt(each.where, "with this, the service may be a node, or change topics or settings")
     for place, command in _unknown_commands(inputs, service, has_files=has_a_log):
         is_about_kafka = _names_kafka(command, nodes) or (is_client and _OPAQUE.search(command))
         has_only_options = is_application and command.startswith("-")

@@ -35,8 +35,8 @@ _JVM_OPTION: Final = re.compile(
 )
 #: The images make a property of a KAFKA_ variable, or ignore it, except for these few that their scripts read.
 _PROPERTY: Final = re.compile(
-    r"KAFKA_(?!HOME|MOUNTED_|CONF_|SKIP_|CREATE_TOPICS|.*(?:_COMMAND|(?:OPTS|REPLICAS|FACTOR|ENABLE|MESSAGES)_FILE)$)"
-    r"[\w.-]+"
+    r"KAFKA_(?!HOME|MOUNTED_|CONF_|SKIP_|EXTRA_|CREATE_TOPICS"
+    r"|.*(?:_COMMAND|(?:OPTS|REPLICAS|FACTOR|ENABLE|MESSAGES)_FILE)$)[\w.-]+"
 )
 _OF_CONFLUENT: Final = re.compile(
     r"confluent\.(?:license|support|metrics|telemetry|reporters|balancer|metadata|security|authorizer|http|schema"

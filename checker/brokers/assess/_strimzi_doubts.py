@@ -45,12 +45,15 @@ _FIELDS: Final = {
         kafkaVersion kafkaMetadataVersion kafkaMetadataState registeredNodeIds autoRebalance clusterSecurity nodeIds
         roles replicas labelSelector topicName topicId""",
 }
-#: The tools that apply resources take orders from annotations.
-_TOOLS: Final = re.compile(r"(?:strimzi\.io|argoproj\.io|fluxcd\.io|helm\.sh|config\.kubernetes\.io|crossplane\.io)/")
+#: The tools that apply resources or provide volumes take orders from annotations.
+_TOOLS: Final = re.compile(
+    r"(?:(?:strimzi|argoproj|fluxcd|crossplane|(?:config|volume\.beta)\.kubernetes)\.io|helm\.sh)/"
+)
 _ANNOTATION: Final = re.compile(
     r"strimzi\.io/(?:(?:kraft|node-pools)=enabled|managed=true|pause-reconciliation=false"
     r"|(?:(?:next|remove)-node-ids|manual-rolling-update|in-place-resizing[\w-]*)=.*)"
-    r"|argocd\.argoproj\.io/(?:sync-wave|sync-options|tracking-id)=.*|meta\.helm\.sh/.*|.*/(?:resource-policy|prune)=.*"
+    r"|argocd\.argoproj\.io/(?:sync-wave|sync-options|tracking-id)=.*|meta\.helm\.sh/.*"
+    r"|.*/(?:resource-policy|prune|compare-options)=.*"
 )
 #: After these Strimzi still applies all of the spec that is read.
 _WARNINGS: Final = (
@@ -70,9 +73,12 @@ def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequenc
     """A Kafka, KafkaNodePool or KafkaTopic."""
     kind, metadata, status = resource["kind"].text or "", resource["metadata"], resource["status"]
     _check_fields(inputs, resource, "apiVersion kind metadata spec status", kind)
-    for name, where in (metadata["annotations"].places or {}).items():
-        if _TOOLS.search(name) and not _ANNOTATION.fullmatch(f"{name}={metadata['annotations'][name].text}"):
-            inputs.doubt(where, "this annotation may keep the spec from being applied")
+    template = (resource["spec"]["kafka"] if kind == "Kafka" else resource["spec"])["template"]
+    for owner in (resource, template["pod"], template["podSet"], template["persistentVolumeClaim"]):
+        annotations = owner["metadata"]["annotations"]
+        for name, where in (annotations.places or {}).items():
+            if _TOOLS.search(name) and not _ANNOTATION.fullmatch(f"{name}={annotations[name].text}"):
+                inputs.doubt(where, "this annotation may keep the spec from being applied, or put storage at risk")
     for sign in _not_in_effect(resource):
         inputs.doubt(sign.where, "the operator has not reported that all of this spec is in effect")
     if kind == "Kafka":
