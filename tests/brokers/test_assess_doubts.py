@@ -202,6 +202,7 @@ DOUBTS = [
     (service("image: a, volumes: [./controller-1.properties:/a]"), "shop"),
     (f"{KAFKA}    template: {{pod: {{metadata: {{annotations: {{{DELETE}}}}}}}}}\n", "template"),
     (KAFKA + pool() + f"  template: {{pod: {{metadata: {{annotations: {{{DELETE}}}}}}}}}\n", "template"),
+    (script("timeout 5 /a"), "command"),
 ]
 
 HARMLESS = [
@@ -230,6 +231,9 @@ HARMLESS = [
     script('echo "a\\\\\n"'),
     node("deploy: {placement: {constraints: [node.hostname == a]}}\n  volumes: [./a:/tmp/kafka-logs]"),
     node("deploy: {resources: {limits: {memory: 1g}}}"),
+    node("healthcheck: {test: timeout 5 kafka-topics --bootstrap-server a:1 --list}"),
+    service("image: prom/prometheus, command: --web.listen-address=:9090"),
+    f"{KAFKA}    template: {{kafkaContainer: {{env: [{{name: OAUTH_ENABLE_METRICS, value: 'true'}}]}}}}\n",
 ]
 
 

@@ -45,7 +45,7 @@ _ARGUMENTS: Final = {
     "kafka-storage": "random-uuid",
     **dict.fromkeys(("cub", "ub"), r"(?:kafka|sr)-ready(?: \S+)*+"),
     "curl": r"-[afiklLsS]+|--(?:fail|silent|insecure)|(?:-o|--output) /dev/null|(?:http|localhost)\S*",
-    "wget": r"-q|--(?:spider|quiet|no-verbose|tries \d+)|http\S*",
+    "wget": r"-q|--(?:spider|quiet|no-verbose|tries \d+)|(?:http|localhost)\S*",
 }
 _TOKEN: Final = re.compile(
     r"""\#[^\n]*|(?P<redirect>[0-9&]?[<>]+&?)|(?P<end>[;&|()\n])"""
@@ -71,6 +71,8 @@ class Commands:
         if not words or re.fullmatch(START, " ".join(words)):
             return True
         program, arguments = (found[1] or found[2]) if (found := _PROGRAM.fullmatch(words[0])) else "", words[1:]
+        if program == "timeout" and re.fullmatch(r"\d+[sm]?", "".join(arguments[:1])):
+            return depth < _DEPTH_LIMIT and self.run(arguments[1:], depth + 1)
         if program in ("sh", "bash") and re.fullmatch(r"(?:-[euxc]+ )*-[eux]*c[eux]*", " ".join(arguments[:-1])):
             return depth < _DEPTH_LIMIT and self.script(arguments[-1], depth + 1)
         arguments = [part for each in arguments for part in (each.split("=", 1) if each[:2] == "--" else [each])]

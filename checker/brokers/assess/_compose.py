@@ -38,7 +38,7 @@ _IMAGES: Final = {
 _SERVER: Final = re.compile(r"kafka-server-start|kafka\.Kafka\b")
 _CLIENT: Final = re.compile(r"kafka-(?:topics|configs|acls|console|storage)|\b(?:sleep infinity|tail -f)")
 _OF_KAFKA: Final = re.compile(
-    r"kafka|kcat|redpanda|\brpk\b|strimzi|confluent|topic|producer|jikkou|bootstrap.?server|:\d?909\d", re.IGNORECASE
+    r"kafka|kcat|redpanda|\brpk\b|strimzi|confluent|topic|producer|jikkou|bootstrap.?server|:\d?909[1-9]", re.IGNORECASE
 )
 #: Images that are named after Kafka and do not administer it of their own accord.
 _APPLICATIONS: Final = re.compile(
