@@ -255,6 +255,7 @@ def test_what_is_harmless_is_no_doubt(text):
         ("rendered.yaml", "compose.override.yaml", "", False),
         ("compose.yaml", ".env", "COMPOSE_FILE=compose.yaml:more.yaml", True),
         ("compose.yaml", ".env", "COMPOSE_FILE=compose.yaml", False),
+        ("compose.yaml", ".env", "\0GITCRYPT\0", True),
     ],
 )
 def test_files_that_compose_finds_by_itself(name, other, content, is_doubt):
@@ -272,10 +273,11 @@ def test_a_configuration_in_bitnamis_data_folder_is_a_doubt():
     assert doubted(text) == {f"file0:{line_of(text, 'volumes')}"}
 
 
-@pytest.mark.parametrize(("more", "places"), [("namespace: a", set()), ("patches: [a]", {"kustomization.yaml:1"})])
-def test_a_kustomization_may_patch_the_file_beside_it(more, places):
-    Path("kustomization.yaml").write_text(f"resources: [file0]\n{more}")
-    assert doubted(KAFKA) == places
+@pytest.mark.parametrize("name", ["kustomization.yaml", "kustomization.yml", "Kustomization"])
+@pytest.mark.parametrize(("more", "lines"), [("namespace: a", []), ("patches: [a]", [1]), ("a: b: c", [2])])
+def test_a_kustomization_may_patch_the_file_beside_it(name, more, lines):
+    Path(name).write_text(f"resources: [file0]\n{more}")
+    assert doubted(KAFKA) == {f"{name}:{each}" for each in lines}
 
 
 def test_a_node_without_a_version_is_a_doubt_unless_it_is_given():

@@ -171,12 +171,11 @@ class Project:
             for other in (file.with_name(f"{stem}.override{suffix}") for suffix in (".yml", ".yaml")):
                 if other.is_file():
                     self._inputs.doubt(SourceLocation(str(other), 1), "Compose merges this file, which was not read")
-        if (env := file.with_name(".env")).is_file():
-            text = read_text(env, limit=SIZE_LIMIT, fallback="latin-1")
-            for found in re.finditer(r"(?m)^[ \t]*(?:export )?COMPOSE_FILE\b[ =:'\"]*([^'\"\n]*)", text):
-                if found[1].strip().removeprefix("./") != file.name and (is_default or file.name in found[1]):
-                    where = SourceLocation(str(env), text.count("\n", 0, found.start()) + 1)
-                    self._inputs.doubt(where, "COMPOSE_FILE makes Compose read other files")
+        text = self._inputs._unasked(env := file.with_name(".env"))
+        for found in re.finditer(r"(?m)^[ \t]*(?:export )?COMPOSE_FILE\b[ =:'\"]*([^'\"\n]*)", text):
+            if found[1].strip().removeprefix("./") != file.name and (is_default or file.name in found[1]):
+                where = SourceLocation(str(env), text.count("\n", 0, found.start()) + 1)
+                self._inputs.doubt(where, "COMPOSE_FILE makes Compose read other files")
 
     def brokers(self, nodes: int) -> int:
         """Zero if the cluster, of which `nodes` are known from all files, may have more."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from pathlib import Path
 from typing import Final
 
 from tidegauge.checker.brokers.assess.settings import (
@@ -15,8 +16,9 @@ from tidegauge.checker.brokers.assess.settings import (
     REPLICATION,
     TOPIC_SETTINGS,
 )
-from tidegauge.checker.brokers.configuration import Setting, node_names
+from tidegauge.checker.brokers.configuration import SIZE_LIMIT, Setting, node_names
 from tidegauge.model.errors import SourceLocation, UsageError
+from tidegauge.model.text_files import read_text
 
 NODE_SETTINGS: Final = (*node_names(*TOPIC_SETTINGS), DEFAULT_REPLICATION)
 #: Modelled settings that a broker does not have.
@@ -134,6 +136,14 @@ class Inputs:
         """A note on something that could change a modelled setting. No required scenario passes with one."""
         self._doubts.add(text := f"not understood: {text}")
         self.note(where, text)
+
+    def _unasked(self, file: Path) -> str:
+        """The text of a file that was not given but may apply. Empty if it is missing or cannot be read."""
+        try:
+            return read_text(file, limit=SIZE_LIMIT, fallback="latin-1") if file.is_file() else ""
+        except UsageError:
+            self.doubt(SourceLocation(str(file), 1), "this file may apply too, and cannot be read")
+            return ""
 
     def notes(self, *, only_doubts: bool = False) -> Iterator[str]:
         for text, places in self.remarks.items():

@@ -27,9 +27,8 @@ from tidegauge.checker.brokers.assess._harmless import check_setting
 from tidegauge.checker.brokers.assess._refusals import INSTEAD, in_zookeeper_mode, with_commands
 from tidegauge.checker.brokers.assess._yaml import Tree
 from tidegauge.checker.brokers.assess.settings import NOT_MODELLED, REPLICATION, TOPIC_SETTINGS
-from tidegauge.checker.brokers.configuration import SIZE_LIMIT, Setting, _is_placeholder
+from tidegauge.checker.brokers.configuration import Setting, _is_placeholder
 from tidegauge.model.errors import UsageError
-from tidegauge.model.text_files import read_text
 
 _KINDS: Final = ("Kafka", "KafkaNodePool", "KafkaTopic")
 _OTHER_KINDS: Final = {
@@ -51,8 +50,8 @@ def is_kubernetes(document: Tree) -> bool:
     return any({"kind", "apiVersion"} <= set(each.pairs or ()) for each in document.items or [document])
 
 
-def resources(documents: Sequence[Tree]) -> list[Tree]:
-    """Those of one file. Raises `UsageError`."""
+def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
+    """Those of one file, and a kustomization beside it that lists it and so may patch it. Raises `UsageError`."""
     found = [each for document in documents for each in _flattened(document)]
     for each in found:
         kind, is_strimzi = each["kind"].text, (each["apiVersion"].text or "").startswith("kafka.strimzi.io/")
@@ -64,15 +63,14 @@ def resources(documents: Sequence[Tree]) -> list[Tree]:
         if is_strimzi and kind not in _KINDS and meant(kind, _KINDS):
             instead = f"Check its spelling: assess reads {', '.join(_KINDS)}"
             raise UsageError("this kind of Strimzi resource is not known", where=each["kind"].where, instead=instead)
-    return [*(found or documents), *_kustomizations(Path(documents[0].where.file))]
-
-
-def _kustomizations(file: Path) -> list[Tree]:
-    """One in the same folder that lists the file may patch it."""
-    other = file.with_name("kustomization.yaml")
-    text = read_text(other, limit=SIZE_LIMIT, fallback="latin-1") if other != file and other.is_file() else ""
-    is_listed = re.search(rf"(?<![\w.-]){re.escape(file.name)}", text)
-    return _yaml.documents(text, str(other)) if is_listed else []
+    file = Path(documents[0].where.file)
+    for other in map(file.with_name, ("kustomization.yaml", "kustomization.yml", "Kustomization") if found else ()):
+        if re.search(rf"(?<![\w.-]){re.escape(file.name)}", text := inputs._unasked(other)):
+            try:
+                found += _yaml.documents(text, str(other))
+            except UsageError as error:
+                inputs.doubt(error.where or documents[0].where, "this file may apply too, and cannot be read")
+    return found or list(documents)
 
 
 def _flattened(document: Tree) -> Iterator[Tree]:

@@ -76,7 +76,7 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
         elif other.name == ENV:
             env_files[file] = text
         else:
-            resources += _read_tree(project, text, other)
+            resources += _read_tree(inputs, project, text, other)
     for file, text in env_files.items():
         if file.resolve() not in project.env_files:
             _variables.read_env_file(inputs, text, str(file))
@@ -87,7 +87,7 @@ def read_inputs(files: Sequence[Path]) -> Inputs:
     return inputs
 
 
-def _read_tree(project: _compose.Project, text: str, other: Format) -> list[_yaml.Tree]:
+def _read_tree(inputs: Inputs, project: _compose.Project, text: str, other: Format) -> list[_yaml.Tree]:
     """Returns Strimzi's resources, which refer to those of other files."""
     is_general = other.name in (YAML, JSON)
     try:
@@ -96,7 +96,7 @@ def _read_tree(project: _compose.Project, text: str, other: Format) -> list[_yam
         raise with_commands(error if is_general else other.refusal("assess", INSTEAD)) from None
     if any(map(_strimzi.is_kubernetes, documents)):
         merged = _yaml.documents(text, other.where.file, as_kubectl=True) if "<<" in text else documents
-        return _strimzi.resources(merged)
+        return _strimzi.resources(inputs, merged)
     if documents and all(map(_compose.is_compose, documents)) and (is_general or _compose.has_images(documents[0])):
         for document in documents:
             project.read(document)
