@@ -203,6 +203,11 @@ DOUBTS = [
     (f"{KAFKA}    template: {{pod: {{metadata: {{annotations: {{{DELETE}}}}}}}}}\n", "template"),
     (KAFKA + pool() + f"  template: {{pod: {{metadata: {{annotations: {{{DELETE}}}}}}}}}\n", "template"),
     (script("timeout 5 /a"), "command"),
+    (variable("KAFKA_KAFKA_MIN_INSYNC_REPLICAS=1"), "KAFKA_KAFKA"),
+    (node("labels: {ofelia.job-exec.a.command: kafka-leader-election --election-type unclean}"), "labels"),
+    (service("image: hashicorp/terraform, command: apply, depends_on: [node0]"), "shop"),
+    (service("image: a, environment: {KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 1}"), "shop"),
+    (service("image: a, environment: {TOPIC_MIN_ISR: 1}"), "shop"),
 ]
 
 HARMLESS = [
@@ -234,6 +239,7 @@ HARMLESS = [
     node("healthcheck: {test: timeout 5 kafka-topics --bootstrap-server a:1 --list}"),
     service("image: prom/prometheus, command: --web.listen-address=:9090"),
     f"{KAFKA}    template: {{kafkaContainer: {{env: [{{name: OAUTH_ENABLE_METRICS, value: 'true'}}]}}}}\n",
+    service("image: a, environment: {KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 3}"),
 ]
 
 

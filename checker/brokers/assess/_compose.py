@@ -44,9 +44,10 @@ _OF_KAFKA: Final = re.compile(
 _APPLICATIONS: Final = re.compile(
     r"\b(?:ui|console|exporter|registry|connect|rest|ksql\w*|control-center|zookeeper|prometheus|alertmanager|flink)\b"
 )
+_SETS_UP: Final = re.compile(r"^\S*(?:topic|init|setup|admin|provis|tool)|terraform|tofu|pulumi|ansible")
 #: A script, a command in a variable, or a request to Kafka Connect.
 _OPAQUE: Final = re.compile(r"\.sh\b|^(?:\S*sh (?:-\w+ )?)?\$|^\S*sh [^-]|/connectors")
-#: A node's file in a mount, or one of Kafka's tools in an inline Dockerfile.
+#: A node's file in a mount, or one of Kafka's tools in a label or an inline Dockerfile.
 _ADMINISTERS: Final = re.compile(
     r"\b(?:server|broker|controller)[\w-]{0,9}\.properties|kafka-(?:topics|configs|features|reassign|leader)\S*+\s"
 )
@@ -304,6 +305,7 @@ def _check_start(inputs: Inputs, service: _Service, image: Image | None) -> None
         where = (service.get("command") or entrypoint).where
         inputs.doubt(where, "this service starts Kafka by a command of its own, so its variables may not apply")
     _check_keys(inputs, service)
+    _check_texts(inputs, service, "labels")  # schedulers run commands from them
     for where, _ in _unknown_commands(inputs, service, has_files=True):
         inputs.doubt(where, _COMMAND)
 
@@ -321,6 +323,12 @@ def _check_keys(inputs: Inputs, service: _Service) -> None:
         inputs.doubt(where, "this key may change what the service runs or where it keeps its files")
 
 
+def _check_texts(inputs: Inputs, service: _Service, *keys: str) -> None:
+    for each in (each for key in keys for each in service.every(key)):
+        if any(SETTING.search(word) or _ADMINISTERS.search(word) for word in each.words()):
+            inputs.doubt(each.where, "this names a modelled setting, a node's properties or a tool that changes them")
+
+
 def _other(inputs: Inputs, service: _Service, nodes: Collection[str], has_a_log: bool) -> None:
     """A service that is there to administer Kafka must be understood in full. Of any other application, only what the
     file says about Kafka must be: its code is no input."""
@@ -329,7 +337,7 @@ def _other(inputs: Inputs, service: _Service, nodes: Collection[str], has_a_log:
     text = " ".join([service.command(), *links, *(f"{name} {each.text}" for name, each in service.variables.items())])
     is_client = _names_kafka(f"{service.name} {text}", nodes)
     is_application = _APPLICATIONS.search(image)
-    is_named = _OF_KAFKA.search(image) or (is_client and re.search("topic|init|setup|admin|provis|tool", service.name))
+    is_named = _OF_KAFKA.search(image) or (is_client and _SETS_UP.search(f"{service.name} {image}"))
     is_tool = (is_named and not is_application) or has_a_log or service.get("volumes_from")
     if _variables.is_of_node(service.own) and not is_application:
         inputs.note(where, "this service is not counted: its command starts no broker")
@@ -341,9 +349,7 @@ def _other(inputs: Inputs, service: _Service, nodes: Collection[str], has_a_log:
         inputs.doubt(where, "what this service runs is not known, and may change topics or settings")
     elif is_client and not (is_tool or is_application):
         inputs.note(where, "this application is not read; it may choose its own acks and create topics")
-    for each in (each for key in ("build", "volumes", "configs") for each in service.every(key)):
-        if any(SETTING.search(word) or _ADMINISTERS.search(word) for word in each.words()):
-            inputs.doubt(each.where, "with this, the service may be a node, or change topics or settings")
+    _check_texts(inputs, service, "build", "volumes", "configs", "labels")
     for place, command in _unknown_commands(inputs, service, has_files=has_a_log):
         is_about_kafka = _names_kafka(command, nodes) or (is_client and _OPAQUE.search(command))
         has_only_options = is_application and command.startswith("-")

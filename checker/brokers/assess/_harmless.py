@@ -16,7 +16,7 @@ from tidegauge.model.errors import SourceLocation
 #: A modelled setting in any spelling, or Confluent's replacement for the replication factor.
 SETTING: Final = re.compile(
     r"(?<![a-z])acks|required.?acks|replication.?factor|in.?sync.?replicas|unclean.?leader|flush.(?:interval.)?messages"
-    r"|placement.constraints",
+    r"|(?<!log.)min.?isr|(?:topic|sink).?replicas|placement.constraints",
     re.IGNORECASE,
 )
 #: Where Linux usually keeps files in memory.
@@ -34,8 +34,9 @@ _JVM_OPTION: Final = re.compile(
     r"|zookeeper|file|user|otel|networkaddress|com\.redhat)\.\S+|javaagent:\S*(?:jmx|jolokia|opentelemetry)\S*)"
 )
 #: The images make a property of a KAFKA_ variable, or ignore it, except for these few that their scripts read.
+#: Apache's drops every KAFKA_ in a name, not only the first.
 _PROPERTY: Final = re.compile(
-    r"KAFKA_(?!HOME|MOUNTED_|CONF_|SKIP_|EXTRA_|CREATE_TOPICS"
+    r"KAFKA_(?!HOME|MOUNTED_|CONF_|SKIP_|EXTRA_|CREATE_TOPICS|KAFKA_(?:MIN|UNCLEAN|DEFAULT|LOG)_"
     r"|.*(?:_COMMAND|(?:OPTS|REPLICAS|FACTOR|ENABLE|MESSAGES)_FILE)$)[\w.-]+"
 )
 _OF_CONFLUENT: Final = re.compile(
@@ -70,7 +71,8 @@ def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation) -
 def check_client(inputs: Inputs, name: str, text: str, where: SourceLocation) -> None:
     """A setting of an application means what that makes of it, but must not name another value for a modelled one."""
     factors = {each.values[DEFAULT_REPLICATION].text for each in inputs.static if DEFAULT_REPLICATION in each.values}
-    usual = {"acks": {"all", "-1"}, "ctor": {"-1", *(factors or {"1"})}}.get(name[-4:].lower(), set())
+    is_factor = re.search(r"(?i)(?:factor|(?:topic|sink).?replicas)$", name)
+    usual = {"-1", *(factors or {"1"})} if is_factor else {"all", "-1"} if name.lower().endswith("acks") else set()
     if SETTING.search(f"{name}={text}") and text.strip().lower() not in usual:
         inputs.doubt(where, "with this, an application may choose its own acks or create topics with other settings")
 
