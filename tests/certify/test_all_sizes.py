@@ -373,7 +373,7 @@ def roll_segment(state, leader: Replica):
     pending = copy_of(state.reading.values())
     for replica in state.reading:
         state.reading[replica] = False
-    state.cancelled = {}
+    state.cancelled = any_of(pending) & ({})
 
 @invariant
 def no_read_is_cancelled(state):
@@ -388,7 +388,7 @@ def install(model):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("cancelled", "error"),
-    [("any_of(pending)", ""), ("log[-1].epoch > log.last.epoch", "offset"), ("type(log.capacity) is int", "same")],
+    [("True", ""), ("log[-1].epoch > log.last.epoch", "offset"), ("isinstance(log.capacity, int)", "same")],
 )
 def test_custom_code_behind_a_threshold_is_not_proved_by_mistake(cancelled, error, tmp_path):
     head = f'mechanisms = ["own.py"]\n{HEAD.replace(LOSS, "NoReadIsCancelled")}{TWO}'

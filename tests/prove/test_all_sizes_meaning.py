@@ -12,6 +12,7 @@ from sized_protocols import ERROR, audited, certified, searched, staged
 from symbolic_values import Meaning
 
 from tidegauge.checker.prove._all_sizes import formulas as f
+from tidegauge.checker.prove._all_sizes.instances import opened
 from tidegauge.checker.prove._all_sizes.lowering import Key
 from tidegauge.checker.prove._all_sizes.solver import Context, Solver
 from tidegauge.checker.prove._all_sizes.symmetry import Symmetry
@@ -90,6 +91,9 @@ UPDATES = [
     "s.nodes = s.nodes.mapped(lambda key, own: record(up=key == n, at=own.at)); s.x = s.nodes['A'].up",
     "s.p.is_some -> s.nodes[s.p].at = at; s.nodes[n].up = s.nodes[n].at > 0",
     "s.seen.add(at); s.seen.remove(s.n); s.more |= s.seen; s.isr.add(n); s.elr.clear()",
+    "when(s.x, lambda: (require(s.y), s.seen.add(at))); when(s.n > 0, lambda: require(False))",
+    "for_each(s.nodes, lambda each: (require(s.nodes[each].up), s.log.truncate(s.nodes[each].at)))",
+    "for_each(s.nodes, lambda each: setattr(s.nodes[each], 'at', maximum(s.nodes[each].at, at)))",
     "kept = s.log; s.log = s.other; s.other = kept",
     "live, kept = s.nodes[n], copy_of(s.nodes[n]); s.nodes['A'].up = s.x; s.x, s.y = live.up, kept.up",
     "kept = copy_of(s.m.values()); s.m[at] = none; s.x = any_of(each == 0 for each in kept)",
@@ -210,6 +214,11 @@ def test_a_quantifier_says_nothing_outside_its_range_and_has_its_own_witness():
         f.both(f.negate(zeros), f.negate(ones), each(lambda value: f.within(value, f.ZERO, f.constant(2))))
     )
     assert refutes(f.both(f.negate(zeros), each(lambda value: f.within(value, f.ZERO, f.ONE))))
+
+
+def test_a_goal_keeps_all_its_parts_when_it_is_opened():
+    parts = [f.less(unknown(name), SIZE) for name in "abc"]
+    assert opened(f.both(*parts)) is f.both(*parts)
 
 
 def test_a_swap_is_a_symmetry_only_if_it_keeps_the_value():

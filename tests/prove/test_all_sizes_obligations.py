@@ -41,7 +41,7 @@ VIOLATIONS = {
     "part of a claim for ~s.x&~s.y ~s.y&~s.x": (X + TRIP + "invariant safe: {k}",),
     "argument for 0 size-1": (X + "action trip(at: Slot): LATE, at == {k} -> s.x = True\n" + SAFE,),
     "two arguments": (X + "action trip(a: Slot, b: Slot): LATE, a != b -> s.x = True\n" + SAFE,),
-    "guard of one node for A B C": (X + "action trip(n: Node): LATE, n == '{k}' -> s.x = True\n" + SAFE,),
+    "guard of one node for A B C": (X + "action trip(n: Node): s.x | (LATE & (n == '{k}')) -> s.x = True\n" + SAFE,),
     "update of one node for A C": (X + "action trip(n: Node): s.x = LATE & (n == '{k}')\n" + SAFE,),
     "claim about one node for A C": (
         NODES + "action set(n: Node): LATE -> s.m[n] = True\ninvariant safe: ~s.m['{k}']",
@@ -83,6 +83,15 @@ ERRORS = {
     "error of a disabled step": (LOG + "action less: LATE -> s.log.pop(0); require(False)\n" + SAFE,),
     "error of one node": (
         LOG + "action cut(n: Node): LATE -> s.log.truncate(s.log.length - count(n == 'C')); s.log.clear()\n" + SAFE,
+    ),
+    "error in a branch": (LOG + "action less: when(LATE, lambda: s.log.pop(0))\n" + SAFE,),
+    "error in a loop": (
+        LOG + "var m: Map(Pair, Bool())\n" + SAFE + "action cut: LATE -> "
+        "for_each(s.m, lambda n: s.log.truncate(where(s.m[n], 0, -1))); s.log.clear()",
+    ),
+    "missing key in a loop": (
+        MARKS + "var up: Map(Pair, Bool())\n" + SAFE + "action look: LATE -> "
+        "for_each(s.up, lambda _: setattr(s, 'y', s.y | s.m[s.n - 1]))",
     ),
     "write at a missing key": (MARKS + "action set: LATE -> s.m[s.n + 1] = True\n" + SAFE,),
     "missing key in a guard": (MARKS + "action look: LATE, s.m[s.n + 1] -> s.y = True\n" + SAFE,),

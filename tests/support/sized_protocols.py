@@ -14,10 +14,23 @@ from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language._symbolic import Form, bound
 
 ERROR = "a model error"
+#: Statements that do not fit on one line.
+_HELPERS = """
+from tidegauge.model.language._conditional import only_if
+from tidegauge.model.language._sizeless import in_turn
+def for_each(keys, do):
+    for key in in_turn(keys):
+        do(key)
+def when(condition, do):
+    with only_if(condition):
+        do()
+"""
 
 
 def _source(text):
-    return source(text).replace("(top=1):", "(log_size=3):\n    size, Slot = log_size, Range(0, log_size - 1)")
+    return _HELPERS + source(text).replace(
+        "(top=1):", "(log_size=3):\n    size, Slot = log_size, Range(0, log_size - 1)"
+    )
 
 
 def _form(_name, *, variables, initial, actions, invariants, lemmas, **_):
