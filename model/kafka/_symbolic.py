@@ -52,7 +52,7 @@ def symbolic_kafka(
         model.state(),
         STARTS[model.features.start],
         [part for part in model.parts if isinstance(part, ActionFunction)],
-        [*functions, *(each for each in model._on_request if each.name in requested)],
+        [*functions, *(each for name, parts in model._on_request.items() if name in requested for each in parts)],
         model.domains,
         model.rules,
         model._meanings,

@@ -151,7 +151,9 @@ def _stage(model: Model) -> Protocol:
         actions=tuple(actions),
         _records=records,
         _shortcuts=shortcuts,
-        _on_request={each.name: partial(adding, marked=[each], mechanisms=model.rules) for each in model._on_request},
+        _on_request={
+            name: partial(adding, marked=each, mechanisms=model.rules) for name, each in model._on_request.items()
+        },
         _assumes=model._assumes,
     )
 

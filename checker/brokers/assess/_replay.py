@@ -9,7 +9,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import cache
+from functools import cache, partial
 from itertools import combinations_with_replacement, product
 from pathlib import Path
 from string import ascii_uppercase
@@ -21,7 +21,7 @@ from tidegauge.checker.simulate.shorten import _without_idle
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
-from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 #: Steps as `step_text` writes them, from the initial state in which A leads. `_losses.txt` explains two marks.
 Run: TypeAlias = tuple[str, ...]
@@ -47,20 +47,28 @@ def stored_runs() -> tuple[Run, ...]:
 
 
 def replayed(protocol: Protocol, replicas: int, runs: Iterable[Run]) -> Trace | None:
-    """A counterexample of the protocol's first invariant along the first run that has one, without needless steps."""
-    steps, invariant = {step_text(protocol, step): step for step in protocol.steps}, protocol.invariants[0]
-    start = protocol.initial[0]
+    """A counterexample of the first invariant that has one along a run, without needless steps."""
+    steps, start = {step_text(protocol, step): step for step in protocol.steps}, protocol.initial[0]
     actions = {step.action for step in protocol.steps}
+    ends = []
     for run in runs:
         if any(text[1:].partition("(")[0] not in actions for text in run if text.startswith(_NEEDED)):
             continue
         for cast in _casts(run, replicas):
             want_time()
             taken, end = _followed(protocol, start, (steps[text] for text in _lifted(run, cast) if text in steps))
-            if not evaluate(invariant.expr, end):
-                needed = _without_idle(replay(protocol, invariant, start, taken), taken)
-                return replay(protocol, invariant, start, needed)
+            ends.append((taken, end))
+            if not evaluate(protocol.invariants[0].expr, end):
+                return _shortened(protocol, protocol.invariants[0], taken)
+    for invariant, (taken, end) in product(protocol.invariants[1:], ends):
+        if not evaluate(invariant.expr, end):
+            return _shortened(protocol, invariant, taken)
     return None
+
+
+def _shortened(protocol: Protocol, invariant: Predicate, taken: list[Step]) -> Trace:
+    follow = partial(replay, protocol, invariant, protocol.initial[0])
+    return follow(_without_idle(follow(taken), taken))
 
 
 def _casts(run: Run, replicas: int) -> Iterator[_Cast]:

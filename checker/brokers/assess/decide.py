@@ -1,7 +1,8 @@
 """Decide whether a spec can lose an acknowledged record, from earlier answers, by replay, or by the method `auto`.
 
 A loss is always a counterexample replayed on that spec's rules. No loss is always an inductive proof or a complete
-search, of that spec or of one that only adds crashes, epochs or operations.
+search, of that spec or of one that only adds crashes, epochs or operations. It covers `Durability` and `Agreement`, and
+assumes nothing about unclean stops.
 """
 
 from __future__ import annotations
@@ -11,7 +12,7 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from tidegauge.checker.brokers.assess._replay import Run, replayed, run_of, stored_runs
-from tidegauge.checker.brokers.assess.settings import USUAL_REPLICATION
+from tidegauge.checker.brokers.assess.settings import LOSS, USUAL_REPLICATION
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import AUTO, SEARCH, Options
@@ -38,6 +39,8 @@ _OPTIONAL: Final = (
     ("failed_directory", "none", ()),
     ("page_cache", "lost-or-flushed", ()),
 )
+#: The weakest comes first: its counterexample shows a leader that serves clients without the record.
+_INVARIANTS: Final = (LOSS, "Durability", "Agreement")
 _ONE_RECORD: Final = {"records": 1, "log_size": 1}
 
 
@@ -59,7 +62,7 @@ class Decider:
 
     def __init__(self, options: Options, observer: Observer) -> None:
         self.stopped: Stopped | None = None
-        self._options = replace(options, max_states=options.max_states or MOST_STATES, _exercised=False)
+        self._options = replace(options, max_states=options.max_states or MOST_STATES, fail_fast=True, _exercised=False)
         self._observer = observer
         self._answers: dict[object, Answer] = {}
         self._in_vain: set[object] = set()
@@ -88,6 +91,7 @@ class Decider:
         return next((each for each in safe if _includes(each.spec, spec)), None)
 
     def _worked_out(self, spec: Spec, method: Callable[[Spec], Answer | None]) -> Answer:
+        spec = replace(spec, invariants=_INVARIANTS) if spec.invariants == (LOSS,) else spec
         if spec.all_bounds()["replicas"] > MOST_REPLICAS:
             return Answer(Verdict.INCONCLUSIVE, spec, reason=f"assess handles at most {MOST_REPLICAS} replicas")
         if self.stopped is None and self._options.seconds_left == 0:
@@ -119,7 +123,8 @@ class Decider:
         whole = spec.full_protocol()
         goals = whole.selecting(spec.invariants, spec.reachable).invariants
         rounds = proved_names(whole, goals, self._options, self._options.clock(self._observer))
-        is_proved = next(rounds, None) and all(rounds)  # the result is cached once they are exhausted
+        wanted = {goal.name for goal in goals}
+        is_proved = next(rounds, None) == wanted and all(rounds)  # the result is cached once they are exhausted
         return Answer(Verdict.HOLDS, spec, PROOF) if is_proved else None
 
     def _settled(self, spec: Spec) -> Answer | None:
@@ -144,10 +149,12 @@ class Decider:
         outcome = check(spec, replace(self._options, method=method), self._observer)
         if outcome.explored.stopped in _FINAL:
             self.stopped = outcome.explored.stopped
-        (found,) = outcome.invariants
-        if outcome.verdict is Verdict.INCONCLUSIVE or (found.unexercised and found.method != PROOF):
+        if found := next((each for each in outcome.invariants if each.trace), None):
+            return Answer(Verdict.VIOLATED, spec, found.method, found.trace)
+        searched = [each for each in outcome.invariants if each.method != PROOF]
+        if outcome.verdict is Verdict.INCONCLUSIVE or any(each.unexercised for each in searched):
             return None
-        return Answer(found.verdict, spec, found.method, found.trace)
+        return Answer(Verdict.HOLDS, spec, SEARCH if searched else PROOF)
 
 
 def _is_unprovable(spec: Spec) -> bool:

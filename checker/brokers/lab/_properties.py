@@ -131,6 +131,7 @@ def _missed_truncation(history: History) -> Iterator[str]:
 #: For each property, what yields the evidence of a violation, and what is reported if there is none.
 OBSERVERS: Final[Mapping[str, tuple[Callable[[History], Iterator[str]], str]]] = {
     "NoAcknowledgedLoss": (_lost, "no acknowledged record was lost"),
+    "Durability": (_lost, "no acknowledged record was lost"),
     "NoVisibleRollback": (_rolled_back, "no record that a consumer had read was lost or replaced"),
     "OnlyCommittedIsRead": (
         _uncommitted,

@@ -51,7 +51,7 @@ class Model:
         self.rules[OF_ACTIONS] = {}
         self.deferred: list[Callable[[], None]] = []  # run once every mechanism is installed
         self._with_numbers: Callable[[], Model] | None = None  # if bounds are unknown, the same model with values
-        self._on_request: list[PredicateFunction] = []  # invariants that are staged only if a spec selects them
+        self._on_request: dict[str, list[PredicateFunction]] = {}  # an invariant and its lemmas, staged if selected
         self._assumes = ""  # as `Protocol._assumes`
         self._taken: set[tuple[object, str]] = set()
         self.usage = Usage()

@@ -349,7 +349,7 @@ def install(model: Model) -> None:
     model.add(*PUBLISHED, record_below_high_watermark, second_election, epochs_used_up)
     if features.uses_epoch_caches and features.acks != "unobserved":
         model.add(no_acknowledged_loss, no_divergence_below_high_watermark, no_visible_rollback)
-        model._on_request += [durability, agreement]
+        model._on_request = {each.name: [each] for each in (durability, agreement)}
         model.add(offset_epoch_identifies_record, no_epoch_ahead_of_replica)
         if features.controller == "kraft":
             model.add(loss_is_certain)

@@ -17,6 +17,7 @@ from tidegauge.model.kafka._proofs.lemmas import (
     empty_epochs,
     epochs,
     fetches,
+    keepers,
     known_commits,
     late_fetches,
     logs,
@@ -70,6 +71,8 @@ def install(model: Model) -> None:
             steps.append(known_commits)
     for step in steps:
         model.add(*(each for each in vars(step).values() if isinstance(each, PredicateFunction)))
+    if model.rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
+        model._on_request["Durability"].append(keepers.some_replica_keeps_each_commit)
     if late_fetches in steps and features.isr_messages == "merged":  # else it speaks of possible successors only
         model.replace(commits.counted_followers_keep_records)
     if features.reassignment != "none" and features.fetch_requests == "may-be-late":

@@ -158,7 +158,8 @@ def allow_deletion(model: Model) -> None:
     model.provide(is_stored=is_in_log, _may_lack=_is_deleted)
     model.variables(deleted_records=(Set(model.record), "History: the committed records that were deleted on purpose."))
     model.add(*_structural(deleted_records_were_written), record_deleted)
-    model._on_request = list(map(_with_deletion, model._on_request))
+    for parts in model._on_request.values():
+        parts[0] = _with_deletion(parts[0])
     for each in list(model.parts):
         if isinstance(each, PredicateFunction) and "_logs" in inspect.signature(each.function).parameters:
             model.replace(each, _with_deletion(each))

@@ -1,0 +1,22 @@
+"""What `Durability` needs where no crash loses records, and the controller may be left without a candidate."""
+
+from __future__ import annotations
+
+from tidegauge.model.kafka._proofs.lemmas.commits import _keepers
+from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka.core.state import State
+from tidegauge.model.language import Truth, all_of, any_of, declares, lemma
+
+
+@lemma
+def some_replica_keeps_each_commit(state: State, *, rules: Rules) -> Truth:
+    """Some assigned replica has each committed record, and no leader that it may yet follow would make it truncate
+    that."""
+    everyone, quorum = each_broker(state, rules), state.quorum
+    stay = [
+        each.intact & (~quorum.removed.has(name) if declares(quorum, "removed") else True) for name, each in everyone
+    ]
+    return all_of(
+        any_of(state.visible[offset].is_none, *map(all_of, stay, _keepers(state, everyone, offset)))
+        for offset in state.visible
+    )
