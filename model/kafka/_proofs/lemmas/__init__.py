@@ -73,6 +73,8 @@ def install(model: Model) -> None:
         model.add(*(each for each in vars(step).values() if isinstance(each, PredicateFunction)))
     if model.rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
         model._on_request["Durability"].append(keepers.some_replica_keeps_each_commit)
+        if features.has_last_leader and features.reassignment != "none":
+            model._on_request["Durability"].append(keepers.leader_or_last_leader)
     if late_fetches in steps and features.isr_messages == "merged":  # else it speaks of possible successors only
         model.replace(commits.counted_followers_keep_records)
     if features.reassignment != "none" and features.fetch_requests == "may-be-late":

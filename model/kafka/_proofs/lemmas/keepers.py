@@ -20,3 +20,9 @@ def some_replica_keeps_each_commit(state: State, *, rules: Rules) -> Truth:
         any_of(state.visible[offset].is_none, *map(all_of, stay, _keepers(state, everyone, offset)))
         for offset in state.visible
     )
+
+
+@lemma
+def leader_or_last_leader(state: State) -> Truth:
+    """A leaderless partition has a last known leader."""
+    return state.quorum.leader.is_some | state.quorum.last_leader.is_some
