@@ -96,10 +96,10 @@ _OF_ZOOKEEPER: Final = ("truncation_fencing", "crash", "recovery", "restart")
 
 #: For the rules of a mechanism that is off by default: the feature that turns it on, its spec, and the invariants.
 _OPTIONAL: Final = {
-    "retention": ("lifecycle/retention", "NoAcknowledgedLoss", "LogStartInRange"),
-    "batches": ("lifecycle/batches", "NoAcknowledgedLoss", "QuietReplicasAgree"),
-    "compaction": ("lifecycle/compaction", "NoAcknowledgedLoss", "ReplayMatchesCommits"),
-    "tiering": ("lifecycle/tiered-storage", "NoAcknowledgedLoss", "LogIsReadable", "SegmentsCanExpire"),
+    "retention": ("lifecycle/retention", "Durability", "LogStartInRange"),
+    "batches": ("lifecycle/batches", "Durability", "QuietReplicasAgree"),
+    "compaction": ("lifecycle/compaction", "Durability", "ReplayMatchesCommits"),
+    "tiering": ("lifecycle/tiered-storage", "Durability", "LogIsReadable", "SegmentsCanExpire"),
     "consumer": ("lifecycle/consumer-truncation", "NoUndetectedTruncation", "NoFetchBeyondLogEnd", "PositionIsValid"),
     "retries": ("lifecycle/retries", "NoDuplicateMessage", "NoReorderedMessage", "NoSequenceError"),
     "producer_state": ("lifecycle/kafka-7190-repaired", "NoDuplicateMessage", "NoSequenceError"),

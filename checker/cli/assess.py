@@ -12,10 +12,10 @@ import click
 from tidegauge.checker.brokers.assess._refusals import not_understood
 from tidegauge.checker.brokers.assess._version import note_other_versions, stated_version
 from tidegauge.checker.brokers.assess.assessment import Assessment, GroupResult, _Finding, assess
-from tidegauge.checker.brokers.assess.decide import _ONE_RECORD
+from tidegauge.checker.brokers.assess.decide import _ONE_RECORD, _strengthened
 from tidegauge.checker.brokers.assess.groups import grouped, overrides_of
 from tidegauge.checker.brokers.assess.inputs import read_inputs
-from tidegauge.checker.brokers.assess.settings import LOSS, SCENARIOS, _released_spec, spec_for
+from tidegauge.checker.brokers.assess.settings import SCENARIOS, _released_spec, spec_for
 from tidegauge.checker.cli.emit import TraceFolder, emit, require_reportable, require_writable
 from tidegauge.checker.cli.options import PATH, output_options, search_options
 from tidegauge.checker.files import write_text
@@ -131,7 +131,7 @@ def _stored(found: Assessment, output: Path) -> TraceFolder:
         for name, answer in {cell.answer.spec.name: cell.answer for cell in result.all_cells}.items():
             if answer.trace:
                 folder = output / "as-released" if name in released else output
-                stored.add_texts(answer.spec, {LOSS: render(answer.trace, answer.spec)}, folder)
+                stored.add_texts(answer.spec, {answer.trace.predicate.name: render(answer.trace, answer.spec)}, folder)
     return stored
 
 
@@ -153,9 +153,9 @@ def _spec_text(found: Assessment, result: GroupResult) -> str:
     cells = [cell for cell in found._counted(result) if cell.scenario.name in (found.required or SCENARIOS)]
     cell = next((each for each in cells if each.answer.verdict is not Verdict.HOLDS), cells[-1])
     if trace := cell.answer.trace:
-        has_one_record = sum(step.action == "write" for step in trace.steps) == 1
-        spec = cell.answer.spec.changed(_ONE_RECORD) if has_one_record else cell.answer.spec  # far fewer states
+        has_one_record = sum(step.action == "write" for step in trace.steps) == 1  # far fewer states
+        spec = cell.answer.spec.changed(_ONE_RECORD if has_one_record else None, invariants=[trace.predicate.name])
         return spec_text(spec, spec.title, {})
     # The evidence may be of a larger model, and is seldom within reach of a search.
     spec = (_released_spec if found._as_released else spec_for)(found.release, result.group.settings, cell.scenario)
-    return f'method = "{AUTO}"\n{spec_text(spec, spec.title, {})}'
+    return f'method = "{AUTO}"\n{spec_text(_strengthened(spec), spec.title, {})}'

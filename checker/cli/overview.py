@@ -15,7 +15,16 @@ from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.report._overview import Overview
 from tidegauge.checker.report.console import Console, live_progress
-from tidegauge.checker.suite._overview import DIVERGENCE, LOSS, PINNED_PROBE, Entry, pinned_entries, uniform_entries
+from tidegauge.checker.suite._overview import (
+    DIVERGENCE,
+    LOSS,
+    PINNED_PROBE,
+    STRONG,
+    Entry,
+    by_assumption,
+    pinned_entries,
+    uniform_entries,
+)
 from tidegauge.checker.suite.compare import compare
 from tidegauge.checker.suite.overview import TABLES
 from tidegauge.checker.suite.row import Row
@@ -28,11 +37,11 @@ from tidegauge.model.errors import ExitCode, UsageError
 @method_option(AUTO)
 @output_options
 def command(model: ModelChoice, options: Options, output: Path, json_file: str | None, quiet: bool) -> ExitCode:
-    """Prove or refute both main invariants under each truncation policy, and for the current Kafka release with and
-    without the proposed fixes, and name the release's losses that these rows leave out. This is what `make check`
-    runs.
+    """Prove or refute Durability and Agreement under each truncation policy, and for the current Kafka release with
+    and without the proposed fixes, and name the release's losses that these rows leave out. This is what `make check`
+    runs. With --json, their weaker forms are checked too.
 
-    Proofs are for 8 epochs and 8 crashes, and counterexamples are searched at the smallest bounds known to have them.
+    Proofs are for 8 epochs and 8 crashes, and counterexamples are searched at small bounds.
     With a bound, another invariant or --method search, every cell is checked at its spec's bounds and those given.
 
     Exit codes: 0 every result is conclusive and as expected, 1 a result is unexpected, 3 inconclusive.
@@ -41,9 +50,12 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
     if model.features:
         raise UsageError("--set would falsify the labels of the overview", instead="Use compare --vary")
     options = replace(options, method=options.method or AUTO)
-    is_pinned = options.method == AUTO and not model.bounds and set(model.invariants) <= {LOSS, DIVERGENCE}
+    is_pinned = options.method == AUTO and not model.bounds and set(model.invariants) <= {*STRONG, LOSS, DIVERGENCE}
     options = replace(options, reduce_above=PINNED_PROBE) if is_pinned else options
-    overview = Overview(_entries(model, options, is_pinned), is_pinned)
+    # Programs read the weaker pair from the document.
+    hidden = (LOSS, DIVERGENCE) if json_file and not model.invariants else ()
+    model = replace(model, invariants=tuple(dict.fromkeys(model.invariants)) or STRONG)
+    overview = Overview(_entries(model, hidden, options, is_pinned), is_pinned, hidden)
     require_writable(output, json_file)
     console = Console(quiet or json_file == STANDARD_OUTPUT)
     with live_progress(quiet) as observer:
@@ -62,9 +74,10 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
     return found.exit_code
 
 
-def _entries(model: ModelChoice, options: Options, is_pinned: bool) -> list[Entry]:
+def _entries(model: ModelChoice, hidden: tuple[str, ...], options: Options, is_pinned: bool) -> list[Entry]:
     if not is_pinned:
         names = tuple(name for labels in TABLES.values() for name in labels)
-        return uniform_entries(chosen_specs(names, model, options))
+        specs = chosen_specs(names, replace(model, invariants=(*hidden, *model.invariants)), options)
+        return uniform_entries([part for spec in specs for part in by_assumption(spec)])
     with options.clock(SILENT).phase(LOADING):
-        return pinned_entries(tuple(dict.fromkeys(model.invariants)) or (LOSS, DIVERGENCE))
+        return pinned_entries(model.invariants, hidden)

@@ -11,11 +11,12 @@ from tidegauge.checker.report._unmodelled import unmodelled_document
 from tidegauge.checker.report.compare import remarks, totals
 from tidegauge.checker.report.compare_table import CRASH, worded_cell
 from tidegauge.checker.report.result import comparison_document
-from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec import Spec, load_spec
+from tidegauge.checker.spec._meaning import assumption_of, skipped
 from tidegauge.checker.spec.wording import bounds_text, checking, exporting, in_words
-from tidegauge.checker.suite._overview import PROOF_BOUNDS, Entry, merged
+from tidegauge.checker.suite._overview import DIVERGENCE, LOSS, PROOF_BOUNDS, STRONG, Entry, merged
 from tidegauge.checker.suite.row import Row
-from tidegauge.checker.text import BLANK, Line, Piece, Style, grid, line, plain, wrapped
+from tidegauge.checker.text import BLANK, Line, Piece, Style, grid, line, listed, plain, wrapped
 from tidegauge.model.kafka.releases import CURRENT
 
 _Stored: TypeAlias = Mapping[str, Mapping[str, Path]]
@@ -23,20 +24,29 @@ _Stored: TypeAlias = Mapping[str, Mapping[str, Path]]
 _WIDEST_CELL: Final = len("holds, not exercised")
 _POLICY_RULES: Final = "Assumes KRaft with ELR, no last known leader, no known bug, merged ISR messages."
 _FIX: Final = '"fixed" has proposed fixes for four bugs (docs/losses.md). No release has them.'
+_MEANINGS: Final = {
+    "Durability": "each acknowledged record is on a replica, and on the leader if it is up and has taken over",
+    "Agreement": "logs match below both high watermarks",
+}
 
 
 class Overview:
-    """The tables, as the checks of their `specs` finish. Cells that are `pinned` have bounds of their own."""
+    """The tables, as the checks of their `specs` finish. Cells that are `pinned` have bounds of their own. The
+    `hidden` invariants are only in the document."""
 
-    def __init__(self, entries: Sequence[Entry], is_pinned: bool = False) -> None:
+    def __init__(self, entries: Sequence[Entry], is_pinned: bool = False, hidden: Sequence[str] = ()) -> None:
         self.specs = [spec for entry in entries for spec in entry.specs]
         self._entries = entries
         self._is_pinned = is_pinned
-        self._names = list(dict.fromkeys(name for spec in self.specs for name in spec.invariants))
-        first = max(len(text) for entry in entries for text in (entry.table, f"  {entry.label}"))
+        self._names = list(dict.fromkeys(name for spec in self.specs for name in spec.invariants if name not in hidden))
+        self._shown = [entry for entry in entries if any(map(self._is_shown, entry.specs))]
+        first = max(len(text) for entry in self._shown for text in (entry.table, f"  {entry.label}"))
         self._widths = [first, *(max(len(name), _WIDEST_CELL) for name in self._names)]
         self._checks: dict[int, Row] = {}
         self._rows: list[Row] = []
+
+    def _is_shown(self, spec: Spec) -> bool:
+        return any(name in self._names for name in spec.invariants)
 
     def add(self, position: int, row: Row, width: int) -> list[Line]:
         """Record the check of one spec. Returns the lines that can now be printed, in the tables' order."""
@@ -47,17 +57,17 @@ class Overview:
             own = list(islice(positions, len(entry.specs)))
             if number == len(self._rows) and all(each in self._checks for each in own):
                 self._rows.append(merged([self._checks[each] for each in own]))
-                lines += self._lines(number, width)
+                lines += self._lines(number, width) if entry in self._shown else []
         return lines
 
     def _lines(self, number: int, width: int) -> Iterator[Line]:
         entry, row = self._entries[number], self._rows[number]
-        table = [each for each in self._entries if each.table == entry.table]
+        table = [each for each in self._shown if each.table == entry.table]
         if entry is table[0]:
             yield from [BLANK] if number else []
             yield self._aligned([(text, Style.HEADING) for text in (entry.table, *self._names)])
         cells = {found.name: worded_cell(row, found) for found in row.outcome.invariants}
-        yield self._aligned([plain(f"  {entry.label}"), *(cells[name] for name in self._names)])
+        yield self._aligned([plain(f"  {entry.label}"), *(cells.get(name, plain("")) for name in self._names)])
         if entry is table[-1] and (table[0] is self._entries[0] or self._is_pinned):
             yield from wrapped(_POLICY_RULES if table[0] is self._entries[0] else _FIX, width, Style.FAINT)
         if entry is table[-1] and not self._is_pinned:
@@ -69,9 +79,14 @@ class Overview:
     def notes(self, stored: _Stored, width: int, seconds: float | None) -> Iterator[Line]:
         """What the tables rest on and do not cover, and the command that draws a counterexample."""
         rows = self._rows
-        crash = f"{CRASH} marks a crash." if any(any(row.crashes.values()) for row in rows) else ""
+        meanings = (f"{name}: {_MEANINGS[name]}." for name in self._names if name in _MEANINGS)
+        yield from wrapped(" ".join(meanings), width, Style.FAINT)
+        for name, text in skipped(self.specs[0], self._names).items():
+            yield from wrapped(f"{name} {text}.", width, Style.WARNING)
+        has_crash = any(row.crashes.get(name) for row in rows for name in self._names)
         bounds = _pinned_bounds(self.specs[0]) if self._is_pinned else ""
-        yield from wrapped(f"{bounds} {crash}".strip(), width, Style.FAINT)
+        scope = (bounds, self._assumption(), f"{CRASH} marks a crash." * has_crash)
+        yield from wrapped(" ".join(filter(None, scope)), width, Style.WARNING)
         uncovered = ", ".join(bug.name for bug in CURRENT.unmodelled)
         yield from wrapped(f"No row covers these losses: {uncovered}.", width, Style.WARNING)
         if not self._is_pinned:
@@ -80,18 +95,31 @@ class Overview:
             yield from wrapped(text, width, style)
         if not self._is_pinned:
             yield from wrapped(totals(rows, seconds), width)
-        commands = [exporting(row.spec, path) for row in rows for path in stored.get(row.spec.name, {}).values()]
+        paths = ((spec, stored.get(spec.name, {}).get(name)) for spec in self.specs for name in self._names)
+        commands = [exporting(spec, path) for spec, path in paths if path]
         if commands:
             yield line("To draw a counterexample:", Style.HEADING)
             yield line(f"  {min(commands, key=len)}")
 
+    def _assumption(self) -> str:
+        names = [name for name in self._names if name in STRONG]
+        subject = "All cells" if names == self._names else f"The cells of {listed(names)}"
+        return next((f"{subject} assume that {each}." for each in map(assumption_of, self.specs) if each), "")
+
     def document(self, stored: _Stored) -> dict[str, Any]:
-        """A comparison with a result for each row. Each invariant has the bounds of its own check."""
-        document = comparison_document(self._rows, stored)
+        """A comparison with a result for each row. Each invariant has the bounds and assumption of its own check."""
+        paths = {
+            entry.specs[0].name: {
+                name: path for spec in entry.specs for name, path in stored.get(spec.name, {}).items()
+            }
+            for entry in self._entries
+        }
+        document = comparison_document(self._rows, paths)
         for entry, result in zip(self._entries, document["results"], strict=True):
             for spec in entry.specs:
+                assumed = {"assumes": assumption_of(spec)} if assumption_of(spec) else {}
                 for name in spec.invariants:
-                    result["invariants"][name]["bounds"] = spec.all_bounds()
+                    result["invariants"][name] |= {"bounds": spec.all_bounds(), **assumed}
         return {**document, "unmodelled_losses": unmodelled_document(CURRENT, CURRENT.unmodelled)}
 
 
@@ -99,13 +127,15 @@ def _pinned_bounds(spec: Spec) -> str:
     """All cells have the `min_insync` of this one."""
     known = {**spec.all_bounds(), **PROOF_BOUNDS}
     bounds = in_words({name: known[name] for name in ("replicas", "min_insync", "records", "epochs", "crashes")})
-    return f"Proofs cover {bounds} with loss of unflushed records. Counterexamples use smaller bounds."
+    return f"Proofs cover {bounds} that lose unflushed records."
 
 
 def _next_election(rows: Sequence[Row], width: int) -> Iterator[Line]:
     """No loss beside diverged logs may only mean that the epochs ran out."""
-    diverged = (row.spec for row in rows if list(row.traces) == ["NoDivergenceBelowHighWatermark"])
-    if spec := next((spec for spec in diverged if spec.is_as_written), None):
-        more = f"--epochs {spec.all_bounds()['epochs'] + 1} --invariant NoAcknowledgedLoss --fail-fast"
-        yield from wrapped("Where logs diverge, one more election can lose a record:", width, Style.WARNING)
-        yield line(f"  {checking(spec)} {more}")
+    for loss, divergence in (STRONG, (LOSS, DIVERGENCE)):
+        diverged = (row.spec for row in rows if divergence in row.traces and loss not in row.traces)
+        if spec := next((spec for spec in diverged if spec.all_bounds() == load_spec(spec.name).all_bounds()), None):
+            more = f"--epochs {spec.all_bounds()['epochs'] + 1} --invariant {loss} --fail-fast"
+            yield from wrapped("Where logs diverge, one more election can lose a record:", width, Style.WARNING)
+            yield line(f"  {checking(spec)} {more}")
+            return

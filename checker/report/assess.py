@@ -11,7 +11,7 @@ from tidegauge.checker.brokers.assess._bugs import TRIGGERS, bugs_of, not_assess
 from tidegauge.checker.brokers.assess._fixes import costs, instructions
 from tidegauge.checker.brokers.assess.assessment import Assessment, Cell, GroupResult, _warnings
 from tidegauge.checker.brokers.assess.decide import Answer
-from tidegauge.checker.brokers.assess.settings import EPOCHS, LOSS, RECORDS
+from tidegauge.checker.brokers.assess.settings import EPOCHS, RECORDS
 from tidegauge.checker.export.page import page
 from tidegauge.checker.export.template import filled
 from tidegauge.checker.files import SIGN
@@ -208,7 +208,7 @@ def _conclusions(found: Assessment) -> Iterator[tuple[str, Verdict]]:
 
 
 def _path(answer: Answer, stored: Stored) -> Path | None:
-    return stored.get(answer.spec.name, {}).get(LOSS) if answer.trace else None
+    return stored.get(answer.spec.name, {}).get(answer.trace.predicate.name) if answer.trace else None
 
 
 # HTML
@@ -257,7 +257,8 @@ def assess_pages(found: Assessment) -> dict[str, str]:
 
 
 def _page_name(answer: Answer) -> str:
-    return str(PurePath(file_name(answer.spec, LOSS)).with_suffix(".html")) if answer.trace else ""
+    name = answer.trace and file_name(answer.spec, answer.trace.predicate.name)
+    return str(PurePath(name).with_suffix(".html")) if name else ""
 
 
 def _page_row(result: GroupResult, row: Row) -> dict[str, Any]:

@@ -156,7 +156,8 @@ def _verdict(result: LabResult) -> str:
     noun = "record" if len(lost) == 1 else "records"
     loss = f"Kafka lost the acknowledged {noun} {listed(lost)}" if lost else "no acknowledged record was lost"
     sentences = [_finding(result, loss)]
-    if violation and violation.property not in ("NoAcknowledgedLoss", "Durability") and (lost or result.settings.controls):
+    is_about_loss = violation and violation.property in ("NoAcknowledgedLoss", "Durability")
+    if violation and not is_about_loss and (lost or result.settings.controls):
         sentences.append(loss[0].upper() + loss[1:])
     if result.settings.controls and not result.observed.acknowledged:
         sentences.append("This run acknowledged no record at all")

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final, NamedTuple
 
 from tidegauge.checker.spec import Expectation, Spec, load_spec
 from tidegauge.checker.suite.overview import TABLES
 from tidegauge.checker.suite.row import Row
+from tidegauge.model.kafka._proofs.assumption import ASSUMED
 from tidegauge.model.kafka.releases import CURRENT
 
 LOSS: Final = "NoAcknowledgedLoss"
 DIVERGENCE: Final = "NoDivergenceBelowHighWatermark"
+STRONG: Final = ("Durability", "Agreement")
 
 PROOF_BOUNDS: Final = {"replicas": 3, "log_size": 2, "records": 2, "epochs": 8, "crashes": 8, "losses": 8}
 
@@ -20,6 +22,18 @@ PROOF_BOUNDS: Final = {"replicas": 3, "log_size": 2, "records": 2, "epochs": 8, 
 PINNED_PROBE: Final = 300_000
 
 _FIXED: Final = f"{CURRENT.preset}-fixed"
+
+#: The specs that check the `STRONG` pair for a row of `TABLES`.
+_STRONG_SPECS: Final = {
+    "policies/truncation-none": ["strong/policy-none"],
+    "policies/truncation-high-watermark": ["strong/policy-high-watermark"],
+    "policies/truncation-kip-101": ["strong/policy-kip-101"],
+    "policies/truncation-unfenced": ["strong/policy-unfenced"],
+    "policies/truncation": ["strong/policy-kip-279"],
+    "policies/truncation-on-fetch": ["strong/policy-on-fetch"],
+    CURRENT.preset: ["strong/release-loses", "strong/release-disagrees"],
+    _FIXED: ["strong/fixed-release"],
+}
 
 
 class _Check(NamedTuple):
@@ -39,7 +53,7 @@ def _search(steps: Mapping[str, int], records: int, epochs: int, crashes: int = 
     return _Check({"replicas": 3, **bounds}, steps)
 
 
-#: For each spec its rows, by label; an empty label is that of `TABLES`.
+#: For the weaker pair, each spec's rows by label; an empty label is that of `TABLES`.
 _ROWS: Final[Mapping[str, Mapping[str, Sequence[_Check]]]] = {
     "policies/truncation-none": {"": [_search({LOSS: 10, DIVERGENCE: 9}, records=2, epochs=3)]},
     "policies/truncation-high-watermark": {"": [_search({LOSS: 10, DIVERGENCE: 15}, records=2, epochs=3)]},
@@ -57,24 +71,32 @@ _ROWS: Final[Mapping[str, Mapping[str, Sequence[_Check]]]] = {
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """A row of a table. Its `specs` have one name and the same rules, and check different invariants."""
+    """A row of a table. Its `specs` have the same rules, but for the assumption, and check different invariants."""
 
     table: str
     label: str
     specs: tuple[Spec, ...]
 
 
-def pinned_entries(invariants: Sequence[str]) -> list[Entry]:
-    """Each cell at bounds of its own, where it is known to be proved or violated."""
-    entries = []
+def pinned_entries(shown: Sequence[str], hidden: Sequence[str] = ()) -> list[Entry]:
+    """Each cell at bounds of its own, where it is known to be proved or violated. `hidden` ones are only for JSON."""
+    entries, wanted = [], (*hidden, *shown)
     for table, labels in TABLES.items():
         for name, usual in labels.items():
             spec = load_spec(name)
             for number, (label, checks) in enumerate(_ROWS[name].items()):
                 named = replace(spec, name=f"{name}/more-crashes") if number else spec
-                specs = (_spec(named, each, invariants) for each in checks if set(each.steps) & set(invariants))
-                entries.append(Entry(table, label or usual, tuple(specs)))
+                specs = [_spec(named, each, wanted) for each in checks if set(each.steps) & set(wanted)]
+                specs += [] if number else _strong(name, shown)
+                is_weak = bool(label and {LOSS, DIVERGENCE}.intersection(shown))
+                entries += [Entry(table, label if is_weak else usual, tuple(specs))] if specs else []
     return entries
+
+
+def _strong(name: str, invariants: Sequence[str]) -> Iterator[Spec]:
+    for spec in map(load_spec, _STRONG_SPECS[name]):
+        if chosen := [each for each in invariants if each in spec.invariants]:
+            yield spec.changed(invariants=chosen)
 
 
 def _spec(spec: Spec, check: _Check, invariants: Sequence[str]) -> Spec:
@@ -83,9 +105,17 @@ def _spec(spec: Spec, check: _Check, invariants: Sequence[str]) -> Spec:
 
 
 def uniform_entries(specs: Sequence[Spec]) -> list[Entry]:
-    """A row for each spec of `TABLES`, at its bounds."""
-    by_name = {spec.name: spec for spec in specs}
-    return [Entry(table, label, (by_name[name],)) for table, rows in TABLES.items() for name, label in rows.items()]
+    """A row for each name in `TABLES`, with the specs of that name."""
+    rows = ((table, name, label) for table, labels in TABLES.items() for name, label in labels.items())
+    return [Entry(table, label, tuple(each for each in specs if each.name == name)) for table, name, label in rows]
+
+
+def by_assumption(spec: Spec) -> list[Spec]:
+    """The `STRONG` pair is checked under the assumption on unclean stops, and other invariants without it."""
+    strong = [name for name in spec.invariants if name in STRONG]
+    others = [name for name in spec.invariants if name not in STRONG]
+    parts = ((None, others), (ASSUMED, strong))
+    return [spec.changed(features=features, invariants=names) for features, names in parts if names]
 
 
 def merged(rows: Sequence[Row]) -> Row:

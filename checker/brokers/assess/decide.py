@@ -91,7 +91,7 @@ class Decider:
         return next((each for each in safe if _includes(each.spec, spec)), None)
 
     def _worked_out(self, spec: Spec, method: Callable[[Spec], Answer | None]) -> Answer:
-        spec = replace(spec, invariants=_INVARIANTS) if spec.invariants == (LOSS,) else spec
+        spec = _strengthened(spec)
         if spec.all_bounds()["replicas"] > MOST_REPLICAS:
             return Answer(Verdict.INCONCLUSIVE, spec, reason=f"assess handles at most {MOST_REPLICAS} replicas")
         if self.stopped is None and self._options.seconds_left == 0:
@@ -155,6 +155,10 @@ class Decider:
         if outcome.verdict is Verdict.INCONCLUSIVE or any(each.unexercised for each in searched):
             return None
         return Answer(Verdict.HOLDS, spec, SEARCH if searched else PROOF)
+
+
+def _strengthened(spec: Spec) -> Spec:
+    return replace(spec, invariants=_INVARIANTS) if spec.invariants == (LOSS,) else spec
 
 
 def _is_unprovable(spec: Spec) -> bool:
