@@ -329,6 +329,7 @@ def _answer(answer: Answer, stored: Stored) -> dict[str, Any]:
         "method": answer.method or None,
         "reason": answer.reason or None,
         "bounds": answer.spec.used_bounds(),
+        "invariants": [answer.trace.predicate.name] if answer.trace else list(answer.spec.invariants),
         "steps": len(answer.trace.steps) if answer.trace else None,
         "trace": path.as_posix() if path else None,
     }

@@ -1,0 +1,184 @@
+"""`Durability`, `Agreement` and the assumption on unclean stops, against plain Python on random walks."""
+
+import json
+import random
+from itertools import combinations
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+
+from tidegauge.checker.brokers.assess.decide import Decider
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.trace.trace_file import load
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
+from tidegauge.model.language.evaluate import evaluate, successors
+from tidegauge.model.language.show import to_json
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+LOSS, DIVERGENCE = "NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark"
+PAIR = ["Durability", "Agreement"]
+ASSUMED = {"unclean_stops": "below-min-isr"}
+TWO = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2, "crashes": 2, "losses": 2}
+FLAGS = [f"--{name.replace('_', '-')}={value}" for name, value in TWO.items()]
+
+
+def is_durable(state):
+    quorum, replicas = state["quorum"], state["replicas"]
+    leader = replicas.get(quorum["leader"])
+    leads = leader and leader["up"] and leader["leader_epoch"] == quorum["leader_epoch"]
+    for record, offset in state["acknowledged"].items():
+        if offset is not None:
+            holders = [own for own in replicas.values() if [f"m{e['id']}" for e in own["log"][offset:]][:1] == [record]]
+            if not holders or (leads and not any(own is leader for own in holders)):
+                return False
+    return True
+
+
+def agrees(state):
+    committed = ([each["id"] for each in own["log"][: own["high_watermark"]]] for own in state["replicas"].values())
+    return all(a == b for one, other in combinations(committed, 2) for a, b in zip(one, other, strict=False))
+
+
+def walk(protocol, seed, length, start=None):
+    """Chooses an action first, so that rare ones are taken too."""
+    chance, state = random.Random(seed), start or protocol.initial[0]
+    for _ in range(length):
+        moves = list(successors(protocol, state))
+        yield state, moves
+        if not moves:
+            return
+        action = chance.choice(sorted({step.action for step, _ in moves}))
+        state = chance.choice([after for step, after in moves if step.action == action])
+
+
+def test_both_mean_what_their_words_say():
+    seen = set()
+    for name in ("strong-policy-none-Durability", "strong-policy-none-Agreement", "strong-release-disagrees-Agreement"):
+        stored = load(Path(__file__).parents[2] / "counterexamples" / f"{name}.json")
+        protocol = stored.spec.changed(invariants=PAIR).protocol()
+        for seed, start in enumerate(stored.trace.states[-6:]):
+            for state, _ in walk(protocol, seed, 8, start):
+                found = tuple(bool(evaluate(each.expr, state)) for each in protocol.invariants)
+                assert found == (is_durable(to_json(protocol, state)), agrees(to_json(protocol, state)))
+                seen.add(found)
+    assert seen >= {(True, True), (False, True), (False, False)}
+
+
+@pytest.mark.parametrize(
+    ("name", "features"),
+    [
+        ("policies/truncation", {}),
+        ("releases/kafka-3.9", {}),
+        pytest.param("releases/kafka-4.4", {"shutdown": "controlled"}, marks=pytest.mark.slow),
+        ("brokers/kafka-1120-broken", {}),
+    ],
+)
+def test_the_assumption_forbids_exactly_the_crashes_that_it_names(name, features):
+    bounds = {"replicas": 3, "log_size": 1, "records": 1, "epochs": 6, "crashes": 4, "min_insync": 2}
+    protocol = load_spec(name).changed(bounds, features | ASSUMED).protocol()
+    second_crashes = 0
+    for seed in range(4):
+        recovering, was_up, crashes_left = set(), set("ABC"), 4
+        for state, moves in walk(protocol, seed, 30):
+            now = to_json(protocol, state)
+            up = {name for name, own in now["replicas"].items() if own["up"]}
+            recovering |= was_up - up if now["crashes_left"] < crashes_left else set()
+            recovering -= up & set(now["quorum"]["isr"])
+            was_up, crashes_left = up, now["crashes_left"]
+            crashing = {protocol.arguments(s)["replica"] for s, _ in moves if s.action in ("crash", "lose_power")}
+            assert crashing == {each for each in up if crashes_left and len(recovering | {each}) < 2}
+            second_crashes += bool(crashes_left < 4 and crashing - recovering)
+    assert second_crashes
+
+
+def verdicts(spec):
+    return {each.name: each.steps for each in check(spec, Options(workers=1)).invariants}
+
+
+def test_two_power_losses_violate_only_durability_and_not_under_the_assumption():
+    spec = load_spec("policies/truncation").changed(TWO, invariants=[LOSS, "Durability"])
+    assert verdicts(spec) == {LOSS: None, "Durability": 6}
+    assert verdicts(spec.changed(features=ASSUMED)) == {LOSS: None, "Durability": None}
+
+
+def test_assess_counts_that_as_a_loss():
+    spec = load_spec("policies/truncation").changed(TWO, invariants=[LOSS])
+    answer = Decider(Options(workers=1), SILENT).decide(spec)
+    assert (answer.verdict, answer.trace.predicate.name) == (Verdict.VIOLATED, "Durability")
+
+
+def test_a_stored_run_violates_agreement_and_not_its_weaker_form():
+    stored = load(Path(__file__).parents[2] / "counterexamples/strong-release-disagrees-Agreement.json")
+    (weaker,) = stored.spec.changed(invariants=[DIVERGENCE]).protocol().invariants
+    assert all(evaluate(weaker.expr, state) for state in stored.trace.states)
+    assert not agrees(to_json(stored.trace.protocol, stored.trace.states[-1]))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "is_safe"),
+    [("retention", True), ("compaction", True), ("tiered-storage", True), ("kafka-7104-broken", None)],
+)
+def test_only_deletion_on_purpose_is_exempt(name, is_safe):
+    spec = load_spec(f"lifecycle/{name}")
+    found = verdicts(spec.changed(invariants=[LOSS, *PAIR]))
+    assert (found["Durability"] is None) == (found[LOSS] is None)
+    assert not is_safe or set(found.values()) == {None}
+
+
+def test_they_are_staged_only_when_selected():
+    protocol = kafka(NAMED_VARIANTS["kraft/kip-966"], Bounds(2, 1, 1, 2))
+    assert not {*PAIR} & {*protocol.invariant_names, *load_spec("policies/truncation").vocabulary().invariants}
+    assert protocol.selecting(PAIR).invariant_names == tuple(PAIR)
+    assert "recovering" not in protocol.variables
+
+
+OWN = """
+from tidegauge.model.language import invariant
+
+@invariant
+def durability(state):
+    return state.next_record == 0
+
+def install(model):
+    model.add(durability)
+"""
+
+
+@pytest.mark.parametrize("line", ['own_invariants = "own.py"', 'mechanisms = ["own.py"]'])
+def test_a_custom_property_of_the_same_name_wins(line):
+    Path("own.py").write_text(OWN)
+    Path("own.toml").write_text(f'title = "t"\nextends = "policies/truncation"\n{line}\ninvariants = ["Durability"]')
+    spec = load_spec("own.toml").changed(TWO)
+    assert verdicts(spec) == {"Durability": 1}
+    assert "Durability" not in tidegauge("check", "own.toml", *FLAGS, "--invariant", LOSS).out
+    assert tidegauge("show", "own.toml", "--format", "tla", "-o", "tla").code == 0
+    assert "acknowledged record is in some" not in "".join(each.read_text() for each in Path("tla").glob("*.tla"))
+
+
+def test_a_query_can_ask_for_them():
+    assert tidegauge("check", "policies/truncation", *FLAGS, "--never", "~Durability(state)").code == 1
+
+
+@pytest.mark.parametrize("command", ["check", "certify", "compare"])
+def test_a_weaker_invariant_that_holds_names_the_stronger_one(command):
+    ended = tidegauge(command, "policies/truncation", *FLAGS, "--workers", "1")
+    assert (ended.code, [name in ended.out for name in PAIR]) == (0, [True, True])
+
+
+@pytest.mark.parametrize("command", ["check", "certify", "compare"])
+@pytest.mark.parametrize(("least", "words"), [(2, "rejoined the ISR"), (1, "no broker stops uncleanly")])
+def test_a_verdict_names_the_assumption(command, least, words):
+    arguments = ("strong/policy-kip-279", *FLAGS, f"--min-insync={least}", "--invariant=Durability", "--json=out.json")
+    ended = tidegauge(command, *arguments, "--workers", "1")
+    document = json.loads(Path("out.json").read_bytes())
+    schema("result").validate(document)
+    assert ended.code == 0
+    assert words in " ".join(ended.out.split())
+    assert words in document.get("results", [document])[0]["assumes"]
