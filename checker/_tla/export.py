@@ -10,6 +10,7 @@ from tidegauge.checker.prove._all_sizes.audit import Audit
 from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._meaning import assuming
 from tidegauge.checker.spec._messages import merged_steps
 from tidegauge.checker.spec._symbolic import lifted_bounds, staged_above, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
@@ -42,7 +43,8 @@ def exported(spec: Spec) -> tuple[Files, list[str]]:
         left_out += [f"separate steps for {each}, which can hide a loss" for each in merged_steps(spec.protocol_source)]
     features = listed([f"{name}={rule}" for name, rule in spec.changed_features.items()])
     origin = f"Exported by tidegauge from the spec {spec.name}{f' with {features}' * bool(features)}."
-    introduction = [spec.title, f"{origin} {_READING}{_REPLICAS * is_fixed}", f"Left out: {'; '.join(left_out)}."]
+    introduction = [spec.title, f"{origin} {_READING}{_REPLICAS * is_fixed}", assuming(spec)]
+    introduction += [f"Left out: {'; '.join(left_out)}."]
     return module.files(spec.name, list(filter(None, introduction)), bounds, is_fixed), left_out
 
 

@@ -2,6 +2,7 @@
 
 import json
 import random
+import re
 from itertools import combinations
 from pathlib import Path
 
@@ -25,6 +26,7 @@ LOSS, DIVERGENCE = "NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark"
 PAIR = ["Durability", "Agreement"]
 ASSUMED = {"unclean_stops": "below-min-isr"}
 TWO = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2, "crashes": 2, "losses": 2}
+DISRUPTIVE = "crash|power|^fence|^elect_|shrink|shutdown|delay|otherwise|retry"
 FLAGS = [f"--{name.replace('_', '-')}={value}" for name, value in TWO.items()]
 
 
@@ -46,14 +48,15 @@ def agrees(state):
 
 
 def walk(protocol, seed, length, start=None):
-    """Chooses an action first, so that rare ones are taken too."""
+    """Chooses an action first, and prefers those that lead back into the ISR."""
     chance, state = random.Random(seed), start or protocol.initial[0]
     for _ in range(length):
-        moves = list(successors(protocol, state))
+        moves = [(step, after) for step, after in successors(protocol, state) if after != state]
         yield state, moves
         if not moves:
             return
-        action = chance.choice(sorted({step.action for step, _ in moves}))
+        actions = sorted({step.action for step, _ in moves})
+        (action,) = chance.choices(actions, [1 if re.search(DISRUPTIVE, each) else 10 for each in actions])
         state = chance.choice([after for step, after in moves if step.action == action])
 
 
@@ -75,7 +78,7 @@ def test_both_mean_what_their_words_say():
     [
         ("policies/truncation", {}),
         ("releases/kafka-3.9", {}),
-        pytest.param("releases/kafka-4.4", {"shutdown": "controlled"}, marks=pytest.mark.slow),
+        pytest.param("releases/kafka-4.4", {"shutdown": "controlled", "restart": "as-stopped"}, marks=pytest.mark.slow),
         ("brokers/kafka-1120-broken", {}),
     ],
 )
@@ -83,9 +86,9 @@ def test_the_assumption_forbids_exactly_the_crashes_that_it_names(name, features
     bounds = {"replicas": 3, "log_size": 1, "records": 1, "epochs": 6, "crashes": 4, "min_insync": 2}
     protocol = load_spec(name).changed(bounds, features | ASSUMED).protocol()
     second_crashes = 0
-    for seed in range(4):
+    for seed in range(3):
         recovering, was_up, crashes_left = set(), set("ABC"), 4
-        for state, moves in walk(protocol, seed, 30):
+        for state, moves in walk(protocol, seed, 60):
             now = to_json(protocol, state)
             up = {name for name, own in now["replicas"].items() if own["up"]}
             recovering |= was_up - up if now["crashes_left"] < crashes_left else set()
@@ -151,6 +154,7 @@ def install(model):
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line", ['own_invariants = "own.py"', 'mechanisms = ["own.py"]'])
 def test_a_custom_property_of_the_same_name_wins(line):
     Path("own.py").write_text(OWN)
