@@ -137,9 +137,9 @@ def test_a_value_that_may_leave_its_domain_leaves_the_proof_open():
 
 
 def test_the_limit_on_a_state_applies_to_searches_only():
-    assert document(project(GOOD), "--set", "padding=600")["proved"]
-    assert tidegauge("check", "spec.toml", "--set", "padding=600").code == 2
-    assert "padding" not in document(project("True"), "--set", "padding=600")["check_command"]
+    assert document(project(GOOD), "--set", "padding=2100")["proved"]
+    assert tidegauge("check", "spec.toml", "--set", "padding=2100").code == 2
+    assert "padding" not in document(project("True"), "--set", "padding=2100")["check_command"]
 
 
 @pytest.mark.parametrize(

@@ -123,7 +123,7 @@ class Decider:
         whole = spec.full_protocol()
         goals = whole.selecting(spec.invariants, spec.reachable).invariants
         rounds = proved_names(whole, goals, self._options, self._options.clock(self._observer))
-        wanted = {goal.name for goal in goals}
+        wanted = frozenset(goal.name for goal in goals)
         is_proved = next(rounds, None) == wanted and all(rounds)  # the result is cached once they are exhausted
         return Answer(Verdict.HOLDS, spec, PROOF) if is_proved else None
 
