@@ -119,7 +119,7 @@ def command(
         write_text(file, _spec_text(found, result))
     stored.raise_failure()
     if found.exit_code is ExitCode.MISTAKE:
-        raise not_understood(found._doubts)
+        raise not_understood(found._unclear)
     return found.exit_code
 
 

@@ -14,12 +14,12 @@ from operator_files import (
     USUAL,
     client,
     compose,
-    doubted,
     groups,
     inputs,
     is_noted,
     line_of,
     refusal,
+    unclear_places,
 )
 
 from tidegauge.checker.brokers.assess._version import stated_version
@@ -272,6 +272,6 @@ def test_each_image_has_its_own_log_directory(image, variable, more, ephemeral, 
 
 def test_a_volume_that_nothing_fills_holds_no_configuration():
     text = compose() + "    volumes: [config:/mnt/shared/config]\n"
-    assert not doubted(text + "volumes: {config: {name: shop_config}}")
+    assert not unclear_places(text + "volumes: {config: {name: shop_config}}")
     for rest in ("volumes: {config: {external: true}}", "  fill: {volumes: [config:/a]}\nvolumes: {config: }"):
-        assert f"file0:{line_of(text, 'volumes')}" in doubted(text + rest)
+        assert f"file0:{line_of(text, 'volumes')}" in unclear_places(text + rest)

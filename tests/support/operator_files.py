@@ -50,11 +50,11 @@ def is_noted(group, text, part, file="file0"):
     return any(place in note.split(": ")[0].split(", ") for note in group.notes)
 
 
-def doubted(*texts, **options):
+def unclear_places(*texts, **options):
     """The places that keep a required scenario from passing."""
     found = groups(*texts, **options)
-    assert all(set(each._scope.doubts) <= each.notes for each in found)
-    return {place for each in found[0]._scope.doubts for place in each.split(": ")[0].split(", ")}
+    assert all(set(each._scope.unclear) <= each.notes for each in found)
+    return {place for each in found[0]._scope.unclear for place in each.split(": ")[0].split(", ")}
 
 
 APACHE, CONFLUENT, BITNAMI = "apache/kafka:4.3.1", "confluentinc/cp-kafka:8.1.0", "bitnami/kafka:4.1"

@@ -155,7 +155,7 @@ class Project:
     def _check_file(self, document: Tree, services: Tree) -> None:
         """Compose merges files, and finds some of them by itself."""
         for where in () if services is document else document.others(_TOP_KEYS):
-            self._inputs.doubt(where, "this key of a Compose file is not known")
+            self._inputs.unclear(where, "this key of a Compose file is not known")
         for content in (each[0]["content"] for each in document["configs"].mapping().values()):
             check_client(self._inputs, "", content.text or "", content.where)
         for section, tree in (("services", services), ("volumes", document["volumes"])):
@@ -164,19 +164,19 @@ class Project:
                     what = f"this service is also defined at {self._nodes[name]}"
                     raise UsageError(what, where=tree[name].where, instead=_RENDER)
                 if (section, name) in self._names and tree[name].pairs:
-                    self._inputs.doubt(where, "Compose merges this with its namesake in another file")
+                    self._inputs.unclear(where, "Compose merges this with its namesake in another file")
                 self._names.add((section, name))
         file = Path(document.where.file)
         is_default = _DEFAULT_FILE.fullmatch(file.name)
         for stem in ("compose", "docker-compose") if is_default else (file.stem,):
             for other in (file.with_name(f"{stem}.override{suffix}") for suffix in (".yml", ".yaml")):
                 if other.is_file():
-                    self._inputs.doubt(SourceLocation(str(other), 1), "Compose merges this file, which was not read")
+                    self._inputs.unclear(SourceLocation(str(other), 1), "Compose merges this file, which was not read")
         text = self._inputs._unasked(env := file.with_name(".env"))
         for found in re.finditer(r"(?m)^[ \t]*(?:export )?COMPOSE_FILE\b[ =:'\"]*([^'\"\n]*)", text):
             if found[1].strip().removeprefix("./") != file.name and (is_default or file.name in found[1]):
                 where = SourceLocation(str(env), text.count("\n", 0, found.start()) + 1)
-                self._inputs.doubt(where, "COMPOSE_FILE makes Compose read other files")
+                self._inputs.unclear(where, "COMPOSE_FILE makes Compose read other files")
 
     def brokers(self, nodes: int) -> int:
         """Zero if the cluster, of which `nodes` are known from all files, may have more."""
@@ -212,7 +212,7 @@ class Project:
         options, reference = (entry, entry["path"]) if entry.pairs else (Tree(entry.where), entry)
         is_needed = options["required"].text != "false" and _is_likely(service)
         if not is_needed and not _mounts.is_file(reference.where, reference.text or ""):
-            remark = self._inputs.doubt if _is_likely(service) else self._inputs.note
+            remark = self._inputs.unclear if _is_likely(service) else self._inputs.note
             remark(reference.where, "this env file was not found")
             return {}
         path, is_raw = _existing(reference), options["format"].text == "raw"
@@ -239,7 +239,7 @@ class Project:
         inputs.versions += (versions := list(_version(image, tag, where)))
         inputs._without_version += [] if versions else [where]
         if image is None:
-            inputs.doubt(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
+            inputs.unclear(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
         self._nodes[service.name] = service.layers[0].where
         if voters := found.get(_variables.VOTERS):
             self._voters = max(self._voters, voters.text.count("@"))
@@ -303,11 +303,11 @@ def _check_start(inputs: Inputs, service: _Service, image: Image | None) -> None
     skips_setup = image is Image.BITNAMI and entrypoint and "entrypoint.sh" not in command
     if skips_setup or (command and not re.search(START, command)):
         where = (service.get("command") or entrypoint).where
-        inputs.doubt(where, "this service starts Kafka by a command of its own, so its variables may not apply")
+        inputs.unclear(where, "this service starts Kafka by a command of its own, so its variables may not apply")
     _check_keys(inputs, service)
     _check_texts(inputs, service, "labels")  # schedulers run commands from them
     for where, _ in _unknown_commands(inputs, service, has_files=True):
-        inputs.doubt(where, _COMMAND)
+        inputs.unclear(where, _COMMAND)
 
 
 def _check_swarm(inputs: Inputs, deploy: Tree, logs: Sequence[Mount]) -> None:
@@ -315,18 +315,18 @@ def _check_swarm(inputs: Inputs, deploy: Tree, logs: Sequence[Mount]) -> None:
     is_pinned = any(re.match(r"node\.(?:id|hostname|labels\S*?) *==", each) for each in deploy["placement"].words())
     if not (is_pinned and all(each.source for each in logs)):
         for where in deploy.others("resources replicas mode restart_policy labels"):
-            inputs.doubt(where, "Swarm may restart this node without its log, unless it has a volume and a fixed host")
+            inputs.unclear(where, "Swarm may restart this node without its log, unless it has a volume and fixed host")
 
 
 def _check_keys(inputs: Inputs, service: _Service) -> None:
     for where in (where for layer in service.layers for where in layer.others(_SERVICE_KEYS)):
-        inputs.doubt(where, "this key may change what the service runs or where it keeps its files")
+        inputs.unclear(where, "this key may change what the service runs or where it keeps its files")
 
 
 def _check_texts(inputs: Inputs, service: _Service, *keys: str) -> None:
     for each in (each for key in keys for each in service.every(key)):
         if any(SETTING.search(word) or _ADMINISTERS.search(word) for word in each.words()):
-            inputs.doubt(each.where, "this names a modelled setting, a node's properties or a tool that changes them")
+            inputs.unclear(each.where, "this names a modelled setting, a node's properties or a tool that changes them")
 
 
 def _other(inputs: Inputs, service: _Service, nodes: Collection[str], has_a_log: bool) -> None:
@@ -346,7 +346,7 @@ def _other(inputs: Inputs, service: _Service, nodes: Collection[str], has_a_log:
     if is_tool or service.get("pre_start") or service.get("provider"):
         _check_keys(inputs, service)
     if is_tool and not is_application and not (service.image()[0] or service.command()):
-        inputs.doubt(where, "what this service runs is not known, and may change topics or settings")
+        inputs.unclear(where, "what this service runs is not known, and may change topics or settings")
     elif is_client and not (is_tool or is_application):
         inputs.note(where, "this application is not read; it may choose its own acks and create topics")
     _check_texts(inputs, service, "build", "volumes", "configs", "labels")
@@ -354,7 +354,7 @@ def _other(inputs: Inputs, service: _Service, nodes: Collection[str], has_a_log:
         is_about_kafka = _names_kafka(command, nodes) or (is_client and _OPAQUE.search(command))
         has_only_options = is_application and command.startswith("-")
         if SETTING.search(command) or (not has_only_options and (is_tool or is_about_kafka)):
-            inputs.doubt(place, _COMMAND)
+            inputs.unclear(place, _COMMAND)
 
 
 def _names_kafka(text: str, nodes: Collection[str]) -> bool:
@@ -396,7 +396,7 @@ def _logs(inputs: Inputs, service: _Service, found: Values) -> Sequence[str]:
     if setting := found.get("log.dirs") or (found.get("log.dir") if image in (Image.APACHE, None) else None):
         if not _is_placeholder(setting.text):
             return setting.text.split(",")
-        inputs.doubt(setting.where or service.layers[0].where, "the log directory is a placeholder")
+        inputs.unclear(setting.where or service.layers[0].where, "the log directory is a placeholder")
         return _DEFAULT_LOGS
     if image is Image.APACHE:  # any variable replaces the image's own server.properties
         return [_KAFKA_LOG if found else _SAMPLE_LOG]

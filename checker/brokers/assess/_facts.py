@@ -69,7 +69,7 @@ class Scope:
     resources: list[SourceLocation] = field(default_factory=list)
     commands: list[SourceLocation] = field(default_factory=list)
     #: Those of the group's notes that keep a required scenario from passing.
-    doubts: Sequence[str] = ()
+    unclear: Sequence[str] = ()
 
 
 @dataclass(slots=True)
@@ -127,14 +127,14 @@ class Inputs:
     _producer_files: list[str] = field(default_factory=list)
     _per_broker: dict[str, set[str]] = field(default_factory=dict)
     _without_version: list[SourceLocation] = field(default_factory=list)
-    _doubts: set[str] = field(default_factory=set)
+    _unclear: set[str] = field(default_factory=set)
 
     def note(self, where: SourceLocation, text: str) -> None:
         self.remarks.setdefault(text, {})[where] = None
 
-    def doubt(self, where: SourceLocation, text: str) -> None:
+    def unclear(self, where: SourceLocation, text: str) -> None:
         """A note on something that could change a modelled setting. No required scenario passes with one."""
-        self._doubts.add(text := f"not understood: {text}")
+        self._unclear.add(text := f"not understood: {text}")
         self.note(where, text)
 
     def _unasked(self, file: Path) -> str:
@@ -142,12 +142,12 @@ class Inputs:
         try:
             return read_text(file, limit=SIZE_LIMIT, fallback="latin-1") if file.is_file() else ""
         except UsageError:
-            self.doubt(SourceLocation(str(file), 1), "this file may apply too, and cannot be read")
+            self.unclear(SourceLocation(str(file), 1), "this file may apply too, and cannot be read")
             return ""
 
-    def notes(self, *, only_doubts: bool = False) -> Iterator[str]:
+    def notes(self, *, only_unclear: bool = False) -> Iterator[str]:
         for text, places in self.remarks.items():
-            if only_doubts and text not in self._doubts:
+            if only_unclear and text not in self._unclear:
                 continue
             more = f" and {len(places) - _PLACES_NAMED:,} more" if len(places) > _PLACES_NAMED else ""
             yield f"{', '.join(map(str, list(places)[:_PLACES_NAMED]))}{more}: {text}."

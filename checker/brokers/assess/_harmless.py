@@ -1,4 +1,4 @@
-"""Which variables and settings are known to leave the modelled settings alone. Any other is a doubt.
+"""Which variables and settings are known to leave the modelled settings alone. Any other is unclear.
 
 Source (read): kafka-run-class.sh, the images' scripts that `_variables` names, and Strimzi's kafka_run.sh.
 """
@@ -51,21 +51,21 @@ def check_variable(inputs: Inputs, name: str, text: str, where: SourceLocation, 
         if name.endswith(("PORT", "HOSTNAME")) and len(text.split()) < 2:
             return
         if not all(_JVM_OPTION.fullmatch(each) for each in text.split() if each not in ("kafkaServer", "\\")):
-            inputs.doubt(where, "these options of the JVM may load code or replace Kafka's arguments")
+            inputs.unclear(where, "these options of the JVM may load code or replace Kafka's arguments")
     elif not (_PLAIN_VARIABLE.fullmatch(name) or (are_properties and _PROPERTY.fullmatch(name))):
-        inputs.doubt(where, "this variable may change how Kafka is configured or started")
+        inputs.unclear(where, "this variable may change how Kafka is configured or started")
     elif re.search(r"(?<!\\)[\n\r]|\\\\\n|\\\Z", text.strip()):
-        inputs.doubt(where, "a line break or a final backslash in this value adds or hides another setting")
+        inputs.unclear(where, "a line break or a final backslash in this value adds or hides another setting")
 
 
 def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation) -> None:
     """One of a node. Apache Kafka has no other names for the modelled settings, and ignores those it does not know."""
     if name.startswith("confluent.") and not _OF_CONFLUENT.match(name):
-        inputs.doubt(where, "this setting of Confluent Server may change how topics are replicated")
+        inputs.unclear(where, "this setting of Confluent Server may change how topics are replicated")
     elif re.search(r"[$%]\{|\{\{|^\$", name):
-        inputs.doubt(where, "the name of this setting is a placeholder")
+        inputs.unclear(where, "the name of this setting is a placeholder")
     elif name in ("log.dirs", "log.dir", "metadata.log.dir") and any(map(MEMORY.match, map(normal, text.split(",")))):
-        inputs.doubt(where, "this directory is usually in memory, where a stop may lose the whole log")
+        inputs.unclear(where, "this directory is usually in memory, where a stop may lose the whole log")
 
 
 def check_client(inputs: Inputs, name: str, text: str, where: SourceLocation) -> None:
@@ -74,7 +74,7 @@ def check_client(inputs: Inputs, name: str, text: str, where: SourceLocation) ->
     is_factor = re.search(r"(?i)(?:factor|(?:topic|sink).?replicas)$", name)
     usual = {"-1", *(factors or {"1"})} if is_factor else {"all", "-1"} if name.lower().endswith("acks") else set()
     if SETTING.search(f"{name}={text}") and text.strip().lower() not in usual:
-        inputs.doubt(where, "with this, an application may choose its own acks or create topics with other settings")
+        inputs.unclear(where, "with this, an application may choose its own acks or create topics with other settings")
 
 
 def normal(path: str) -> str:

@@ -86,7 +86,7 @@ def check_targets(inputs: Inputs, mounts: Sequence[Mount], logs: Sequence[str], 
             inner = PurePosixPath("/bitnami/kafka/config/server.properties").relative_to(each.target)
             is_inert = each.source not in shared and not is_file(each.where, f"{each.source}/{inner}")
         if _is_placeholder(each.target) or not (is_own or is_inert):
-            inputs.doubt(each.where, "this mount may hold a configuration or a script that overrides the variables")
+            inputs.unclear(each.where, "this mount may hold a configuration or a script that overrides the variables")
 
 
 def is_file(where: SourceLocation, name: str) -> bool:
@@ -116,4 +116,4 @@ def read_storage(inputs: Inputs, logs: Sequence[Mount], metadata: Sequence[Mount
             inputs.note(where, "no volume is known to hold the log; removing the container loses it")
     for each in (*logs, *metadata):
         if not each.kind or (each.kind == "tmpfs" and each not in logs):
-            inputs.doubt(each.where, "a log or the cluster's metadata is on storage that may not outlast a restart")
+            inputs.unclear(each.where, "a log or the cluster's metadata is on storage that may not outlast a restart")

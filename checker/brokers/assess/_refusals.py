@@ -28,9 +28,9 @@ def with_commands(error: UsageError) -> UsageError:
     return error
 
 
-def not_understood(doubts: Sequence[str]) -> UsageError:
+def not_understood(unclear: Sequence[str]) -> UsageError:
     what = "--require passes only if all that could change a modelled setting is understood"
-    return with_commands(UsageError(what, why=" ".join(doubts), instead=INSTEAD))
+    return with_commands(UsageError(what, why=" ".join(unclear), instead=INSTEAD))
 
 
 def in_zookeeper_mode(where: SourceLocation | None) -> UsageError:

@@ -1,7 +1,7 @@
 """Strimzi's resources Kafka, KafkaNodePool and KafkaTopic.
 
 Source: KafkaClusterSpec, KafkaConfiguration, KafkaBrokerConfigurationBuilder, KafkaTopicSpec and TopicOperatorUtil
-(Strimzi for Kafka 4.3.1, read). `_strimzi_doubts` checks all that is not read here.
+(Strimzi for Kafka 4.3.1, read). `_strimzi_harmless` checks all that is not read here.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.checker.brokers._ignored import meant
-from tidegauge.checker.brokers.assess import _strimzi_doubts, _yaml
+from tidegauge.checker.brokers.assess import _strimzi_harmless, _yaml
 from tidegauge.checker.brokers.assess._facts import (
     NODE_SETTINGS,
     NOT_OF_NODES,
@@ -69,7 +69,7 @@ def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
             try:
                 found += _yaml.documents(text, str(other))
             except UsageError as error:
-                inputs.doubt(error.where or documents[0].where, "this file may apply too, and cannot be read")
+                inputs.unclear(error.where or documents[0].where, "this file may apply too, and cannot be read")
     return found or list(documents)
 
 
@@ -110,9 +110,9 @@ def read_resources(inputs: Inputs, found: Sequence[Tree]) -> None:
         inputs.declare("", None, {}, kafkas[0].where)
     for each in found:
         if each["kind"].text in _KINDS:
-            _strimzi_doubts.check(inputs, each, kafkas, pools)
+            _strimzi_harmless.check(inputs, each, kafkas, pools)
         else:
-            _strimzi_doubts.check_other(inputs, each)
+            _strimzi_harmless.check_other(inputs, each)
     inputs.lacks_storage |= bool(topics) and not (kafkas or pools)
 
 
@@ -147,11 +147,11 @@ def _kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
     inputs._origins.append(Origin(Syntax.STRIMZI, resource.where))
     inputs.not_modelled.update(name for key, name in _IMPLIED.items() if spec[key])
     inputs.versions += _versions(spec["version"], status["kafkaVersion"])
-    if image := re.fullmatch(_strimzi_doubts.IMAGE, spec["image"].text or ""):
+    if image := re.fullmatch(_strimzi_harmless.IMAGE, spec["image"].text or ""):
         inputs.versions.append(Setting("version", image[1], spec["image"].where))
     inputs.metadata_versions += _versions(spec["metadataVersion"], status["kafkaMetadataVersion"])
     if spec["metadataVersion"] and not any(_versions(spec["metadataVersion"])):
-        inputs.doubt(spec["metadataVersion"].where, "this metadata version, which decides on ELR, is not known")
+        inputs.unclear(spec["metadataVersion"].where, "this metadata version, which decides on ELR, is not known")
     counts = [each["spec"]["replicas"].text or "" for each in pools if _has_brokers(each) and _has_nodes(each)]
     if not counts:
         _storage(inputs, spec["storage"], has_brokers=True)
@@ -188,7 +188,7 @@ def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
     if has_brokers and len(volumes) > 1:
         inputs.note(storage.where, "a failed JBOD volume counts as a replaced disk; offline volumes are not modelled")
     for name in filter(None, (each["class"] for each in volumes)):
-        remark = inputs.doubt if re.search(r"ram|mem|tmp|shm|ephemeral|scratch", name.text or "") else inputs.note
+        remark = inputs.unclear if re.search(r"ram|mem|tmp|shm|ephemeral|scratch", name.text or "") else inputs.note
         remark(name.where, "this storage class is assumed to keep its data when a pod or its node restarts")
     for kind in (each["type"] for each in volumes):
         if kind.text not in ("ephemeral", "persistent-claim"):
@@ -198,7 +198,7 @@ def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
             inputs.is_ephemeral = True
             inputs.note(kind.where, "ephemeral storage goes with its pod, so any stop may lose a broker's whole log")
         elif kind.text == "ephemeral":
-            inputs.doubt(kind.where, "controllers on ephemeral storage can lose the metadata, which is not modelled")
+            inputs.unclear(kind.where, "controllers on ephemeral storage can lose the metadata, which is not modelled")
 
 
 def _topic(inputs: Inputs, resource: Tree) -> None:

@@ -26,7 +26,7 @@ def stated_version(inputs: Inputs) -> str:
         what = f"this is Kafka {first.text}, whose rules assess does not have"
         raise UsageError(what, where=first.where, instead=f"{instead} to assess these settings on that release")
     for where in inputs._without_version:
-        inputs.doubt(where, f"the version here may not be {first.text}; --kafka would state it")
+        inputs.unclear(where, f"the version here may not be {first.text}; --kafka would state it")
     return first.text
 
 

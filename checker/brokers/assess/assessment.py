@@ -113,15 +113,15 @@ class Assessment:
         return result._released if self._as_released else result.cells
 
     @property
-    def _doubts(self) -> list[str]:
+    def _unclear(self) -> list[str]:
         """The notes on what could change a modelled setting and was not understood."""
-        return list(dict.fromkeys(doubt for each in self.groups for doubt in each.group._scope.doubts))
+        return list(dict.fromkeys(note for each in self.groups for note in each.group._scope.unclear))
 
     def verdict(self, scenario: str) -> Verdict:
         """The worst among all groups. A required scenario holds only if all of the inputs was understood."""
         cells = (cell for each in self.groups for cell in self._counted(each))
         found = {cell.answer.verdict for cell in cells if cell.scenario.name == scenario}
-        found |= {Verdict.INCONCLUSIVE} if self._doubts and scenario in self.required else set()
+        found |= {Verdict.INCONCLUSIVE} if self._unclear and scenario in self.required else set()
         return next(each for each in (Verdict.VIOLATED, Verdict.INCONCLUSIVE, Verdict.HOLDS) if each in found)
 
     @property
@@ -131,7 +131,7 @@ class Assessment:
             verdicts = set(map(self.verdict, self.required))
             if Verdict.VIOLATED in verdicts:
                 return ExitCode.FAILED
-            if self._doubts:
+            if self._unclear:
                 return ExitCode.MISTAKE
         else:
             verdicts = {cell.answer.verdict for each in self.groups for cell in each.all_cells}

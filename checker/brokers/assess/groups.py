@@ -110,7 +110,7 @@ def grouped(inputs: Inputs, overrides: Mapping[str, Setting], release: Release) 
 def _scope(inputs: Inputs) -> Scope:
     has_dynamic = bool(inputs.nodes or inputs.cluster)
     scope = Scope(inputs._origins, inputs._producer_files, has_dynamic, inputs._per_broker, inputs.brokers)
-    return replace(scope, doubts=list(inputs.notes(only_doubts=True)))
+    return replace(scope, unclear=list(inputs.notes(only_unclear=True)))
 
 
 def _place(scope: Scope, name: str, topic: Topic, is_managed: bool) -> None:

@@ -14,11 +14,11 @@ from operator_files import (
     TWO,
     client,
     compose,
-    doubted,
     line_of,
     pool,
     resource,
     topic,
+    unclear_places,
 )
 
 from tidegauge.checker.brokers.assess.inputs import read_inputs
@@ -34,7 +34,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
         ("example/kafka", "power-loss", 1, "violated"),
     ],
 )
-def test_a_doubt_stops_a_pass_and_hides_no_loss(image, scenario, code, verdict):
+def test_unclear_input_stops_a_pass_and_hides_no_loss(image, scenario, code, verdict):
     Path("a.yaml").write_text(f"services:\n  kafka:\n    image: {image}\n    environment: [KAFKA_NODE_ID=1]")
     options = f"--kafka 4.3 --quick --require {scenario} --workers 1 --json out.json --quiet"
     ended = tidegauge("assess", "a.yaml", *options.split())
@@ -76,7 +76,7 @@ READY = "{type: Ready, status: 'True'}"
 DELETE = "strimzi.io/delete-pod-and-pvc: 'true'"
 CREATE = "kafka-topics --create --topic a"
 
-#: The doubt is on the first line with the second part.
+#: The note is on the first line with the second part.
 DOUBTS = [
     (node("volumes: [./a:/mnt/shared/config/:ro]"), "volumes"),
     (node("volumes: [./a:/mnt/shared]"), "volumes"),
@@ -244,17 +244,17 @@ HARMLESS = [
 
 
 @pytest.mark.parametrize(("text", "part"), DOUBTS, ids=range(len(DOUBTS)))
-def test_a_doubt_names_the_line(text, part):
-    assert f"file0:{line_of(text, part)}" in doubted(text)
+def test_unclear_input_names_the_line(text, part):
+    assert f"file0:{line_of(text, part)}" in unclear_places(text)
 
 
 @pytest.mark.parametrize("text", HARMLESS, ids=range(len(HARMLESS)))
-def test_what_is_harmless_is_no_doubt(text):
-    assert not doubted(text)
+def test_what_is_harmless_is_not_unclear(text):
+    assert not unclear_places(text)
 
 
 @pytest.mark.parametrize(
-    ("name", "other", "content", "is_doubt"),
+    ("name", "other", "content", "is_unclear"),
     [
         ("compose.yaml", "docker-compose.override.yml", "", True),
         ("kafka.yml", "kafka.override.yaml", "", True),
@@ -264,28 +264,28 @@ def test_what_is_harmless_is_no_doubt(text):
         ("compose.yaml", ".env", "\0GITCRYPT\0", True),
     ],
 )
-def test_files_that_compose_finds_by_itself(name, other, content, is_doubt):
+def test_files_that_compose_finds_by_itself(name, other, content, is_unclear):
     Path(name).write_text(compose())
     Path(other).write_text(content)
-    doubts = read_inputs([Path(name)]).notes(only_doubts=True)
-    assert [each.partition(": ")[0] for each in doubts] == [f"{other}:1"] * is_doubt
+    unclear = read_inputs([Path(name)]).notes(only_unclear=True)
+    assert [each.partition(": ")[0] for each in unclear] == [f"{other}:1"] * is_unclear
 
 
-def test_a_configuration_in_bitnamis_data_folder_is_a_doubt():
+def test_a_configuration_in_bitnamis_data_folder_is_unclear():
     text = compose(image=BITNAMI) + "    volumes: [./a:/bitnami/kafka]"
-    assert not doubted(text)
+    assert not unclear_places(text)
     Path("a/config").mkdir(parents=True)
     Path("a/config/server.properties").touch()
-    assert doubted(text) == {f"file0:{line_of(text, 'volumes')}"}
+    assert unclear_places(text) == {f"file0:{line_of(text, 'volumes')}"}
 
 
 @pytest.mark.parametrize("name", ["kustomization.yaml", "kustomization.yml", "Kustomization"])
 @pytest.mark.parametrize(("more", "lines"), [("namespace: a", []), ("patches: [a]", [1]), ("a: b: c", [2])])
 def test_a_kustomization_may_patch_the_file_beside_it(name, more, lines):
     Path(name).write_text(f"resources: [file0]\n{more}")
-    assert doubted(KAFKA) == {f"{name}:{each}" for each in lines}
+    assert unclear_places(KAFKA) == {f"{name}:{each}" for each in lines}
 
 
-def test_a_node_without_a_version_is_a_doubt_unless_it_is_given():
+def test_a_node_without_a_version_is_unclear_unless_it_is_given():
     text = compose() + "    image: apache/kafka:latest"
-    assert (doubted(text, kafka=None), doubted(text)) == ({f"file0:{line_of(text, 'latest')}"}, set())
+    assert (unclear_places(text, kafka=None), unclear_places(text)) == ({f"file0:{line_of(text, 'latest')}"}, set())

@@ -1,4 +1,4 @@
-"""Whether the spec of a Strimzi resource is all that decides, and is in effect. What is not listed here is a doubt.
+"""Whether the spec of a Strimzi resource is all that decides, and is in effect. What is not listed here is unclear.
 
 Source: the classes of Strimzi's API, KafkaSpecChecker, KafkaPool and BatchingTopicController (for Kafka 4.3.1, read).
 """
@@ -78,21 +78,21 @@ def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequenc
         annotations = owner["metadata"]["annotations"]
         for name, where in (annotations.places or {}).items():
             if _TOOLS.search(name) and not _ANNOTATION.fullmatch(f"{name}={annotations[name].text}"):
-                inputs.doubt(where, "this annotation may keep the spec from being applied, or put storage at risk")
+                inputs.unclear(where, "this annotation may keep the spec from being applied, or put storage at risk")
     for sign in _not_in_effect(resource):
-        inputs.doubt(sign.where, "the operator has not reported that all of this spec is in effect")
+        inputs.unclear(sign.where, "the operator has not reported that all of this spec is in effect")
     if kind == "Kafka":
         if (image := resource["spec"]["kafka"]["image"]) and not re.fullmatch(IMAGE, image.text or ""):
-            inputs.doubt(image.where, "this image is not Strimzi's, and may configure Kafka otherwise")
+            inputs.unclear(image.where, "this image is not Strimzi's, and may configure Kafka otherwise")
         for key, values in resource["spec"]["kafka"].mapping().items():  # Strimzi copies many into the properties
             for name, leaf in () if key == "config" else _leaves(values[0]):
                 if SETTING.search(f"{name}={leaf.text}"):
-                    inputs.doubt(leaf.where, "this names a modelled setting outside config")
+                    inputs.unclear(leaf.where, "this names a modelled setting outside config")
         given = {each["metadata"]["name"].text for each in pools}
         for each in (each for each in status["kafkaNodePools"].sequence() if each["name"].text not in given):
-            inputs.doubt(each.where, "this node pool was not given, so its storage is not known")
+            inputs.unclear(each.where, "this node pool was not given, so its storage is not known")
     elif not status.pairs and not _is_watched(resource, kafkas):
-        inputs.doubt(metadata.where, "by its label strimzi.io/cluster or its namespace, the operator may ignore this")
+        inputs.unclear(metadata.where, "by its label strimzi.io/cluster or its namespace, the operator may ignore this")
 
 
 def check_other(inputs: Inputs, resource: Tree) -> None:
@@ -102,7 +102,7 @@ def check_other(inputs: Inputs, resource: Tree) -> None:
         for name, value in _leaves(resource["spec"]):
             check_client(inputs, name, value.text or "", value.where)
     elif not _INERT_KINDS.fullmatch(kind) and any(resource.others("apiVersion kind metadata resources namespace")):
-        inputs.doubt(resource.where, "this kind of resource is not read, and may change topics, settings or storage")
+        inputs.unclear(resource.where, "this kind of resource is not read, and may change topics, settings or storage")
         return
     inputs.note(resource.where, "this kind of resource is not read")
 
@@ -115,7 +115,7 @@ def _leaves(tree: Tree, name: str = "") -> Iterator[tuple[str, Tree]]:
 
 def _check_fields(inputs: Inputs, tree: Tree, known: str, kind: str) -> None:
     for where in tree.others(known):
-        inputs.doubt(where, "this field may change the settings, or shows that they are not in effect")
+        inputs.unclear(where, "this field may change the settings, or shows that they are not in effect")
     for key in (
         key for key in known.split() if key in (*_FIELDS, "spec", "env", "volumeMounts", "javaSystemProperties", "-XX")
     ):
@@ -126,7 +126,7 @@ def _check_fields(inputs: Inputs, tree: Tree, known: str, kind: str) -> None:
                 text = "$X" if child["valueFrom"] else child["value"].text or ""
                 check_variable(inputs, child["name"].text or "", text, child.where, are_properties=False)
             elif key == "volumeMounts" and not normal(child["mountPath"].text or "").startswith("/mnt"):
-                inputs.doubt(child.where, "this mount may replace the log or the configuration")
+                inputs.unclear(child.where, "this mount may replace the log or the configuration")
             elif key in ("javaSystemProperties", "-XX"):
                 flags = [f"-XX:{name}={child[name].text}" for name in child.mapping()]
                 text = " ".join(flags) if key == "-XX" else f"-D{child['name'].text}={child['value'].text}"
