@@ -61,7 +61,8 @@ def models() -> list[Model]:
     """No two of them have the same rules."""
     named = [named_model(name) for name in NAMED_VARIANTS]
     shipped = [
-        Model(f"{spec.name}{'.toml' * (spec.name in NAMED_VARIANTS)}", variant_of(spec)) for spec in load_shipped()
+        Model(f"{spec.name}{'.toml' * (spec.name in NAMED_VARIANTS)}", variant_of(spec))
+        for spec in load_shipped(is_trusted=True)
     ]
     found: dict[Variant, Model] = {}
     for model in (*named, *shipped, *map(changed_model, COMBINATIONS)):
