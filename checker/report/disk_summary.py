@@ -195,5 +195,7 @@ def _open_text(found: Diagnosis, plan: Plan) -> str:
     unsettled = [each for each in found.judgements if each.kind not in kinds._OF_ELECTIONS]
     reasons = [each.text for each in unsettled if each.kind.weight is Weight.INCONCLUSIVE]
     lasting = [each.text for each in unsettled if each.kind in (*kinds.LASTING, kinds.SAME_EPOCH, kinds.AHEAD)]
+    if found.name not in plan.elect_after:
+        lasting += [each.text for each in found.judgements if each.kind is kinds._LEFTOVER_ELR]
     is_named = any(not loss.is_committed for loss in plan.losses_by_partition.get(found.name, ()))
     return " ".join([*reasons[:1], *lasting]) or ("" if is_named else cause_of(found).text)

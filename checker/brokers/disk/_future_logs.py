@@ -11,18 +11,20 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from tidegauge.checker.brokers.disk import judgements as kinds
-from tidegauge.checker.brokers.disk.committed import Span, ranges_of, spans_of
+from tidegauge.checker.brokers.disk.committed import Span, is_superseded, lacking, ranges_of, size, spans_of
 from tidegauge.checker.brokers.disk.judgements import Judgement, ranges_text
 from tidegauge.checker.brokers.disk.partitions import Partition, compared
 from tidegauge.checker.brokers.disk.replicas import Cleanup, Ranges, Replica
 
 
 class Move(NamedTuple):
-    """The broker starts with `future`, which lacks the offsets `lost` of `current`."""
+    """The broker starts with `future`, which lacks the offsets `lost` of `current`. The move `is_to_finish` by copying
+    unless the future log is the better one all the same."""
 
     current: Replica
     future: Replica
     lost: Ranges
+    is_to_finish: bool = False
 
     @property
     def judgement(self) -> Judgement:
@@ -36,17 +38,21 @@ class Move(NamedTuple):
     @property
     def finished(self) -> Move:
         """Once the current log has been copied over the future log, which is then the one that is given up."""
-        return Move(self.future, replace(self.current, directory=self.future.directory), ()) if self.lost else self
+        copied = replace(self.current, directory=self.future.directory)
+        return Move(self.future, copied, ()) if self.is_to_finish else self
 
 
 def move_of(current: Replica, future: Replica, cleanup: Cleanup) -> Move:
     """The current log's high watermark also vouches for what the two share. Raises `OSError`."""
     old = _apart(current)
     both = compared("", 0, [old, future], cleanup)
-    lost = ranges_of(span for span in spans_of(both, 0) if span.holders == {old.broker})
+    spans = spans_of(both, max(current.high_watermark or 0, future.high_watermark or 0))
+    lost = ranges_of(span for span in spans if span.holders == {old.broker})
+    own, other = ((is_superseded(both, at), size(lacking(spans, at))) for at in (old.broker, future.broker))
     shared = min(current.vouched, both.same_until(old.broker, future.broker))
     is_higher = shared > (future.high_watermark or 0)
-    return Move(current, replace(future, high_watermark=shared) if is_higher else future, lost)
+    future = replace(future, high_watermark=shared) if is_higher else future
+    return Move(current, future, lost, bool(lost) and own <= other)
 
 
 def spans_with(partition: Partition, deleted: Sequence[Replica], committed_end: int) -> Iterator[Span]:

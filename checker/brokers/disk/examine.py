@@ -46,7 +46,7 @@ class Examiner:
             found = self._judged(name, history, located, cleanup)
             if not (found.partition and any(each.lost for each in located._moves)):
                 return found
-            copies = tuple(copy_of(name, each.current, each.future) for each in located._moves if each.lost)
+            copies = tuple(copy_of(name, each.current, each.future) for each in located._moves if each.is_to_finish)
             moves = {each.future.broker: each.finished for each in located._moves}
             replicas = [moves[each.broker].future if each.broker in moves else each for each in located.replicas]
             after = replace(located, replicas=replicas, _moves=list(moves.values()))
@@ -136,7 +136,9 @@ class Examiner:
         )
         clean = {each.leader: self._inventory.brokers[each.leader].is_clean for each in found.leading}
         clean |= dict.fromkeys(found.offline, False)
-        stopped = situation(now, unfenced, clean, found.offline)
+        # A member of a leftover ELR can be back before the session of the last in-sync replica has expired.
+        early = now.elr if len(now.isr) == 1 and now.leader in unfenced and not possible[0].elr else ()
+        stopped = situation(now, (*unfenced, *early), clean, found.offline)
         try:
             (rules, starts), *others = ((each, named_starts(now.replicas, stopped, each)) for each in possible)
         except NoSuchState:
@@ -168,7 +170,7 @@ class Examiner:
             )
         if not _leader_matters(found):
             return
-        if self._inventory.problems or self._cluster.last_change >= self._cluster.confirmed:
+        if self._inventory._is_unconfirmed:
             yield inconclusive("Its replicas differ, and no majority of the controllers confirms the latest metadata")
         if found.rules and found.rules.elr and self._cluster.may_be_before_4_1:
             yield inconclusive("Its replicas differ, and Kafka 4.0 with ELR can elect a fenced broker (KAFKA-19522)")
@@ -180,13 +182,16 @@ class Examiner:
 
 
 def _leftover_elr(found: Diagnosis, now: Registration) -> Judgement | None:
-    """With a leader, only an unfenced member can be elected from the ELR: when the last in-sync replica is fenced."""
+    """With several in-sync replicas, fencing the first of them clears the ELR."""
     if found.rules is None or found.rules.elr:
         return None
-    members = tuple(sorted(each for each in now.elr if not now.isr or (len(now.isr) == 1 and each in found.unfenced)))
+    members = tuple(sorted(now.elr)) if len(now.isr) <= 1 else ()
     if members and (not now.isr or _leader_matters(found)):
         text = f"ELR is off, but {brokers_text(members)} can still be elected from it, even after an unclean shutdown"
-        text += "" if now.isr else ". If another broker starts first, only an unclean election gives a leader"
+        if now.isr:
+            text += f". Start no broker until broker {now.isr[0]} is fenced"
+        else:
+            text += ". If another broker starts first, only an unclean election gives a leader"
     elif not now.isr:
         text = "ELR is off and the ISR is empty, so only an unclean election gives a leader"
     else:

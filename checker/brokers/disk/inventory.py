@@ -61,6 +61,7 @@ class Inventory:
         self.directories = tuple(directories)
         cluster, self.problems = _metadata(directories, checksum)
         self.has_metadata, self.cluster = cluster is not None, cluster or Cluster()
+        self._is_unconfirmed = bool(self.problems) or self.cluster.last_change >= self.cluster.confirmed
         self.holding: dict[str, list[LogDirectory]] = {}
         self._set_aside: dict[str, list[Path]] = {}
         by_node: dict[int, list[LogDirectory]] = {}
@@ -105,7 +106,7 @@ class Inventory:
             for each in directory.unreadable:
                 yield Judgement(kinds.UNREADABLE, brokers, (each.file,), detail=each.why)
             for folder in directory.set_aside:
-                if folder not in self._promoted:
+                if folder not in self._promoted and not self._may_be_promoted(folder):
                     what = SET_ASIDE[folder.name.rpartition("-")[2]]
                     yield Judgement(kinds.REMARK, brokers, (folder,), detail=f"{folder} {what}, and is not a replica")
 
@@ -120,6 +121,9 @@ class Inventory:
         assigned = dict(zip(now.replicas, now.directories, strict=False))
         is_assigned = assigned.get(directory.identity.node, "") == directory.identity.directory
         return is_assigned and (is_ours or bool(files.unreadable))
+
+    def _may_be_promoted(self, folder: Path) -> bool:
+        return self._is_unconfirmed and folder.name.endswith("-future")
 
     def _is_stale(self, directory: LogDirectory) -> bool:
         """A broker deletes the shutdown marker when it loads its logs, so an old marker means that it has not."""
@@ -159,6 +163,9 @@ class Inventory:
             elif replica.log.epochs:
                 found.spare.append(replica.folder)
         for folder in self.renamed(name):
+            if self._may_be_promoted(folder):
+                text = f"Whether {folder} replaces its broker's log depends on metadata that no majority of the"
+                found.judgements.append(replace(inconclusive(f"{text} controllers confirms"), files=(folder,)))
             if home := self._promoted.get(folder):
                 future = read_replica(name, replace(home, partitions={name: folder}), checksum, cleanup)
                 self._promote(found, replace(future, is_stale=self._is_stale(home)), cleanup)

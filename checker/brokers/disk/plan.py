@@ -31,12 +31,14 @@ _Cost = tuple[int, ...]
 
 
 class _Case(NamedTuple):
-    """All that planning needs of a partition. Partitions with equal cases are planned once."""
+    """All that planning needs of a partition. Partitions with equal cases are planned once. Unless all `is_known`, an
+    election could discard records that may yet be found, so it is not requested merely to get a leader."""
 
     replicas: tuple[int, ...]
     situation: Situation
     rules: tuple[Rules, ...]
     stakes: tuple[Stake, ...]
+    is_known: bool
 
 
 class _Choice(NamedTuple):
@@ -99,7 +101,7 @@ def _repair_for(partitions: Sequence[Diagnosis], brokers: Iterable[int], plan: P
     repair = plan_for(after, brokers, copies) if copies else plan
     # Stakes leave out the records that only a replaced log has.
     unsafe = {*plan.losses_by_partition, *plan.undecided}
-    is_needed = any(each._finished for each in affected if each.name in unsafe)
+    is_needed = any(each._finished and each._finished[0] for each in affected if each.name in unsafe)
     return repair if is_needed or _harm(after, repair) < _harm(affected, plan) else None
 
 
@@ -121,11 +123,18 @@ def _case(found: Diagnosis, origin: Mapping[int, int]) -> _Case | None:
     if found.rules is None or found.partition is None:
         return None
     now, stakes = found.history[-1].registration, stakes_of(found, found.partition)
+    if not (found.rules.elr or now.isr) and len(stakes) < len(now.replicas):
+        # From a leftover ELR, an uncleanly stopped broker could be elected without records that an unseen one has.
+        for broker in stakes.keys() & now.elr:
+            stake = stakes[broker]
+            stakes[broker] = stake._replace(unconfirmed=stake.unconfirmed + (not found.clean[broker]))
+    unknown = {each.kind for each in found.judgements if each.kind.weight is Weight.INCONCLUSIVE}
     return _Case(
         now.replicas,
         situation(now, found.unfenced, found.clean, found.offline),
         (found.rules, *(rules for rules, _ in found.alternatives)),
         tuple(stakes[origin[broker]] if broker in origin else Stake() for broker in now.replicas),
+        unknown <= set(kinds._OF_ELECTIONS),
     )
 
 
@@ -215,12 +224,12 @@ def _best_order(cases: Counter[_Case]) -> list[int]:
 def _choice(case: _Case, places: dict[int, int]) -> _Choice:
     given = (replica for replica, clean in enumerate(case.situation.clean) if clean is not None)
     order = tuple(sorted(given, key=lambda replica: places[case.replicas[replica]]))
-    return _best_choice(case.situation, case.rules, case.stakes, order)
+    return _best_choice(case.situation, case.rules, case.stakes, order, case.is_known)
 
 
 @lru_cache(maxsize=2**16)
 def _best_choice(
-    found: Situation, possible: tuple[Rules, ...], stakes: tuple[Stake, ...], order: tuple[int, ...]
+    found: Situation, possible: tuple[Rules, ...], stakes: tuple[Stake, ...], order: tuple[int, ...], is_known: bool
 ) -> _Choice:
     # An unclean election could discard the records of a replica that was not seen.
     is_complete = len(order) == len(stakes) and not found.offline
@@ -228,7 +237,7 @@ def _best_choice(
     for elect_after in (None, *order) if is_complete else (None,):
         leaders = [_leaders(found, rules, order, elect_after) for rules in possible]
         every = frozenset[int]().union(*leaders)
-        cost = (*_cost(stakes, leaders[0], every), NO_LEADER in every, elect_after is not None)
+        cost = (*_cost(stakes, leaders[0], every), is_known and NO_LEADER in every, elect_after is not None)
         choices.append(_Choice(cost, elect_after, every))
     return min(choices, key=lambda choice: choice.cost)
 

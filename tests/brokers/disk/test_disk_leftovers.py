@@ -138,6 +138,45 @@ def test_a_diverging_future_log_loses_records_despite_its_length():
     assert {current, future} <= set((findings.repair or findings.plan).backups)
 
 
+@pytest.mark.parametrize("damage", ["older-lineage", "hole"])
+def test_a_worse_current_log_is_not_copied_over_the_only_good_copy(damage):
+    current, future = moving()
+    shutil.rmtree(ROOT / "broker-1/lab-0")
+    if damage == "hole":
+        shutil.copy(current / SEGMENT, future)
+        os.truncate(current / SEGMENT, next(batches(current / SEGMENT)).size)
+        (current / f"{WRITTEN:020}.log").write_bytes(batch(WRITTEN, 0))
+    else:
+        (current / SEGMENT).write_bytes(batch(0, 0) + batch(1, 0))
+        for directory in (current.parent, ROOT / "broker-1"):
+            (directory / "replication-offset-checkpoint").write_text(checkpoint([("lab", 0, 1)]))
+        (future / SEGMENT).write_bytes(b"".join(batch(offset, min(offset, 1)) for offset in range(WRITTEN)))
+        (future / "leader-epoch-checkpoint").write_text(checkpoint([(0, 0), (1, 1)]))
+        (future.parent / "replication-offset-checkpoint").write_text(checkpoint([("lab", 0, WRITTEN)]))
+    findings, found = diagnosed()
+    plan = findings.repair or findings.plan
+    assert ("future-log" in kinds(found), plan.losses, current in plan.backups) == (True, (), True)
+    assert future not in [each.target for each in plan.copies]
+
+
+@pytest.mark.parametrize("has_metadata", [False, True])
+def test_a_future_log_is_inconclusive_unless_its_assignment_is_confirmed(has_metadata):
+    """One of three controllers has the record that takes the assignment back."""
+    here, there, whole = "B" + "A" * 21, "C" + "A" * 21, log((0, 0, "x"), (1, 0, "x"))
+    future = f"t-0.{0:032}-future"
+    for directory, name, content in ((here, "t-0", whole), (there, future, log((0, 0, "x")))):
+        folder = write_broker(ROOT / directory, 1, {name: content}, {"t-0": 1}, {name: [(0, 0)]}, 1)
+        with (folder / "meta.properties").open("a") as file:
+            file.write(f"directory.id={directory}\n")
+    records = [*cluster_records((1,)), *(partition_record((1,), (1,), directories=[at]) for at in (there, here))]
+    for node in (100, 101, 102) * has_metadata:
+        write_controller(ROOT, records if node == 100 else records[:-1], node, (100, 101, 102))
+    findings, found = diagnosed()
+    assert findings.exit_code == 3
+    assert (ROOT / there / future,) in [each.files for each in found.judgements if each.kind.name == "not-judged"]
+    assert ROOT / here / "t-0" in findings.plan.backups
+
+
 @pytest.mark.parametrize("why", ["assigned-to-current", "older-topic", "no-topic-id"])
 def test_a_future_log_that_kafka_does_not_promote_is_harmless(why):
     current, future = moving()
@@ -232,10 +271,34 @@ def test_after_clean_stops_nothing_is_at_risk_but_the_plan_must_elect(elr):
     assert json.loads(tidegauge("disk", str(ROOT), "--json", "-").out)["plan"]["losses"] == []
 
 
-@pytest.mark.parametrize(("unfenced", "code"), [((1,), 0), ((1, 2), 1)])
-def test_a_leftover_elr_beside_a_leader_matters_only_while_its_member_is_unfenced(unfenced, code):
-    findings, found = switched_off((2, 1, 1), isr=(1,), elr=(2,), unfenced=unfenced)
+@pytest.mark.parametrize(
+    ("ends", "isr", "unfenced", "code"),
+    [
+        ((2, 1, 1), (1,), (1,), 1),
+        ((2, 1, 1), (1,), (1, 2), 1),
+        ((2, 2, 2), (1,), (1,), 0),
+        ((2, 1, 2), (1, 3), (1, 3), 0),
+    ],
+)
+def test_a_member_of_a_leftover_elr_can_start_before_the_only_isr_member_is_fenced(ends, isr, unfenced, code):
+    findings, found = switched_off(ends, isr=isr, elr=(2,), unfenced=unfenced)
     assert (findings.exit_code, "elr-switched-off" in kinds(found)) == (code, bool(code))
+    assert (bool(findings.plan.steps), findings.plan.unfenced) == (bool(code), unfenced)
+
+
+def test_the_plan_clears_a_leftover_elr_to_wait_for_a_broker_that_is_not_given():
+    unpack("elr-switched-off")
+    shutil.rmtree(ROOT / "broker-1")
+    plan = diagnosed()[0].plan
+    assert (steps(plan), plan.undecided) == ([(3, False), (2, False)], ("lab-0",))
+
+
+def test_no_election_is_requested_only_for_a_leader_while_a_stray_folder_has_more():
+    switched_off((2, 2, 2))
+    stray = shutil.copytree(ROOT / "1/t-0", ROOT / f"1/t-0.{0:032}-stray")
+    (stray / SEGMENT).write_bytes(log(*((offset, 0, "x") for offset in range(3))))
+    plan = diagnosed()[0].plan
+    assert (plan.elect_after, plan.undecided) == ({}, ("t-0",))
 
 
 def kafka_elects(isr, elr, unfenced, fencing, order, unclean):
