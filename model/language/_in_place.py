@@ -26,7 +26,7 @@ def warn(places: Iterable[SourceLocation]) -> None:
 
 
 @lru_cache(maxsize=256)
-def assigns_name(code: CodeType, offset: int) -> bool:
-    """Whether the result of the operator at this offset goes to a plain name, and not to a field or an entry."""
-    later = (each.opname for each in dis.get_instructions(code) if each.offset > offset)
-    return next((name for name in later if name != "EXTENDED_ARG"), "").startswith("STORE_")
+def next_store(code: CodeType, offset: int) -> int | None:
+    """The offset of the instruction that assigns the result of the operator at this offset."""
+    stores = (each.offset for each in dis.get_instructions(code) if each.opname.startswith("STORE_"))
+    return next((each for each in stores if each > offset), None)

@@ -67,7 +67,7 @@ class Draft(Source):
         self.clashes = self._faults.reported
         self._augmented: set[int] = set()  # changed only by `local |= other`, which a property may do to its own draft
         self._in_place: list[SourceLocation | None] = []  # the lines that did so
-        self._awaits_store = False  # the last of them may be the first half of `state.members |= other`
+        self._awaited_store: int | None = None  # where the last of them assigns, perhaps as `state.members |= other`
         self._failed_before: list[Expr] = []  # for each condition of the guard: where it no longer counts
         self._replaced: dict[int, list[Replacement]] = {}
         self._followed: list[Followed] = []
@@ -105,9 +105,9 @@ class Draft(Source):
     def _stored_back(self) -> None:
         """The set that `|=` changed is assigned to its own place."""
         self._augmented.clear()
-        if self._awaits_store:
+        if self._awaited_store == instruction()[1]:
             self._in_place.pop()
-        self._awaits_store = False
+        self._awaited_store = None
 
     def allow_overwriting(self) -> None:
         """Let later code replace what has been assigned so far."""

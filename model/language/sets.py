@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._in_place import assigns_name
+from tidegauge.model.language._in_place import next_store
 from tidegauge.model.language._strays import Stray, stray, strays_of
 from tidegauge.model.language.composites import Composite, Value, _strays, lift_composite, load
 from tidegauge.model.language.domains import Bool, Scalar, Set, shown_outside
@@ -115,7 +115,7 @@ class SetValue(Composite):
         self._is_updated = True
         frame = sys._getframe(2)
         draft._in_place.append(here())
-        draft._awaits_store = not assigns_name(frame.f_code, frame.f_lasti)
+        draft._awaited_store = next_store(frame.f_code, frame.f_lasti)
         return self
 
     def __le__(self, other: object) -> Truth:
