@@ -186,7 +186,8 @@ def _leftover_elr(found: Diagnosis, now: Registration) -> Judgement | None:
     if found.rules is None or found.rules.elr:
         return None
     members = tuple(sorted(now.elr)) if len(now.isr) <= 1 else ()
-    if members and (not now.isr or _leader_matters(found)):
+    is_behind = any(each.loses or each.unconfirmed for each in found.leading if each.leader in members)
+    if members and (not now.isr or is_behind):
         text = f"ELR is off, but {brokers_text(members)} can still be elected from it, even after an unclean shutdown"
         if now.isr:
             text += f". Start no broker until broker {now.isr[0]} is fenced"
