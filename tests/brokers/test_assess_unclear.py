@@ -14,6 +14,8 @@ from operator_files import (
     TWO,
     client,
     compose,
+    groups,
+    is_noted,
     line_of,
     pool,
     resource,
@@ -77,7 +79,7 @@ DELETE = "strimzi.io/delete-pod-and-pvc: 'true'"
 CREATE = "kafka-topics --create --topic a"
 
 #: The note is on the first line with the second part.
-DOUBTS = [
+UNCLEAR = [
     (node("volumes: [./a:/mnt/shared/config/:ro]"), "volumes"),
     (node("volumes: [./a:/mnt/shared]"), "volumes"),
     (node("volumes: [./a:/data/../opt/kafka/bin/kafka-run-class.sh]"), "volumes"),
@@ -208,6 +210,32 @@ DOUBTS = [
     (service("image: hashicorp/terraform, command: apply, depends_on: [node0]"), "shop"),
     (service("image: a, environment: {KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 1}"), "shop"),
     (service("image: a, environment: {TOPIC_MIN_ISR: 1}"), "shop"),
+    *(
+        (service(f"depends_on: [node0], {text}"), "shop")
+        for text in (
+            "image: a, environment: {TOPICS: 'orders:6:1'}",
+            "image: a, environment: {KAFKA_DURABILITY: leader}",
+            "image: a, environment: {RF: 1}",
+            "image: a, environment: {PLAN: 'replicas=1'}",
+            "image: a, command: serve -r 1",
+            "image: a, volumes: [./application.yml:/application.yml]",
+            "image: a, volumes: [./a:/a]",
+            "image: a, configs: [a]",
+            "image: a, labels: [job=run it]",
+            "image: a, use_api_socket: true",
+            "build: ., volumes: [./config:/app/config]",
+            "image: cp-kafka-connect, command: /etc/confluent/docker/run, volumes: [./a.properties:/a.properties]",
+        )
+    ),
+    (service("image: alpine, command: sh /a.sh"), "shop"),
+    (service("image: a, volumes: [/var/run/docker.sock:/var/run/docker.sock]"), "shop"),
+    (service("image: a, command: post api") + "  api: {image: cp-kafka-rest}", "shop"),
+    (node("labels: {ofelia.job-exec.a.command: /tune}"), "labels"),
+    (node("deploy: {placement: {constraints: [node.labels.zone == a]}}\n  volumes: [./a:/tmp/kafka-logs]"), "deploy"),
+    (variable("KAFKA_MIN_KAFKA_INSYNC_REPLICAS=1"), "MIN_KAFKA"),
+    (variable("KAFKA_KAFKA_METADATA_LOG_DIR=/dev/shm"), "KAFKA_KAFKA"),
+    ("node.id=1\nlog.dirs=/a, /tmp/b", "log.dirs"),
+    (KAFKA + pool("{type: persistent-claim, class: local-mem}"), "local-mem"),
 ]
 
 HARMLESS = [
@@ -240,10 +268,39 @@ HARMLESS = [
     service("image: prom/prometheus, command: --web.listen-address=:9090"),
     f"{KAFKA}    template: {{kafkaContainer: {{env: [{{name: OAUTH_ENABLE_METRICS, value: 'true'}}]}}}}\n",
     service("image: a, environment: {KSQL_KSQL_INTERNAL_TOPIC_REPLICAS: 3}"),
+    *(
+        service(f"depends_on: [node0], {text}")
+        for text in (
+            "image: redpandadata/kminion, volumes: [./a.yaml:/a.yaml]",
+            "image: a, environment: {TOPIC_MIN_ISR: 2, KAFKA_TOPIC_IN: orders, KAFKA_CLUSTER: 'a:9092', WORKERS: 1}",
+            "image: a, command: worker --concurrency=2 --port 8000, volumes: [a:/a, ./certs:/certs]",
+            "build: ., volumes: [.:/app], labels: {team: a, traefik.http.routers.a.rule: Host(`a`)}",
+            "build: ., environment: {KAFKA_OPTS: -Djava.security.auth.login.config=/a}",
+            "image: a, environment: {PRODUCER_ENABLE_IDEMPOTENCE: true, PRODUCER_SASL_JAAS_CONFIG: 'a b=c;'}",
+            "image: traefik, volumes: [/var/run/docker.sock:/var/run/docker.sock]",
+        )
+    ),
+    service("image: node, command: serve -r 1, container_name: kafka-web, volumes: [/src/kafka/web:/a]"),
+    variable("KAFKA_KAFKA_REST_ENABLE=true"),
+    "node.id=1\nlog.dirs=/tmp-not/a",
+    *(KAFKA + pool(f"{{type: persistent-claim, class: {name}}}") for name in ("managed-premium", "members", "params")),
+]
+
+ASSUMED = [
+    (compose(image="apache/kafka:4.3.1@sha256:0"), "sha256"),
+    (f"{KAFKA}    image: quay.io/strimzi/kafka:1.0.0-kafka-4.3.1@sha256:0", "sha256"),
+    (f"{KAFKA}      cruise.control.metrics.topic.replication.factor: 1", "cruise"),
+    (service("image: cp-enterprise-control-center, environment: {CONTROL_CENTER_REPLICATION_FACTOR: 1}"), "shop"),
 ]
 
 
-@pytest.mark.parametrize(("text", "part"), DOUBTS, ids=range(len(DOUBTS)))
+@pytest.mark.parametrize(("text", "part"), ASSUMED, ids=range(len(ASSUMED)))
+def test_an_assumption_is_noted_and_stops_nothing(text, part):
+    assert is_noted(groups(text)[0], text, part)
+    assert not unclear_places(text)
+
+
+@pytest.mark.parametrize(("text", "part"), UNCLEAR, ids=range(len(UNCLEAR)))
 def test_unclear_input_names_the_line(text, part):
     assert f"file0:{line_of(text, part)}" in unclear_places(text)
 

@@ -13,10 +13,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker.brokers.assess import _mounts, _variables, _yaml
+from tidegauge.checker.brokers.assess import _applications, _mounts, _variables, _yaml
+from tidegauge.checker.brokers.assess._applications import Kind, names_kafka
 from tidegauge.checker.brokers.assess._commands import START, Commands
 from tidegauge.checker.brokers.assess._facts import Inputs, Origin, Syntax, Values
-from tidegauge.checker.brokers.assess._harmless import SETTING, check_client, normal
+from tidegauge.checker.brokers.assess._harmless import SETTING, check_client, normal, note_digest
 from tidegauge.checker.brokers.assess._mounts import Mount
 from tidegauge.checker.brokers.assess._refusals import INSTEAD, with_commands
 from tidegauge.checker.brokers.assess._variables import Image
@@ -37,20 +38,7 @@ _IMAGES: Final = {
 }
 _SERVER: Final = re.compile(r"kafka-server-start|kafka\.Kafka\b")
 _CLIENT: Final = re.compile(r"kafka-(?:topics|configs|acls|console|storage)|\b(?:sleep infinity|tail -f)")
-_OF_KAFKA: Final = re.compile(
-    r"kafka|kcat|redpanda|\brpk\b|strimzi|confluent|topic|producer|jikkou|bootstrap.?server|:\d?909[1-9]", re.IGNORECASE
-)
-#: Images that are named after Kafka and do not administer it of their own accord.
-_APPLICATIONS: Final = re.compile(
-    r"\b(?:ui|console|exporter|registry|connect|rest|ksql\w*|control-center|zookeeper|prometheus|alertmanager|flink)\b"
-)
-_SETS_UP: Final = re.compile(r"^\S*(?:topic|init|setup|admin|provis|tool)|terraform|tofu|pulumi|ansible")
-#: A script, a command in a variable, or a request to Kafka Connect.
-_OPAQUE: Final = re.compile(r"\.sh\b|^(?:\S*sh (?:-\w+ )?)?\$|^\S*sh [^-]|/connectors")
-#: A node's file in a mount, or one of Kafka's tools in a label or an inline Dockerfile.
-_ADMINISTERS: Final = re.compile(
-    r"\b(?:server|broker|controller)[\w-]{0,9}\.properties|kafka-(?:topics|configs|features|reassign|leader)\S*+\s"
-)
+_SETS_UP: Final = re.compile(r"topic|init|setup|admin|provis|tool|terraform|tofu|pulumi|ansible")
 _TOP_KEYS: Final = "version name services networks volumes configs secrets models include"
 #: The keys that are read, and those that concern only resources, networks, privileges or when a service starts.
 _SERVICE_KEYS: Final = """
@@ -61,6 +49,7 @@ _SERVICE_KEYS: Final = """
     mem_reservation mem_swappiness memswap_limit network_mode networks oom_kill_disable oom_score_adj pids_limit
     platform ports privileged profiles pull_policy read_only restart security_opt shm_size stdin_open stop_grace_period
     sysctls tty ulimits user userns_mode uts working_dir"""
+_OWN_KEYS: Final = "image container_name hostname networks ports profiles"
 _DEFAULT_FILE: Final = re.compile(r"(?:docker-)?compose\.ya?ml")
 _KAFKA_LOG, _SAMPLE_LOG = "/tmp/kafka-logs", "/tmp/kraft-combined-logs"
 _CONFLUENT_LOG, _BITNAMI_LOG = "/var/lib/kafka/data", "/bitnami/kafka/data"
@@ -86,15 +75,25 @@ class _Service:
     def command(self) -> str:
         return " ".join(word for key in ("entrypoint", "command") for word in self.get(key).words())
 
+    def texts(self, key: str) -> Iterator[tuple[SourceLocation, str]]:
+        """The entries under a key, with those of a mapping as NAME=VALUE."""
+        for each in self.every(key):
+            for name, where in (each.places or {}).items():
+                yield where, f"{name}={' '.join([*(each[name].pairs or ()), *each[name].words()])}"
+            yield from () if each.text is None else ((each.where, each.text),)
+
+    def reference(self) -> str:
+        """Of its image. A service that is built may be anything."""
+        return "" if self.get("build") else self.get("image").text or ""
+
     def mounts(self, volumes: Tree) -> list[Mount]:
         keys = ("volumes", "tmpfs", "configs", "secrets")
         return [_mounts.mount(key, entry, volumes) for key in keys for entry in self.every(key)]
 
     def image(self) -> tuple[Image | None, str]:
-        """With the tag. A service that is built may be anything."""
-        reference = "" if self.get("build") else self.get("image").text or ""
+        """With the tag."""
         for image, pattern in _IMAGES.items():
-            if found := re.search(rf"(?:^|[/}}]){pattern}(?::([^@]*))?(?:@.*)?$", reference):
+            if found := re.search(rf"(?:^|[/}}]){pattern}(?::([^@]*))?(?:@.*)?$", self.reference()):
                 return image, found[1] or ""
         return None, ""
 
@@ -146,11 +145,14 @@ class Project:
             raise with_commands(UsageError(what, where=tree.where, instead=INSTEAD))
         shared = {source for source, count in uses.items() if count > 1}
         logs = [log for name, node in nodes.items() for log in self._node(node, mounts[name], shared)]
+        # REST proxies, Connect and the like pass requests on.
+        ways = [each for each in services if each.name in nodes or _applications.kind(each.reference()) is Kind.CLIENT]
+        hosts = {each.name for each in ways}
+        hosts |= {name for each in ways for key in ("hostname", "container_name") for name in each.get(key).words()}
         for other in (each for each in services if each.name not in nodes):
             _mounts.check_targets(inputs, mounts[other.name] if other.image()[0] else (), (), shared)
-            _other(
-                inputs, other, nodes, has_a_log=any(log.overlaps(each) for log in logs for each in mounts[other.name])
-            )
+            has_a_log = any(log.overlaps(each) for log in logs for each in mounts[other.name])
+            _other(inputs, other, mounts[other.name], hosts, has_a_log)
 
     def _check_file(self, document: Tree, services: Tree) -> None:
         """Compose merges files, and finds some of them by itself."""
@@ -238,6 +240,7 @@ class Project:
         inputs._origins.append(Origin(syntax, service.layers[0].where, _variables.prefix(service.variables, image)))
         inputs.versions += (versions := list(_version(image, tag, where)))
         inputs._without_version += [] if versions else [where]
+        note_digest(inputs, service.get("image").text or "", where)
         if image is None:
             inputs.unclear(where, "this image is not known; it is assumed to pass its KAFKA_ variables to Kafka")
         self._nodes[service.name] = service.layers[0].where
@@ -305,64 +308,88 @@ def _check_start(inputs: Inputs, service: _Service, image: Image | None) -> None
         where = (service.get("command") or entrypoint).where
         inputs.unclear(where, "this service starts Kafka by a command of its own, so its variables may not apply")
     _check_keys(inputs, service)
-    _check_texts(inputs, service, "labels")  # schedulers run commands from them
-    for where, _ in _unknown_commands(inputs, service, has_files=True):
+    _check_labels(inputs, service)
+    for where, *_ in _unknown_commands(inputs, service, has_files=True):
         inputs.unclear(where, _COMMAND)
 
 
 def _check_swarm(inputs: Inputs, deploy: Tree, logs: Sequence[Mount]) -> None:
     """Swarm restarts a service in a new container, on any host that its constraints allow."""
-    is_pinned = any(re.match(r"node\.(?:id|hostname|labels\S*?) *==", each) for each in deploy["placement"].words())
+    is_pinned = any(re.match(r"node\.(?:id|hostname) *==", each) for each in deploy["placement"].words())
     if not (is_pinned and all(each.source for each in logs)):
         for where in deploy.others("resources replicas mode restart_policy labels"):
             inputs.unclear(where, "Swarm may restart this node without its log, unless it has a volume and fixed host")
 
 
-def _check_keys(inputs: Inputs, service: _Service) -> None:
-    for where in (where for layer in service.layers for where in layer.others(_SERVICE_KEYS)):
+def _check_keys(inputs: Inputs, service: _Service, more: str = "") -> None:
+    for where in (where for layer in service.layers for where in layer.others(f"{_SERVICE_KEYS} {more}")):
         inputs.unclear(where, "this key may change what the service runs or where it keeps its files")
 
 
-def _check_texts(inputs: Inputs, service: _Service, *keys: str) -> None:
-    for each in (each for key in keys for each in service.every(key)):
-        if any(SETTING.search(word) or _ADMINISTERS.search(word) for word in each.words()):
-            inputs.unclear(each.where, "this names a modelled setting, a node's properties or a tool that changes them")
+def _check_labels(inputs: Inputs, service: _Service) -> None:
+    for where, label in service.texts("labels"):
+        if not _applications.is_plain_label(label):
+            inputs.unclear(where, "a scheduler may run this label as a command")
 
 
-def _other(inputs: Inputs, service: _Service, nodes: Collection[str], has_a_log: bool) -> None:
-    """A service that is there to administer Kafka must be understood in full. Of any other application, only what the
-    file says about Kafka must be: its code is no input."""
-    image, where = "" if service.get("build") else service.get("image").text or "", service.layers[0].where
-    links = [" ".join([*(each.pairs or ()), *each.words()]) for each in service.every("depends_on")]
-    text = " ".join([service.command(), *links, *(f"{name} {each.text}" for name, each in service.variables.items())])
-    is_client = _names_kafka(f"{service.name} {text}", nodes)
-    is_application = _APPLICATIONS.search(image)
-    is_named = _OF_KAFKA.search(image) or (is_client and _SETS_UP.search(f"{service.name} {image}"))
-    is_tool = (is_named and not is_application) or has_a_log or service.get("volumes_from")
-    if _variables.is_of_node(service.own) and not is_application:
+def _shown(service: _Service) -> str:
+    """All that may connect it with Kafka. Its own addresses do not, nor do the folders above the project."""
+    keys = {key for layer in service.layers for key in layer.mapping()} - {*_OWN_KEYS.split(), "environment"}
+    texts = [
+        re.sub(r"(?<![^\s=])/[^\s:]*/", "/", text) if key in ("build", "volumes") else text
+        for key in sorted(keys)
+        for _, text in service.texts(key)
+    ]
+    variables = [f"{name}={each.text}" for name, each in service.variables.items()]
+    return " ".join([service.name, service.reference(), *texts, *variables])
+
+
+def _other(inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Collection[str], has_a_log: bool) -> None:
+    """A tool must be understood in full. An application may run its own code, but get no orders that are not read."""
+    image, where, shown, start = service.reference(), service.layers[0].where, _shown(service), service.command()
+    kind, is_of_kafka = _applications.kind(image), service.image()[0] is not None
+    has_files = has_a_log or bool(service.get("volumes_from"))
+    has_docker = kind is not Kind.PASSIVE and re.search(r"(?:docker|podman)\.sock", shown)
+    has_script = kind is Kind.UNKNOWN and image and _applications.runs_script(start)
+    has_hook = service.get("provider") or service.get("pre_start")
+    if not (has_files or has_docker or has_script or has_hook or names_kafka(shown, hosts)):
+        return
+    is_tool = has_files or (kind is Kind.UNKNOWN and (names_kafka(image) or _SETS_UP.search(f"{service.name} {image}")))
+    _check_keys(inputs, service, "" if is_tool else "develop devices gpus pid runtime stop_signal")
+    _check_labels(inputs, service)
+    if _variables.is_of_node(service.own) and kind is Kind.UNKNOWN:
         inputs.note(where, "this service is not counted: its command starts no broker")
-    elif is_client or is_tool:
+    else:
         _variables.check_application(inputs, service.variables)
-    if is_tool or service.get("pre_start") or service.get("provider"):
-        _check_keys(inputs, service)
-    if is_tool and not is_application and not (service.image()[0] or service.command()):
-        inputs.unclear(where, "what this service runs is not known, and may change topics or settings")
-    elif is_client and not (is_tool or is_application):
-        inputs.note(where, "this application is not read; it may choose its own acks and create topics")
-    _check_texts(inputs, service, "build", "volumes", "configs", "labels")
-    for place, command in _unknown_commands(inputs, service, has_files=has_a_log):
-        is_about_kafka = _names_kafka(command, nodes) or (is_client and _OPAQUE.search(command))
-        has_only_options = is_application and command.startswith("-")
-        if SETTING.search(command) or (not has_only_options and (is_tool or is_about_kafka)):
+    unknown = list(_unknown_commands(inputs, service, has_files=has_a_log))
+    for place, command, is_probe in unknown:
+        is_own = is_probe and not names_kafka(command, set(hosts) - {service.name})
+        if is_tool or not (is_own or _applications.is_plain_command(command, kind, hosts)):
             inputs.unclear(place, _COMMAND)
+    if has_docker or (is_tool and kind is Kind.UNKNOWN and not (is_of_kafka or start)):
+        inputs.unclear(where, "what this service runs is not known, and may change topics or settings")
+    runs_own_code = not start or unknown or re.search(START, start)
+    if runs_own_code and not is_of_kafka and kind is not Kind.PASSIVE:
+        _check_orders(inputs, service, mounts, kind)
 
 
-def _names_kafka(text: str, nodes: Collection[str]) -> bool:
-    return bool(_OF_KAFKA.search(text)) or not set(re.findall(r"[\w-]+", text)).isdisjoint(nodes)
+def _check_orders(inputs: Inputs, service: _Service, mounts: Sequence[Mount], kind: Kind) -> None:
+    """The files, build arguments and variables that an application's code may read."""
+    where = service.layers[0].where
+    places = [each.where for each in mounts if not _applications.is_plain_mount(each, bool(service.get("build")))]
+    places += [at for at, text in service.texts("build") if SETTING.search(text) or "dockerfile_inline" in text]
+    if kind is Kind.UNKNOWN:
+        inputs.note(where, "this application is not read; it may choose its own acks and create topics")
+        variables = () if _variables.is_of_node(service.variables) else service.variables.values()
+        places += [
+            each.where or where for each in variables if not _applications.is_plain_variable(each.name, each.text)
+        ]
+    for place in places:
+        inputs.unclear(place, "this may give a client of Kafka its acks or the settings of its topics")
 
 
-def _unknown_commands(inputs: Inputs, service: _Service, has_files: bool) -> Iterator[tuple[SourceLocation, str]]:
-    """Reads all that the service runs, and gives the text of what is not understood."""
+def _unknown_commands(inputs: Inputs, service: _Service, has_files: bool) -> Iterator[tuple[SourceLocation, str, bool]]:
+    """Reads all that the service runs. Gives the text of what is not understood, and whether it is the health check."""
     start = [each for each in (service.get("entrypoint"), service.get("command")) if each]
     hooks = [[each["command"]] for key in ("post_start", "pre_stop") for each in service.every(key)]
     tests = [each["test"] for each in service.every("healthcheck") if each["test"]]
@@ -378,7 +405,7 @@ def _unknown_commands(inputs: Inputs, service: _Service, has_files: bool) -> Ite
         commands = Commands(inputs, where, has_files, starts=has_files and bool(re.search(START, text)))
         is_idle = re.fullmatch(r"(?:/bin/)?(?:ba)?sh", text)
         if not (is_idle or (commands.script(text) if len(words) == 1 else commands.run(words))):
-            yield where, text
+            yield where, text, bool(tests) and words is lines[-1][1]
 
 
 def _words(command: Tree) -> list[str]:

@@ -11,11 +11,12 @@ from typing import Final
 
 from tidegauge.checker.brokers.assess._facts import Inputs
 from tidegauge.checker.brokers.assess.settings import DEFAULT_REPLICATION
+from tidegauge.checker.brokers.configuration import MIN_ISR
 from tidegauge.model.errors import SourceLocation
 
 #: A modelled setting in any spelling, or Confluent's replacement for the replication factor.
 SETTING: Final = re.compile(
-    r"(?<![a-z])acks|required.?acks|replication.?factor|in.?sync.?replicas|unclean.?leader|flush.(?:interval.)?messages"
+    r"(?<![a-z])acks(?!.late)|required.?acks|replication.?factor|in.?sync.?replicas|unclean.?leader|flush.(?:interval.)?messages"
     r"|(?<!log.)min.?isr|(?:topic|sink).?replicas|placement.constraints",
     re.IGNORECASE,
 )
@@ -34,11 +35,14 @@ _JVM_OPTION: Final = re.compile(
     r"|zookeeper|file|user|otel|networkaddress|com\.redhat)\.\S+|javaagent:\S*(?:jmx|jolokia|opentelemetry)\S*)"
 )
 #: The images make a property of a KAFKA_ variable, or ignore it, except for these few that their scripts read.
-#: Apache's drops every KAFKA_ in a name, not only the first.
 _PROPERTY: Final = re.compile(
-    r"KAFKA_(?!HOME|MOUNTED_|CONF_|SKIP_|EXTRA_|CREATE_TOPICS|KAFKA_(?:MIN|UNCLEAN|DEFAULT|LOG)_"
+    r"KAFKA_(?!HOME|MOUNTED_|CONF_|SKIP_|EXTRA_|CREATE_TOPICS"
     r"|.*(?:_COMMAND|(?:OPTS|REPLICAS|FACTOR|ENABLE|MESSAGES)_FILE)$)[\w.-]+"
 )
+#: Apache's image drops every KAFKA_ in a name, not only the first.
+_OF_BROKERS: Final = re.compile(r"(?i)(?:MIN|UNCLEAN|DEFAULT|LOG|METADATA|PROCESS)[_.]")
+#: A setting of a topic in which a tool keeps its measurements.
+_OF_METRICS: Final = re.compile(r"(?i)(?:cruise.control|control.center|confluent.(?:metrics|monitoring)|kminion)[._]")
 _OF_CONFLUENT: Final = re.compile(
     r"confluent\.(?:license|support|metrics|telemetry|reporters|balancer|metadata|security|authorizer|http|schema"
     r"|cluster\.link|consumer|command|monitoring|oauth|oidc|sso)\b"
@@ -47,15 +51,23 @@ _OF_CONFLUENT: Final = re.compile(
 
 def check_variable(inputs: Inputs, name: str, text: str, where: SourceLocation, *, are_properties: bool) -> None:
     """One of a node. `are_properties` if its image writes the KAFKA_ variables into a file."""
+    is_property = _PROPERTY.fullmatch(name) and not (
+        "KAFKA_" in name[1:] and _OF_BROKERS.match(name.replace("KAFKA_", ""))
+    )
     if _JVM_VARIABLE.fullmatch(name):
         if name.endswith(("PORT", "HOSTNAME")) and len(text.split()) < 2:
             return
-        if not all(_JVM_OPTION.fullmatch(each) for each in text.split() if each not in ("kafkaServer", "\\")):
+        if not are_usual_options(text):
             inputs.unclear(where, "these options of the JVM may load code or replace Kafka's arguments")
-    elif not (_PLAIN_VARIABLE.fullmatch(name) or (are_properties and _PROPERTY.fullmatch(name))):
+    elif not (_PLAIN_VARIABLE.fullmatch(name) or (are_properties and is_property)):
         inputs.unclear(where, "this variable may change how Kafka is configured or started")
     elif re.search(r"(?<!\\)[\n\r]|\\\\\n|\\\Z", text.strip()):
         inputs.unclear(where, "a line break or a final backslash in this value adds or hides another setting")
+
+
+def are_usual_options(text: str) -> bool:
+    """Of a JVM."""
+    return all(_JVM_OPTION.fullmatch(each) for each in text.split() if each not in ("kafkaServer", "\\"))
 
 
 def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation) -> None:
@@ -66,15 +78,31 @@ def check_setting(inputs: Inputs, name: str, text: str, where: SourceLocation) -
         inputs.unclear(where, "the name of this setting is a placeholder")
     elif name in ("log.dirs", "log.dir", "metadata.log.dir") and any(map(MEMORY.match, map(normal, text.split(",")))):
         inputs.unclear(where, "this directory is usually in memory, where a stop may lose the whole log")
+    elif _OF_METRICS.match(name):
+        check_client(inputs, name, text, where)
 
 
 def check_client(inputs: Inputs, name: str, text: str, where: SourceLocation) -> None:
     """A setting of an application means what that makes of it, but must not name another value for a modelled one."""
-    factors = {each.values[DEFAULT_REPLICATION].text for each in inputs.static if DEFAULT_REPLICATION in each.values}
-    is_factor = re.search(r"(?i)(?:factor|(?:topic|sink).?replicas)$", name)
-    usual = {"-1", *(factors or {"1"})} if is_factor else {"all", "-1"} if name.lower().endswith("acks") else set()
-    if SETTING.search(f"{name}={text}") and text.strip().lower() not in usual:
+    is_isr = re.search(r"(?i)(?:in.?sync.?replicas|min.?isr)$", name)
+    key = MIN_ISR if is_isr else DEFAULT_REPLICATION
+    usual = {each.values[key].text for each in inputs.static if key in each.values} or {"1"}
+    if re.search(r"(?i)(?:factor|(?:topic|sink).?replicas)$", name):
+        usual.add("-1")
+    elif not is_isr:
+        usual = {"all", "-1"} if name.lower().endswith("acks") else set()
+    if not SETTING.search(f"{name}={text}") or text.strip().lower() in usual:
+        return
+    if _OF_METRICS.match(name) and not SETTING.search(text):
+        inputs.note(where, "a tool's own topics for metrics are not assessed")
+    else:
         inputs.unclear(where, "with this, an application may choose its own acks or create topics with other settings")
+
+
+def note_digest(inputs: Inputs, image: str, where: SourceLocation) -> None:
+    """No file shows what a tag holds either, so pinning an image is no reason to stop."""
+    if re.search(r":[^/@]+@", image):
+        inputs.note(where, "the digest decides which image runs; it is assumed to match the tag")
 
 
 def normal(path: str) -> str:

@@ -31,6 +31,9 @@ from tidegauge.checker.brokers.configuration import Setting, _is_placeholder
 from tidegauge.model.errors import UsageError
 
 _KINDS: Final = ("Kafka", "KafkaNodePool", "KafkaTopic")
+_VOLATILE: Final = re.compile(
+    r"(?<![a-z])(?:z?ram|mem|shm)(?:disk|fs|dir)?(?![a-z])|memory|ramdisk|tmp|ephemeral|scratch"
+)
 _OTHER_KINDS: Final = {
     "KafkaConnect": "a Kafka Connect resource",
     "KafkaConnector": "a Kafka Connect resource",
@@ -188,7 +191,7 @@ def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
     if has_brokers and len(volumes) > 1:
         inputs.note(storage.where, "a failed JBOD volume counts as a replaced disk; offline volumes are not modelled")
     for name in filter(None, (each["class"] for each in volumes)):
-        remark = inputs.unclear if re.search(r"ram|mem|tmp|shm|ephemeral|scratch", name.text or "") else inputs.note
+        remark = inputs.unclear if _VOLATILE.search(name.text or "") else inputs.note
         remark(name.where, "this storage class is assumed to keep its data when a pod or its node restarts")
     for kind in (each["type"] for each in volumes):
         if kind.text not in ("ephemeral", "persistent-claim"):

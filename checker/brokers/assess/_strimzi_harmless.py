@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tidegauge.checker.brokers.assess._facts import Inputs
-from tidegauge.checker.brokers.assess._harmless import SETTING, check_client, check_variable, normal
+from tidegauge.checker.brokers.assess._harmless import SETTING, check_client, check_variable, normal, note_digest
 from tidegauge.checker.brokers.assess._yaml import Tree
 from tidegauge.checker.brokers.assess.settings import DEFAULT_REPLICATION
 from tidegauge.checker.brokers.configuration import MIN_ISR
@@ -84,6 +84,7 @@ def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequenc
     if kind == "Kafka":
         if (image := resource["spec"]["kafka"]["image"]) and not re.fullmatch(IMAGE, image.text or ""):
             inputs.unclear(image.where, "this image is not Strimzi's, and may configure Kafka otherwise")
+        note_digest(inputs, image.text or "", image.where)
         for key, values in resource["spec"]["kafka"].mapping().items():  # Strimzi copies many into the properties
             for name, leaf in () if key == "config" else _leaves(values[0]):
                 if SETTING.search(f"{name}={leaf.text}"):

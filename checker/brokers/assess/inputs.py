@@ -25,7 +25,7 @@ from tidegauge.checker.brokers.assess._facts import (
     Topic,
     Values,
 )
-from tidegauge.checker.brokers.assess._harmless import check_setting
+from tidegauge.checker.brokers.assess._harmless import check_setting, normal
 from tidegauge.checker.brokers.assess._refusals import INSTEAD, in_zookeeper_mode, with_commands
 from tidegauge.checker.brokers.assess.settings import ACKS, ELR, FLUSH, NOT_MODELLED, REPLICATION, TOPIC_SETTINGS
 from tidegauge.checker.brokers.configuration import SIZE_LIMIT, Setting, _as_kafka_reads, _entries, parse_properties
@@ -123,7 +123,10 @@ def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
         raise with_commands(UsageError(what, where=where, why=why, instead=INSTEAD))
     _require_kraft(found)
     for entry in _entries(text, file):
-        check_setting(inputs, entry.key, entry.value, SourceLocation(file, entry.line))
+        check_setting(inputs, entry.key, entry.value, where := SourceLocation(file, entry.line))
+        is_log = entry.key in ("log.dirs", "log.dir", "metadata.log.dir")
+        if is_log and any(re.match(r"/tmp(?:/|$)", normal(each)) for each in entry.value.split(",")):
+            inputs.unclear(where, "many hosts keep /tmp in memory or empty it, which loses the whole log")
     if other := next((found[name] for name in _OTHER_ACKS if name in found), None):
         instead = f"Leave out this file and pass --set {ACKS}=VALUE"
         raise UsageError(f"assess reads {ACKS}, but not {other.name}", where=other.where, instead=instead)
