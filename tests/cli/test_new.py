@@ -65,7 +65,7 @@ def test_a_change_for_the_worse_is_noticed(project: Path) -> None:
     policy.write_text(text.replace("minimum(own.end_offset, answer.end_offset, log_end)", "log_end"), encoding="utf-8")
     ended = tidegauge("gate", "our-rule.toml")
     assert ended.code == 1
-    assert "unexpectedly violated: NoDivergenceBelowHighWatermark" in ended.out
+    assert "unexpectedly violated: Agreement" in ended.out
 
 
 # The job for CI
