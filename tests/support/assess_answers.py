@@ -23,7 +23,8 @@ def stand_in(monkeypatch):
             size.losses and size.crashes >= size.min_insync and rules["flush"] == "never",
         )
         if any(losses):
-            return Answer(Verdict.VIOLATED, spec, "replay", SimpleNamespace(steps=()))
+            trace = SimpleNamespace(steps=(), predicate=SimpleNamespace(name=spec.invariants[0]))
+            return Answer(Verdict.VIOLATED, spec, "replay", trace)
         safe.append(spec)
         return Answer(Verdict.HOLDS, spec, "proof")
 
