@@ -97,13 +97,14 @@ def _kept(found: Assessment) -> Iterator[Step]:
 
 
 def shortened(steps: Sequence[Step]) -> list[Step]:
-    """The steps that fit, in their order. Precautions give way first, and then changes, each from the last."""
-    kept = list(steps)
-    for kind in ("avoid", "change"):
-        for step in reversed([each for each in steps[1:] if each.kind == kind]):
-            if sum(len(wrap(each.text, _WIDTH - 3)) for each in kept) > MOST_LINES:
-                kept.remove(step)
-    return kept
+    """The steps that fit, in their order: the first changes, and the first precautions in the lines that are left."""
+    kept = {steps[0], *(each for each in steps if each.kind in ("keep", "watch"))}
+    for kind in ("change", "avoid"):
+        for step in (each for each in steps if each.kind == kind):
+            if sum(len(wrap(each.text, _WIDTH - 3)) for each in {*kept, step}) > MOST_LINES:
+                break
+            kept.add(step)
+    return [each for each in steps if each in kept]
 
 
 def plan_lines(found: Assessment, width: int, is_whole: bool) -> Iterator[Line]:

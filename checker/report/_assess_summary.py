@@ -25,6 +25,10 @@ def verdict_texts(result: GroupResult) -> Iterator[tuple[str, Style]]:
         if unchecked := [cell.scenario.name for cell in result.cells if cell.scenario not in checked]:
             yield f"As released, not checked with --quick: {', '.join(unchecked)}.", Style.WARNING
     yield from _by_verdict("If bugs were fixed", result.cells)
+    unfixed = [(cell.scenario.name, cell.fix) for cell in result.cells if cell.fix and not cell.fix.answer]
+    for is_sure, words in ((True, "No stricter setting avoids"), (False, "No setting is known to avoid")):
+        if names := [name for name, fix in unfixed if fix.is_conclusive is is_sure]:
+            yield f"{words} the loss in: {', '.join(names)}.", Style.BAD
 
 
 def _by_verdict(rules: str, cells: Sequence[Cell]) -> Iterator[tuple[str, Style]]:
@@ -64,8 +68,9 @@ def _protection(result: GroupResult, each: BugResult) -> str:
         return f"No loss in {checked}"
     if each._protection == "none":
         return "No stricter setting avoids"
-    is_lost = any(cell.answer.trace for cell in each.cells)
-    return ("Lose data" if is_lost else "Not ruled out") + " with ELR" * each.bug.needs_elr
+    lost = next((extended(cell.scenario.name, cell) for cell in each.cells if cell.answer.trace), "")
+    where = " with ELR" if each.bug.needs_elr else lost and f" in {lost}"
+    return ("Lose data" if lost else "Not ruled out") + where
 
 
 def assumption_text(found: Assessment) -> str:

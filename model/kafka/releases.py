@@ -146,7 +146,7 @@ _CANCELLED_REASSIGNMENT: Final = KnownBug(
     needs_elr=True,
     needs_reassignment=True,
     failures="a reassignment is cancelled and repeated, then the leader fails",
-    mitigation="cancel a reassignment only while enough original replicas are in the ISR",
+    mitigation="cancel a reassignment only if the original replicas alone satisfy min ISR",
     evidence=Evidence("cluster", ("4.0.2", "4.2.2", "4.3.1", "4.4.0")),
 )
 _UNFLUSHED_RESTART: Final = KnownBug(

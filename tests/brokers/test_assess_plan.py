@@ -12,7 +12,7 @@ from source_tree import ROOT
 
 from tidegauge.checker.brokers.assess.assessment import assess
 from tidegauge.checker.brokers.assess.groups import Group
-from tidegauge.checker.report._assess_plan import plan, shortened
+from tidegauge.checker.report._assess_plan import Step, plan, shortened
 from tidegauge.checker.report.assess import assess_document, assess_pages, assess_report
 from tidegauge.model.kafka.releases import _LOG_SIGNS, release
 
@@ -81,6 +81,16 @@ def test_the_short_report_omits_no_danger(name, quick, assessed):
             listed = re.search(rf"were fixed, {word}: ([^.]*)\.", re.split(r"Group \d:", own)[0])
             names = re.sub(r" \(.*?\)", "", listed[1]).split(", ") if listed else []
             assert names == [name for name, cell in group["scenarios"].items() if cell["verdict"] == verdict]
+        listed = re.search(r"avoids the loss in: ([^.]*)\.", re.split(r"Group \d:", own)[0])
+        unfixed = [name for name, cell in group["scenarios"].items() if cell["fix"] and not cell["fix"]["changes"]]
+        assert (listed[1].split(", ") if listed else []) == unfixed
+
+
+def test_lines_that_no_change_fits_go_to_precautions():
+    precautions = [Step("avoid", f"Avoid {number}.") for number in range(4)]
+    long, last = Step("change", "word " * 60), [Step("keep", "Keep."), Step("watch", "Watch.")]
+    first = Step("change", "other " * 60)
+    assert shortened([first, *precautions, long, *last]) == [first, *precautions[:3], *last]
 
 
 def test_the_plan_is_ranked_by_the_failures_that_a_loss_takes(assessed):
