@@ -51,6 +51,7 @@ class MutationReport:
     stale: tuple[Equivalent, ...] = ()
     was_interrupted: bool = False
     broken: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    _assumes: Mapping[str, str] = field(default_factory=dict, kw_only=True)  # by spec
 
     @property
     def refuted(self) -> tuple[MutantResult, ...]:

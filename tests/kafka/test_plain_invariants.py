@@ -100,6 +100,38 @@ def test_the_assumption_forbids_exactly_the_crashes_that_it_names(name, features
     assert second_crashes
 
 
+BOUNCE = """
+from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.kafka.hooks import fire
+from tidegauge.model.language import action, require
+
+@action
+def bounce(state, replica: Replica):
+    require(state.replicas[replica].up)
+    fire("crash", state, replica)
+    fire("restart", state, replica)
+
+def install(model):
+    model.add(bounce)
+"""
+
+
+def test_a_broker_that_stops_and_restarts_in_one_step_is_counted_only_outside_the_isr():
+    Path("own.py").write_text(BOUNCE)
+    Path("own.toml").write_text('title = "t"\nextends = "strong/policy-kip-279"\nmechanisms = ["own.py"]')
+    protocol = load_spec("own.toml").changed(TWO).protocol()
+
+    def after(state, action, replica):
+        moves = successors(protocol, state)
+        return next(
+            (to for s, to in moves if (s.action, protocol.arguments(s).get("replica")) == (action, replica)), None
+        )
+
+    start = next(each for each in protocol.initial if to_json(protocol, each)["quorum"]["leader"] == "A")
+    assert after(after(start, "bounce", "B"), "lose_power", "A") is not None
+    assert after(after(after(start, "fence", "B"), "bounce", "B"), "lose_power", "A") is None
+
+
 def verdicts(spec):
     return {each.name: each.steps for each in check(spec, Options(workers=1)).invariants}
 
@@ -186,3 +218,16 @@ def test_a_verdict_names_the_assumption(command, least, words):
     assert ended.code == 0
     assert words in " ".join(ended.out.split())
     assert words in document.get("results", [document])[0]["assumes"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", [("diff", "own.toml"), ("mutate", "--action", "write")])
+def test_so_do_the_commands_that_report_on_other_things(command):
+    bounds = "".join(f"{name} = {value}\n" for name, value in (TWO | {"epochs": 1}).items())
+    Path("own.toml").write_text(f'title = "t"\nextends = "strong/policy-kip-279"\n[bounds]\n{bounds}')
+    ended = tidegauge(*command, "own.toml", "--json=out.json")
+    document = json.loads(Path("out.json").read_bytes())
+    schema("result").validate(document)
+    assumed = document["specs"][0]["assumes"] if command[0] == "diff" else document["assumes"]["own"]
+    assert "rejoined the ISR" in assumed
+    assert assumed in " ".join(ended.out.split())

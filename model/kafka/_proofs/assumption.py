@@ -50,11 +50,15 @@ def _noting_rejoined(action: ActionFunction) -> ActionFunction:
 
     @functools.wraps(action.function)
     def note_rejoined(state: State, *parameters: Any, **rules: Any) -> Any:
-        """A broker has rejoined once it is up and in the controller's ISR, whichever comes last."""
-        was_in, was_down = copy_of(state.quorum.isr), state.recovering.filter(lambda each: ~state.replicas[each].up)
+        """A broker has rejoined once it is up and in the controller's ISR, even in the step in which it stopped."""
+        was_in, was_recovering = copy_of(state.quorum.isr), copy_of(state.recovering)
+        was_down = state.recovering.filter(lambda each: ~state.replicas[each].up)
         result = action.function(state, *parameters, **rules)
         running = state.quorum.isr.filter(lambda each: state.replicas[each].up)
-        state.recovering = state.recovering.minus(running.minus(was_in)).minus(running.intersection(was_down))
+        # Stated as changes, so that a step that makes none of them does not touch the variable.
+        bounced = running.intersection(state.recovering.minus(was_recovering))
+        still = state.recovering.minus(running.minus(was_in)).minus(running.intersection(was_down))
+        state.recovering = still.minus(bounced)
         return result
 
     return replace(action, function=note_rejoined)
