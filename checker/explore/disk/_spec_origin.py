@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from contextlib import suppress
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any, Final
 
@@ -13,6 +13,7 @@ from tidegauge.checker.cache import key_of, version_of
 from tidegauge.checker.explore.disk._corrections import CORRECTIONS
 from tidegauge.checker.explore.disk._subject import Subject
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._messages import fallback_of
 from tidegauge.checker.spec.kafka_size import estimate
 from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.model.kafka import Variant
@@ -20,6 +21,7 @@ from tidegauge.model.kafka._custom_code import MERGED
 from tidegauge.model.language.protocol import Protocol
 
 _FORMER_MOST_BITS: Final = 512
+_KEPT: Final = "This began with an earlier tidegauge, and keeps its ISR messages, which bypass the custom code."
 
 
 def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[str, Any]:
@@ -43,7 +45,18 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
             identities = [json.loads(file.read_bytes()) for file in files if file.is_file()]
             if any("origin" not in each for each in identities):
                 return spec._before_messages()
-            return _as_narrowed(spec, identities[0]["origin"]["subject"]["features"])
+            origin = identities[0]["origin"]
+            features = origin["subject"]["features"]
+            spec = spec if "custom-proposals" in origin["corrections"] else _with_isr_messages(spec, features)
+            return _as_narrowed(spec, features)
+    return spec
+
+
+def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
+    """0.3.0 kept them for custom code that assigns a leader's ISR or proposal."""
+    source, name = spec.protocol_source, "isr_messages"
+    if isinstance(source, KafkaSource) and name in features and name in dict(fallback_of(source)):
+        return replace(spec.changed(features={name: features[name]}), notes=_KEPT)
     return spec
 
 
