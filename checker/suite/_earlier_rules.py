@@ -5,12 +5,15 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec import LEAST_COUNT, Spec
 from tidegauge.checker.spec.kafka_source import FEATURES, VARIANT
+from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.checker.suite.judgement import About, Finding, Kind, SpecResult
 from tidegauge.model.kafka.registry import _HIDEABLE
 
 _KINDS: Final = (Kind.COUNTS, Kind.IDLE, Kind.NOT_IDLE)
+#: How the names begin of the specs of 0.2.0 whose rules have changed.
+_CHANGED: Final = ("releases/", "kraft/controlled-shutdown", "exercised/controlled-shutdown")
 
 
 def on_earlier_rules(judged: SpecResult) -> Spec | None:
@@ -21,7 +24,10 @@ def on_earlier_rules(judged: SpecResult) -> Spec | None:
         return None
     document, earlier = spec.document, spec._before_messages()
     keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in _HIDEABLE)]
-    if earlier is spec or spec.section or not all(document._is_shipped(*key) for key in keys):
+    base = next(filter(None, map(shipped_name, document.files)), "")
+    if earlier is spec or spec.section or not base.startswith(_CHANGED):
+        return None
+    if not all(document._is_shipped(*key) for key in keys):
         return None
     method = earlier.method if judged.outcome.explored.complete else spec.method
     return replace(earlier, expect=spec.expect, counts=spec.counts, method=method)
@@ -34,8 +40,12 @@ def excused(judged: SpecResult, earlier: SpecResult) -> SpecResult:
     names = {each.name for each in differences}
     if earlier.spec is None or any(each.name in names or each.kind not in _KINDS for each in earlier.surprises):
         return judged
-    known = set(earlier.spec.vocabulary().actions) - {each.name for each in earlier.notices}
-    if any(each.kind is Kind.NOT_IDLE and each.name not in known for each in differences):
+    # What was not counted or not shown is no match, and neither is an action that the earlier rules lack.
+    matched = {each.name for each in earlier.findings if each.passed} & {
+        *earlier.spec.vocabulary().actions,
+        *LEAST_COUNT,
+    }
+    if any(each.kind is not Kind.IDLE and each.name not in matched for each in differences):
         return judged
     findings = tuple(each for each in judged.findings if each not in differences)
     notices = (*(each for each in judged.notices if each not in differences), *map(_outdated, differences))

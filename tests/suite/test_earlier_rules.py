@@ -1,10 +1,17 @@
 """Counts and idle actions that were recorded on a preset of 0.2.0 pass the gate, and false ones do not."""
 
 import json
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.suite._earlier_rules import excused, on_earlier_rules
+from tidegauge.checker.suite.judgement import About, Finding, Kind, SpecResult
 
 pytest_plugins = ["pytester"]
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
@@ -60,3 +67,18 @@ def test_pytest_passes_it_too(pytester):
     result = pytester.runpytest_subprocess("own.toml", "-W", "error")
     result.assert_outcomes(passed=1)
     result.stdout.fnmatch_lines([f"own: own.toml:*: {OUTDATED}: distinct *"])
+
+
+def test_a_base_spec_that_0_2_0_lacks_has_no_earlier_rules():
+    spec = SINGLE.format(**RECORDED | {"more": 'method = "search"'}).partition("[expect]")[0]
+    Path("own.toml").write_text(spec.replace("releases/kafka-4.4-fixed", "losses/all-fixed"))
+    spec, difference = load_spec("own.toml"), Finding(About.COUNT, "depth", Kind.COUNTS, "is 9")
+    assert on_earlier_rules(SpecResult("own", "own.toml", (difference,), spec, check(spec, Options(depth=1)))) is None
+
+
+def test_what_the_earlier_rules_did_not_count_is_no_match():
+    """With symmetry, for example, a search does not count all states."""
+    spec, difference = load_spec("releases/kafka-4.3"), Finding(About.COUNT, "distinct", Kind.COUNTS, "is 9")
+    judged = SpecResult("own", "own.toml", (difference,), spec)
+    assert excused(judged, replace(judged, findings=())).surprises == (difference,)
+    assert excused(judged, replace(judged, findings=(replace(difference, kind=Kind.PASSED),))).surprises == ()
