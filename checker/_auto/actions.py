@@ -17,6 +17,7 @@ from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.search import by_action, compiled
 from tidegauge.checker.simulate.simulation import _ground
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._restricted import restricted
 from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.verdict import Stopped
@@ -69,7 +70,9 @@ def survey(protocol: Protocol, spec: Spec, may_prove: bool, options: Options, cl
     names = [*claimed, *(_touched(protocol, spec, clock) if may_prove else ())]
     with_steps = {step.action for step in protocol.steps}.intersection(names)
     taken, is_complete = _taken(protocol, with_steps, options, clock) if with_steps else (set(), True)
-    optional = {name for name in with_steps - {*claimed, *taken} if not protocol.action_named[name].possible}
+    shipped = {each.name for each in protocol.actions if each.place and each.place.is_ours}
+    excused = {name for name in with_steps | shipped.intersection(names) if not protocol.action_named[name].possible}
+    optional = excused - {*claimed, *taken, *restricted(spec.protocol_source)}
     missing = [name for name in names if name not in taken | optional]
     return Survey(
         seen=tuple(name for name in names if name in taken),

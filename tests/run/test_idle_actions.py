@@ -11,6 +11,7 @@ from tidegauge.checker._auto import actions
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._restricted import restricted
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -109,3 +110,38 @@ def test_a_rule_under_which_no_follower_joins_the_isr_fails_strict(relation, fou
 @pytest.mark.slow
 def test_a_false_never_enabled_on_a_preset_fails_strict():
     assert gated(on_preset('never_enabled = ["propose_shrink"]'), "--strict") == (1, {"propose_shrink": NOT_IDLE}, {})
+
+
+def with_handler(action, statement, more=""):
+    install = f"def install(model):\n    model.variables(seen=Bool())\n    model.before({action!r}, mine)\n"
+    Path("mine.py").write_text(f"from tidegauge.model.language import *\ndef mine(state):\n    {statement}\n{install}")
+    return on_preset(f'mechanisms = ["mine.py"]\n{more}')
+
+
+@pytest.mark.parametrize(
+    ("action", "statement", "is_restricted"),
+    [
+        ("controller_accepts_late_copy", "require(state.seen)", True),
+        ("propose_shrink", "require(False)", True),
+        ("late_fetch_arrives", "state.seen = True", False),
+        pytest.param("leader_replays_partition", "require(state.seen)", False, id="the steps that contain it"),
+        pytest.param("lose_power", "state.seen = True", False, id="the bounds leave it no step"),
+    ],
+)
+def test_an_action_may_stay_idle_unless_a_mechanism_restricts_it(action, statement, is_restricted):
+    assert restricted(load_spec(with_handler(action, statement)).protocol_source) == [action] * is_restricted
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("action", "statement", "method"),
+    [("controller_accepts_late_copy", "require(state.seen)", "auto"), ("propose_shrink", "require(False)", "search")],
+)
+def test_a_mechanism_that_disables_an_action_which_may_stay_idle_fails_strict(action, statement, method):
+    code, findings, _ = gated(with_handler(action, statement, f'method = "{method}"'), "--strict")
+    assert (code, findings[action]) == (1, IDLE)
+
+
+@pytest.mark.slow
+def test_a_handler_of_an_action_that_the_bounds_leave_no_step_passes_strict():
+    assert gated(with_handler("lose_power", "state.seen = True"), "--strict") == (0, {}, {"lose_power": UNSEEN})

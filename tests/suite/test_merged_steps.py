@@ -1,13 +1,17 @@
 """A fallback to merged steps that was not asked for fails `--strict`, and every format says why."""
 
 import json
+import shutil
 import warnings
 from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from source_tree import ROOT
 
 from tidegauge.checker import library
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_shipped, load_spec
 from tidegauge.checker.spec._messages import fallback_of
 from tidegauge.model.errors import TraceError
@@ -133,12 +137,25 @@ def test_the_api_logs_why_and_a_trace_keeps_it(caplog):
 
 
 @pytest.mark.slow
-def test_a_trace_that_was_stored_with_the_messages_opens_with_them():
-    """As one from a release whose fallback missed this code does."""
-    spec = written(ASSIGNS.format('reset(own, "proposal")'), 'isr_messages = "separate"')
-    (trace,) = library.check(spec, reach="state.next_record == 1").traces.values()
-    trace.save("trace.json")
-    assert library.load_trace("trace.json", spec).states == trace.states
+def test_a_fallback_at_the_bounds_of_the_proof_fails_strict():
+    spec = Path(written(USELESS.replace("    model.before", "    if model.bounds.epochs > 2:\n        model.before")))
+    spec.write_text(spec.read_text() + "certify.bounds.epochs = 3\n")
+    ended = tidegauge("gate", str(spec), "--strict", "--workers=1")
+    assert (reasons(load_spec(spec)), ended.code, says_why(ended.out)) == ({}, 1, True)
+
+
+@pytest.mark.slow
+def test_what_was_stored_when_such_code_kept_the_messages_opens_with_them():
+    """2d996a79 wrote the trace, and the checkpoint at 300 states. The counts are those of its search to depth 8."""
+    shutil.unpack_archive(ROOT / "tests/data/own-isr-0.3.0.zip")
+    trace = library.load_trace("trace.json", "abandon.toml")
+    assert (len(trace.states), trace.stored.spec.all_features()["isr_messages"]) == (5, "separate")
+    spec, marks = load_spec("abandon.toml"), Path("kept/marks").read_bytes()
+    resumed = check(spec, Options(resume=Path("kept"), depth=8, workers=1))
+    assert [each.all_features()["isr_messages"] for each in (spec, resumed._spec)] == ["merged", "separate"]
+    assert (resumed.explored.distinct, resumed.explored.generated) == (10_012, 36_958)
+    assert marks
+    assert Path("kept/marks").read_bytes().startswith(marks), "it started again"
 
 
 @pytest.mark.slow
