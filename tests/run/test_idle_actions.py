@@ -7,6 +7,7 @@ import pytest
 from command_line import schema, tidegauge
 from tiny_protocols import source
 
+from tidegauge.checker import pytest_plugin
 from tidegauge.checker._auto import actions
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
@@ -70,6 +71,12 @@ def test_a_dead_action_is_a_notice_that_fails_strict_unless_it_is_declared():
     assert gated(written(SMALL + DEAD)) == (0, {}, {"dead": IDLE})
     assert gated("own.toml", "--strict") == (1, {"dead": IDLE}, {})
     assert gated(written(SMALL + DEAD, ["dead"], "base.toml"), "--strict") == (0, {}, {})
+
+
+def test_assert_holds_has_a_notice_of_a_dead_action(monkeypatch):
+    monkeypatch.setattr(pytest_plugin, "_notices", [])
+    pytest_plugin.assert_holds(written(SMALL + DEAD))
+    assert ["dead" in each for each in pytest_plugin._notices] == [True]
 
 
 def test_a_false_never_enabled_fails_strict_and_a_spec_that_asks_for_auto_itself():
