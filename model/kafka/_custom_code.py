@@ -63,8 +63,9 @@ def _reason(error: TidegaugeError) -> str:
 
 
 def ruled_out(wanted: Mapping[str, str], rules: Variant) -> Iterator[tuple[str, str]]:
-    """The `Fallback` of the `wanted` messages that other features of the rules have switched off."""
-    for name in MERGED:
+    """The `Fallback` of the `wanted` messages that other features of the rules have switched off. Only the KRaft
+    controller has these messages, so to choose another is to ask for a model without them."""
+    for name in MERGED if rules.controller == "kraft" else ():
         feature = SHIPPED_FEATURES[name]
         if wanted[name] in feature.choices[1:] and (needs := feature._unmet(asdict(rules) | {name: wanted[name]})):
             yield name, f"Other features rule the messages out. To keep them, use {' or '.join(needs)}"

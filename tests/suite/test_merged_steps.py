@@ -74,6 +74,16 @@ def test_a_feature_that_rules_out_the_messages_is_a_fallback_until_that_is_accep
         assert reasons(spec.changed(features={"isr_messages": "merged"})) == {}
 
 
+def test_another_controller_is_no_fallback():
+    features = {"controller": "zookeeper", "truncates": "by-asking", "isr_change": "instant", "positions": "reset"}
+    features |= {"fetch_answers": "arrive", "commit_waits_for": "isr", "election": "eligible"}
+    Path("own.toml").write_text(
+        'extends = "releases/kafka-4.4"\nreachable = []\nnever_enabled = []\n[features]\n'
+        + "".join(f'{name} = "{choice}"\n' for name, choice in features.items())
+    )
+    assert reasons(load_spec("own.toml")) == {}
+
+
 def test_each_feature_has_its_own_reason():
     code = USELESS + '    model.on("fetch", lambda state, follower, leader: None)\n'
     found = reasons(load_spec(written(code)))
