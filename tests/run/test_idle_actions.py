@@ -73,10 +73,9 @@ def test_a_dead_action_is_a_notice_that_fails_strict_unless_it_is_declared():
     assert gated(written(SMALL + DEAD, ["dead"], "base.toml"), "--strict") == (0, {}, {})
 
 
-def test_assert_holds_has_a_notice_of_a_dead_action(monkeypatch):
-    monkeypatch.setattr(pytest_plugin, "_notices", [])
+def test_assert_holds_has_a_notice_of_a_dead_action():
     pytest_plugin.assert_holds(written(SMALL + DEAD))
-    assert ["dead" in each for each in pytest_plugin._notices] == [True]
+    assert "dead" in pytest_plugin._notices.pop()
 
 
 def test_a_false_never_enabled_fails_strict_and_a_spec_that_asks_for_auto_itself():

@@ -76,12 +76,8 @@ def test_a_feature_that_rules_out_the_messages_is_a_fallback_until_that_is_accep
 
 def test_another_controller_is_no_fallback():
     features = {"controller": "zookeeper", "truncates": "by-asking", "isr_change": "instant", "positions": "reset"}
-    features |= {"fetch_answers": "arrive", "commit_waits_for": "isr", "election": "eligible"}
-    Path("own.toml").write_text(
-        'extends = "releases/kafka-4.4"\nreachable = []\nnever_enabled = []\n[features]\n'
-        + "".join(f'{name} = "{choice}"\n' for name, choice in features.items())
-    )
-    assert reasons(load_spec("own.toml")) == {}
+    features |= {"fetch_answers": "arrive", "commit_waits_for": "isr", "election": "eligible", "crash": "process"}
+    assert reasons(load_spec("releases/kafka-4.4").changed(features=features)) == {}
 
 
 def test_each_feature_has_its_own_reason():
