@@ -236,6 +236,8 @@ UNCLEAR = [
     (variable("KAFKA_KAFKA_METADATA_LOG_DIR=/dev/shm"), "KAFKA_KAFKA"),
     ("node.id=1\nlog.dirs=/a, /tmp/b", "log.dirs"),
     (KAFKA + pool("{type: persistent-claim, class: local-mem}"), "local-mem"),
+    (variable("KAFKA_LOG_DIRS=/a, b", more="working_dir: /c\n  tmpfs: /c"), "LOG_DIRS"),
+    (variable("KAFKA_METADATA_LOG_DIR=a"), "METADATA"),
 ]
 
 HARMLESS = [
@@ -283,6 +285,7 @@ HARMLESS = [
     service("image: node, command: serve -r 1, container_name: kafka-web, volumes: [/src/kafka/web:/a]"),
     variable("KAFKA_KAFKA_REST_ENABLE=true"),
     "node.id=1\nlog.dirs=/tmp-not/a",
+    variable("KAFKA_LOG_DIRS=/a, /b,"),
     *(KAFKA + pool(f"{{type: persistent-claim, class: {name}}}") for name in ("managed-premium", "members", "params")),
 ]
 

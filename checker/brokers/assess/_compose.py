@@ -256,6 +256,11 @@ class Project:
         metadata = [normal(found["metadata.log.dir"].text)] if "metadata.log.dir" in found else logs[:1]
         of_logs = [] if node.roles == "controller" else list(_mounts.holders(mounts, logs, where))
         of_metadata = list(_mounts.holders(mounts, metadata, where))
+        for each in filter(
+            None, map(found.get, ("log.dirs" if "log.dirs" in found else "log.dir", "metadata.log.dir"))
+        ):
+            if not _is_placeholder(each.text) and re.search(r"(?:^|,)\s*+[^/,]", each.text):
+                inputs.unclear(each.where or where, "this directory is relative, so its mount is not known")
         _mounts.read_storage(inputs, of_logs, of_metadata, service.layers[0].where)
         _check_swarm(inputs, service.get("deploy"), of_logs + of_metadata)
         return of_logs + of_metadata
