@@ -223,6 +223,12 @@ UNCLEAR = [
             "image: a, configs: [a]",
             "image: a, labels: [job=run it]",
             "image: a, use_api_socket: true",
+            "image: a, command: serve -r1",
+            "image: a, label_file: a",
+            "image: a, secrets: [{source: a, target: producer.properties}]",
+            "image: a, volumes: [./data:/app/config]",
+            "image: orders-rest-api, environment: {TOPICS: 'orders:6:1'}",
+            *(f"image: shop-{word}, volumes: [./a.yml:/a.yml]" for word in ("ui", "console", "exporter", "registry")),
             "build: ., volumes: [./config:/app/config]",
             "image: cp-kafka-connect, command: /etc/confluent/docker/run, volumes: [./a.properties:/a.properties]",
         )
@@ -236,6 +242,11 @@ UNCLEAR = [
     (variable("KAFKA_KAFKA_METADATA_LOG_DIR=/dev/shm"), "KAFKA_KAFKA"),
     ("node.id=1\nlog.dirs=/a, /tmp/b", "log.dirs"),
     (KAFKA + pool("{type: persistent-claim, class: local-mem}"), "local-mem"),
+    (service("image: a, configs: [b]") + "configs: {b: {content: 'output: kafka'}}", "shop"),
+    (service("image: a, use_api_socket: true"), "shop"),
+    (service("image: a, environment: {CRUISE_CONTROL_SELF_HEALING_TARGET_TOPIC_REPLICATION_FACTOR: 1}"), "shop"),
+    (node("networks: {a: {aliases: [bus]}}") + "  shop: {image: a, command: create bus}", "shop"),
+    (node("volumes: [./b/c:/tmp/kafka-logs]") + "  shop: {image: a, command: rm -r /a/b, volumes: [.:/a]}", "shop"),
     (variable("KAFKA_LOG_DIRS=/a, b", more="working_dir: /c\n  tmpfs: /c"), "LOG_DIRS"),
     (variable("KAFKA_METADATA_LOG_DIR=a"), "METADATA"),
 ]
@@ -284,6 +295,9 @@ HARMLESS = [
     ),
     service("image: node, command: serve -r 1, container_name: kafka-web, volumes: [/src/kafka/web:/a]"),
     variable("KAFKA_KAFKA_REST_ENABLE=true"),
+    node("volumes: [./b/c:/tmp/kafka-logs]") + "  shop: {image: node, command: npm start, volumes: [.:/a]}",
+    service("image: redpandadata/console, depends_on: [node0], volumes: [./a.yml:/a.yml]"),
+    service("image: a, depends_on: [node0], secrets: [password], volumes: [./jaas:/conf]"),
     "node.id=1\nlog.dirs=/tmp-not/a",
     variable("KAFKA_LOG_DIRS=/a, /b,"),
     *(KAFKA + pool(f"{{type: persistent-claim, class: {name}}}") for name in ("managed-premium", "members", "params")),
@@ -329,6 +343,13 @@ def test_files_that_compose_finds_by_itself(name, other, content, is_unclear):
     Path(other).write_text(content)
     unclear = read_inputs([Path(name)]).notes(only_unclear=True)
     assert [each.partition(": ")[0] for each in unclear] == [f"{other}:1"] * is_unclear
+
+
+@pytest.mark.parametrize(("value", "is_unclear"), [("orders", False), ("orders:6:1", True)])
+def test_an_application_that_shares_a_nodes_env_file_has_its_own_variables_checked(value, is_unclear):
+    Path("node.env").write_text("KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker")
+    text = service(f"image: a, env_file: node.env, environment: {{TOPICS: '{value}'}}")
+    assert bool(unclear_places(text)) == is_unclear
 
 
 def test_a_configuration_in_bitnamis_data_folder_is_unclear():

@@ -15,15 +15,17 @@ from tidegauge.checker.brokers.assess._mounts import Mount
 
 
 class Kind(enum.Enum):
-    """Of an image. Each value has the words that name such an image."""
+    """Of an image. Each value names products: a word such as `console` may be in any application's name."""
 
     #: Whatever its configuration, it neither writes to users' topics nor creates them unasked.
     PASSIVE = (
-        "ui|console|exporter|registry|control-center|kafdrop|akhq|kminion|kowl|burrow|zookeeper|prometheus|alertmanager"
-        "|^(?:grafana|loki|promtail|cadvisor|dozzle|portainer-ce|traefik|nginx|haproxy|postgres|mysql|mongo|redis)$"
+        "(?:kafka|kafbat|topics)-ui|(?:conduktor|redpanda)-console|(?:kafka|lag|jmx|node)[_-]exporter|control-center"
+        "|(?:schema|apicurio)-registry|kafdrop|akhq|kminion|kowl|burrow|zookeeper|prometheus|alertmanager"
+        "|^(?:console|grafana|loki|promtail|cadvisor|dozzle|portainer-ce|traefik|nginx|haproxy"
+        "|postgres|mysql|mongo|redis)$"
     )
     #: It takes Kafka's settings under their own names.
-    CLIENT = r"connect|rest|ksql\w*|flink"
+    CLIENT = r"(?:kafka|server|debezium)-connect|^connect|kafka-rest|rest-proxy|ksql\w*|flink"
     UNKNOWN = ""
 
 
@@ -45,11 +47,12 @@ _ADDRESSES: Final = re.compile(r"(?:[\w./:-]+:\d{4,5},?)++")
 _NAMES: Final = re.compile(r"(?:[\w./@%*^, -]|:(?!\d\b))*+")
 _ARGUMENTS: Final = re.compile(
     r"(?:(?:--(?:concurrency|workers|threads|prefetch-multiplier)[= ]\d+|&&"
-    r"|(?:--[\w.-]+=)?(?!-?\d(?: |$))(?:[\w./@%,;-]|:(?!\d\b))++)(?:\s+|$))*+"
+    r"|(?:--[\w.-]+=)?(?!(?:-[A-Za-z]?)?\d(?: |$))(?:[\w./@%,;-]|:(?!\d\b))++)(?:\s+|$))*+"
 )
 _SCRIPT: Final = re.compile(r"\.sh\b|\b(?:ba)?sh [^-]")
 _LABEL: Final = re.compile(r"(?:traefik|prometheus|org\.opencontainers|com\.datadoghq|co\.elastic)\.|[^=]*description=")
 _KEYS: Final = re.compile(r"(?i)(?:\.(?:jks|p12|pem|crt|key|keytab|jar)|jaas\.conf|store|localtime)$")
+_CONFIGURATION: Final = re.compile(r"(?i)(?:\.(?:properties|ya?ml|toml)|^conf(?:ig)?s?)$")
 _FOLDER: Final = re.compile(r"(?i)[\w-]*(?:secrets|certs|ssl|tls|jaas|logs|data|plugins|jars|components)")
 
 
@@ -72,7 +75,7 @@ def runs_script(command: str) -> bool:
 
 def is_plain_variable(name: str, text: str) -> bool:
     """Of an unknown image, which may have any name for a setting. `check_client` judges the usual names."""
-    name, text = re.sub(r"\W", "_", name.upper()), re.sub(r"\$\{\w+(?::?-)?([^{}]*)\}", r"\1", text)
+    name, text = re.sub(r"\W", "_", name.upper()), re.sub(r"\$\{\w++(?::?-)?([^{}]*)\}", r"\1", text)
     if SETTING.search(name) or _ADDRESSES.fullmatch(text) or (name.endswith("_OPTS") and are_usual_options(text)):
         return True
     if _CONCERNS_TOPICS.search(name.replace("PRODUCER", "")) and not _NAMES.fullmatch(text):
@@ -99,7 +102,11 @@ def is_plain_label(label: str) -> bool:
 def is_plain_mount(mount: Mount, is_built: bool) -> bool:
     """Whether it holds data, keys or the project's own code, and so no configuration."""
     names = [each.rpartition("/")[2] for each in (mount.source, mount.target)]
-    if mount.kind in ("volume", "tmpfs") or mount.target.startswith("/run/secrets/") or any(map(_KEYS.search, names)):
+    if mount.kind in ("volume", "tmpfs"):
+        return True
+    if any(map(_CONFIGURATION.search, names)) and not re.fullmatch("secrets|certs|ssl|tls|jaas", names[0]):
+        return False
+    if mount.target.startswith("/run/secrets/") or any(map(_KEYS.search, names)):
         return True
     is_code = is_built and not re.search(r"\w\.\w|conf", " ".join(names)) and not names_kafka(names[1])
     return is_code or bool(_FOLDER.fullmatch(names[0]))

@@ -45,7 +45,7 @@ _SERVICE_KEYS: Final = """
     image build extends environment env_file entrypoint command healthcheck post_start pre_stop volumes tmpfs configs
     secrets deploy scale annotations attach blkio_config cap_add cap_drop cgroup cgroup_parent container_name cpu_count
     cpu_percent cpu_period cpu_quota cpu_shares cpus cpuset depends_on dns dns_opt dns_search domainname expose
-    external_links extra_hosts group_add hostname init ipc label_file labels links logging mac_address mem_limit
+    external_links extra_hosts group_add hostname init ipc labels links logging mac_address mem_limit
     mem_reservation mem_swappiness memswap_limit network_mode networks oom_kill_disable oom_score_adj pids_limit
     platform ports privileged profiles pull_policy read_only restart security_opt shm_size stdin_open stop_grace_period
     sysctls tty ulimits user userns_mode uts working_dir"""
@@ -81,6 +81,11 @@ class _Service:
             for name, where in (each.places or {}).items():
                 yield where, f"{name}={' '.join([*(each[name].pairs or ()), *each[name].words()])}"
             yield from () if each.text is None else ((each.where, each.text),)
+
+    def aliases(self) -> Iterator[str]:
+        networks = [each[name] for each in self.every("networks") for name in each.pairs or ()]
+        for each in (self.get("hostname"), self.get("container_name"), *(each["aliases"] for each in networks)):
+            yield from each.words()
 
     def reference(self) -> str:
         """Of its image. A service that is built may be anything."""
@@ -148,11 +153,11 @@ class Project:
         # REST proxies, Connect and the like pass requests on.
         ways = [each for each in services if each.name in nodes or _applications.kind(each.reference()) is Kind.CLIENT]
         hosts = {each.name for each in ways}
-        hosts |= {name for each in ways for key in ("hostname", "container_name") for name in each.get(key).words()}
+        hosts |= {name for each in ways for name in each.aliases()}
         for other in (each for each in services if each.name not in nodes):
             _mounts.check_targets(inputs, mounts[other.name] if other.image()[0] else (), (), shared)
-            has_a_log = any(log.overlaps(each) for log in logs for each in mounts[other.name])
-            _other(inputs, other, mounts[other.name], hosts, has_a_log)
+            shown = _shown(other, document["configs"])
+            _other(inputs, other, shown, mounts[other.name], hosts, _has_a_log(other, mounts[other.name], logs))
 
     def _check_file(self, document: Tree, services: Tree) -> None:
         """Compose merges files, and finds some of them by itself."""
@@ -337,7 +342,14 @@ def _check_labels(inputs: Inputs, service: _Service) -> None:
             inputs.unclear(where, "a scheduler may run this label as a command")
 
 
-def _shown(service: _Service) -> str:
+def _has_a_log(service: _Service, mounts: Sequence[Mount], logs: Sequence[Mount]) -> bool:
+    """Many mount the whole project for its code, so that counts only if the command names a log's folder."""
+    words = set(re.findall(r"[\w.-]+", service.command())) if any(each.source == "." for each in mounts) else ()
+    is_named = any(log.kind == "bind" and log.source.partition("/")[0] in words for log in logs)
+    return is_named or any(log.overlaps(each) for log in logs for each in mounts)
+
+
+def _shown(service: _Service, configs: Tree) -> str:
     """All that may connect it with Kafka. Its own addresses do not, nor do the folders above the project."""
     keys = {key for layer in service.layers for key in layer.mapping()} - {*_OWN_KEYS.split(), "environment"}
     texts = [
@@ -345,18 +357,22 @@ def _shown(service: _Service) -> str:
         for key in sorted(keys)
         for _, text in service.texts(key)
     ]
+    names = {(each["source"] if each.pairs else each).text or "" for each in service.every("configs")}
+    texts += [configs[name]["content"].text or "" for name in sorted(names)]
     variables = [f"{name}={each.text}" for name, each in service.variables.items()]
     return " ".join([service.name, service.reference(), *texts, *variables])
 
 
-def _other(inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Collection[str], has_a_log: bool) -> None:
+def _other(
+    inputs: Inputs, service: _Service, shown: str, mounts: Sequence[Mount], hosts: Collection[str], has_a_log: bool
+) -> None:
     """A tool must be understood in full. An application may run its own code, but get no orders that are not read."""
-    image, where, shown, start = service.reference(), service.layers[0].where, _shown(service), service.command()
+    image, where, start = service.reference(), service.layers[0].where, service.command()
     kind, is_of_kafka = _applications.kind(image), service.image()[0] is not None
     has_files = has_a_log or bool(service.get("volumes_from"))
     has_docker = kind is not Kind.PASSIVE and re.search(r"(?:docker|podman)\.sock", shown)
     has_script = kind is Kind.UNKNOWN and image and _applications.runs_script(start)
-    has_hook = service.get("provider") or service.get("pre_start")
+    has_hook = service.get("provider") or service.get("pre_start") or service.get("use_api_socket")
     if not (has_files or has_docker or has_script or has_hook or names_kafka(shown, hosts)):
         return
     is_tool = has_files or (kind is Kind.UNKNOWN and (names_kafka(image) or _SETS_UP.search(f"{service.name} {image}")))
@@ -385,7 +401,9 @@ def _check_orders(inputs: Inputs, service: _Service, mounts: Sequence[Mount], ki
     places += [at for at, text in service.texts("build") if SETTING.search(text) or "dockerfile_inline" in text]
     if kind is Kind.UNKNOWN:
         inputs.note(where, "this application is not read; it may choose its own acks and create topics")
-        variables = () if _variables.is_of_node(service.variables) else service.variables.values()
+        # It may share a node's variables, and still have its own.
+        given = next((each for each in (service.variables, service.own) if not _variables.is_of_node(each)), {})
+        variables = given.values()
         places += [
             each.where or where for each in variables if not _applications.is_plain_variable(each.name, each.text)
         ]

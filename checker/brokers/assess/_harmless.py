@@ -42,7 +42,9 @@ _PROPERTY: Final = re.compile(
 #: Apache's image drops every KAFKA_ in a name, not only the first.
 _OF_BROKERS: Final = re.compile(r"(?i)(?:MIN|UNCLEAN|DEFAULT|LOG|METADATA|PROCESS)[_.]")
 #: A setting of a topic in which a tool keeps its measurements.
-_OF_METRICS: Final = re.compile(r"(?i)(?:cruise.control|control.center|confluent.(?:metrics|monitoring)|kminion)[._]")
+_OF_METRICS: Final = re.compile(
+    r"(?i)(?:cruise.control(?!.*self.healing)|control.center|confluent.(?:metrics|monitoring)|kminion)[._]"
+)
 _OF_CONFLUENT: Final = re.compile(
     r"confluent\.(?:license|support|metrics|telemetry|reporters|balancer|metadata|security|authorizer|http|schema"
     r"|cluster\.link|consumer|command|monitoring|oauth|oidc|sso)\b"

@@ -49,7 +49,7 @@ def mount(key: str, entry: Tree, volumes: Tree) -> Mount:
         kind, source, target = (entry[each].text or "" for each in ("type", "source", "target"))
     else:
         text = re.sub(r"^[A-Za-z]:(?=[\\/].*:/)", ".", entry.text or "")  # a drive of Windows
-        text = re.sub(r"\$\{(\w*)[^{}]*\}", r"$\1", text)
+        text = re.sub(r"\$\{(\w*+)[^{}]*\}", r"$\1", text)
         parts = text.split(":")
         source, target = parts[:2] if key == "volumes" and parts[1:] else ("", parts[0])
         kind = "tmpfs" if key == "tmpfs" else "volume" if re.fullmatch(r"(?:\w[\w.-]*)?", source) else "bind"
