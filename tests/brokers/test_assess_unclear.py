@@ -58,6 +58,10 @@ def service(definition, name="shop"):
     return f"{compose()}  {name}: {{{definition}}}\n"
 
 
+def registry(factor):
+    return f"image: cp-schema-registry, environment: [SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR={factor}]"
+
+
 def log_on(volume):
     return node("volumes: [a:/tmp/kafka-logs]") + f"volumes: {{a: {volume}}}"
 
@@ -242,6 +246,7 @@ UNCLEAR = [
     (variable("KAFKA_KAFKA_METADATA_LOG_DIR=/dev/shm"), "KAFKA_KAFKA"),
     ("node.id=1\nlog.dirs=/a, /tmp/b", "log.dirs"),
     (KAFKA + pool("{type: persistent-claim, class: local-mem}"), "local-mem"),
+    (service(registry(1)), "shop"),
     (service("image: a, configs: [b]") + "configs: {b: {content: 'output: kafka'}}", "shop"),
     (service("image: a, use_api_socket: true"), "shop"),
     (service("image: a, environment: {CRUISE_CONTROL_SELF_HEALING_TARGET_TOPIC_REPLICATION_FACTOR: 1}"), "shop"),
@@ -304,6 +309,8 @@ HARMLESS = [
 ]
 
 ASSUMED = [
+    (KAFKA.replace("shop", "shop\n  annotations: {strimzi.io/skip-broker-scaledown-check: 'true'}"), "skip"),
+    (compose().replace("FACTOR=3", "FACTOR=2") + f"  shop: {{{registry(3)}}}", "shop"),
     (compose(image="apache/kafka:4.3.1@sha256:0"), "sha256"),
     (f"{KAFKA}    image: quay.io/strimzi/kafka:1.0.0-kafka-4.3.1@sha256:0", "sha256"),
     (f"{KAFKA}      cruise.control.metrics.topic.replication.factor: 1", "cruise"),

@@ -45,6 +45,8 @@ _OF_BROKERS: Final = re.compile(r"(?i)(?:MIN|UNCLEAN|DEFAULT|LOG|METADATA|PROCES
 _OF_METRICS: Final = re.compile(
     r"(?i)(?:cruise.control(?!.*self.healing)|control.center|confluent.(?:metrics|monitoring)|kminion)[._]"
 )
+#: The same as leaving it out (SchemaRegistryConfig and KafkaStore, read).
+_REGISTRY_DEFAULT: Final = ("SCHEMA_REGISTRY_KAFKASTORE_TOPIC_REPLICATION_FACTOR", "3")
 _OF_CONFLUENT: Final = re.compile(
     r"confluent\.(?:license|support|metrics|telemetry|reporters|balancer|metadata|security|authorizer|http|schema"
     r"|cluster\.link|consumer|command|monitoring|oauth|oidc|sso)\b"
@@ -97,6 +99,8 @@ def check_client(inputs: Inputs, name: str, text: str, where: SourceLocation) ->
         return
     if _OF_METRICS.match(name) and not SETTING.search(text):
         inputs.note(where, "a tool's own topics for metrics are not assessed")
+    elif (name, text.strip()) == _REGISTRY_DEFAULT:
+        inputs.note(where, "this is Schema Registry's default for its own topic, which is not assessed")
     else:
         inputs.unclear(where, "with this, an application may choose its own acks or create topics with other settings")
 

@@ -77,7 +77,10 @@ def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequenc
     for owner in (resource, template["pod"], template["podSet"], template["persistentVolumeClaim"]):
         annotations = owner["metadata"]["annotations"]
         for name, where in (annotations.places or {}).items():
-            if _TOOLS.search(name) and not _ANNOTATION.fullmatch(f"{name}={annotations[name].text}"):
+            if name == "strimzi.io/skip-broker-scaledown-check":  # only KafkaClusterCreator.brokerRemovalCheck reads it
+                if (annotations[name].text or "").lower() != "false":
+                    inputs.note(where, "Strimzi will remove brokers that still hold replicas, which is in no scenario")
+            elif _TOOLS.search(name) and not _ANNOTATION.fullmatch(f"{name}={annotations[name].text}"):
                 inputs.unclear(where, "this annotation may keep the spec from being applied, or put storage at risk")
     for sign in _not_in_effect(resource):
         inputs.unclear(sign.where, "the operator has not reported that all of this spec is in effect")
