@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import partial
 
 from tidegauge.checker._tla.module import Files, Module
-from tidegauge.checker.prove._all_sizes.audit import Audit
+from tidegauge.checker.prove._all_sizes.audit import LARGEST_CONSTANT, Audit
 from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.spec import Spec
@@ -17,6 +17,7 @@ from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.checker.text import listed
 from tidegauge.model.errors import ModelError, TidegaugeError
+from tidegauge.model.language._symbolic import Action, Predicate
 from tidegauge.model.language.marks import Role
 
 _READING = "Offsets count from 0, so the record at offset n is log[n + 1]. The configuration has the bounds."
@@ -55,7 +56,7 @@ def _module(spec: Spec) -> Module:
 
 
 def _audited(spec: Spec, module: Module) -> bool:
-    """Raises `ModelError` if the two stagings differ. False if they cannot be compared at small bounds."""
+    """Raises `ModelError` if the two stagings differ. False if they cannot be compared in full."""
     try:
         small = spec._resized({name: min(spec.all_bounds()[name], 4) for name in SIZES})
         protocol, system = small.protocol(), System(module.form)
@@ -67,11 +68,13 @@ def _audited(spec: Spec, module: Module) -> bool:
     for each in (each for each in protocol.invariants if each.name in claims):
         finite.audit_claim(each.name, each.place, claims[each.name], each.expr)
     lifted = lifted_bounds(small, ())
+    functions: list[Action | Predicate] = [*system.actions, *module.invariants]
+    skipped = {each.name for each in functions if each.largest[0] > LARGEST_CONSTANT}
     above = Audit(system, partial(staged_above, small, lifted), min(finite.sizes[name] for name in lifted))
-    above.steps()
-    for predicate in (each for each in module.invariants if each.name in claims):
+    above.steps(without=skipped)
+    for predicate in (each for each in module.invariants if each.name in claims.keys() - skipped):
         above.claim(predicate)
-    return True
+    return not skipped
 
 
 def _depends_on_replicas(spec: Spec, module: Module) -> bool:

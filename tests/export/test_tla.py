@@ -158,7 +158,7 @@ def test_custom_code_that_tells_the_stagings_apart_is_not_exported():
     assert Path(refused.value.where.file).name == "own.py"
 
 
-@pytest.mark.parametrize("condition", ["isinstance(log.capacity, int)", "log[-1].epoch == 0", "log.length < 31"])
+@pytest.mark.parametrize("condition", ["isinstance(log.capacity, int)", "log[-1].epoch == 0"])
 def test_custom_code_is_audited_above_its_numbers_or_refused(condition):
     body = f"    log = state.replicas['A'].log\n    return (log.length < 5) | ({condition})\n"
     Path("own.py").write_text(OWN + body)
@@ -171,10 +171,10 @@ def test_custom_code_is_audited_above_its_numbers_or_refused(condition):
 def test_custom_code_that_cannot_be_audited_is_exported_with_a_note():
     Path("s.toml").write_text(SPEC)
     notes = []
-    for number in ("state.next_epoch + state.next_record", "state.next_epoch * state.next_record"):
-        Path("own.py").write_text(OWN + f"    return {number} < 3\n")
+    for more in ("+ state.next_record", "* state.next_record", "- 999"):
+        Path("own.py").write_text(OWN + f"    return state.next_epoch {more} < 3\n")
         notes.append(set(exported(load_spec("s.toml"))[1]))
-    assert notes[0] < notes[1]
+    assert notes[0] < notes[1] == notes[2]
 
 
 @pytest.mark.parametrize("obstacle", ["folder", "full disk"])

@@ -1,8 +1,8 @@
 """The symbolic form means what ordinary staging does, and code that could tell the two apart is refused."""
 
-import copy
 import itertools
 import random
+import warnings
 
 import pytest
 
@@ -236,6 +236,7 @@ def computing(condition, size):
 
     declared = {"at": slot, "best": Option(slot), "flag": Bool(), "result": Bool(), "seen": Set(slot)}
     declared |= {"marks": Map(slot, Bool()), "nodes": Map(Node, Record(up=Bool())), "three": Map(Range(0, 2), Bool())}
+    declared |= {"mark": Range(-1, size)}
     return declared | {"log": Sequence(Range(0, 2), size), "ones": Sequence(Range(1, 2), size)}, [move, compute]
 
 
@@ -267,6 +268,11 @@ def copied_before_a_change(state, of, part=lambda each: each):
     return any_of(part(each) for each in copies)
 
 
+def read_after_an_assignment(state):
+    state.mark = state.at
+    return where(state.flag, state.mark, none) == -1
+
+
 def assigned_choice(state):
     state.best = where(state.flag, none, where(state.at > 0, maximum(state.at, 1), none))
     return state.best.is_some
@@ -279,10 +285,14 @@ def assigned_choice(state):
         members_in_each_turn,
         sliced_before_a_change,
         got_before_a_change,
-        lambda state: copied_before_a_change(state, lambda s: copy.copy(s.marks.values())),
         lambda state: copied_before_a_change(state, lambda s: copy_of(s.marks.values()[1:])),
         lambda state: where(state.flag, 20 - state.at, none).is_none,
         lambda state: where(state.flag, state.ones.last, none) >= 0,
+        read_after_an_assignment,
+        lambda state: where(state.flag, state.best + 0, none).is_none,
+        lambda state: where(state.flag, maximum(state.best), none).is_none,
+        lambda state: any_of(~(at > 1) == (at > 20) for at in state.log.offsets[1:]),
+        lambda state: ~(state.log.capacity - 1 != 20) == (state.log.capacity > 20),
         lambda state: first(((state.marks[each], each + 1) for each in state.marks), otherwise=none) < 0,
         lambda _: any_of(each.is_none for each in Option(Range(1, 2))),
         lambda _: full_set(Option(Range(1, 2))).has(none),
@@ -295,7 +305,8 @@ def assigned_choice(state):
 def test_code_that_would_mean_something_else_is_refused(condition):
     """The audit cannot see a difference behind a condition such as `at > 20`, so there must be none."""
     declared, actions = computing(condition, 3)
-    protocol("p", variables=declared, actions=actions)
+    with warnings.catch_warnings(action="ignore", category=DeprecationWarning):  # of ~ on a bool
+        protocol("p", variables=declared, actions=actions)
     declared, actions = computing(condition, bound("size", 1))
     with pytest.raises(Refused) as refused:
         Form(declared, None, actions, [], {}, {}).actions()
@@ -319,6 +330,8 @@ def test_code_that_would_mean_something_else_is_refused(condition):
         lambda state: where(state.flag, 2 - state.at, -1) == -1,
         lambda state: where(state.flag, where(state.at > 0, state.at, state.best), -1) == -1,
         lambda state: where(state.flag, state.at, none) < 0,
+        lambda state: all_of(at - 1 != none for at in state.log.offsets),
+        lambda state: any_of(~(at > 1) & state.marks[at] for at in state.marks),
         lambda state: first(((state.marks[each], each) for each in state.marks), otherwise=none) < 1,
     ],
 )

@@ -3,7 +3,7 @@ and hides what it guards."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from functools import cache
 from typing import Final
 
@@ -25,8 +25,8 @@ class Audit:
         self._system, self._done = system, done
         self._at = cache(lambda size: Finite(system, *staged(size)))
 
-    def steps(self) -> None:
-        sizes = {each.name: _size(each) for each in self._system.actions}
+    def steps(self, without: Collection[str] = ()) -> None:
+        sizes = {each.name: 0 if each.name in without else _size(each) for each in self._system.actions}
         for size in sorted({each for each in sizes.values() if each > self._done}):
             self._at(size).audit(without={name for name in sizes if sizes[name] != size})
 
@@ -44,7 +44,7 @@ def _size(function: Action | Predicate) -> int:
         raise ModelError(
             f"{function.name} uses the number {number}, and the limit is {LARGEST_CONSTANT}",
             where=place or function.place,
-            why="A proof for all sizes or an export to TLA+ first checks custom code at bounds above its numbers",
+            why="A proof for all sizes first checks custom code at bounds above its numbers",
             instead="Scale the number down, or use a search or a proof with bounds",
         )
     return number + 2  # `offset > 4` first holds in a log of 6

@@ -12,7 +12,16 @@ from tidegauge.model.language import containers, sets
 from tidegauge.model.language._symbolic import loops
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.loops import Members, Span
-from tidegauge.model.language._symbolic.scalars import CONTAINERS, Refused, Value, every, term_of, unsupported, wrap
+from tidegauge.model.language._symbolic.scalars import (
+    CONTAINERS,
+    PYTHON,
+    Refused,
+    Value,
+    every,
+    term_of,
+    unsupported,
+    wrap,
+)
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set
 from tidegauge.model.language.draft import _symbolic_draft
@@ -40,10 +49,11 @@ class _Container(Value):
         return wrap(self._term)
 
     def _get(self, step: str | Term, domain: Domain) -> Any:
+        origin = domain if isinstance(domain, Scalar) else None
         if isinstance(self._held, Term):
-            return wrap(t.field(self._held, step) if isinstance(step, str) else t.entry(self._held, step))
+            return wrap(t.field(self._held, step) if isinstance(step, str) else t.entry(self._held, step), origin)
         place = self._held.part(step, domain)
-        return wrap(place.read()) if isinstance(domain, Scalar) else CONTAINERS[type(domain)](place)
+        return wrap(place.read(), origin) if origin else CONTAINERS[type(domain)](place)
 
     @property
     def _place(self) -> Any:
@@ -125,13 +135,15 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
     @property
     def offsets(self) -> Any:
         capacity = self._domain.capacity
-        return range(capacity) if isinstance(capacity, int) else Span(every(Range(0, capacity - 1)))
+        if isinstance(capacity, int):
+            return range(capacity)
+        return Span(every(Range(0, capacity - 1)), lambda offset: wrap(offset._term, PYTHON))
 
     def has(self, offset: Any) -> Any:
         return (wrap(term_of(offset, t.INTEGER)) >= 0) & (offset < self.length)
 
     def __getitem__(self, offset: object) -> Any:
-        return wrap(t.node(Op.ELEMENT, self._domain.slot, self._term, term_of(offset, t.INTEGER)))
+        return wrap(t.node(Op.ELEMENT, self._domain.slot, self._term, term_of(offset)))
 
     def _changed(self, op: Op, by: Term) -> Term:
         return t.node(op, self._domain, self._term, by)
@@ -141,7 +153,7 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
         self._place.write(self._changed(Op.APPEND, term_of(element, self._domain.element)))
 
     def truncate(self, to: object) -> None:
-        kept = term_of(to, t.INTEGER)
+        kept = term_of(to)
         _symbolic_draft().check(t.compare(Op.AT_MOST, t.ZERO, kept), "truncates at a negative offset")
         self._place.write(t.lowest(self._domain) if kept is t.ZERO else self._changed(Op.TAKE, kept))
 

@@ -6,13 +6,14 @@ import itertools
 from collections.abc import Callable, Collection, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import cache
 from typing import Any, NamedTuple
 
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._symbolic import loops
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.loops import Loop, Span
-from tidegauge.model.language._symbolic.scalars import Refused, every, term_of, unsupported, wrap
+from tidegauge.model.language._symbolic.scalars import Refused, every, is_fixed, term_of, unsupported, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import INT, Domain, Map, Record, Scalar, Set
 from tidegauge.model.language.draft import Impossible
@@ -125,6 +126,7 @@ class Draft:
         self.has_seen_numbers = False  # has looked at a part of the state whose values may depend on a bound
         self.largest: Constant = (0, None)
         self.magnitudes: dict[Term, int] = {}
+        self._is_fixed = cache(self._has_fixed_range)
         self.refusal: Refused | None = None
         self.ignores_guards = self.is_ruled_out = False
         self._scope = t.TRUE
@@ -147,10 +149,16 @@ class Draft:
         """The domain of a variable, or of what is read from the state. None if it is computed."""
         return self.ranges[term].domain.element if term in self.ranges else t.declared(term, self.state.domain)
 
-    def note(self, *numbers: Term) -> None:
-        """Of two numbers that meet, both count: `length - 2 > 3` is about 5."""
-        if (total := sum(map(self._magnitude, numbers))) > self.largest[0]:
+    def note(self, *numbers: Term, meets_bound: bool) -> None:
+        """Of two numbers that meet, both count: `length - 2 > 3` is about 5. No bound changes `timer < 100`."""
+        total = sum(map(self._magnitude, numbers))
+        if total > self.largest[0] and (meets_bound or not all(map(self._is_fixed, numbers))):
             self.largest = total, here()
+
+    def _has_fixed_range(self, number: Term) -> bool:
+        if number.op in (Op.CONSTANT, Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.MINIMUM, Op.MAXIMUM, Op.IF):
+            return all(map(self._is_fixed, number.args[number.op is Op.IF :]))
+        return is_fixed(number.args[0].domain.element if number.op is Op.SIZE else self.declared(number))
 
     def _magnitude(self, number: Term) -> int:
         if number not in self.magnitudes:
@@ -158,11 +166,14 @@ class Draft:
         return self.magnitudes[number]
 
     def _magnitude_of(self, number: Term) -> int:
-        """What constants contribute to a number. The lower limit of a domain is one."""
+        """What constants contribute to a number. The lower limit of a domain is one, and so is a fixed upper limit."""
         if (number.domain is not t.INTEGER and number.op is not Op.DROP) or number.op is Op.CONSTANT:
             return abs(number.value) if number.domain is t.INTEGER else 0
+        if number.op is Op.SIZE and is_fixed(element := number.args[0].domain.element):
+            return int(element.size)
         if domain := self.declared(number):
-            return self._magnitude(term_of(domain.without_none.low))
+            low = self._magnitude(term_of(domain.without_none.low, t.INTEGER))
+            return max(low, abs(domain.high)) if is_fixed(domain) else low
         parts = [self._magnitude(each) for each in number.args]
         if number.op is Op.MULTIPLY:
             return max(parts[0], 1) * max(parts[1], 1)

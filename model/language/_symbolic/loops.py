@@ -17,13 +17,21 @@ from typing import Any, Final
 
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.memory import Memory, seen_by
-from tidegauge.model.language._symbolic.scalars import Choice, Refused, Value, pair, term_of, unsupported, wrap
+from tidegauge.model.language._symbolic.scalars import (
+    COMPUTED,
+    Choice,
+    Refused,
+    Value,
+    pair,
+    term_of,
+    unsupported,
+    wrap,
+)
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.containers import copy_of
-from tidegauge.model.language.domains import Set
+from tidegauge.model.language.domains import Scalar, Set
 from tidegauge.model.language.draft import _symbolic_draft
 from tidegauge.model.language.scalars import Scalarlike, none
-from tidegauge.model.language.source_location import in_user_code
 
 _GET_ITER: Final = dis.opmap["GET_ITER"]
 _QUANTIFY: Final = (
@@ -81,11 +89,6 @@ class Span:
         if self._before and self._before is not _version(self._table):
             raise Refused("the map has changed since this list was made", "Write copy_of(m).values() or .items()")
         return self.item(key)
-
-    def __copy__(self) -> Span:
-        refused = Refused("Python's copy of this list has no symbolic form", "Write copy_of(...)")
-        refused.where = in_user_code(sys._getframe())
-        raise refused
 
     def _copy_of(self) -> Span:
         """Each item is made when it is asked for, which is refused once the map has changed."""
@@ -259,8 +262,10 @@ def _begins_at_0(value: object) -> bool:
     """Whether ordinary staging is known to have -1 for the none below this number."""
     if not isinstance(value, Scalarlike):
         return True
-    term = term_of(value)
-    domain = _symbolic_draft().declared(term)
+    term, origin = term_of(value, t.INTEGER), getattr(value, "_origin", None)
+    if origin is COMPUTED:
+        return False
+    domain = origin if isinstance(origin, Scalar) else _symbolic_draft().declared(term)
     return term_of(domain.without_none.low) is t.ZERO if domain else term.op is Op.LENGTH
 
 
@@ -306,7 +311,7 @@ def _extreme(of_two: Op, of_all: Op, values: tuple[Any, ...]) -> Any:
                 raise Refused("this range may be empty", "Use the whole range, with where(...)", loop.variable)
             term = loop.closed(of_all, t.INTEGER, term)
         terms.append(term)
-    return wrap(reduce(lambda a, b: t.arithmetic(of_two, a, b), terms))
+    return wrap(reduce(lambda a, b: t.arithmetic(of_two, a, b), terms), COMPUTED)
 
 
 def minimum(*values: Any) -> Any:

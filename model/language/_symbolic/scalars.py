@@ -15,6 +15,8 @@ from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Rec
 from tidegauge.model.language.draft import _symbolic_draft
 from tidegauge.model.language.source_location import here
 
+#: A result of arithmetic, and an `int` or `bool` such as a bound or one of `log.offsets`.
+COMPUTED, PYTHON = "computed", "python"
 _CHOOSE = "Choose with where(condition, a, b), restrict with implies(...), and write minimum(...) or maximum(...)"
 
 
@@ -41,11 +43,19 @@ class Value:
     """Anything that stands for a term."""
 
     _term: Term
+    #: What ordinary staging has in its place, which a term does not show: a value that was read from this domain,
+    #: `COMPUTED` or `PYTHON`.
+    _origin: Scalar | str | None = None
 
     def __eq__(self, other: object) -> Any:
+        if other is scalars.none and self._origin is PYTHON:  # not even if it is -1
+            return wrap(t.FALSE, PYTHON)
         ours, theirs = pair(self, other)
         _note(ours, theirs)
-        return wrap(t.equal(ours, theirs))
+        return _result(t.equal(ours, theirs), self, other)
+
+    def __ne__(self, other: object) -> Any:
+        return _result(t.negate((self == other)._term), self, other)
 
     def __hash__(self) -> int:
         raise Refused("a Python set or dictionary needs the value of this key", "Use a function of it", self._term)
@@ -58,17 +68,22 @@ def _operator(build: Callable[[Term, Term], Term], is_reflected: bool = False) -
     def apply(self: Value, other: object) -> Any:
         ours, theirs = self._term, term_of(other, self._term.domain)
         _note(ours, theirs)
-        return wrap(build(theirs, ours) if is_reflected else build(ours, theirs))
+        return _result(build(theirs, ours) if is_reflected else build(ours, theirs), self, other)
 
     return apply
+
+
+def _result(term: Term, *operands: object) -> Any:
+    is_python = all(each._origin is PYTHON if isinstance(each, Value) else isinstance(each, int) for each in operands)
+    return wrap(term, PYTHON if is_python else COMPUTED if term.domain is t.INTEGER else None)
 
 
 class _Scalar(Value):
     expr: Any = property(unsupported("the expression of a value"))
     domain: Any = property(unsupported("the range of a value"))
 
-    def __init__(self, term: Term) -> None:
-        self._term = term
+    def __init__(self, term: Term, origin: Scalar | str | None = None) -> None:
+        self._term, self._origin = term, origin
 
     def __deepcopy__(self, _: object = None) -> _Scalar:
         return self
@@ -100,6 +115,8 @@ class Truth(_Scalar, scalars.Truth):
     __ror__ = _operator(lambda a, b: t.junction(Op.OR, (b, a)))
 
     def __invert__(self) -> Truth:
+        if self._origin is PYTHON:
+            raise Refused("in a search this is a Python bool, which ~ does not negate", "Reverse the comparison")
         return Truth(t.negate(self._term))
 
 
@@ -112,8 +129,8 @@ class Number(_Scalar, scalars.Number):
     __le__, __ge__ = _operator(partial(t.compare, Op.AT_MOST)), _operator(partial(t.compare, Op.AT_MOST), True)
     __floordiv__ = __mod__ = __pow__ = __rfloordiv__ = __rmod__ = __rpow__ = unsupported("//, % or **")
 
-    def __abs__(self) -> Number:
-        return Number(t.arithmetic(Op.MAXIMUM, self._term, term_of(-self)))
+    def __abs__(self) -> Any:
+        return _result(t.arithmetic(Op.MAXIMUM, self._term, (0 - self)._term), self)
 
     def __index__(self) -> int:
         return self._code()
@@ -142,21 +159,26 @@ class Member(_Scalar, scalars.Member):
 CONTAINERS: dict[type, Callable[[Term], Value]] = {}
 
 
-def wrap(term: Term) -> Any:
+def wrap(term: Term, origin: Scalar | str | None = None) -> Any:
     if not isinstance(term.domain, Scalar):
         return CONTAINERS[type(term.domain)](term)
-    return {BOOL: Truth, INT: Number}.get(term.domain.sort, Member)(term)
+    return {BOOL: Truth, INT: Number}.get(term.domain.sort, Member)(term, origin)
 
 
 def pair(one: object, other: object) -> tuple[Term, Term]:
     """Two values of one domain, which at least one of them shows."""
     typed = [each for each in (one, other) if isinstance(each, Value | scalars.Scalarlike | composites.Composite)]
-    domain = term_of(typed[0]).domain if typed else t.BOOLEAN if isinstance(one, bool) else t.INTEGER
+    domain = _term_of(typed[0]).domain if typed else t.BOOLEAN if isinstance(one, bool) else t.INTEGER
     return term_of(one, domain), term_of(other, domain)
 
 
 def term_of(value: Any, domain: Domain | None = None) -> Term:
     """The term of anything that can stand for a value of the domain, which is a number unless the value says."""
+    term = _term_of(value, domain)
+    return _note(term, meets_bound=not is_fixed(domain)) if term.domain is t.INTEGER else term
+
+
+def _term_of(value: Any, domain: Domain | None = None) -> Term:
     if isinstance(value, Value):
         term = value.assigned if isinstance(value, Choice) and isinstance(domain, Option) else value._term
     elif isinstance(value, scalars.Scalarlike) and value.expr.is_constant:
@@ -167,16 +189,21 @@ def term_of(value: Any, domain: Domain | None = None) -> Term:
         codes = (code for code, flag in zip(element.codes(), flags, strict=True) if flag.value)
         term = t.node(Op.SET, value._domain, *(t.constant(code, element) for code in codes))
     else:
-        return _note(_literal(value, domain or t.INTEGER))
+        return _literal(value, domain or t.INTEGER)
     if domain is not None and domain is not term.domain and _shape(term.domain) != _shape(domain):
         raise Refused("these values are not of one domain at all bounds", "Declare both with the same domain")
-    return _note(term)
+    return term
 
 
-def _note(term: Term, *others: Term) -> Term:
+def is_fixed(domain: Any) -> bool:
+    """Whether this is a range of numbers that no bound changes."""
+    return domain is not None and isinstance(domain.low, int) and isinstance(domain.high, int)
+
+
+def _note(term: Term, *others: Term, meets_bound: bool = False) -> Term:
     """Simplification may drop a number, so it is noted when it is used."""
     if term.domain is t.INTEGER and (draft := _symbolic_draft()):
-        draft.note(term, *others)
+        draft.note(term, *others, meets_bound=meets_bound)
     return term
 
 

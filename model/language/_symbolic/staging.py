@@ -16,7 +16,7 @@ from tidegauge.model.language._symbolic.containers import RecordValue
 from tidegauge.model.language._symbolic.draft import Check, Constant, Draft, Place
 from tidegauge.model.language._symbolic.gaps import Gaps
 from tidegauge.model.language._symbolic.loops import listed
-from tidegauge.model.language._symbolic.scalars import Refused, every, member, term_of, want_plain_none, wrap
+from tidegauge.model.language._symbolic.scalars import PYTHON, Refused, every, member, term_of, want_plain_none, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set
 from tidegauge.model.language.draft import Impossible, being_staged
@@ -29,7 +29,7 @@ from tidegauge.model.language.staging import _located
 
 def bound(name: str, least: int) -> Any:
     """An unknown integer, to declare domains with."""
-    return wrap(t.node(Op.BOUND, t.INTEGER, value=t.Bound(name, least)))
+    return wrap(t.node(Op.BOUND, t.INTEGER, value=t.Bound(name, least)), PYTHON)
 
 
 @dataclass(frozen=True)
