@@ -2,16 +2,18 @@
 
 from dataclasses import replace
 from itertools import combinations
+from pathlib import Path
 
 import pytest
-from tiny_protocols import distances, tiny
+from tiny_protocols import distances, source, tiny
 
 from tidegauge.checker import run
-from tidegauge.checker._auto import induction, stored_runs
+from tidegauge.checker._auto import actions, induction, stored_runs
 from tidegauge.checker._auto.decide import Remainder
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
+from tidegauge.checker.spec import load_spec
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelFault
 
@@ -137,3 +139,17 @@ def test_a_cached_proof_counts_only_for_its_own_goals(stored, monkeypatch):
     model = tiny(MODEL)
     found = induction.proved_names(model, model.invariants[:1], AUTO, AUTO.clock(run.SILENT))
     assert set().union(*found) == (set() if b"Late" in stored else {"Proved"})
+
+
+@pytest.mark.parametrize("live", [0, 1, 2, 3], ids=["first", "middle", "last", "none"])
+def test_an_action_is_proved_never_enabled_only_if_each_of_its_steps_is(live, monkeypatch):
+    """`n` stops at 8, so only the step with `k == live` can run, and neither the walks nor the search get that far."""
+    for budget in ("WALKS", "STEPS", "MOST_STATES"):
+        monkeypatch.setattr(actions, budget, 3)
+    text = MODEL + f"action rare(k: Range(0, 2)): s.n == where(k == {live}, 8, 9) -> s.y = True\n"
+    Path("own.py").write_text(source(text))
+    Path("own.toml").write_text('title = "t"\nprotocol = "own.py:tiny"\ninvariants = ["Proved"]\nreachable = []\n')
+    outcome = run.check(load_spec("own.toml"), AUTO)
+    can_run = "Searched" in distances(tiny(text))
+    assert can_run is (live < 3)
+    assert ("rare" in outcome.never_enabled, "rare" in outcome._unseen) == (not can_run, can_run)
