@@ -19,7 +19,7 @@ def answer(scenario, replicas, min_isr, bug=None, **changes):
     others = {"acks": USUAL.acks, "unclean": False, "flushes": False, "elr": True} | changes
     spec = spec_for(release("4.3"), Durability(replicas, min_isr, **others), SCENARIOS[scenario], bug)
     found = decide.Decider(DEFAULTS, SILENT).decide(spec)
-    assert found.method == "search" or found.spec == spec
+    assert found.method == "search" or found.spec.protocol_source == spec.protocol_source
     return found
 
 

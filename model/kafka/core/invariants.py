@@ -156,7 +156,7 @@ def agreement(state: State, *, _logs: _Logs = _WHOLE) -> Truth:
 
 #: For each of their weaker forms: what it skips, and the invariant that does not.
 _STRONGER: Final = {
-    "NoAcknowledgedLoss": ("states without a leader", durability.name),
+    "NoAcknowledgedLoss": ("states without a working leader", durability.name),
     "NoDivergenceBelowHighWatermark": ("replicas in different epochs or yet to truncate", agreement.name),
 }
 
