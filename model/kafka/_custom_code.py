@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping
+from contextvars import ContextVar
 from dataclasses import asdict
 from typing import Final, TypeAlias, TypeVar
 
@@ -25,6 +26,9 @@ _LATE: Final = {"fetch_requests": "late_fetch_arrives", "isr_messages": "control
 #: Features that have merged steps although nobody asked for that, each with why, and how to keep its messages.
 Fallback: TypeAlias = tuple[tuple[str, str], ...]
 Result = TypeVar("Result")
+
+#: 0.3.0 kept the messages for code that assigns a leader's ISR or proposal, and so does what it stored.
+AS_IN_0_3: Final = ContextVar("as_in_0_3", default=False)
 
 
 class Misfit(UsageError):
@@ -127,6 +131,8 @@ def _misses_isr_messages(model: Model, staged: Protocol) -> Iterator[str]:
     for step in staged.steps:
         for update in (each for each in step.updates if each.place and not each.place.is_ours):
             match staged.cells[update.cell].path.names:
+                case ("replicas", *_) if AS_IN_0_3.get():
+                    pass
                 case ("quorum", "isr", *_) | ("replicas", _, "isr" | "proposal", *_):
                     yield f"assigns an ISR or a proposal in {step.action}"
         if _skips_partition_epoch(staged, step):

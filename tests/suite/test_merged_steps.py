@@ -165,6 +165,16 @@ def test_what_was_stored_when_such_code_kept_the_messages_opens_with_them():
 
 
 @pytest.mark.slow
+def test_so_does_what_a_custom_protocol_stored_that_calls_kafka():
+    shutil.unpack_archive(ROOT / "tests/data/own-isr-0.3.0.zip")
+    trace = library.load_trace("whole.json", "whole.toml")
+    assert (trace.stored.warning, len(trace.states)) == ("", 3)
+    spec = load_spec("whole.toml")
+    resumed = check(spec, Options(resume=Path("kept-whole"), depth=8, workers=1))
+    assert (bool(reasons(spec)), resumed.explored.distinct, resumed.explored.generated) == (True, 10_012, 36_958)
+
+
+@pytest.mark.slow
 @pytest.mark.thorough
 def test_pytest_passes_and_says_why(pytester):
     written()

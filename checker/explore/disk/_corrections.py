@@ -132,8 +132,7 @@ CORRECTIONS: Final = (
     Correction(
         "custom-proposals",
         "0.4.0",
-        "Custom code that assigned a leader's ISR or proposal kept the ISR messages, which bypass it. "
-        'To resume with them, pass keep=["isr_messages"] to kafka().',
-        lambda subject: not subject.is_kafka,  # a Kafka spec resumes with them, and a custom protocol may call `kafka`
+        "Custom code that assigned a leader's ISR or proposal kept the ISR messages, which bypass it.",
+        lambda _subject: False,  # such a search resumes with them; the name tells the later checkpoints apart
     ),
 )

@@ -16,6 +16,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._messages import fallback_of
 from tidegauge.checker.spec.kafka_size import estimate
 from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.kafka import Variant
 from tidegauge.model.kafka._custom_code import MERGED
 from tidegauge.model.language.protocol import Protocol
@@ -55,9 +56,11 @@ def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
 def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
     """0.3.0 kept them for custom code that assigns a leader's ISR or proposal."""
     source, name = spec.protocol_source, "isr_messages"
-    if isinstance(source, KafkaSource) and name in features and name in dict(fallback_of(source)):
-        return replace(spec.changed(features={name: features[name]}), notes=_KEPT)
-    return spec
+    if name not in dict(fallback_of(source)):
+        return spec
+    if isinstance(source, UserSource) and name not in dict(fallback_of(older := replace(source, _as_in_0_3=True))):
+        return replace(spec, protocol_source=older, notes=_KEPT, expect={}, counts=None)
+    return replace(spec.changed(features={name: features[name]}), notes=_KEPT) if name in features else spec
 
 
 def _as_narrowed(spec: Spec, features: Collection[str]) -> Spec:
