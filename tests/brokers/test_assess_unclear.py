@@ -81,6 +81,14 @@ def kafka_status(*conditions, more=""):
 READY = "{type: Ready, status: 'True'}"
 DELETE = "strimzi.io/delete-pod-and-pvc: 'true'"
 CREATE = "kafka-topics --create --topic a"
+PRODUCE = "command: kafka-console-producer --topic a"
+CLEANER = "  shop: {image: a, command: rm -r /a, volumes: [p_a:/a]}\n"
+IN_PROJECT = node("volumes: [./b/c:/tmp/kafka-logs]")
+
+
+def config_map(data, kind="ConfigMap", key="data"):
+    return f"{KAFKA}---\n{{apiVersion: v1, kind: {kind}, {key}: {{{data}}}}}"
+
 
 #: The note is on the first line with the second part.
 UNCLEAR = [
@@ -254,6 +262,25 @@ UNCLEAR = [
     (node("volumes: [./b/c:/tmp/kafka-logs]") + "  shop: {image: a, command: rm -r /a/b, volumes: [.:/a]}", "shop"),
     (variable("KAFKA_LOG_DIRS=/a, b", more="working_dir: /c\n  tmpfs: /c"), "LOG_DIRS"),
     (variable("KAFKA_METADATA_LOG_DIR=a"), "METADATA"),
+    *(
+        (node("volumes: [a:/tmp/kafka-logs]") + f"{CLEANER}volumes: {{{text}}}", "shop")
+        for text in ("p_a: {external: true}", "p_a: {external: {name: q_a}}", "a: {name: b}, p_a: {name: b}")
+    ),
+    *(
+        (service(f"image: '{image}', {PRODUCE}"), "shop")
+        for image in ("confluentinc/cp-kafka:6.2.0", "bitnami/kafka:3.1.0", "wurstmeister/kafka:2.13-2.8.1")
+    ),
+    (service("image: 'confluentinc/cp-kafka-rest:6.2.0'"), "shop"),
+    (
+        KAFKA + with_metadata(pool(), "annotations: {argocd.argoproj.io/sync-options: 'Replace=true,Force=true'}"),
+        "argo",
+    ),
+    (config_map('a.properties: "a=b\\nacks = 1"'), "ConfigMap"),
+    (config_map("a.properties: acks=0"), "ConfigMap"),
+    (config_map("KAFKA_ACKS: '1'", "Secret", "stringData"), "Secret"),
+    (node("networks: {a: {aliases: [bus.local]}}") + "  shop: {image: a, command: create bus.local}", "shop"),
+    (IN_PROJECT + "  shop: {image: a, post_start: [{command: rm -r /a/b/c}], volumes: [.:/a]}", "shop"),
+    (IN_PROJECT + "  shop: {image: a, command: rm -r /a/p/b/*, volumes: [..:/a]}", "shop"),
 ]
 
 HARMLESS = [
@@ -304,6 +331,16 @@ HARMLESS = [
     service("image: redpandadata/console, depends_on: [node0], volumes: [./a.yml:/a.yml]"),
     service("image: a, depends_on: [node0], secrets: [password], volumes: [./jaas:/conf]"),
     "node.id=1\nlog.dirs=/tmp-not/a",
+    IN_PROJECT + "  shop: {build: ., command: python b/main.py, volumes: [.:/a]}",
+    node("volumes: [b:/tmp/kafka-logs]") + f"{CLEANER}volumes: {{p_a: {{external: true}}}}",
+    service("build: ., command: gunicorn -w4 app, depends_on: [node0]"),
+    service("image: kafka-console-ui"),
+    service(f"image: 'confluentinc/cp-kafka:7.2.0', {PRODUCE}"),
+    service(f"image: 'strimzi/kafka:0.45.0-kafka-3.9.0', {PRODUCE}"),
+    service("image: 'cp-kafka-rest:6.2.0', environment: [KAFKA_REST_PRODUCER_ACKS=all]"),
+    variable("KAFKA_LOG_DIR=logs", image=CONFLUENT),
+    KAFKA + with_metadata(pool(), "annotations: {argocd.argoproj.io/sync-options: Prune=false}"),
+    config_map("a: acks=all, b: 'expr: sum(kafka_partition_underminisr)'"),
     variable("KAFKA_LOG_DIRS=/a, /b,"),
     *(KAFKA + pool(f"{{type: persistent-claim, class: {name}}}") for name in ("managed-premium", "members", "params")),
 ]
@@ -357,6 +394,8 @@ def test_an_application_that_shares_a_nodes_env_file_has_its_own_variables_check
     Path("node.env").write_text("KAFKA_NODE_ID=1\nKAFKA_PROCESS_ROLES=broker")
     text = service(f"image: a, env_file: node.env, environment: {{TOPICS: '{value}'}}")
     assert bool(unclear_places(text)) == is_unclear
+    Path("own.env").write_text(f"TOPICS={value}")
+    assert bool(unclear_places(service("image: a, env_file: [node.env, own.env]"))) == is_unclear
 
 
 def test_a_configuration_in_bitnamis_data_folder_is_unclear():

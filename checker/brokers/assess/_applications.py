@@ -19,8 +19,8 @@ class Kind(enum.Enum):
 
     #: Whatever its configuration, it neither writes to users' topics nor creates them unasked.
     PASSIVE = (
-        "(?:kafka|kafbat|topics)-ui|(?:conduktor|redpanda)-console|(?:kafka|lag|jmx|node)[_-]exporter|control-center"
-        "|(?:schema|apicurio)-registry|kafdrop|akhq|kminion|kowl|burrow|zookeeper|prometheus|alertmanager"
+        "(?:kafka|kafka-console|kafbat|topics)-ui|(?:conduktor|redpanda)-console|(?:kafka|lag|jmx|node)[_-]exporter"
+        "|control-center|(?:schema|apicurio)-registry|kafdrop|akhq|kminion|kowl|burrow|zookeeper|prometheus|alertmanager"
         "|^(?:console|grafana|loki|promtail|cadvisor|dozzle|portainer-ce|traefik|nginx|haproxy"
         "|postgres|mysql|mongo|redis)$"
     )
@@ -46,7 +46,7 @@ _ADDRESSES: Final = re.compile(r"(?:[\w./:-]+:\d{4,5},?)++")
 #: Without a digit on its own, as in `orders:6:1`, and without pairs.
 _NAMES: Final = re.compile(r"(?:[\w./@%*^, -]|:(?!\d\b))*+")
 _ARGUMENTS: Final = re.compile(
-    r"(?:(?:--(?:concurrency|workers|threads|prefetch-multiplier)[= ]\d+|&&"
+    r"(?:(?:--(?:concurrency|workers|threads|prefetch-multiplier)[= ]\d+|-w ?\d+|&&"
     r"|(?:--[\w.-]+=)?(?!(?:-[A-Za-z]?)?\d(?: |$))(?:[\w./@%,;-]|:(?!\d\b))++)(?:\s+|$))*+"
 )
 _SCRIPT: Final = re.compile(r"\.sh\b|\b(?:ba)?sh [^-]")
@@ -64,9 +64,16 @@ def kind(image: str) -> Kind:
 
 
 def names_kafka(text: str, hosts: Collection[str] = ()) -> bool:
-    return bool(_OF_KAFKA.search(text) or SETTING.search(text)) or not set(re.findall(r"[\w-]+", text)).isdisjoint(
-        hosts
-    )
+    words = {*re.findall(r"[\w-]+", text), *re.findall(r"[\w.-]+", text)}
+    return bool(_OF_KAFKA.search(text) or SETTING.search(text)) or not words.isdisjoint(hosts)
+
+
+def has_old_producer(image: str, shown: str) -> bool:
+    """The default was acks=1 in ProducerConfig before 3.0, and in ConsoleProducer last in 3.1.0 (read). Connect sets
+    its own. Confluent Platform 7 is Kafka 3."""
+    if "console-producer" in shown:
+        return bool(re.search(r"cp-[\w-]+:(?:[3-6]|7\.[01])\.|kafka:(?:.*-)?(?:[0-2]\.\d+|3\.[01])(?:\.\d+)*$", image))
+    return bool(re.search(r"cp-(?:kafka-rest|ksql(?:db)?-server):[3-6]\.", image)) and "PRODUCER_ACKS=" not in shown
 
 
 def runs_script(command: str) -> bool:

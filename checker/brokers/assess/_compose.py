@@ -261,9 +261,7 @@ class Project:
         metadata = [normal(found["metadata.log.dir"].text)] if "metadata.log.dir" in found else logs[:1]
         of_logs = [] if node.roles == "controller" else list(_mounts.holders(mounts, logs, where))
         of_metadata = list(_mounts.holders(mounts, metadata, where))
-        for each in filter(
-            None, map(found.get, ("log.dirs" if "log.dirs" in found else "log.dir", "metadata.log.dir"))
-        ):
+        for each in filter(None, (_log_setting(image, found), found.get("metadata.log.dir"))):
             if not _is_placeholder(each.text) and re.search(r"(?:^|,)\s*+[^/,]", each.text):
                 inputs.unclear(each.where or where, "this directory is relative, so its mount is not known")
         _mounts.read_storage(inputs, of_logs, of_metadata, service.layers[0].where)
@@ -343,10 +341,14 @@ def _check_labels(inputs: Inputs, service: _Service) -> None:
 
 
 def _has_a_log(service: _Service, mounts: Sequence[Mount], logs: Sequence[Mount]) -> bool:
-    """Many mount the whole project for its code, so that counts only if the command names a log's folder."""
-    words = set(re.findall(r"[\w.-]+", service.command())) if any(each.source == "." for each in mounts) else ()
-    is_named = any(log.kind == "bind" and log.source.partition("/")[0] in words for log in logs)
-    return is_named or any(log.overlaps(each) for log in logs for each in mounts)
+    """Many mount the whole project for its code, so that counts only if a command names a log's folder."""
+    hooks = [text for key in ("post_start", "pre_stop", "healthcheck") for _, text in service.texts(key)]
+    text = " ".join([service.command(), *hooks]) if any(set(each.source) - {"/"} == {"."} for each in mounts) else ""
+    for top, inner, *_ in (map(re.escape, f"{log.source}/".split("/")) for log in logs if log.kind == "bind"):
+        # For a log in data/a, that is data, data/a or data/*, but not data/b.
+        if top and re.search(rf"(?<![\w.-]){top}(?![\w.-]|/(?!{inner}|\.)[\w.-]++(?![*?\[{{$]))", text):
+            return True
+    return any(log.overlaps(each) for log in logs for each in mounts)
 
 
 def _shown(service: _Service, configs: Tree) -> str:
@@ -378,6 +380,8 @@ def _other(
     is_tool = has_files or (kind is Kind.UNKNOWN and (names_kafka(image) or _SETS_UP.search(f"{service.name} {image}")))
     _check_keys(inputs, service, "" if is_tool else "develop devices gpus pid runtime stop_signal")
     _check_labels(inputs, service)
+    if _applications.has_old_producer(image, shown):
+        inputs.unclear(where, "the producer in this old image may have acks=1 by default")
     if _variables.is_of_node(service.own) and kind is Kind.UNKNOWN:
         inputs.note(where, "this service is not counted: its command starts no broker")
     else:
@@ -402,8 +406,9 @@ def _check_orders(inputs: Inputs, service: _Service, mounts: Sequence[Mount], ki
     if kind is Kind.UNKNOWN:
         inputs.note(where, "this application is not read; it may choose its own acks and create topics")
         # It may share a node's variables, and still have its own.
-        given = next((each for each in (service.variables, service.own) if not _variables.is_of_node(each)), {})
-        variables = given.values()
+        files = {name: (each.where or where).file for name, each in service.variables.items()}
+        shared = {files[name] for name, each in service.variables.items() if _variables.is_of_node({name: each})}
+        variables = [each for name, each in service.variables.items() if files[name] not in shared]
         places += [
             each.where or where for each in variables if not _applications.is_plain_variable(each.name, each.text)
         ]
@@ -439,11 +444,15 @@ def _words(command: Tree) -> list[str]:
         raise UsageError("a quote in this command is not closed", where=command.where) from None
 
 
+def _log_setting(image: Image | None, found: Values) -> Setting | None:
+    """The other images set log.dirs, which overrides log.dir."""
+    return found.get("log.dirs") or (found.get("log.dir") if image in (Image.APACHE, None) else None)
+
+
 def _logs(inputs: Inputs, service: _Service, found: Values) -> Sequence[str]:
     """The log directories; all the usual ones if they are not known."""
     image = service.image()[0]
-    # The other images set log.dirs, which overrides log.dir.
-    if setting := found.get("log.dirs") or (found.get("log.dir") if image in (Image.APACHE, None) else None):
+    if setting := _log_setting(image, found):
         if not _is_placeholder(setting.text):
             return setting.text.split(",")
         inputs.unclear(setting.where or service.layers[0].where, "the log directory is a placeholder")

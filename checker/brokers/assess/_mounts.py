@@ -30,15 +30,19 @@ _INERT: Final = re.compile(
 @dataclass(frozen=True, slots=True)
 class Mount:
     """`kind` is volume, bind, tmpfs, or empty if it is not known. `source` is a volume's name or a path of the host.
-    A volume `is_new` unless it has a name outside the project."""
+    A volume `is_new` unless it has a `name` outside the project."""
 
     kind: str
     source: str
     target: str
     where: SourceLocation
     is_new: bool = False
+    name: str = ""
 
     def overlaps(self, other: Mount) -> bool:
+        for one, two in ((self, other), (other, self)):  # without a name, Docker knows a volume as PROJECT_KEY
+            if one.name and (one.name == two.name if two.name else two.is_new and one.name.endswith(f"_{two.source}")):
+                return True
         first, second = sorted((f"{self.source}/", f"{other.source}/"))
         return bool(self.source and other.source) and self.kind == other.kind and second.startswith(first)
 
@@ -55,15 +59,17 @@ def mount(key: str, entry: Tree, volumes: Tree) -> Mount:
         kind = "tmpfs" if key == "tmpfs" else "volume" if re.fullmatch(r"(?:\w[\w.-]*)?", source) else "bind"
     if key in ("configs", "secrets"):
         kind, target = "", str(PurePosixPath("/run/secrets" if key == "secrets" else "/", target or source))
-    name = volumes[source]["name"].text
+    external = volumes[source]["external"]
+    name = (external if external.pairs else volumes[source])["name"].text or (source if external.text == "true" else "")
     if kind == "volume":
         kind, source = _named(source, volumes[source])
     if kind == "bind":  # many hosts keep /tmp in memory, or empty it when they start
         source = normal(re.sub(r"^\$\{?(?:PWD|HOME)\b\}?", ".", source))
         is_unknown = MEMORY.match(source) or re.match(r"/tmp\b|.*\$", source)
         kind = "tmpfs" if re.match(r"(?:/|(?:\.\./)+)dev/shm\b", source) else "" if is_unknown else kind
-    is_new = kind == "volume" and (name is None or name.endswith(f"_{source}"))
-    return Mount(kind if kind in ("volume", "bind", "tmpfs") else "", source, normal(target), entry.where, is_new)
+    is_new = kind == "volume" and (not name or name.endswith(f"_{source}"))
+    kind = kind if kind in ("volume", "bind", "tmpfs") else ""
+    return Mount(kind, source, normal(target), entry.where, is_new, name)
 
 
 def _named(name: str, volume: Tree) -> tuple[str, str]:

@@ -52,7 +52,8 @@ _TOOLS: Final = re.compile(
 _ANNOTATION: Final = re.compile(
     r"strimzi\.io/(?:(?:kraft|node-pools)=enabled|managed=true|pause-reconciliation=false"
     r"|(?:(?:next|remove)-node-ids|manual-rolling-update|in-place-resizing[\w-]*)=.*)"
-    r"|argocd\.argoproj\.io/(?:sync-wave|sync-options|tracking-id)=.*|meta\.helm\.sh/.*"
+    r"|argocd\.argoproj\.io/(?:sync-wave|tracking-id)=.*|meta\.helm\.sh/.*"
+    r"|argocd\.argoproj\.io/sync-options=(?!.*Force=true).*"  # which deletes the resource and creates it again
     r"|.*/(?:resource-policy|prune|compare-options)=.*"
 )
 #: After these Strimzi still applies all of the spec that is read.
@@ -62,10 +63,11 @@ _WARNINGS: Final = (
 )
 _IF_UNSET: Final = {"KafkaDefaultReplicationFactor": DEFAULT_REPLICATION, "KafkaMinInsyncReplicas": MIN_ISR}
 _INERT_KINDS: Final = re.compile(
-    r"Kafka(?:User|Rebalance|Access)|Namespace|(?:External|Sealed)?Secret|ConfigMap|Service(?:Account)?|Ingress|\w*Route"
+    r"Kafka(?:User|Rebalance|Access)|Namespace|(?:External|Sealed)Secret|Service(?:Account)?|Ingress|\w*Route"
     r"|(?:Cluster)?(?:Role(?:Binding)?|Issuer)|Certificate|NetworkPolicy|(?:Pod|Service)Monitor|PrometheusRule"
     r"|PodDisruptionBudget|CustomResourceDefinition"
 )
+_PAIR: Final = re.compile(r"""(?<![\w.-])([\w.-]++)["']?[ \t]*+[=:][ \t]*+["']?([\w$-]++)""")
 _CLIENT_KINDS: Final = ("KafkaBridge", "KafkaConnect", "KafkaConnector")
 
 
@@ -105,6 +107,11 @@ def check_other(inputs: Inputs, resource: Tree) -> None:
     if kind in _CLIENT_KINDS and "Mirror" not in (resource["spec"]["class"].text or ""):
         for name, value in _leaves(resource["spec"]):
             check_client(inputs, name, value.text or "", value.where)
+    elif kind in ("ConfigMap", "Secret"):  # a client's variables or files
+        for key, value in _leaves(resource["data" if kind == "ConfigMap" else "stringData"]):
+            for name, text in _PAIR.findall(f"{key}={value.text}\n{value.text}"):
+                if SETTING.search(name):
+                    check_client(inputs, name, text, value.where)
     elif not _INERT_KINDS.fullmatch(kind) and any(resource.others("apiVersion kind metadata resources namespace")):
         inputs.unclear(resource.where, "this kind of resource is not read, and may change topics, settings or storage")
         return
