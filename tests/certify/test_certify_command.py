@@ -31,7 +31,7 @@ def counters(top=3, padding=1, room=1, scale=1):
     def small(state):
         return state.y < 2
 
-    variables = {"x": Range(0, top * scale), "y": Range(0, top + room), "pad": Map(Range(1, padding), Bool())}
+    variables = {"x": Range(0, top * scale), "y": Range(0, top + room), "pad": Map(Range(1, padding), Range(0, 15))}
     return protocol("counters", variables=variables, actions=[tick], invariants=[bounded, small])
 """
 GOOD = "(state.x == state.y) & (state.x <= top)"
@@ -137,9 +137,9 @@ def test_a_value_that_may_leave_its_domain_leaves_the_proof_open():
 
 
 def test_the_limit_on_a_state_applies_to_searches_only():
-    assert document(project(GOOD), "--set", "padding=2100")["proved"]
-    assert tidegauge("check", "spec.toml", "--set", "padding=2100").code == 2
-    assert "padding" not in document(project("True"), "--set", "padding=2100")["check_command"]
+    assert document(project(GOOD), "--set", "padding=600")["proved"]
+    assert tidegauge("check", "spec.toml", "--set", "padding=600").code == 2
+    assert "padding" not in document(project("True"), "--set", "padding=600")["check_command"]
 
 
 @pytest.mark.parametrize(

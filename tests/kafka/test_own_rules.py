@@ -65,7 +65,7 @@ _ACTION = "from tidegauge.model.language import action, require\n"
 #: For each mechanism a rule that does not do, how it is noticed, and the spec that notices, if it is not the usual one.
 #: No checkpoint does any harm: brokers/checkpoint-lost-harmless.
 WRONG = {
-    "synchrony": ("def ours(state, follower, leader, offset):\n    return True\n", "NoAcknowledgedLoss", ""),
+    "synchrony": ("def ours(state, follower, leader, offset):\n    return True\n", "Durability", ""),
     "truncation_fencing": (
         "def ours(state, leader, epoch):\n    return True\n",
         "NoDivergenceBelowHighWatermark",
@@ -93,7 +93,7 @@ WRONG = {
         "",
     ),
     "commit_allowed": ("def ours(state, leader, min_insync):\n    return True\n", "NoVisibleRollback", ""),
-    "election": ("def ours(state, replica):\n    return ~state.quorum.fenced.has(replica)\n", "NoAcknowledgedLoss", ""),
+    "election": ("def ours(state, replica):\n    return ~state.quorum.fenced.has(replica)\n", "Durability", ""),
     "crash": (
         (
             f'{_ACTION}\n\n@action\ndef ours(state, replica: "Replica"):\n'
@@ -102,7 +102,7 @@ WRONG = {
             "    state.crashes_left = state.crashes_left - 1\n"
             "    own.log.truncate(0)\n"
         ),
-        "NoAcknowledgedLoss",
+        "Durability",
         "",
     ),
     "recovery": (
@@ -120,7 +120,7 @@ WRONG = {
             "from tidegauge.model.language import action\n\n\n"
             '@action\ndef ours(state, replica: "Replica", *, brokers):\n    come_up(state, replica, brokers)\n'
         ),
-        "NoAcknowledgedLoss",
+        "Durability",
         "",
     ),
     "acks": (
@@ -128,7 +128,7 @@ WRONG = {
             f"{_BUNDLES}Producer, always\nfrom tidegauge.model.kafka.mechanisms.ledger import acknowledge, see\n\n"
             "ours = Producer(admits=always, appended=acknowledge, committed=see)\n"
         ),
-        "NoAcknowledgedLoss",
+        "Durability",
         "",
     ),
 }

@@ -1,6 +1,7 @@
 """An unbounded search that cannot end in `holds` says so first, on every route."""
 
 import json
+from contextvars import ContextVar
 from dataclasses import replace
 from pathlib import Path
 
@@ -75,8 +76,9 @@ def test_warnings_of_worker_processes_reach_the_observer_before_their_rows(monke
         assert POINTER in row.outcome.reasons[0].text
 
 
-def test_other_bounds_keep_the_rules_of_the_window():
-    """Whether the messages fit into a state depends on the epochs."""
+def test_other_bounds_keep_the_rules_of_the_window(monkeypatch):
+    """Whether the messages fit into a state depends on the epochs. A lower limit keeps the bounds small."""
+    monkeypatch.setattr("tidegauge.checker.spec.protocol_source._most_bits", ContextVar("most_bits", default=512))
     preset, options = load_spec("releases/kafka-4.3"), Options()
     just_fits = preset.changed({**SMALL, "replicas": 4})
     assert just_fits.variant.isr_messages == "separate"

@@ -147,4 +147,5 @@ def test_shipped_counterexamples_say_what_is_false(path: Path) -> None:
     assert reason.condition.count("(") == reason.condition.count(")")
     says_more = any(each in reason.condition for each in (".all(lambda", "eventually", "leads_to"))
     says_more |= "_value(state" in reason.condition and bool(reason.readings)  # both sides are a choice of constants
+    says_more |= "any_of(" in reason.condition and bool(reason.readings)  # no replica has the record
     assert "would be" in reason.comparison or says_more  # memberships and runs compare nothing
