@@ -14,7 +14,8 @@ import networkx
 
 from tidegauge.checker.export.labels import edge_label, edge_sentence, node_label, parameters
 from tidegauge.checker.export.state_graph import Edge, Node, StateGraph
-from tidegauge.checker.text import printable
+from tidegauge.checker.text import printable, wrap
+from tidegauge.checker.trace._diagram import Flight
 from tidegauge.model.language.show import to_json
 
 NAME: Final = "tidegauge"
@@ -43,6 +44,8 @@ _CAUSE: Final = {"fillcolor": "#fff4dc", "color": "#8a5a00", "penwidth": "2.5"}
 _ASIDE: Final = {"style": "rounded,filled,dashed", "color": "#9aa5b1", "fillcolor": "#f5f7fa", "fontcolor": "#616e7c"}
 _TRACE_EDGE: Final = {"weight": "50", "penwidth": "2"}  # the trace goes straight down, whatever else there is
 _ASIDE_EDGE: Final = {"style": "dashed", "color": "#9aa5b1", "fontcolor": "#616e7c"}
+_MESSAGE_EDGE: Final = {"style": "dotted", "color": "#0b5cad", "fontcolor": "#0b5cad", "fontsize": "9", "weight": "0"}
+_HEADS: Final = {"received": "vee", "lost": "tee", "in flight": "odot"}
 
 
 # DOT
@@ -60,7 +63,16 @@ def dot(graph: StateGraph) -> str:
         picture.add_node(_name(place), **_quoted(_drawn_node(graph, place, node)))
     for number, edge in enumerate(graph.edges):
         picture.add_edge(_name(edge.source), _name(edge.target), number, **_quoted(_drawn_edge(graph, edge)))
+    for number, (source, target, flight) in enumerate(graph._messages, start=len(graph.edges)):
+        text = _lines([f" {line}" for line in wrap(_message_text(flight), 30)], "\\l")
+        look = {"label": text, **_MESSAGE_EDGE, "arrowhead": _HEADS[flight.fate]}
+        picture.add_edge(_name(source), _name(target), number, **_quoted(look))
     return _written(picture)
+
+
+def _message_text(flight: Flight) -> str:
+    fate = "" if flight.fate == "received" else f" ({flight.fate})"
+    return f"{flight.message.sender} → {flight.message.receiver}: {flight.message.text}{fate}"
 
 
 def _written(picture: networkx.MultiDiGraph) -> str:
@@ -109,6 +121,8 @@ def graphml(graph: StateGraph) -> str:
     for number, edge in enumerate(graph.edges):
         attributes = _printable(_edge_attributes(graph, edge))
         made.add_edge(_name(edge.source), _name(edge.target), f"e{number}", **attributes)
+    for number, (source, target, flight) in enumerate(graph._messages):
+        made.add_edge(_name(source), _name(target), f"m{number}", **_printable(_message_attributes(flight)))
     written = io.BytesIO()
     networkx.write_graphml_xml(made, written, named_key_ids=False)
     return written.getvalue().decode("utf-8") + "\n"
@@ -127,11 +141,29 @@ def _node_attributes(graph: StateGraph, place: int, node: Node) -> dict[str, str
 
 def _edge_attributes(graph: StateGraph, edge: Edge) -> dict[str, str]:
     return {
+        "kind": "step",
         "label": edge_sentence(graph, edge),
         "action": edge.step.action,
         "parameters": json.dumps(parameters(graph, edge), ensure_ascii=False),
         "step": "" if edge.number is None else str(edge.number),
         "aside": _yes(edge.is_aside),
+    }
+
+
+def _message_attributes(flight: Flight) -> dict[str, str]:
+    return {
+        "kind": "message",
+        "label": _message_text(flight),
+        "sender": flight.message.sender,
+        "receiver": flight.message.receiver,
+        "sent": str(flight.sent),
+        "ended": "" if flight.ended is None else str(flight.ended),
+        "fate": flight.fate,
+        # Readers of earlier files expect these of every edge.
+        "action": "",
+        "parameters": "{}",
+        "step": "",
+        "aside": "yes",
     }
 
 

@@ -1,6 +1,6 @@
 "use strict";
 // Draws states as lanes, for every page that shows some. All text goes in as text, never as markup.
-// `timeline` says how many blocks wide its lanes are, and how many arrows stand beside them.
+// `timeline` says how many blocks wide its lanes are.
 const drawing = (timeline) => {
   function make(tag, classes, text) {
     const element = document.createElement(tag);
@@ -76,26 +76,31 @@ const drawing = (timeline) => {
     return within(make("ul", "messages"), ...shown.arrows.map(item));
   }
 
-  // Each lane takes two rows of a grid, so that an arrow can go from the middle of one to the middle of another.
+  const lanes = (shown) => within(make("div", "lanes"), ...shown.lanes.map(lane));
 
-  function lanes(shown) {
-    const element = make("div", "lanes");
-    element.style.setProperty("--arrows", timeline.arrows);
-    const placed = shown.lanes.map((drawn, position) => {
-      const one = lane(drawn);
-      one.style.gridRow = `${2 * position + 1} / span 2`;
-      return one;
-    });
-    return within(element, ...placed, ...shown.arrows.map(arrow));
+  function inFlight(texts) {
+    return texts.length ? within(make("ul", "flying"), ...texts.map((text) => make("li", "", `In flight: ${text}`))) : null;
   }
 
-  function arrow([sender, receiver, text, isAnswer], column) {
-    const element = make("span", `arrow${isAnswer ? " answer" : ""}${sender < receiver ? " down" : " up"}`);
-    element.style.gridRow = `${2 * Math.min(sender, receiver) + 2} / ${2 * Math.max(sender, receiver) + 2}`;
-    element.style.gridColumn = column + 1;
-    element.title = text;
-    element.setAttribute("aria-hidden", "true"); // the sentence above the lanes has it
-    return element;
+  // The space-time diagram is an image that the SVG export draws. A second copy keeps the names in view.
+
+  function diagram({ svg, tops, legend }) {
+    const image = (alt) => Object.assign(make("img"), { alt, src: `data:image/svg+xml,${encodeURIComponent(svg)}` });
+    const width = Number(/width="(\d+)"/.exec(svg)[1]), height = tops.at(-1);
+    const names = within(make("div", "names"), image("")), band = make("div", "band");
+    const sheet = within(make("div", "sheet"), image("Space-time diagram of the steps"), band);
+    const view = within(make("div", "view"), names, sheet);
+    names.style.aspectRatio = `${width} / ${tops[0]}`;
+    sheet.style.aspectRatio = `${width} / ${height}`;
+    sheet.style.marginTop = `${(-100 * tops[0]) / width}%`;
+    view.style.maxWidth = `${width}px`;
+    view.tabIndex = 0;
+    function mark(number) {
+      band.style.top = `${(100 * tops[number]) / height}%`;
+      band.style.height = `${(100 * (tops[number + 1] - tops[number])) / height}%`;
+      view.scrollTop = band.offsetTop + band.offsetHeight - view.clientHeight * 0.8;
+    }
+    return { element: within(make("figure", "diagram"), view, make("figcaption", "", `${legend}.`)), mark };
   }
 
   function changed(changes) {
@@ -108,5 +113,5 @@ const drawing = (timeline) => {
     return within(make("dd", "path"), make("del", "", before), " → ", make("ins", "", after));
   }
 
-  return { make, within, messages, lanes, changed };
+  return { make, within, messages, lanes, inFlight, diagram, changed };
 };

@@ -5,7 +5,8 @@
   const goesOn = timeline.loop < last; // a lasso: after its last step comes the one after `loop`
   const PACE = 1800; // milliseconds a step while playing
   const byId = (id) => document.getElementById(id);
-  const { make, within, messages, lanes, changed } = drawing(timeline);
+  const { make, within, messages, lanes, inFlight, diagram, changed } = drawing(timeline);
+  const spaceTime = timeline.diagram && diagram(timeline.diagram);
 
   // One frame: its messages, its lanes, exactly what changed, and the whole state on demand.
 
@@ -13,7 +14,7 @@
     const element = make("section", "frame");
     element.setAttribute("aria-label", `State after step ${number}`);
     const title = make("h3", "", number ? `${number}. ${shown.sentence}` : shown.sentence);
-    return within(element, title, messages(shown), lanes(shown), changes(shown), whole(number));
+    return within(element, title, messages(shown), lanes(shown), inFlight(timeline.in_flight[number]), changes(shown), whole(number));
   }
 
   function whole(number) {
@@ -64,6 +65,7 @@
     if (byId("turning")) byId("turning").hidden = current < timeline.turning;
     if (byId("ending")) byId("ending").hidden = current !== last;
     markTimeline();
+    spaceTime?.mark(current);
     if (location.hash !== `#${current}`) history.replaceState(null, "", `#${current}`);
     if (current === last && !goesOn) stop();
   }
@@ -124,6 +126,7 @@
   }
 
   byId("frames").append(...frames);
+  if (spaceTime) byId("picture").prepend(spaceTime.element);
   byId("first").addEventListener("click", KEYS.Home);
   byId("back").addEventListener("click", KEYS.ArrowLeft);
   byId("next").addEventListener("click", KEYS.ArrowRight);

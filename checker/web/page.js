@@ -3,7 +3,7 @@
 (() => {
   const byId = (id) => document.getElementById(id);
   const model = JSON.parse(byId("model").textContent);
-  const { make, within } = drawing({});
+  const { make, within, diagram } = drawing({});
 
   // The tree. Below its root are the initial states, below those the steps taken from them. `ahead` is the child that
   // was visited last: the one that redo takes.
@@ -138,7 +138,9 @@
     byId("redo").disabled = !here.ahead;
     byId("kept").textContent = "";
     byId("broken").replaceChildren(...notes(view));
-    byId("state").replaceChildren(...state(view));
+    const spaceTime = view.diagram && diagram(view.diagram);
+    byId("state").replaceChildren(...state(view, spaceTime?.element));
+    spaceTime?.mark(depth(here));
     byId("properties").replaceChildren(...properties(view));
     byId("choices").replaceChildren(...choices(view));
     showImpossible(view);
@@ -153,12 +155,13 @@
     return [within(make("details", "reason cause"), make("summary", "", heading), ...texts.map((text) => make("p", "", text)))];
   }
 
-  function state(view) {
+  function state(view, spaceTime) {
     widest = Math.max(widest, view.width);
-    const { messages, lanes, changed } = drawing({ ...view, width: widest });
+    const { messages, lanes, inFlight, changed } = drawing({ ...view, width: widest });
     const { frame } = view;
     const exactly = frame.step && within(make("section"), make("h2", "", "What changed"), make("p", "step", frame.step), changed(frame.changes));
-    return [messages(frame), lanes(frame), legend(view), exactly, whole(view)].filter((each) => each);
+    const panel = within(make("div"), messages(frame), lanes(frame), inFlight(view.in_flight), legend(view));
+    return [within(make("div", "picture"), panel, spaceTime), exactly, whole(view)].filter((each) => each);
   }
 
   function legend(view) {

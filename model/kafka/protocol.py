@@ -11,6 +11,7 @@ from typing import Final
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka._custom_code import MERGED, fallback_text, first_fitting, require_no_bypass
 from tidegauge.model.kafka._display.lanes import lanes
+from tidegauge.model.kafka._display.network import in_flight
 from tidegauge.model.kafka._display.whereabouts import whereabouts
 from tidegauge.model.kafka._extension.assembly import Model, _Structural
 from tidegauge.model.kafka._extension.custom_mechanism import choices_of, load_mechanisms
@@ -21,6 +22,7 @@ from tidegauge.model.kafka._proofs.lemmas import rules_out_divergence
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import _SHIPPED, Initial, starting_from, want_possible
 from tidegauge.model.kafka.core.leader import STARTS
+from tidegauge.model.kafka.mechanisms.replication._messages import RESPONSE
 from tidegauge.model.kafka.registry import MODULES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol, protocol
@@ -150,6 +152,8 @@ def _stage(model: Model) -> Protocol:
         staged,
         actions=tuple(actions),
         _records=records,
+        _in_flight=in_flight,
+        _shown_as={(RESPONSE, "pending"): "none"},  # no response is in flight
         _shortcuts=shortcuts,
         _on_request={
             name: partial(adding, marked=each, mechanisms=model.rules) for name, each in model._on_request.items()

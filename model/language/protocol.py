@@ -13,6 +13,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
+from tidegauge.model.language._network import Network
 from tidegauge.model.language._records import Whereabouts
 from tidegauge.model.language._step_invariants import StepInvariant
 from tidegauge.model.language._subsets import Subsets
@@ -119,6 +120,10 @@ class Protocol:
     _stagers: Mapping[str, Callable[[], object]] = field(default_factory=dict, compare=False, repr=False)
     #: Stages where each record is, by its name, if the protocol has records.
     _records: Callable[[], Mapping[str, Whereabouts]] | None = field(default=None, compare=False, repr=False)
+    #: For pictures: lists the messages that are in flight in a state.
+    _in_flight: Network | None = field(default=None, compare=False, repr=False, kw_only=True)
+    #: Words to print for values whose stored names would mislead, by domain and name.
+    _shown_as: Mapping[tuple[Domain, str], str] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: Features that were asked for and would have bypassed custom code, each with the choice that it has instead.
     _replaced: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Those of them that switch messages on, each with the reason.

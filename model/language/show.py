@@ -156,21 +156,24 @@ def differences(protocol: Protocol, before: State, after: State) -> tuple[Change
 
 
 def _units(protocol: Protocol, state: State) -> Iterator[tuple[str, str]]:
+    def form(scalar: Scalar, code: int) -> str:
+        return protocol._shown_as.get((scalar, scalar.show(code)), scalar.show(code))
+
     codes = iter(state)
     for name, domain in protocol.variables.items():
-        yield from _units_of(domain, codes, name)
+        yield from _units_of(domain, codes, name, form)
 
 
-def _units_of(domain: Domain, codes: Iterator[int], path: str) -> Iterator[tuple[str, str]]:
+def _units_of(domain: Domain, codes: Iterator[int], path: str, form: ScalarForm) -> Iterator[tuple[str, str]]:
     match domain:
         case Record(fields=fields):
             for name, part in fields.items():
-                yield from _units_of(part, codes, f"{path}.{name}")
+                yield from _units_of(part, codes, f"{path}.{name}", form)
         case Map(key, value):
             for code in key.codes():
-                yield from _units_of(value, codes, f"{path}[{key.show(code)}]")
+                yield from _units_of(value, codes, f"{path}[{key.show(code)}]", form)
         case Set() | Sequence() | Scalar():
-            yield path, show_value(_tree(domain, codes, lambda scalar, code: scalar.show(code)), domain)
+            yield path, show_value(_tree(domain, codes, form), domain)
 
 
 def show_value(tree: Any, domain: Domain) -> str:
@@ -229,9 +232,14 @@ def _said(
 ) -> Answer:
     """What the action's function of that role, `describe` or `draws`, says of a step."""
     action = protocol.action_named[step.action]
-    given = {p.name: _plain(p.domain, code) for p, code in zip(action.parameters, step.arguments, strict=True)}
+    given = _arguments(protocol, step)
     snapshots = (snapshot(protocol, before), snapshot(protocol, after))
     return telling.answer(f"{role} of {action.name}", getattr(action, role), form, snapshots, given)
+
+
+def _arguments(protocol: Protocol, step: Step) -> dict[str, Any]:
+    parameters = protocol.action_named[step.action].parameters
+    return {p.name: _plain(p.domain, code) for p, code in zip(parameters, step.arguments, strict=True)}
 
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:

@@ -82,7 +82,7 @@ def test_choices_add_to_the_graph() -> None:
     plain, more = (
         tidegauge("export", TRACE, "--format", "dot", "-o", "-", *extra).out for extra in ((), ("--with", "choices"))
     )
-    assert plain.count("->") == 8
+    assert plain.count("->") - plain.count("dotted") == 8
     assert more.count("->") > 20
     assert "dashed" in more
 

@@ -218,24 +218,12 @@ def test_the_cause_is_shown_at_its_step(browser: Browser, known: Path) -> None:
     assert browser.text("#timeline .turning").startswith("7")
 
 
-def test_messages_are_arrows_between_lanes(browser: Browser, known: Path) -> None:
+def test_the_messages_of_a_step_are_also_text(browser: Browser, known: Path) -> None:
     browser.open(known, "#4")
     assert browser.text(".frame.current .messages").splitlines() == [
         "B → A: fetch from offset 0",
         "A → B: m0 of epoch 0, high watermark 1",
     ]
-    ends = browser.value("""
-        (() => {
-            const frame = document.querySelector(".frame.current");
-            const middle = (box) => (box.top + box.bottom) / 2;
-            const lanes = [...frame.querySelectorAll(".lane")].map((lane) => middle(lane.getBoundingClientRect()));
-            const boxes = [...frame.querySelectorAll(".arrow")].map((arrow) => arrow.getBoundingClientRect());
-            const near = (place) => lanes.findIndex((lane) => Math.abs(lane - place) < 3);
-            return boxes.map((box) => [near(box.top), near(box.bottom)]);
-        })()
-    """)
-    assert ends == [[1, 2], [1, 2]]
-    assert browser.value("document.querySelectorAll('.current .arrow.up, .current .arrow.down.answer').length") == 2
 
 
 def test_the_whole_state_is_there_on_demand(browser: Browser, known: Path) -> None:
@@ -312,4 +300,5 @@ def test_traces_of_any_length_can_be_walked(browser: Browser, tmp_path: Path, st
 def test_nothing_but_the_file_is_asked_for(browser: Browser, story: Path) -> None:
     browser.requests.clear()
     browser.open(story)
-    assert {request.partition("#")[0] for request in browser.requests} <= {story.resolve().as_uri(), "data:,"}
+    asked = {request.partition("#")[0] for request in browser.requests if not request.startswith("data:")}
+    assert asked <= {story.resolve().as_uri()}

@@ -38,11 +38,11 @@ def test_a_picture_has_every_state(steps: int) -> None:
 def test_a_picture_describes_the_steps() -> None:
     shown = texts(of(truncated()))
     assert all(part in shown[0] for part in ("WeakIsr", "some/spec", "8 steps"))
-    assert {"m0", "e0", "HW 1", "stale leader", "ISR", "Why WeakIsr fails here"} <= set(shown)
+    assert {"m0 e0", "HW 1", "stale leader", "ISR", "Why WeakIsr fails here"} <= set(shown)
     assert "replicas[A].high_watermark = 1" in " ".join(shown)
     assert "False condition: replicas[B].log.length > 0, which would be 0 > 0." in shown
     legend = "HW: high watermark; orange: new in this step; dashed and struck out: removed in this step; "
-    assert shown[-1] == f"{legend}arrows: messages, responses are dashed."
+    assert f"{legend}time runs down" in " ".join(shown)
 
 
 def test_a_picture_is_reproducible() -> None:

@@ -5,8 +5,10 @@ Logs are blocks coloured by leader epoch. It reads snapshots (`show.snapshot`).
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from types import SimpleNamespace
 
+from tidegauge.model.kafka._display import network
 from tidegauge.model.kafka._display.phrases import set_text
 from tidegauge.model.kafka._extension.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane, Mark, Role
@@ -24,13 +26,7 @@ def lanes(state: Snapshot) -> tuple[Lane, ...]:
 def _controller(state: Snapshot) -> Lane:
     quorum = state.quorum
     facts = [Fact("ISR", set_text(quorum.isr))]
-    facts += [Fact(name, set_text(getattr(quorum, field))) for name, field in _SETS.items() if hasattr(quorum, field)]
-    if hasattr(state, "acknowledged"):
-        facts.append(Fact("acknowledged", _offsets_text(state.acknowledged)))
-    if hasattr(state, "crashes_left"):
-        facts.append(Fact("crashes left", str(state.crashes_left)))
-    if hasattr(state, "losses_left"):
-        facts.append(Fact("losses left", str(state.losses_left)))
+    facts += [Fact(name, set_text(members)) for name, field in _SETS.items() if (members := getattr(quorum, field, []))]
     if getattr(quorum, "last_leader", None) is not None:
         facts.append(Fact("last known leader", quorum.last_leader))
     return Lane(
@@ -56,10 +52,6 @@ def _decision(quorum: Snapshot) -> tuple[Badge, ...]:
     return (who, Badge(f"epoch {quorum.leader_epoch}"))
 
 
-def _offsets_text(offsets: dict[str, int | None]) -> str:
-    return ", ".join(f"{name} at {offset}" for name, offset in offsets.items() if offset is not None) or "none"
-
-
 # Replicas
 
 
@@ -70,7 +62,7 @@ def _replica(state: Snapshot, name: str) -> Lane:
         cells=tuple(_cell(state, offset, record) for offset, record in enumerate(replica.log)),
         marks=_marks(replica),
         badges=tuple(_badges(state, name)),
-        facts=(*_facts(state, name), *_others(replica, REPLICA_ORDER)),
+        facts=(*_facts(state, name), *_others(replica, f"{REPLICA_ORDER} min_insync")),
         dimmed=not _is_up(replica),
     )
 
@@ -110,29 +102,32 @@ def _badges(state: Snapshot, name: str) -> list[Badge]:
 
 
 def _facts(state: Snapshot, name: str) -> list[Fact]:
-    replica = state.replicas[name]
-    facts = [Fact("in flight", text)] if (text := _requests(state, replica)) else []
-    if hasattr(replica, "proposal") and replica.proposal.isr:
-        facts.append(Fact("proposed ISR", set_text(replica.proposal.isr)))
-    if hasattr(replica, "epoch_cache"):
-        facts.append(Fact("epoch cache", _starts(replica.epoch_cache)))
-    if replica.leader == name:
-        facts.append(Fact("its ISR", set_text(replica.isr)))
-        facts += [Fact("fetch offsets", _offsets_text(replica.positions))] if hasattr(replica, "positions") else []
+    """What the replica believes, unless the controller's lane or its own log says the same."""
+    own, quorum = state.replicas[name], state.quorum
+    facts = [Fact("its ISR", set_text(own.isr))] if own.leader == name and own.isr != quorum.isr else []
+    if hasattr(own, "proposal") and own.proposal.isr:
+        facts.append(Fact("asks for ISR", set_text(own.proposal.isr)))
+    if own.leader == name and (offsets := ", ".join(_positions(state, own))):
+        facts.append(Fact("fetch offsets", offsets))
+    if own.leader == name and hasattr(own, "min_insync") and own.min_insync != getattr(quorum, "min_insync", None):
+        facts.append(Fact("its min insync", str(own.min_insync)))
+    if hasattr(own, "epoch_cache") and not _follows_from_log(own, name):
+        facts.append(Fact("epoch cache", _starts(own.epoch_cache)))
     return facts
 
 
-def _requests(state: Snapshot, replica: Snapshot) -> str:
-    """The LeaderAndIsr requests that the replica may still take: those of epochs after its own."""
-    known = -1 if replica.leader_epoch is None else replica.leader_epoch
-    since = getattr(replica, "registration", None) or 0
-    sent = [
-        f"e{epoch} (leader {request.leader})"
-        for epoch, request in state.requests.items()
-        if request.leader is not None and int(epoch) > known and int(epoch) >= since
-    ]
-    kind = "metadata" if hasattr(state.quorum, "fenced") else "LeaderAndIsr"
-    return f"{kind} of {', '.join(sent)}" if sent else ""
+def _positions(state: Snapshot, own: Snapshot) -> Iterator[str]:
+    for name, offset in getattr(own, "positions", {}).items():
+        if offset is not None:
+            end = len(state.replicas[name].log)
+            yield f"{name} at {offset}" + (f" (stale: its log ends at {end})" if end < offset else "")
+
+
+def _follows_from_log(own: Snapshot, name: str) -> bool:
+    """The cache has where each epoch of the log starts, and perhaps a leader's own epoch at the log end."""
+    starts = {str(record.epoch): offset for offset, record in reversed(list(enumerate(own.log)))}
+    led = {str(own.leader_epoch): len(own.log)} if own.leader == name else {}
+    return {epoch: start for epoch, start in own.epoch_cache.items() if start is not None} in (starts, led | starts)
 
 
 def _starts(cache: dict[str, int | None]) -> str:
@@ -147,20 +142,32 @@ def without(state: Snapshot, *variables: str) -> Snapshot:
     return SimpleNamespace(**{name: value for name, value in vars(state).items() if name not in variables})
 
 
+#: Variables that only properties and proofs read.
+_HISTORY = """
+    recovering deleted_records expired_records lost_directories first_min_insync removal_epochs reassignment_epochs
+    last_offsets recovered
+"""
+
+
 def _others(record: Snapshot, drawn: str) -> list[Fact]:
-    known = drawn.split()
-    return [Fact(name.replace("_", " "), _text(value)) for name, value in vars(record).items() if name not in known]
+    hidden = f"{drawn} {_HISTORY} {network.VARIABLES}".split()
+    texts = {name: _text(value) for name, value in vars(record).items() if name not in hidden}
+    return [Fact(name.replace("_", " "), text) for name, text in texts.items() if text]
 
 
-def _text(value: object) -> str:
+def _text(value: object, form: str = "{}") -> str:
+    """The parts of a value that are in use: none, false, an empty set and a map of zeros are idle."""
     match value:
         case SimpleNamespace():
-            return _text(vars(value))
+            return _text(vars(value), form)
         case dict():
-            return set_text([f"{key}: {_text(each)}" for key, each in value.items()])
+            parts = [
+                key if each is True else f"{key} {text}" for key, each in value.items() if (text := _text(each, "({})"))
+            ]
+            return form.format(", ".join(parts)) if parts and any(each != 0 for each in value.values()) else ""
         case list():
-            return f"[{', '.join(map(_text, value))}]"
+            return f"[{', '.join(_text(each, '({})') or '-' for each in value)}]" if value else ""
         case bool() | None:
-            return str(value).lower()
+            return "true" if value else ""
         case _:
             return str(value)

@@ -12,6 +12,7 @@ from tidegauge.model.kafka._display.phrases import (
     truncation_note,
     watermark,
 )
+from tidegauge.model.language._network import Dropped
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
@@ -170,7 +171,8 @@ def tell_fetch_unanswered(before: Snapshot, after: Snapshot, follower: str, lead
 
 
 def draw_fetch_unanswered(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
-    return *draw_send_fetch(before, after, follower, leader), Note((leader,), "the response is lost")
+    lost = Dropped((leader,), "the response is lost", Message(leader, follower, "fetch response", is_answer=True))
+    return *draw_send_fetch(before, after, follower, leader), lost
 
 
 def tell_send_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
@@ -194,11 +196,12 @@ def tell_receive_record(before: Snapshot, after: Snapshot, follower: str, leader
 
 def draw_receive_answer(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
     answer = before.replicas[follower].answers[leader]
-    if answer.diverges_at is not None:
-        return Message(leader, follower, "diverging epoch", is_answer=True), *truncation_note(before, after, follower)
+    return Message(leader, follower, answer_text(answer), is_answer=True), *truncation_note(before, after, follower)
+
+
+def answer_text(answer: Snapshot) -> str:
     brought = "no record" if answer.record is None else f"{answer.record} of epoch {answer.epoch}"
-    text = f"{brought}, high watermark {answer.high_watermark}"
-    return (Message(leader, follower, text, is_answer=True),)
+    return f"{brought}, high watermark {answer.high_watermark}" if answer.diverges_at is None else "diverging epoch"
 
 
 def tell_receive_nothing(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:

@@ -1,0 +1,182 @@
+"""A trace as a space-time diagram: each message from the step that sends it to the one that receives or loses it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from tidegauge.checker.trace import Trace
+from tidegauge.checker.trace.frames import Timeline, _offset, lost_records
+from tidegauge.checker.trace.record_history import identity
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language import telling
+from tidegauge.model.language._network import Dropped, InFlight
+from tidegauge.model.language.sequence_diagram import Message, Note
+from tidegauge.model.language.show import _arguments, drawn_step, snapshot
+
+
+@dataclass(eq=False, slots=True)
+class Flight:
+    """One message. Step 0 is the initial state. It is late if it was overtaken between the same two participants."""
+
+    message: Message
+    sent: int
+    ended: int | None = None
+    is_lost: bool = False
+    is_late: bool = False
+
+    @property
+    def fate(self) -> str:
+        return "in flight" if self.ended is None else "lost" if self.is_lost else "received"
+
+
+@dataclass(frozen=True, slots=True)
+class Event:
+    """The start or the end of a flight, or both, with the step's own words for it if it has any."""
+
+    flight: Flight
+    text: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Diagram:
+    """`rows` has what each step draws, in order. `losses` says what is wrong with a participant's log at the end."""
+
+    participants: tuple[str, ...]
+    flights: tuple[Flight, ...]
+    rows: tuple[tuple[Event | Note, ...], ...]
+    losses: dict[str, str]
+
+    def in_flight(self, number: int) -> list[str]:
+        """After a step, in words. Equal messages to several receivers share an entry."""
+        receivers: dict[tuple[int, str, str], list[str]] = {}
+        for each in self.flights:
+            if each.sent <= number and (each.ended is None or number < each.ended):
+                key = (each.sent, each.message.sender, each.message.text)
+                receivers.setdefault(key, []).append(each.message.receiver)
+        return [f"{sender} → {', '.join(names)}: {text}" for (_, sender, text), names in receivers.items()]
+
+
+def diagram_of(timeline: Timeline) -> Diagram | None:
+    """None if the frames are not those of a trace, or if its protocol has no messages."""
+    trace = timeline._trace
+    if trace is None or len(trace.states) != len(timeline.frames):
+        return None
+    flights, rows = follow(trace)
+    if not flights and trace.protocol._in_flight is None:
+        return None
+    named = [name for each in flights for name in _channel(each.message)]
+    named += [name for row in rows for each in row if isinstance(each, Note) for name in each.over]
+    spelled = {name.casefold(): name for name in named}
+    lanes = [drawn.lane for drawn in timeline.frames[0].lanes]
+    first = [spelled.get(each.name.casefold(), "" if each.cells is None else each.name) for each in lanes]
+    participants = tuple(filter(None, dict.fromkeys((*first, *named))))
+    return Diagram(participants, tuple(flights), tuple(rows), dict(_losses(timeline, trace)))
+
+
+def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
+    """All messages in the order of sending, and the events of each step."""
+    flights: dict[Flight, None] = {}
+    rows: list[tuple[Event | Note, ...]] = []
+    flying: dict[Flight, InFlight] = {}
+    for number, state in enumerate(trace.states):
+        ends = _ends(trace, number, flying) if number else []
+        step = trace.steps[number - 1] if number else None
+        drawn = drawn_step(trace.protocol, step, trace.states[number - 1], state) if step else ()
+        try:
+            network = trace.protocol._in_flight or (lambda _: ())
+            listed = telling.answer("listing the messages", network, list, (snapshot(trace.protocol, state),))
+        except ModelError as slip:
+            listed, drawn = [], (*drawn, Note((), telling.remark(slip)))
+        before, flying = flying, _carried(flying, listed, drawn, number)
+        for each in before:
+            if each not in flying and each.ended is None:
+                each.ended, each.is_lost = number, True
+                ends.append(each)
+        starts = [each for each in flying if each not in before]
+        rows.append(tuple(_events(drawn, ends, starts, number)))
+        flights |= dict.fromkeys((*(each.flight for each in rows[-1] if isinstance(each, Event)), *starts))
+        for each in (each for each in ends if not (each.is_lost and before[each].may_be_skipped)):
+            each.is_late = any(_overtakes(other, each) for other in flights)
+    return sorted(flights, key=lambda each: each.sent), rows
+
+
+def _ends(trace: Trace, number: int, flying: dict[Flight, InFlight]) -> list[Flight]:
+    """The flights that a step receives or replaces."""
+    step = trace.steps[number - 1]
+    asked = (step.action, _arguments(trace.protocol, step), snapshot(trace.protocol, trace.states[number]))
+    for flight, each in flying.items():
+        if each.arrives(*asked) or each.replaces(*asked):
+            flight.ended, flight.is_lost = number, not each.arrives(*asked)
+    return [each for each in flying if each.ended is not None]
+
+
+def _carried(
+    before: dict[Flight, InFlight], listed: list[InFlight], drawn: Sequence[Message | Note], number: int
+) -> dict[Flight, InFlight]:
+    """The flight of each listed message: the oldest equal one that has not ended, or else a new one."""
+    channels = [_channel(each) for each in drawn if isinstance(each, Message)]
+    flying: dict[Flight, InFlight] = {}
+    for each in listed:
+        equal = [old for old in before if old.message == each.message and old not in flying]
+        if waiting := [old for old in equal if old.ended is None]:
+            flying[waiting[0]] = each
+        elif not each.is_uncertain or _channel(each.message) in channels:
+            # A message that stays listed after its receipt may arrive again, and was not sent again.
+            flying[Flight(each.message, next((old.sent for old in equal if not old.is_lost), number))] = each
+    return flying
+
+
+def _events(
+    drawn: Sequence[Message | Note], ends: list[Flight], starts: list[Flight], number: int
+) -> Iterator[Event | Note]:
+    """A message that the step draws is one that it receives or sends, or else one that takes no time."""
+    arrived = [each for each in ends if not each.is_lost]
+    unnamed = [*reversed(arrived), *(each for each in starts if each.sent == number)]
+    named: list[Event | Note] = []
+    for one in drawn:
+        if isinstance(one, Dropped):
+            named.append(Event(Flight(one.message, number, number, is_lost=True), one.text))
+        elif isinstance(one, Message):
+            flight = next((each for each in unnamed if _channel(each.message) == _channel(one)), None)
+            unnamed = [each for each in unnamed if each is not flight]
+            named.append(Event(flight or Flight(one, number, number), one.text))
+        else:
+            named.append(one)
+    yield from (Event(each) for each in ends if each in unnamed)
+    yield from named
+    yield from (Event(each) for each in ends if each.is_lost)
+    yield from (Event(each) for each in starts if each in unnamed)
+
+
+def _channel(message: Message) -> tuple[str, str]:
+    return message.sender, message.receiver
+
+
+def _overtakes(other: Flight, one: Flight) -> bool:
+    """`other` is sent no sooner and arrives first, or it is sent later and its arrival makes `one` obsolete."""
+    if other.fate != "received" or one.ended is None or _channel(other.message) != _channel(one.message):
+        return False
+    assert other.ended is not None
+    if one.is_lost:
+        return one.sent < other.sent and other.ended == one.ended
+    return one.sent <= other.sent and other.ended < one.ended
+
+
+def _losses(timeline: Timeline, trace: Trace) -> Iterator[tuple[str, str]]:
+    """The logs that the violation names differ at an offset, or lack a record. If it names none, all must lack it."""
+    if timeline.reason is None:
+        return
+    names = {binding.shown for binding in timeline.reason.bindings}
+    logs = {each.lane.name: each.lane.cells or () for each in timeline.frames[-1].lanes if each.lane.name in names}
+    if (offset := _offset(timeline.reason)) is not None:
+        held = {name: identity(cells[offset]) for name, cells in logs.items() if offset < len(cells)}
+        if len(set(held.values())) > 1:
+            yield from ((name, f"diverges: {record} at offset {offset}") for name, record in held.items())
+            return
+    for history in lost_records(timeline, trace):
+        when = f"in step {history.step}" if history.step else "before the start"
+        lacking = [name for name, copies in history.copies.items() if all(each.lost for each in copies)]
+        for name in lacking:
+            if name in logs or (not logs and len(lacking) == len(history.copies)):
+                yield name, f"lacks {history.record.split()[0]}, which was {history.status} {when}"
