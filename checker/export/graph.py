@@ -159,11 +159,6 @@ def _message_attributes(flight: Flight) -> dict[str, str]:
         "sent": str(flight.sent),
         "ended": "" if flight.ended is None else str(flight.ended),
         "fate": flight.fate,
-        # Readers of earlier files expect these of every edge.
-        "action": "",
-        "parameters": "{}",
-        "step": "",
-        "aside": "yes",
     }
 
 

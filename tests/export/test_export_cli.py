@@ -82,7 +82,7 @@ def test_choices_add_to_the_graph() -> None:
     plain, more = (
         tidegauge("export", TRACE, "--format", "dot", "-o", "-", *extra).out for extra in ((), ("--with", "choices"))
     )
-    assert plain.count("->") - plain.count("dotted") == 8
+    assert plain.count("->") == 8
     assert more.count("->") > 20
     assert "dashed" in more
 
@@ -222,3 +222,13 @@ def test_a_title_that_is_markup_is_shown_and_not_run() -> None:
     page = FORMATS["html"].write(stored(2), ExportOptions())
     assert ODD[5] not in page
     assert "&lt;script&gt;alert(1)" in page
+
+
+@pytest.mark.parametrize(("form", "edge"), [("dot", " -> "), ("graphml", "<edge ")])
+def test_every_edge_is_a_step_unless_messages_are_asked_for(form, edge):
+    plain, messages, choices, both = (
+        tidegauge("export", TRACE, "--format", form, "-o", "-", *extra.split()).out.count(edge)
+        for extra in ("", "--with messages", "--with choices", "--with choices --with messages")
+    )
+    assert plain == 8
+    assert both - choices == messages - plain > 0

@@ -59,8 +59,7 @@ def test_graphviz_reads_every_node_and_edge(graph: StateGraph) -> None:
     names = {each["_gvid"]: each["name"] for each in read["objects"]}
     assert list(names.values()) == [f"s{place}" for place in range(len(graph.nodes))]
     edges = [(names[each["tail"]], names[each["head"]]) for each in read.get("edges", [])]
-    wanted = [(edge.source, edge.target) for edge in graph.edges] + [each[:2] for each in graph._messages]
-    assert sorted(edges) == sorted((f"s{source}", f"s{target}") for source, target in wanted)
+    assert edges == [(f"s{edge.source}", f"s{edge.target}") for edge in graph.edges]
 
 
 @each_graph
@@ -153,7 +152,6 @@ def test_networkx_reads_what_was_written(graph: StateGraph) -> None:
         assert found["violates"] == ", ".join(node.broken)
     edges = {key: (source, target) for source, target, key in read.edges(keys=True)}
     wanted = {f"e{number}": (f"s{edge.source}", f"s{edge.target}") for number, edge in enumerate(graph.edges)}
-    wanted |= {f"m{number}": (f"s{each[0]}", f"s{each[1]}") for number, each in enumerate(graph._messages)}
     assert edges == wanted
 
 

@@ -111,7 +111,7 @@ def test_a_loss_is_not_headed_0_losses():
 
 
 def test_graphs_have_an_edge_for_each_message():
-    graph, flights = of_trace(stored(OVERTAKEN).trace, ""), diagram_of(timeline(OVERTAKEN)).flights
+    graph, flights = of_trace(stored(OVERTAKEN).trace, "", messages=True), diagram_of(timeline(OVERTAKEN)).flights
     edges = list(networkx.read_graphml(io.BytesIO(graphml(graph).encode())).edges(data=True))
     messages = {(source, target): data for source, target, data in edges if data["kind"] == "message"}
     assert len(edges) == dot(graph).count(" -> ") == 15 + len(flights)
