@@ -131,9 +131,9 @@ def _colour(flight: Flight) -> str:
     return WARNING if flight.is_late else ACCENT if flight.fate == "received" else FAINT
 
 
-def diagram_document(diagram: Diagram | None, timeline: Timeline) -> dict[str, Any] | None:
+def diagram_document(timeline: Timeline) -> dict[str, Any] | None:
     """The diagram alone, for `lanes.js` to show as an image."""
-    if diagram is None:
+    if (diagram := timeline._space_time) is None:
         return None
     drawing = SpaceTime(diagram, timeline)
     picture = document((drawing.width, drawing.tops[-1]), "Space-time diagram", "", drawing.elements())

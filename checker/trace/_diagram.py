@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace.frames import Timeline, _offset, lost_records
-from tidegauge.checker.trace.record_history import identity
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import telling
 from tidegauge.model.language._network import Dropped, InFlight
+from tidegauge.model.language.drawing import Lane
 from tidegauge.model.language.sequence_diagram import Message, Note
 from tidegauge.model.language.show import _arguments, drawn_step, snapshot
 
@@ -57,21 +56,17 @@ class Diagram:
         return [f"{sender} → {', '.join(names)}: {text}" for (_, sender, text), names in receivers.items()]
 
 
-def diagram_of(timeline: Timeline) -> Diagram | None:
-    """None if the frames are not those of a trace, or if its protocol has no messages."""
-    trace = timeline._trace
-    if trace is None or len(trace.states) != len(timeline.frames):
-        return None
+def diagram_of(trace: Trace, lanes: Sequence[Lane], losses: Iterable[tuple[str, str]]) -> Diagram | None:
+    """None if the protocol has no messages. Participants stand in the order of their lanes."""
     flights, rows = follow(trace)
     if not flights and trace.protocol._in_flight is None:
         return None
     named = [name for each in flights for name in _channel(each.message)]
     named += [name for row in rows for each in row if isinstance(each, Note) for name in each.over]
     spelled = {name.casefold(): name for name in named}
-    lanes = [drawn.lane for drawn in timeline.frames[0].lanes]
-    first = [spelled.get(each.name.casefold(), "" if each.cells is None else each.name) for each in lanes]
-    participants = tuple(filter(None, dict.fromkeys((*first, *named))))
-    return Diagram(participants, tuple(flights), tuple(rows), dict(_losses(timeline, trace)))
+    shown = [each.name for each in lanes if each.cells is not None or each.name.casefold() in spelled]
+    participants = tuple(dict.fromkeys((*(spelled.get(name.casefold(), name) for name in shown), *named)))
+    return Diagram(participants, tuple(flights), tuple(rows), dict(losses))
 
 
 def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
@@ -161,22 +156,3 @@ def _overtakes(other: Flight, one: Flight) -> bool:
     if one.is_lost:
         return one.sent < other.sent and other.ended == one.ended
     return one.sent <= other.sent and other.ended < one.ended
-
-
-def _losses(timeline: Timeline, trace: Trace) -> Iterator[tuple[str, str]]:
-    """The logs that the violation names differ at an offset, or lack a record. If it names none, all must lack it."""
-    if timeline.reason is None:
-        return
-    names = {binding.shown for binding in timeline.reason.bindings}
-    logs = {each.lane.name: each.lane.cells or () for each in timeline.frames[-1].lanes if each.lane.name in names}
-    if (offset := _offset(timeline.reason)) is not None:
-        held = {name: identity(cells[offset]) for name, cells in logs.items() if offset < len(cells)}
-        if len(set(held.values())) > 1:
-            yield from ((name, f"diverges: {record} at offset {offset}") for name, record in held.items())
-            return
-    for history in lost_records(timeline, trace):
-        when = f"in step {history.step}" if history.step else "before the start"
-        lacking = [name for name, copies in history.copies.items() if all(each.lost for each in copies)]
-        for name in lacking:
-            if name in logs or (not logs and len(lacking) == len(history.copies)):
-                yield name, f"lacks {history.record.split()[0]}, which was {history.status} {when}"

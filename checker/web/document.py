@@ -8,7 +8,6 @@ from tidegauge.checker.export._space_time import diagram_document
 from tidegauge.checker.export.page import frame_document
 from tidegauge.checker.export.template import visible
 from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace._diagram import diagram_of
 from tidegauge.checker.trace.frames import timeline_of
 from tidegauge.checker.trace.reason import Reason
 from tidegauge.checker.trace.story import heading
@@ -30,12 +29,12 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     """The last state of a walk, what can be done there, and the sentences of all its steps."""
     view = explorer.view(walk)
     timeline = timeline_of(explorer.trace_to_save(walk), explorer.spec.name)  # which knows what is violated
-    diagram = diagram_of(timeline)
+    diagram = timeline._space_time
     last, cause = timeline.frames[-1], view._cause
     document = {
         "width": timeline.width,
         "arrows": timeline.most_arrows,
-        "diagram": diagram_document(diagram, timeline),
+        "diagram": diagram_document(timeline),
         "in_flight": diagram.in_flight(last.number) if diagram else [],
         "frame": frame_document(last),
         "values": last.values,

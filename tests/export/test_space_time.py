@@ -2,8 +2,9 @@
 
 import io
 import json
+import pickle
 import random
-from dataclasses import replace
+from dataclasses import asdict, replace
 from functools import cache
 from types import SimpleNamespace
 from urllib.parse import unquote
@@ -18,7 +19,7 @@ from tidegauge.checker.export.page import intro, page_of
 from tidegauge.checker.export.state_graph import of_trace
 from tidegauge.checker.export.svg import svg, svg_of
 from tidegauge.checker.trace import WALK, replay
-from tidegauge.checker.trace._diagram import diagram_of, follow
+from tidegauge.checker.trace._diagram import follow
 from tidegauge.checker.trace.frames import timeline_of
 from tidegauge.checker.trace.trace_file import load, trace_path
 from tidegauge.checker.web.document import view_document
@@ -42,6 +43,10 @@ def stored(name):
 
 def timeline(name):
     return timeline_of(stored(name).trace, name)
+
+
+def diagram_of(timeline):
+    return timeline._space_time
 
 
 def texts(picture):
@@ -104,6 +109,13 @@ def test_a_response_that_has_arrived_is_not_pending_but_is_stored_as_before():
     assert changes["replicas[A].isr_response"] == "none"
     assert to_json(trace.protocol, trace.states[6])["replicas"]["A"]["isr_response"] == "pending"
     assert "{isr: []}" not in svg(stored(FORGOTTEN))
+
+
+def test_a_timeline_is_plain_data():
+    made = timeline(FORGOTTEN)
+    assert svg_of(pickle.loads(pickle.dumps(made))) == svg_of(made)
+    assert len(json.loads(json.dumps(asdict(made), default=str))["frames"]) == 14
+    assert "LATE," not in svg_of(replace(made, frames=made.frames[:3]))
 
 
 def test_a_loss_is_not_headed_0_losses():
@@ -179,6 +191,11 @@ def test_messages_need_no_drawing_code(actions, courses):
 
 def test_an_error_in_the_listing_is_shown():
     assert "ZeroDivisionError" in "".join(texts(svg_of(posted("send", lambda _: [1 / 0]))))
+
+
+def test_a_participant_may_have_an_empty_name():
+    nameless = posted("send", lambda state: [InFlight(Message("", "reader", "hello"), lambda *_: False)])
+    assert "reader" in texts(svg_of(nameless))
 
 
 def test_names_are_text():
