@@ -75,14 +75,24 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
     rows: list[tuple[Event | Note, ...]] = []
     flying: dict[Flight, InFlight] = {}
     for number, state in enumerate(trace.states):
-        ends = _ends(trace, number, flying) if number else []
         step = trace.steps[number - 1] if number else None
         drawn = drawn_step(trace.protocol, step, trace.states[number - 1], state) if step else ()
         try:
+            telling.answer(
+                "following the messages",
+                _end,
+                telling.anything,
+                (),
+                {"trace": trace, "number": number, "flying": flying},
+            )
             network = trace.protocol._in_flight or (lambda _: ())
             listed = telling.answer("listing the messages", network, list, (snapshot(trace.protocol, state),))
         except ModelError as slip:
-            listed, drawn = [], (*drawn, Note((), telling.remark(slip)))
+            listed, drawn = (
+                [each for flight, each in flying.items() if flight.ended is None],
+                (*drawn, Note((), telling.remark(slip))),
+            )
+        ends = [each for each in flying if each.ended is not None]
         before, flying = flying, _carried(flying, listed, drawn, number)
         for each in before:
             if each not in flying and each.ended is None:
@@ -96,14 +106,15 @@ def follow(trace: Trace) -> tuple[list[Flight], list[tuple[Event | Note, ...]]]:
     return sorted(flights, key=lambda each: each.sent), rows
 
 
-def _ends(trace: Trace, number: int, flying: dict[Flight, InFlight]) -> list[Flight]:
-    """The flights that a step receives or replaces."""
+def _end(trace: Trace, number: int, flying: dict[Flight, InFlight]) -> None:
+    """End the flights that a step receives or replaces."""
+    if not flying:
+        return
     step = trace.steps[number - 1]
     asked = (step.action, _arguments(trace.protocol, step), snapshot(trace.protocol, trace.states[number]))
     for flight, each in flying.items():
         if each.arrives(*asked) or each.replaces(*asked):
             flight.ended, flight.is_lost = number, not each.arrives(*asked)
-    return [each for each in flying if each.ended is not None]
 
 
 def _carried(

@@ -23,7 +23,7 @@ from tidegauge.checker.text import (
     wrap,
     wrapped,
 )
-from tidegauge.checker.trace.frames import DrawnLane, Timeline, timeline_of
+from tidegauge.checker.trace.frames import DrawnLane, Timeline, _without_diagram
 from tidegauge.checker.trace.lanes import Lanes
 from tidegauge.checker.trace.reason import Reason
 from tidegauge.checker.trace.story import heading
@@ -121,7 +121,7 @@ class Terminal:
 
     @property
     def _timeline(self) -> Timeline:
-        return timeline_of(self._view.trace, self.explorer.spec.name)
+        return _without_diagram(self._view.trace, self.explorer.spec.name)
 
     def _here(self) -> Iterator[Line]:
         timeline = self._timeline

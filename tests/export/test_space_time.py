@@ -193,8 +193,14 @@ def test_an_error_in_the_listing_is_shown():
     assert "ZeroDivisionError" in "".join(texts(svg_of(posted("send", lambda _: [1 / 0]))))
 
 
+def test_an_error_in_following_a_message_is_shown_and_does_not_lose_it():
+    made = posted("send send", lambda _: [InFlight(Message("writer", "reader", "hello"), lambda *_: 1 / 0)])
+    assert "ZeroDivisionError" in "".join(texts(svg_of(made)))
+    assert [each.fate for each in diagram_of(made).flights] == ["in flight"]
+
+
 def test_a_participant_may_have_an_empty_name():
-    nameless = posted("send", lambda state: [InFlight(Message("", "reader", "hello"), lambda *_: False)])
+    nameless = posted("send", lambda _: [InFlight(Message("", "reader", "hello"), lambda *_: False)])
     assert "reader" in texts(svg_of(nameless))
 
 
