@@ -160,10 +160,10 @@ def _channel(message: Message) -> tuple[str, str]:
 
 
 def _overtakes(other: Flight, one: Flight) -> bool:
-    """`other` is sent no sooner and arrives first, or it is sent later and its arrival makes `one` obsolete."""
+    """`other` is sent no sooner and arrives first, or it is sent later and arrives before `one` is dropped."""
     if other.fate != "received" or one.ended is None or _channel(other.message) != _channel(one.message):
         return False
     assert other.ended is not None
     if one.is_lost:
-        return one.sent < other.sent and other.ended == one.ended
+        return one.sent < other.sent and other.ended <= one.ended
     return one.sent <= other.sent and other.ended < one.ended

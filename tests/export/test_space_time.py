@@ -64,6 +64,7 @@ def course(flight):
         (OVERTAKEN, ("A", "Controller", 7, 13, "received"), "C"),
         (RE_ELECTION, ("Controller", "A", 4, 9, "lost"), "B"),
         (PRE_CRASH, ("B", "A", 5, 11, "received"), "B"),
+        ("losses-raised-min-isr-NoAcknowledgedLoss", ("Controller", "A", 4, 8, "lost"), "B"),
     ],
 )
 def test_one_message_is_late_and_one_log_lacks_the_record(name, late, loser):
