@@ -97,7 +97,7 @@ def assemble(
     custom = load_mechanisms(map(Path, mechanisms))
     chosen = choices_of(variant, custom, settings or {})
     model = Model(Choices(asdict(variant)), bounds, initial)
-    model.provide(lanes=lanes)
+    model.provide(lanes=partial(lanes, custom=model._custom_variables))
     for module in MODULES:
         module.install(model)
     model.rules[_SHIPPED] = model.state()
@@ -152,7 +152,7 @@ def _stage(model: Model) -> Protocol:
         staged,
         actions=tuple(actions),
         _records=records,
-        _in_flight=in_flight,
+        _in_flight=partial(in_flight, custom=model._custom_variables),
         _shown_as={(RESPONSE, "pending"): "none"},  # no response is in flight
         _shortcuts=shortcuts,
         _on_request={

@@ -24,6 +24,7 @@ from tidegauge.checker.trace.frames import timeline_of
 from tidegauge.checker.trace.trace_file import load, trace_path
 from tidegauge.checker.web.document import view_document
 from tidegauge.checker.web.explorer import Explorer
+from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.language import Range, action, protocol
 from tidegauge.model.language._network import InFlight
 from tidegauge.model.language.evaluate import successors
@@ -51,6 +52,15 @@ def diagram_of(timeline):
 
 def texts(picture):
     return [each.text for each in ElementTree.fromstring(picture).findall(".//{*}text")]
+
+
+def walked(model, actions):
+    """The timeline of the first enabled step of each action."""
+    state, steps = model.initial[0], []
+    for name in actions.split():
+        step, state = next(each for each in successors(model, state) if each[0].action == name)
+        steps.append(step)
+    return timeline_of(replay(model, WALK, model.initial[0], steps), "walk")
 
 
 def course(flight):
@@ -227,3 +237,30 @@ def test_the_page_and_the_explorer_show_the_same_drawing(browser, tmp_path):
     assert browser.text(".current .flying").splitlines() == [f"In flight: {each}" for each in view["in_flight"]]
     band, frame = (f"document.querySelector('{each}').getBoundingClientRect()" for each in (".band", ".view"))
     assert browser.value(f"{frame}.top < {band}.top && {band}.bottom <= {frame}.bottom + 1")
+
+
+# Custom mechanisms
+
+MECHANISM = """
+from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.language import Bool, action
+
+@action
+def controller_pings(state, leader: Replica):
+    state.recovering = True
+    state.replicas[leader].late_fetch = True
+
+def install(model):
+    model.variables(recovering=Bool())
+    model.replica_variables(late_fetch=Bool())
+    model.add(controller_pings)
+"""
+
+
+def test_custom_variables_and_actions_are_not_taken_for_shipped_ones(tmp_path):
+    (tmp_path / "pings.py").write_text(MECHANISM)
+    variant = stored("brokers-kip-497-broken-NoAcknowledgedLoss").spec.variant
+    model = kafka(variant, Bounds(3, 1, 1, 2), mechanisms=[tmp_path / "pings.py"])
+    made = walked(model, "write propose_shrink controller_pings controller_alters_isr leader_learns_isr")
+    assert [course(each)[2:] for each in diagram_of(made).flights] == [(2, 4, "received"), (4, 5, "received")]
+    assert {"recovering", "late fetch"} <= {fact.name for each in made.frames[3].lanes for fact in each.lane.facts}

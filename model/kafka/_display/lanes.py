@@ -5,7 +5,7 @@ Logs are blocks coloured by leader epoch. It reads snapshots (`show.snapshot`).
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from types import SimpleNamespace
 
 from tidegauge.model.kafka._display import network
@@ -15,15 +15,15 @@ from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane, Mark, 
 from tidegauge.model.language.show import Snapshot
 
 
-def lanes(state: Snapshot) -> tuple[Lane, ...]:
-    """The controller first, then the replicas."""
-    return (_controller(state), *(_replica(state, name) for name in state.replicas))
+def lanes(state: Snapshot, custom: Collection[str] = ()) -> tuple[Lane, ...]:
+    """The controller first, then the replicas. `custom` has a user's variables, such as `quorum.paused`."""
+    return (_controller(state, custom), *(_replica(state, name, custom) for name in state.replicas))
 
 
 # The controller
 
 
-def _controller(state: Snapshot) -> Lane:
+def _controller(state: Snapshot, custom: Collection[str]) -> Lane:
     quorum = state.quorum
     facts = [Fact("ISR", set_text(quorum.isr))]
     facts += [Fact(name, set_text(members)) for name, field in _SETS.items() if (members := getattr(quorum, field, []))]
@@ -32,7 +32,7 @@ def _controller(state: Snapshot) -> Lane:
     return Lane(
         "controller",
         badges=_decision(quorum),
-        facts=(*facts, *_others(quorum, CONTROLLER_ORDER), *_others(state, GLOBAL_ORDER)),
+        facts=(*facts, *_others(quorum, CONTROLLER_ORDER, custom, "quorum."), *_others(state, GLOBAL_ORDER, custom)),
     )
 
 
@@ -55,14 +55,14 @@ def _decision(quorum: Snapshot) -> tuple[Badge, ...]:
 # Replicas
 
 
-def _replica(state: Snapshot, name: str) -> Lane:
+def _replica(state: Snapshot, name: str, custom: Collection[str]) -> Lane:
     replica = state.replicas[name]
     return Lane(
         name,
         cells=tuple(_cell(state, offset, record) for offset, record in enumerate(replica.log)),
         marks=_marks(replica),
         badges=tuple(_badges(state, name)),
-        facts=(*_facts(state, name), *_others(replica, f"{REPLICA_ORDER} min_insync")),
+        facts=(*_facts(state, name), *_others(replica, REPLICA_ORDER, custom, "replicas.")),
         dimmed=not _is_up(replica),
     )
 
@@ -109,7 +109,11 @@ def _facts(state: Snapshot, name: str) -> list[Fact]:
         facts.append(Fact("asks for ISR", set_text(own.proposal.isr)))
     if own.leader == name and (offsets := ", ".join(_positions(state, own))):
         facts.append(Fact("fetch offsets", offsets))
-    if own.leader == name and hasattr(own, "min_insync") and own.min_insync != getattr(quorum, "min_insync", None):
+    if (
+        own.leader == name
+        and hasattr(own, "min_insync")
+        and own.min_insync != getattr(quorum, "min_insync", own.min_insync)
+    ):
         facts.append(Fact("its min insync", str(own.min_insync)))
     if hasattr(own, "epoch_cache") and not _follows_from_log(own, name):
         facts.append(Fact("epoch cache", _starts(own.epoch_cache)))
@@ -149,8 +153,10 @@ _HISTORY = """
 """
 
 
-def _others(record: Snapshot, drawn: str) -> list[Fact]:
-    hidden = f"{drawn} {_HISTORY} {network.VARIABLES}".split()
+def _others(record: Snapshot, drawn: str, custom: Collection[str], prefix: str = "") -> list[Fact]:
+    """A user's variable is shown even if another variant has a hidden one of that name."""
+    elsewhere = f"{_HISTORY} {network.VARIABLES} {'min_insync' if prefix == 'replicas.' else ''}".split()
+    hidden = [*drawn.split(), *(name for name in elsewhere if prefix + name not in custom)]
     texts = {name: _text(value) for name, value in vars(record).items() if name not in hidden}
     return [Fact(name.replace("_", " "), text) for name, text in texts.items() if text]
 

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from typing import Final
+from collections.abc import Collection, Iterator, Mapping
+from types import SimpleNamespace
+from typing import Any, Final
 
 from tidegauge.model.kafka._display.messages import _change
 from tidegauge.model.kafka._display.phrases import CONTROLLER, set_text
@@ -14,9 +15,18 @@ from tidegauge.model.language.show import Snapshot
 
 #: The variables that are shown as messages, and not as values.
 VARIABLES: Final = "unread late_copies isr_response known_record late_fetch further_fetches stalled_fetches fetched_log"
+_APPLYING: Final = ("controller_alters_isr", "controller_expands_isr", "controller_shrinks_isr_in_new_epoch")
 
 
-def in_flight(state: Snapshot) -> Iterator[InFlight]:
+def in_flight(state: Snapshot, custom: Collection[str] = ()) -> Iterator[InFlight]:
+    """A user's variables, whose paths are in `custom`, stand for no message, whatever their names."""
+
+    def shipped(record: Snapshot, prefix: str) -> Snapshot:
+        return SimpleNamespace(**{name: each for name, each in vars(record).items() if prefix + name not in custom})
+
+    state = shipped(state, "")
+    state.quorum = shipped(state.quorum, "quorum.")
+    state.replicas = {name: shipped(own, "replicas.") for name, own in state.replicas.items()}
     yield from _late_copies(state)
     for name, own in state.replicas.items():
         if hasattr(own, "proposal"):
@@ -67,11 +77,21 @@ def _request(name: str, change: str) -> Message:
 def _merged(state: Snapshot, name: str) -> Iterator[InFlight]:
     """One message stands for the response and the metadata record."""
     own = state.replicas[name]
+
+    # Custom actions may have any names, so these also ask what the step did.
+    def applies(action: str, given: Mapping[str, Any], after: Snapshot) -> bool:
+        is_applied = state.quorum.isr != after.quorum.isr == own.proposal.isr
+        return name in given.values() and (is_applied or action in _APPLYING)
+
+    def learns(_action: str, _given: object, after: Snapshot) -> bool:
+        now = after.replicas[name]
+        return bool((now.leader, now.leader_epoch, now.isr) == (name, own.leader_epoch, state.quorum.isr))
+
     if own.proposal.isr:
-        yield InFlight(_request(name, _change(own)), _by("controller_", leader=name), is_uncertain=True)
+        yield InFlight(_request(name, _change(own)), applies, is_uncertain=True)
     if _leads(state, name) and own.isr != state.quorum.isr:
         news = Message(CONTROLLER, name, f"ISR {set_text(state.quorum.isr)}", is_answer=True)
-        yield InFlight(news, _by("leader_learns_isr", "leader_replays_partition", leader=name))
+        yield InFlight(news, learns)
 
 
 def _separate(state: Snapshot, name: str) -> Iterator[InFlight]:

@@ -14,7 +14,7 @@ from tidegauge.model.kafka._extension.handlers import AFTER, BEFORE, OF_ACTIONS,
 from tidegauge.model.kafka._extension.loader import CONDITION, MEMBERS, Usage, is_custom, load_rule, want_signature
 from tidegauge.model.kafka._extension.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER, in_order
 from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka.core.initial import Initial
+from tidegauge.model.kafka.core.initial import _SHIPPED, Initial
 from tidegauge.model.kafka.core.state import domains
 from tidegauge.model.kafka.hooks import HOOKS, run_handler
 from tidegauge.model.language import Map, Option, Range, Record, Sequence, Set
@@ -60,6 +60,7 @@ class Model:
         self._replica: dict[str, Domain] = {}
         self._global: dict[str, Domain] = {}
         self._meanings: dict[str, str] = {}
+        self._custom_variables: set[str] = set()  # their paths, as in `_meanings`
         epoch, leader, isr = Option(self.epoch), Option(self.replica), Set(self.replica)
         log = Sequence(Record(id=self.record, epoch=self.epoch).written("{id}(e{epoch})"), bounds.log_size)
         self.controller_variables(
@@ -108,6 +109,7 @@ class Model:
                 instead = 'Give one such as Bool() or Range(0, 2), or a pair such as (Bool(), "its meaning")'
                 raise ModelError(f"the variable {name} has no domain: {given!r}", instead=instead)
             known[name] = domain
+            self._custom_variables |= {prefix + name} if _SHIPPED in self.rules else set()
             self._meanings |= {prefix + name: meaning} if meaning else {}
 
     def state(self) -> dict[str, Domain]:
