@@ -125,6 +125,12 @@ def _carried(
     flying: dict[Flight, InFlight] = {}
     for each in listed:
         equal = [old for old in before if old.message == each.message and old not in flying]
+        if each.has_parts:
+            equal += [
+                old
+                for old in before
+                if old.ended and before[old].has_parts and _channel(old.message) == _channel(each.message)
+            ]
         if waiting := [old for old in equal if old.ended is None]:
             flying[waiting[0]] = each
         elif not each.is_uncertain or _channel(each.message) in channels:
@@ -164,6 +170,8 @@ def _overtakes(other: Flight, one: Flight) -> bool:
     if other.fate != "received" or one.ended is None or _channel(other.message) != _channel(one.message):
         return False
     assert other.ended is not None
+    if one.sent == other.sent and one.message.is_answer and other.message.is_answer:  # parts of one response
+        return False
     if one.is_lost:
         return one.sent < other.sent and other.ended <= one.ended
     return one.sent <= other.sent and other.ended < one.ended

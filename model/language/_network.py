@@ -20,6 +20,7 @@ class InFlight:
     `is_uncertain` is for a state that does not tell whether the message has been sent or received. It then counts only
     if it was in flight before the step, or if the step draws a message between the same participants.
     `may_be_skipped` is for one that a later message usually makes obsolete: that does not count as being late.
+    `has_parts` is for a response that is received piece by piece: what is listed right after a receipt is its rest.
     """
 
     message: Message
@@ -27,6 +28,7 @@ class InFlight:
     replaces: StepTest = lambda *_: False
     is_uncertain: bool = False
     may_be_skipped: bool = False
+    has_parts: bool = False
 
 
 #: What is in flight in a snapshot. Of equal messages, the one that was sent first comes first.

@@ -158,6 +158,15 @@ def test_in_random_walks_only_the_steps_that_are_atomic_draw_a_message_within_a_
         assert {n for n, step in enumerate(steps, 1) if step.action.startswith(receiving)} <= receipts
 
 
+def test_the_records_of_one_response_are_sent_together_and_none_is_late():
+    model = kafka(
+        replace(stored(PRE_CRASH).spec.variant, fetch_answers="may-be-late", response_records="several"),
+        Bounds(2, 2, 2, 2),
+    )
+    flights = diagram_of(walked(model, "write write send_fetch receive_one_of_several receive_record")).flights
+    assert [(each.sent, each.ended, each.is_late) for each in flights[1:]] == [(3, 4, False), (3, 5, False)]
+
+
 # A protocol that only says what is in flight
 
 

@@ -144,4 +144,4 @@ def _fetches(state: Snapshot, name: str) -> Iterator[InFlight]:
     for leader, answer in getattr(own, "answers", {}).items():
         if answer.fetched_from is not None:
             response, who = Message(leader, name, answer_text(answer), True), {"follower": name, "leader": leader}
-            yield InFlight(response, _by("receive_", **who), _by("send_", **who))
+            yield InFlight(response, _by("receive_", **who), _by("send_", **who), has_parts=True)
