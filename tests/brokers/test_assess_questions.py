@@ -39,7 +39,7 @@ def test_a_proof_covers_only_scenarios_with_fewer_failures_and_operations():
         "power-loss-and-stop": {"process-crash", "power-loss"},
         "replaced-disk": {"power-loss"},
         "dropped-directory": {"power-loss"},
-        "combined": {"process-crash", "rolling-restart", "reassignment", "min-isr-change"},
+        "combined": {"process-crash", "rolling-restart", "reassignment"},
     }
 
 
@@ -63,7 +63,7 @@ def test_a_proof_covers_no_other_settings_and_no_bug():
         ("power-loss-and-stop", "power-loss", 2, True),
         ("replaced-disk", "elections", 2, True),
         *(("combined", each, 3, True) for each in ("process-crash", "rolling-restart", "reassignment")),
-        ("combined", "min-isr-change", 3, True),
+        ("combined", "min-isr-change", 3, False),
     ],
 )
 @pytest.mark.sampled(1)
@@ -100,7 +100,7 @@ def proofs(monkeypatch):
     return stand_in(monkeypatch)
 
 
-@pytest.mark.parametrize(("min_isr", "expansions", "count"), [(2, "stricter-settings", 4), (3, "current-settings", 3)])
+@pytest.mark.parametrize(("min_isr", "expansions", "count"), [(2, "stricter-settings", 5), (3, "current-settings", 4)])
 def test_each_bug_says_which_settings_protect(proofs, min_isr, expansions, count):
     document = assess_document(assess([Group(replace(USUAL, min_isr=min_isr))], KAFKA), {})
     schema("result").validate(document)

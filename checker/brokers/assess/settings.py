@@ -176,6 +176,8 @@ def _combined(settings: Durability, scenario: Scenario, asked: Iterable[Scenario
         bounds = _bounds(settings, other)
         if (bounds.replicas, bounds.min_insync) != (settings.replicas, settings.min_isr) or _DROP in other._operations:
             return False
+        if settings.elr and _CHANGE_MIN_ISR in other._operations:
+            return False  # it clears the last known leader, on which the proof of `Durability` in reassignments rests
         if not scenario.losses:
             return not bounds.losses and bool(other.crashes or other._operations)
         return bool(other.losses) and settings.elr and not settings.flushes and other.crashes < settings.min_isr
