@@ -25,7 +25,7 @@ HELPERS: Final = {
 SMALLEST: Final = Bounds(replicas=1, log_size=1, records=1, epochs=1)
 
 
-def kafka_vocabulary(variant: Variant, *, _keep: Collection[str] = ()) -> Vocabulary:
+def kafka_vocabulary(variant: Variant, *, _keep: Collection[str] = (), _requested: tuple[str, ...] = ()) -> Vocabulary:
     """What the protocol of this variant has; parameters have their domains at the smallest bounds. Cost: some ten
     milliseconds the first time.
 
@@ -34,9 +34,11 @@ def kafka_vocabulary(variant: Variant, *, _keep: Collection[str] = ()) -> Vocabu
     """
     is_own = variant.truncation.endswith(SUFFIX)
     asked = variant.changed({"truncation": DEFAULT}) if is_own else variant
-    return _vocabulary(asked) if asked.is_shipped else vocabulary_of(_fitting(asked, SMALLEST, keep=_keep))
+    if asked.is_shipped:
+        return _vocabulary(asked, _requested)
+    return vocabulary_of(_fitting(asked, SMALLEST, keep=_keep)._including(_requested))
 
 
 @cache
-def _vocabulary(variant: Variant) -> Vocabulary:
-    return vocabulary_of(kafka(variant, SMALLEST))
+def _vocabulary(variant: Variant, requested: tuple[str, ...]) -> Vocabulary:
+    return vocabulary_of(kafka(variant, SMALLEST)._including(requested))

@@ -63,16 +63,8 @@ class Vocabulary:
     actions: dict[str, tuple[Parameter, ...]]
     predicates: dict[str, Predicate] = field(default_factory=dict)
     progress: tuple[str, ...] = ()
-    _protocol: Protocol | None = field(default=None, compare=False, repr=False, kw_only=True)
-
-    @property
-    def _on_request(self) -> tuple[str, ...]:
-        """Further invariants that may be selected, and are not staged until then."""
-        return self._protocol._unrequested if self._protocol else ()
-
-    def _including(self, names: Iterable[str]) -> Vocabulary:
-        wanted = {*names}.intersection(self._on_request)
-        return vocabulary_of(self._protocol._including(wanted)) if self._protocol and wanted else self
+    #: Further invariants that may be selected, and are not staged until then.
+    _on_request: tuple[str, ...] = field(default=(), compare=False, repr=False, kw_only=True)
 
     @property
     def properties(self) -> tuple[str, ...]:
@@ -87,7 +79,7 @@ def vocabulary_of(protocol: Protocol) -> Vocabulary:
         {action.name: action.parameters for action in protocol.actions},
         {predicate.name: predicate for predicate in (*protocol.properties, *protocol.witnesses)},
         tuple(each.name for each in protocol.progress),
-        _protocol=protocol,
+        _on_request=protocol._unrequested,
     )
 
 

@@ -1,8 +1,10 @@
 """`Durability`, `Agreement` and the assumption on unclean stops, against plain Python on random walks."""
 
 import json
+import pickle
 import random
 import re
+from dataclasses import asdict
 from itertools import combinations
 from pathlib import Path
 
@@ -172,6 +174,14 @@ def test_they_are_staged_only_when_selected():
     assert not {*PAIR} & {*protocol.invariant_names, *load_spec("policies/truncation").vocabulary().invariants}
     assert protocol.selecting(PAIR).invariant_names == tuple(PAIR)
     assert "recovering" not in protocol.variables
+
+
+@pytest.mark.parametrize("name", ["policies/truncation", "strong/policy-none"])
+def test_a_vocabulary_is_plain_data_and_describes_what_is_selected(name):
+    spec = load_spec(name)
+    vocabulary = spec.vocabulary()
+    assert pickle.loads(pickle.dumps(vocabulary)).invariants == asdict(vocabulary)["invariants"]
+    assert {*spec.invariants} <= vocabulary.predicates.keys()
 
 
 OWN = """
