@@ -21,9 +21,9 @@ from pathlib import Path
 
 import psutil
 
-from tidegauge.checker.brokers.conform import _against, _fuzz, _runs
-from tidegauge.checker.brokers.conform.comparison import Ask
-from tidegauge.checker.brokers.conform.jars import DEFAULT
+from tidegauge.checker._operations.conform import against_model, fuzzing, run_files
+from tidegauge.checker._operations.conform.comparison import Ask
+from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker.spec import load_spec
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -32,28 +32,28 @@ WITHOUT_A_FIX = {"last-known-leader", "dropped-directory", "raised-min-isr"}
 WALKS, FEWEST_EVENTS, WARM_UP = 10_000, 100, 500
 
 
-def ending(outcome: _against.Outcome) -> str:
+def ending(outcome: against_model.Outcome) -> str:
     if outcome.gap:
         return "gap"
     return outcome.cut_short or ("counted" if outcome.length >= FEWEST_EVENTS else "too-short")
 
 
-def store(outcome: _against.Outcome, name: str) -> None:
+def store(outcome: against_model.Outcome, name: str) -> None:
     path = Path("tidegauge-out", f"against-{name}.json")
     path.parent.mkdir(exist_ok=True)
-    path.write_text(json.dumps(_runs.run_document(DEFAULT, outcome.run)), encoding="utf-8")
+    path.write_text(json.dumps(run_files.run_document(DEFAULT, outcome.run)), encoding="utf-8")
     print(f"{ending(outcome)} {outcome.kind} at event {outcome.length + 1}, stored in {path}", flush=True)
 
 
 def follow(ask: Ask, rules: str, seed: int, wanted: int) -> bool:
-    model = _against.Model(load_spec(ROOT / "benchmarks/specs" / SPECS[rules]))
-    comparison = _against.Comparison(DEFAULT, seed, model, _fuzz.GROUPS)
+    model = against_model.Model(load_spec(ROOT / "benchmarks/specs" / SPECS[rules]))
+    comparison = against_model.Comparison(DEFAULT, seed, model, fuzzing.GROUPS)
     if comparison.left_out:
         sys.exit(f"The spec leaves out {', '.join(comparison.left_out)}.")
     endings, kinds, causes = Counter[str](), Counter[str](), Counter[str]()
     acknowledged = elections = 0
     warm = 0.0
-    for number, outcome in enumerate(_against.outcomes(ask, comparison, sys.maxsize)):
+    for number, outcome in enumerate(against_model.outcomes(ask, comparison, sys.maxsize)):
         endings[end := ending(outcome)] += 1
         if end == "counted":
             kinds.update(step.event.event for step in outcome.run.steps)
@@ -68,7 +68,7 @@ def follow(ask: Ask, rules: str, seed: int, wanted: int) -> bool:
         if endings["counted"] == wanted:
             break
     jvm = next(each for each in psutil.Process().children(recursive=True) if each.name() == "java")
-    rarest = min(_runs.KINDS, key=kinds.__getitem__)
+    rarest = min(run_files.KINDS, key=kinds.__getitem__)
     print(f"{rules}, seed {seed}: {endings.total():,} walks: {dict(endings)}")
     print(f"counted: {kinds.total():,} events, {acknowledged:,} acknowledgements, {elections:,} elections")
     print(f"rarest event: {rarest}, {kinds[rarest]:,} times; followed to a violation: {dict(causes)}")
@@ -76,7 +76,7 @@ def follow(ask: Ask, rules: str, seed: int, wanted: int) -> bool:
     if endings.total() > WARM_UP:
         rate = (endings.total() - WARM_UP) / (time.process_time() - warm)
         print(f"after the first {WARM_UP} walks, Python followed {rate:.0f} a second")
-    is_explained = causes.keys() <= WITHOUT_A_FIX if rules == "fixed" else _runs.UNKNOWN not in causes
+    is_explained = causes.keys() <= WITHOUT_A_FIX if rules == "fixed" else run_files.UNKNOWN not in causes
     return endings.keys() <= {"counted", "too-short"} and kinds[rarest] > 0 and is_explained
 
 
@@ -84,7 +84,7 @@ def main(rules: str, seed: int, wanted: int = WALKS) -> bool:
     sys.path.append(str(ROOT / "tests/support"))
     with tempfile.TemporaryDirectory() as folder:
         classes = importlib.import_module("kafka_fixes").fixed_classes(Path(folder)) if rules == "fixed" else None
-        with _fuzz.cluster(DEFAULT, classes, walks=wanted) as ask:
+        with fuzzing.cluster(DEFAULT, classes, walks=wanted) as ask:
             return follow(ask, rules, seed, wanted)
 
 

@@ -62,8 +62,8 @@ def measure(words: Sequence[str]) -> None:
     from tidegauge.checker.cli import WORTH_COLLECTING
 
     gc.set_threshold(WORTH_COLLECTING)
-    from tidegauge.checker.brokers.assess.decide import Decider
-    from tidegauge.checker.brokers.assess.settings import SCENARIOS
+    from tidegauge.checker._operations.assess.decide import Decider
+    from tidegauge.checker._operations.assess.settings import SCENARIOS
     from tidegauge.checker.cli.application import run
 
     decide, decided = Decider.decide, dict[str, tuple[float, float]]()

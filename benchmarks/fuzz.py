@@ -22,9 +22,9 @@ from typing import Any
 
 import psutil
 
-from tidegauge.checker.brokers.conform import _fuzz, _runs
-from tidegauge.checker.brokers.conform.comparison import Ask
-from tidegauge.checker.brokers.conform.jars import DEFAULT
+from tidegauge.checker._operations.conform import fuzzing, run_files
+from tidegauge.checker._operations.conform.comparison import Ask
+from tidegauge.checker._operations.conform.jars import DEFAULT
 
 ROOT = Path(__file__).resolve().parent.parent
 MOST_EVENTS, MILLION, BATCH = 20_000_000, 1_000_000, 50
@@ -68,7 +68,7 @@ class Search:
             (shrunk,) = self.ask([{"do": "shrink", "events": walk["events"]}])
             path = Path("tidegauge-out", f"benchmark-{self.seed}-{name}.json")
             path.parent.mkdir(exist_ok=True)
-            document = {"schema": _runs.SCHEMA, "kafka": DEFAULT, "events": shrunk["events"]}
+            document = {"schema": run_files.SCHEMA, "kafka": DEFAULT, "events": shrunk["events"]}
             path.write_text(json.dumps(document), encoding="utf-8")
             print(f"seed {self.seed}: unexpected {name}, stored in {path}", flush=True)
 
@@ -89,14 +89,14 @@ def ending(ask: Ask, walk: Mapping[str, Any]) -> str:
             return "elr-cleared"
         if state["elr"] and set(state["elr"]).isdisjoint(state["replicas"]):
             return "elr-unassigned"
-        if has_late_directory(ask, [_runs.Event(**each) for each in walk["events"]]):
+        if has_late_directory(ask, [run_files.Event(**each) for each in walk["events"]]):
             return "late-directory"
     return str(walk["recovery"])
 
 
-def has_late_directory(ask: Ask, events: Sequence[_runs.Event]) -> bool:
+def has_late_directory(ask: Ask, events: Sequence[run_files.Event]) -> bool:
     """Whether a preferred election ends the outage, with a broker that reported its directory once it was unfenced."""
-    run = _runs.replay(ask, [*events, _runs.Event("preferred-election")])
+    run = run_files.replay(ask, [*events, run_files.Event("preferred-election")])
     if run.recovery != "caught-up":
         return False
     leader = run.steps[-1].state["controller"]["leader"]
@@ -105,9 +105,9 @@ def has_late_directory(ask: Ask, events: Sequence[_runs.Event]) -> bool:
 
 
 def speed() -> None:
-    with _fuzz.cluster(DEFAULT, walks=MOST_EVENTS) as ask:
+    with fuzzing.cluster(DEFAULT, walks=MOST_EVENTS) as ask:
         for kinds, warm_up in (("network", 5 * MILLION), ("all", 3 * MILLION)):
-            search = Search(ask, 0, _fuzz.event_groups(kinds), EXPLAINED)
+            search = Search(ask, 0, fuzzing.event_groups(kinds), EXPLAINED)
             search.walk(warm_up)
             events, seconds = search.events, search.seconds()
             search.walk(warm_up + MILLION)
@@ -119,9 +119,9 @@ def speed() -> None:
 def losses(seeds: Sequence[int]) -> bool:
     """Each seed stops once it has found what each must. The last also looks for what no seed has found yet."""
     found: list[set[str]] = []
-    with _fuzz.cluster(DEFAULT, walks=MOST_EVENTS) as ask:
+    with fuzzing.cluster(DEFAULT, walks=MOST_EVENTS) as ask:
         for seed in seeds:
-            search = Search(ask, seed, _fuzz.GROUPS, EXPLAINED)
+            search = Search(ask, seed, fuzzing.GROUPS, EXPLAINED)
             missing = FOR_SOME_SEED.difference(*found) if seed == seeds[-1] else set()
             search.walk(MOST_EVENTS, until=FOR_EACH_SEED | missing)
             search.report()
@@ -134,9 +134,9 @@ def fixes(seeds: Sequence[int]) -> bool:
     is_quiet = True
     with tempfile.TemporaryDirectory() as folder:
         classes = importlib.import_module("kafka_fixes").fixed_classes(Path(folder))
-        with _fuzz.cluster(DEFAULT, classes, walks=MOST_EVENTS) as ask:
+        with fuzzing.cluster(DEFAULT, classes, walks=MOST_EVENTS) as ask:
             for seed in seeds:
-                search = Search(ask, seed, _fuzz.GROUPS, WITHOUT_A_FIX)
+                search = Search(ask, seed, fuzzing.GROUPS, WITHOUT_A_FIX)
                 search.walk(MOST_EVENTS // len(seeds))
                 search.report()
                 is_quiet &= search.endings.keys() <= search.expected

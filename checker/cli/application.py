@@ -59,6 +59,8 @@ GROUPS = {
     },
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
+#: The commands whose module is not in `cli/`.
+_ELSEWHERE = {name: f"_operations.{name}.cli" for name in GROUPS["Work with real Kafka"]}
 
 #: What decides results, beside tidegauge itself; named without being loaded.
 ENGINE = ("llvmlite", "numba", "numpy", "z3-solver")
@@ -73,8 +75,8 @@ class _Commands(click.Group):
     def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command | None:  # noqa: ARG002  # click's signature
         if cmd_name not in COMMANDS:
             return None
-        module = importlib.import_module(f"tidegauge.checker.cli.{cmd_name}")
-        command: click.Command = module.command
+        module = _ELSEWHERE.get(cmd_name, f"cli.{cmd_name}")
+        command: click.Command = importlib.import_module(f"tidegauge.checker.{module}").command
         return command
 
     def invoke(self, ctx: click.Context) -> Any:

@@ -8,11 +8,11 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
-from tidegauge.checker.brokers.assess import decide
-from tidegauge.checker.brokers.assess._replay import replayed
-from tidegauge.checker.brokers.assess.assessment import Cell, Fix, GroupResult, with_warnings
-from tidegauge.checker.brokers.assess.groups import Group
-from tidegauge.checker.brokers.assess.settings import ELR, FLUSH, SCENARIOS, Durability, stricter
+from tidegauge.checker._operations.assess import decide
+from tidegauge.checker._operations.assess.assessment import Cell, Fix, GroupResult, with_warnings
+from tidegauge.checker._operations.assess.groups import Group
+from tidegauge.checker._operations.assess.replay import replayed
+from tidegauge.checker._operations.assess.settings import ELR, FLUSH, SCENARIOS, Durability, stricter
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.verdict import Stopped

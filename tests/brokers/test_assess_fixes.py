@@ -9,12 +9,12 @@ from dataclasses import replace
 import pytest
 from operator_files import USUAL, groups
 
-from tidegauge.checker.brokers.assess._fixes import costs, instructions
-from tidegauge.checker.brokers.assess.assessment import Assessment, Cell, Fix, GroupResult
-from tidegauge.checker.brokers.assess.decide import Answer
-from tidegauge.checker.brokers.assess.groups import Group
-from tidegauge.checker.brokers.assess.settings import ELR, FLUSH, SCENARIOS, Durability, spec_for, stricter
-from tidegauge.checker.report.assess import assess_pages, assess_report
+from tidegauge.checker._operations.assess.assessment import Assessment, Cell, Fix, GroupResult
+from tidegauge.checker._operations.assess.decide import Answer
+from tidegauge.checker._operations.assess.fixes import costs, instructions
+from tidegauge.checker._operations.assess.groups import Group
+from tidegauge.checker._operations.assess.report import assess_pages, assess_report
+from tidegauge.checker._operations.assess.settings import ELR, FLUSH, SCENARIOS, Durability, spec_for, stricter
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka.releases import release
 

@@ -10,10 +10,10 @@ from command_line import schema, tidegauge
 from operator_files import USUAL, groups
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.assess.assessment import assess
-from tidegauge.checker.brokers.assess.groups import Group
-from tidegauge.checker.report._assess_plan import Step, plan, shortened
-from tidegauge.checker.report.assess import assess_document, assess_pages, assess_report
+from tidegauge.checker._operations.assess.assessment import assess
+from tidegauge.checker._operations.assess.groups import Group
+from tidegauge.checker._operations.assess.report import assess_document, assess_pages, assess_report
+from tidegauge.checker._operations.assess.report_plan import Step, plan, shortened
 from tidegauge.model.kafka.releases import _LOG_SIGNS, release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -123,8 +123,8 @@ def test_a_setting_is_not_both_changed_and_kept(assessed):
 
 
 def test_the_page_and_the_details_have_the_whole_plan(assessed, monkeypatch):
-    monkeypatch.setattr("tidegauge.checker.report.assess.page", lambda *_: "")
-    monkeypatch.setattr("tidegauge.checker.report.assess.StoredTrace", lambda *_: None)
+    monkeypatch.setattr("tidegauge.checker._operations.assess.report.page", lambda *_: "")
+    monkeypatch.setattr("tidegauge.checker._operations.assess.report.StoredTrace", lambda *_: None)
     found = assessed(USUAL)
     steps = plan(found)
     details = "\n".join(each.text for each in assess_report(found, {}, 400))

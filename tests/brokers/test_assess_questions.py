@@ -9,14 +9,14 @@ from assess_answers import stand_in
 from command_line import schema
 from operator_files import USUAL
 
-from tidegauge.checker.brokers.assess.assessment import assess
-from tidegauge.checker.brokers.assess.decide import Decider, _includes
-from tidegauge.checker.brokers.assess.groups import Group
-from tidegauge.checker.brokers.assess.settings import SCENARIOS, _combined, _released_spec, spec_for
+from tidegauge.checker._operations.assess.assessment import assess
+from tidegauge.checker._operations.assess.decide import Decider, _includes
+from tidegauge.checker._operations.assess.groups import Group
+from tidegauge.checker._operations.assess.report import assess_document, assess_report
+from tidegauge.checker._operations.assess.report_words import sections
+from tidegauge.checker._operations.assess.settings import SCENARIOS, combined_scenario, released_spec, spec_for
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.report._assess_words import sections
-from tidegauge.checker.report.assess import assess_document, assess_report
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka.releases import _DROPPED_DIRECTORY, RE_ELECTION, release
 from tidegauge.model.language.evaluate import apply, enabled, step_text
@@ -26,7 +26,7 @@ KAFKA = release("4.3")
 
 @cache
 def spec(name, settings=USUAL):
-    combined = _combined(settings, SCENARIOS["process-crash"], SCENARIOS.values())
+    combined = combined_scenario(settings, SCENARIOS["process-crash"], SCENARIOS.values())
     return spec_for(KAFKA, settings, SCENARIOS.get(name, combined))
 
 
@@ -47,7 +47,7 @@ def test_a_proof_covers_no_other_settings_and_no_bug():
     wide, elections = spec("combined"), SCENARIOS["elections"]
     changes = [{"acks": "1"}, {"elr": False}, {"unclean": True}, {"min_isr": 1}, {"replicas": 2}]
     others = [spec("elections", replace(USUAL, **each)) for each in changes]
-    others += [spec_for(KAFKA, USUAL, elections, RE_ELECTION), _released_spec(KAFKA, USUAL, elections)]
+    others += [spec_for(KAFKA, USUAL, elections, RE_ELECTION), released_spec(KAFKA, USUAL, elections)]
     assert _includes(wide, spec("elections"))
     assert not any(_includes(wide, each) for each in others)
     assert not _includes(spec("power-loss", replace(USUAL, flushes=True)), spec("power-loss"))
@@ -91,7 +91,7 @@ def test_a_search_that_reached_its_limit_is_not_repeated(monkeypatch):
     searched = []
     monkeypatch.setattr(Decider, "_replayed", lambda *_: None)
     monkeypatch.setattr(Decider, "_checked", lambda _decider, spec, *_: searched.append(spec.bounds.records))
-    answer = Decider(DEFAULTS, SILENT).decide(_released_spec(KAFKA, replace(USUAL, replicas=2), SCENARIOS["elections"]))
+    answer = Decider(DEFAULTS, SILENT).decide(released_spec(KAFKA, replace(USUAL, replicas=2), SCENARIOS["elections"]))
     assert (answer.verdict, searched) == (Verdict.INCONCLUSIVE, [2, 1])
 
 

@@ -3,9 +3,9 @@
 import pytest
 from operator_files import USUAL
 
-from tidegauge.checker.brokers.assess import decide
-from tidegauge.checker.brokers.assess._bugs import TRIGGERS
-from tidegauge.checker.brokers.assess.settings import SCENARIOS, Durability, spec_for
+from tidegauge.checker._operations.assess import decide
+from tidegauge.checker._operations.assess.bugs import TRIGGERS
+from tidegauge.checker._operations.assess.settings import SCENARIOS, Durability, spec_for
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.trace.trace_file import load, save

@@ -21,8 +21,8 @@ from operator_files import (
     topic,
 )
 
-from tidegauge.checker.brokers.assess import _yaml
-from tidegauge.checker.brokers.assess._version import stated_version
+from tidegauge.checker._operations.assess import yaml_tree
+from tidegauge.checker._operations.assess.version import stated_version
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -180,7 +180,7 @@ def test_aliases_count_as_what_they_stand_for():
 
 
 def test_the_size_is_limited(monkeypatch):
-    monkeypatch.setattr(_yaml, "SIZE_LIMIT", len(KAFKA))
+    monkeypatch.setattr(yaml_tree, "SIZE_LIMIT", len(KAFKA))
     assert groups(KAFKA)
     assert refusal(KAFKA + "\n").where.file == "file0"
 
@@ -188,7 +188,7 @@ def test_the_size_is_limited(monkeypatch):
 @pytest.mark.parametrize(("as_kubectl", "z"), [(False, "d"), (True, "b")])
 def test_merge_keys_as_compose_and_kubectl_apply_them(as_kubectl, z):
     text = "a: &a {x: a, y: a}\nb: &b {<<: *a, y: b, z: b}\nc: &c {x: c, w: c}\nd: {z: d, <<: [*b, *c]}\n"
-    (tree,) = _yaml.documents(text, "file", as_kubectl=as_kubectl)
+    (tree,) = yaml_tree.documents(text, "file", as_kubectl=as_kubectl)
     assert {key: tree["d"][key].text for key in tree["d"].mapping()} == {"x": "a", "y": "b", "z": z, "w": "c"}
 
 

@@ -4,9 +4,9 @@ import traceback
 
 import pytest
 
-from tidegauge.checker.brokers import configuration as config
-from tidegauge.checker.brokers.configuration import CLEANUP_POLICY, MIN_ISR, UNCLEAN_ELECTION, Level, Setting
-from tidegauge.checker.brokers.disk.settings import read_static
+from tidegauge.checker._operations import configuration as config
+from tidegauge.checker._operations.configuration import CLEANUP_POLICY, MIN_ISR, UNCLEAN_ELECTION, Level, Setting
+from tidegauge.checker._operations.disk.settings import read_static
 from tidegauge.model.errors import UsageError
 
 SECRET = "hunter2"

@@ -10,10 +10,10 @@ from pathlib import Path
 import psutil
 import pytest
 
-from tidegauge.checker.brokers.conform import jars
-from tidegauge.checker.brokers.conform.java import running
-from tidegauge.checker.brokers.lab.nodes import LabError, Nodes
-from tidegauge.checker.brokers.lab.workspace import workspace
+from tidegauge.checker._operations.conform import jars
+from tidegauge.checker._operations.conform.java import running
+from tidegauge.checker._operations.lab.nodes import LabError, Nodes
+from tidegauge.checker._operations.lab.workspace import workspace
 from tidegauge.checker.cache import user_cache
 from tidegauge.model.errors import MissingError
 
@@ -164,7 +164,7 @@ def test_a_timeout_ends_maven_and_its_children(monkeypatch):
 )
 def test_nothing_outlives_sigkill(slow, call):
     program(slow, SLOW)
-    code = f"from tidegauge.checker.brokers.conform import jars, java; {call}"
+    code = f"from tidegauge.checker._operations.conform import jars, java; {call}"
     with subprocess.Popen([sys.executable, "-c", code]) as tool:
         eventually(Path("pids").exists)
         assert list(Path().rglob("partial"))

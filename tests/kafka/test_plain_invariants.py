@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
-from tidegauge.checker.brokers.assess.decide import Decider
+from tidegauge.checker._operations.assess.decide import Decider
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check

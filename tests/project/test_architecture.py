@@ -36,20 +36,21 @@ checker/_auto
 checker/run
 checker/certify
 checker/suite
-checker/analysis  checker/brokers  checker/pytest_plugin
+checker/analysis  checker/pytest_plugin
 checker/report  checker/web
 checker/cli  checker/library
+checker/_operations
 """
 LAYERS = [line.split() for line in PICTURE.strip().splitlines()]
 LAYER_OF = {room: number for number, layer in enumerate(LAYERS) for room in layer}
 
 # One door a foreign library, so that replacing one means rewriting one place.
 DOORS: dict[str, tuple[str, ...]] = {
-    "click": ("checker.cli.*",),
-    "javaproperties": ("checker.brokers.configuration",),
-    "kafka": ("checker.brokers.lab.wire",),
+    "click": ("checker.cli.*", "checker._operations.*.cli"),
+    "javaproperties": ("checker._operations.configuration",),
+    "kafka": ("checker._operations.lab.wire",),
     "jinja2": ("checker.export.template",),
-    "crc32c": ("checker.brokers.disk.checksums",),
+    "crc32c": ("checker._operations.disk.checksums",),
     "llvmlite": ("checker.compile.*", "checker.explore.core.numba_frontend", "checker.explore.core.intrinsics"),
     "networkx": ("checker.export.graph",),
     "numba": ("checker.explore.core.numba_frontend", "checker.explore.core.intrinsics"),
@@ -62,7 +63,7 @@ DOORS: dict[str, tuple[str, ...]] = {
     "ray": ("checker.explore.cluster.ray_actors",),
     "rich": ("checker.report.console",),
     "scipy": ("checker.progress.components",),
-    "yaml": ("checker.brokers.assess._yaml",),
+    "yaml": ("checker._operations.assess.yaml_tree",),
     "z3": ("checker.prove.smt", "checker.prove._all_sizes.solver"),
 }
 

@@ -15,7 +15,7 @@ import pytest
 
 import tidegauge
 from tidegauge.checker import outcome, verdict
-from tidegauge.checker.brokers.disk.inventory import Inventory
+from tidegauge.checker._operations.disk.inventory import Inventory
 from tidegauge.checker.explore.core.arrays import Bucket
 from tidegauge.checker.suite.judgement import Kind
 from tidegauge.compat._names import _ALIASES
@@ -99,7 +99,7 @@ def test_enum_members_are_found_by_their_old_names():
 
 
 def test_a_constant_keeps_its_value():
-    from tidegauge.checker.brokers.assess.decide import FIRST_LOOK
+    from tidegauge.checker._operations.assess.decide import FIRST_LOOK
 
     assert FIRST_LOOK == 2_000_000
 

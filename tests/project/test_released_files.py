@@ -13,8 +13,8 @@ import pytest
 from command_line import schema, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.conform import _runs
-from tidegauge.checker.brokers.conform.difference_file import difference_document, load_differences
+from tidegauge.checker._operations.conform import run_files
+from tidegauge.checker._operations.conform.difference_file import difference_document, load_differences
 from tidegauge.checker.outcome import unfinished
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
@@ -167,8 +167,8 @@ def test_stored_runs_of_kafka_open_whole(released):
     paths = sorted((released / FOURTH / "kafka-runs").iterdir())
     assert len(paths) == 3
     for path in paths:
-        stored = read_document(path, _runs.SCHEMA, "run")
-        version, events = _runs.stored_run(stored, path)
+        stored = read_document(path, run_files.SCHEMA, "run")
+        version, events = run_files.stored_run(stored, path)
         assert (version, [asdict(each) for each in events]) == (stored["kafka"], stored["events"])
 
 

@@ -5,7 +5,7 @@ import shlex
 import pytest
 from command_line import elsewhere, tidegauge
 
-from tidegauge.checker.brokers.assess.settings import SCENARIOS, Durability, _released_spec
+from tidegauge.checker._operations.assess.settings import SCENARIOS, Durability, released_spec
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import RELEASES
@@ -89,7 +89,7 @@ def test_the_elr_setting_turns_one_release_into_the_other():
 @pytest.mark.parametrize("elr", [False, True])
 def test_check_and_assess_give_settings_the_same_rules(elr):
     settings = Durability(3, 2, "1", unclean=True, flushes=True, elr=elr)
-    assessed = _released_spec(RELEASES["4.3"], settings, SCENARIOS["power-loss"])
+    assessed = released_spec(RELEASES["4.3"], settings, SCENARIOS["power-loss"])
     checked = load_spec("releases/kafka-4.3").changed(features=settings.as_kafka() | {"fetch_requests": "arrive"})
     assert (checked.all_features(), checked.all_bounds()) == (assessed.all_features(), assessed.all_bounds())
 

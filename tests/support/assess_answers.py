@@ -2,7 +2,7 @@
 
 from types import SimpleNamespace
 
-from tidegauge.checker.brokers.assess.decide import Answer, Decider
+from tidegauge.checker._operations.assess.decide import Answer, Decider
 from tidegauge.checker.verdict import Verdict
 
 

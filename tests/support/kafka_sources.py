@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker.brokers.conform.jars import DEFAULT, kafka_jars
+from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.checker.cache import user_cache
 from tidegauge.model.errors import MissingError
 

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker.brokers.assess._version import note_other_versions, stated_version
-from tidegauge.checker.brokers.assess.groups import grouped, overrides_of
-from tidegauge.checker.brokers.assess.inputs import read_inputs
-from tidegauge.checker.brokers.assess.settings import Durability
+from tidegauge.checker._operations.assess.groups import grouped, overrides_of
+from tidegauge.checker._operations.assess.inputs import read_inputs
+from tidegauge.checker._operations.assess.settings import Durability
+from tidegauge.checker._operations.assess.version import note_other_versions, stated_version
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import release
 

@@ -12,14 +12,14 @@ from pathlib import Path
 from forced_losses import UNUSED, pack
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.disk.batches import batches
-from tidegauge.checker.brokers.lab import wire
-from tidegauge.checker.brokers.lab._pauses import Pauser
-from tidegauge.checker.brokers.lab.driver import Driver
-from tidegauge.checker.brokers.lab.nodes import Nodes
-from tidegauge.checker.brokers.lab.relay import Relay
-from tidegauge.checker.brokers.lab.settings import ACKS, CONTROLLER, ELR, MIN_ISR, TOPIC, UNCLEAN, Settings
-from tidegauge.checker.brokers.lab.workspace import workspace
+from tidegauge.checker._operations.disk.batches import batches
+from tidegauge.checker._operations.lab import wire
+from tidegauge.checker._operations.lab.driver import Driver
+from tidegauge.checker._operations.lab.nodes import Nodes
+from tidegauge.checker._operations.lab.pauses import Pauser
+from tidegauge.checker._operations.lab.relay import Relay
+from tidegauge.checker._operations.lab.settings import ACKS, CONTROLLER, ELR, MIN_ISR, TOPIC, UNCLEAN, Settings
+from tidegauge.checker._operations.lab.workspace import workspace
 
 ARCHIVE = ROOT / "tests/data/disk/stopped-losses.tar.xz"
 BROKERS = (1, 2, 3)

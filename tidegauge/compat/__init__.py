@@ -75,6 +75,11 @@ def _is_documented(module: str, name: str = "") -> bool:
     return any(short.startswith(f"{old}.") for old in _DOCUMENTED)
 
 
+def _is_only_public_name(module: str) -> bool:
+    """A module that moved to a private package is not deprecated: there is nothing to use instead."""
+    return module.startswith(f"{_PREFIX}checker.") and "._" in current_modules(module)[0]
+
+
 def _successors(module: str, seen: tuple[str, ...] = ()) -> Iterator[str]:
     if module in seen or module.partition(".")[0] not in (*_PACKAGES, "compat"):
         return
@@ -224,7 +229,7 @@ class _AliasLoader(SourceFileLoader):
         if not name.startswith(_PREFIX):
             vars(module).setdefault("__path__", [])  # Python then asks `Finder` for any name that an import misses
         # The two packages define nothing, and their import may yet turn out not to be ours.
-        if name not in _PACKAGES and not _is_documented(name):
+        if name not in _PACKAGES and not _is_documented(name) and not _is_only_public_name(name):
             warnings.warn(f"{name} is deprecated; use {current_modules(name)[0]}", DeprecationWarning, stacklevel=2)
 
 

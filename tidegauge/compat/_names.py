@@ -21,9 +21,14 @@ def _mechanisms(topic: str, names: str) -> dict[str, str]:
 #: Old module -> the modules that have its names now, separated by spaces. The old module may still exist, if only some
 #: of its names moved. An entry for a package covers its submodules. `tidegauge.` is left out on both sides.
 MOVED: Final[dict[str, str]] = {
-    # checker.brokers
-    "checker.brokers.disk.diagnosis": "checker.brokers.disk.findings",
-    "checker.brokers.disk.replicas": "checker.brokers.disk.divergence",
+    # checker._operations
+    "checker.brokers": "checker._operations",
+    **_each("checker.cli.*", "checker._operations.*.cli", "assess conform disk lab"),
+    **_each("checker.report.*", "checker._operations.*.report", "assess conform disk lab"),
+    "checker.report.conform_brokers": "checker._operations.conform.report_brokers",
+    **_each("checker.report.disk_*", "checker._operations.disk.report_*", "document pages summary"),
+    "checker._operations.disk.diagnosis": "checker._operations.disk.findings",
+    "checker._operations.disk.replicas": "checker._operations.disk.divergence",
     # checker.explore
     **_each(
         "checker.explore.*",
@@ -72,10 +77,12 @@ RENAMED: Final[dict[str, str]] = {
 #: By module, `old=new` for names that work side by side, without a warning: `name`, `Class.member` (also as a keyword
 #: of the constructor), `function.keyword` or `Class.method.keyword`. List a method's keywords before the method.
 _ALIASES: Final = {
+    "checker._operations.conform.report": "MOST_TOLD=MAX_SHOWN",
+    "checker._operations.disk.inventory": "Inventory.doubts=problems",
+    "checker._operations.disk.judgements": "Weight.DOUBT=INCONCLUSIVE doubt=inconclusive",
+    "checker._operations.disk.pictures": "film_of=timeline_of",
+    "checker._operations.disk.report": "quiet_text.told=shown",
     "checker.analysis.endings": "MOST_TOLD=MAX_SHOWN",
-    "checker.brokers.disk.inventory": "Inventory.doubts=problems",
-    "checker.brokers.disk.judgements": "Weight.DOUBT=INCONCLUSIVE doubt=inconclusive",
-    "checker.brokers.disk.pictures": "film_of=timeline_of",
     "checker.explore.core.arrays": "Bucket.told=new_count Outbox.told=new_count",
     "checker.explore.core.random_walks": "Ground.walk.told=progress",
     "checker.export.labels": "told=edge_sentence",
@@ -92,8 +99,6 @@ _ALIASES: Final = {
     "checker.report.check": "falls=violations_text",
     "checker.report.compare": "doubts=reasons",
     "checker.report.compare_table": "promises=properties",
-    "checker.report.conform": "MOST_TOLD=MAX_SHOWN",
-    "checker.report.disk": "quiet_text.told=shown",
     "checker.simulate.stops": "as_run.promise=liveness",
     "checker.spec.expression": "condition.told=label",
     "checker.spec.protocol_source": "Vocabulary.promises=properties",

@@ -10,12 +10,12 @@ from typing import Any
 import pytest
 from command_line import elsewhere, schema, tidegauge
 
-from tidegauge.checker.brokers.conform.comparison import Comparison, Difference, Question
-from tidegauge.checker.brokers.conform.difference_file import difference_document, load_differences
-from tidegauge.checker.brokers.conform.elections import Elections, case_of, combined
-from tidegauge.checker.brokers.conform.epoch_caches import EpochCaches
-from tidegauge.checker.brokers.conform.jars import DEFAULT
-from tidegauge.checker.report.conform import conform_document, conform_lines
+from tidegauge.checker._operations.conform.comparison import Comparison, Difference, Question
+from tidegauge.checker._operations.conform.difference_file import difference_document, load_differences
+from tidegauge.checker._operations.conform.elections import Elections, case_of, combined
+from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
+from tidegauge.checker._operations.conform.jars import DEFAULT
+from tidegauge.checker._operations.conform.report import conform_document, conform_lines
 from tidegauge.checker.text import text_of
 
 CACHES = EpochCaches(epochs=3, log_size=3)

@@ -12,7 +12,7 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.conform import _against, _fuzz, _mapping, _moves, _runs
+from tidegauge.checker._operations.conform import against_model, fuzzing, mapping, moves, run_files
 from tidegauge.checker.spec import load_spec
 
 SPEC = "kraft/kafka-4"
@@ -22,18 +22,18 @@ A, B, C = range(3)
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path, tmp_path_factory, monkeypatch):
     elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "against-cache", monkeypatch)
-    monkeypatch.setattr(_against.Model, "_staged", lambda _, bounds: staged(bounds))
+    monkeypatch.setattr(against_model.Model, "_staged", lambda _, bounds: staged(bounds))
 
 
 @cache
-def staged(bounds, stage=_against.Model._staged):
+def staged(bounds, stage=against_model.Model._staged):
     """Once for all tests, which have the same rules."""
     return stage(model(), bounds)
 
 
 @cache
 def model():
-    return _against.Model(load_spec(SPEC))
+    return against_model.Model(load_spec(SPEC))
 
 
 def recorded(name):
@@ -41,7 +41,7 @@ def recorded(name):
 
 
 def compared(run):
-    return model().compare(_runs.replay_of(run))
+    return model().compare(run_files.replay_of(run))
 
 
 def corrupted(number, path, value):
@@ -66,8 +66,8 @@ def walking(monkeypatch, *runs):
             raise KeyboardInterrupt
         return runs[request["number"]]
 
-    monkeypatch.setattr(_against, "_BATCH", 1)
-    monkeypatch.setattr(_fuzz, "cluster", lambda *_: contextlib.nullcontext(lambda asked: list(map(respond, asked))))
+    monkeypatch.setattr(against_model, "_BATCH", 1)
+    monkeypatch.setattr(fuzzing, "cluster", lambda *_: contextlib.nullcontext(lambda asked: list(map(respond, asked))))
 
 
 def fuzzed(walks, *options):
@@ -106,18 +106,18 @@ def test_a_corrupted_run_is_rejected_at_the_wrong_value(number, path, value, var
 
 
 def test_verdicts_do_not_depend_on_the_moves_or_the_table_of_actions(monkeypatch):
-    for kind in _runs.KINDS:
-        monkeypatch.setitem(_moves.ACTIONS, kind, "")
-    monkeypatch.setattr(_moves, "_move", lambda *_: ())
-    runs = (_runs.replay_of(recorded(name)) for name in ("truncation", "forgotten-expansion"))
-    outcomes = map(_against.Model(load_spec(SPEC)).compare, runs)
+    for kind in run_files.KINDS:
+        monkeypatch.setitem(moves.ACTIONS, kind, "")
+    monkeypatch.setattr(moves, "_move", lambda *_: ())
+    runs = (run_files.replay_of(recorded(name)) for name in ("truncation", "forgotten-expansion"))
+    outcomes = map(against_model.Model(load_spec(SPEC)).compare, runs)
     assert [(each.length, each.cut_short, bool(each.gap)) for each in outcomes] == [(36, None, False), (8, None, True)]
 
 
 @pytest.mark.parametrize(("limit", "code", "listed"), [(5, 3, "undecided"), (10_000, 1, "gaps")])
 def test_a_search_that_reaches_its_limit_is_no_gap_until_the_shrunk_run_proves_one(limit, code, listed, monkeypatch):
-    monkeypatch.setattr(_against, "STATES_FOR_A_WALK", 5)
-    monkeypatch.setattr(_against, "STATES_FOR_A_RUN", limit)
+    monkeypatch.setattr(against_model, "STATES_FOR_A_WALK", 5)
+    monkeypatch.setattr(against_model, "STATES_FOR_A_RUN", limit)
     walking(monkeypatch, recorded("forgotten-expansion"))
     ended, document = fuzzed(1)
     assert (ended.code, document["followed"], document["cut_short"]) == (code, 0, {"search-limit": 1})
@@ -143,7 +143,7 @@ def test_walks_that_are_cut_short_do_not_count_as_followed(monkeypatch):
     outside["steps"][9]["event"] = "delete-records"
     thrown["violation"] = {"invariant": "NoException", "cause": "unknown", "brokers": [], "record": 0, "offset": 0}
     thrown["violation"]["exception"] = "java.lang.IllegalStateException"
-    large["steps"][20]["state"]["controller"]["leader_epoch"] = _against.SIZES[-1]
+    large["steps"][20]["state"]["controller"]["leader_epoch"] = against_model.SIZES[-1]
     walking(monkeypatch, outside, thrown, large)
     ended, document = fuzzed(10, "--events", "crash")
     assert (ended.code, document["walks"], document["stopped"]) == (3, 3, "interrupted")
@@ -158,7 +158,7 @@ def test_a_stored_run_names_only_a_shipped_spec(monkeypatch):
     run = recorded("truncation")
     walking(monkeypatch, run)
     Path("own.toml").write_text(f'extends = "{SPEC}"\n', encoding="utf-8")
-    document = {**_runs.run_document("4.3.1", _runs.replay_of(run)), "against": "own.toml"}
+    document = {**run_files.run_document("4.3.1", run_files.replay_of(run)), "against": "own.toml"}
     Path("run.json").write_text(json.dumps(document), encoding="utf-8")
     assert tidegauge("conform", "replay", "run.json").code == 2
     assert tidegauge("conform", "replay", "run.json", "--against", "own.toml").code == 0
@@ -172,13 +172,13 @@ def test_a_spec_of_another_cluster_is_refused_before_java_is_needed(spec, monkey
 
 
 def test_every_optional_event_needs_a_feature():
-    assert set(_runs.OPTIONAL_KINDS) <= _mapping._NEEDS.keys()
-    assert _moves.ACTIONS.keys() <= {"start", *_runs.KINDS}
+    assert set(run_files.OPTIONAL_KINDS) <= mapping._NEEDS.keys()
+    assert moves.ACTIONS.keys() <= {"start", *run_files.KINDS}
 
 
 @pytest.mark.parametrize("name", ["all-operations", "all-operations-fixed"])
 def test_the_specs_with_every_operation_leave_nothing_out(name):
-    assert _against.Model(load_spec(ROOT / f"benchmarks/specs/{name}.toml")).outside == ()
+    assert against_model.Model(load_spec(ROOT / f"benchmarks/specs/{name}.toml")).outside == ()
 
 
 def test_a_state_that_names_only_its_changes_is_completed():
@@ -192,7 +192,7 @@ def test_a_state_that_names_only_its_changes_is_completed():
                 None if new == old else new for old, new in zip(before["brokers"], state["brokers"], strict=True)
             ]
     assert short != whole
-    assert _runs.replay_of(short) == _runs.replay_of(whole)
+    assert run_files.replay_of(short) == run_files.replay_of(whole)
 
 
 def test_the_last_known_leader_is_compared():
@@ -223,15 +223,15 @@ def test_a_gap_survives_a_shorter_run_that_only_seemed_to_have_it(min_isr, monke
     del shorter["steps"][8:]
     shorter["steps"][7]["state"]["controller"]["min_isr"] = min_isr
     gap["steps"] += [{**gap["steps"][-1], "event": "clock"}] * 3
-    stuck, compare = compared(gap).stuck, _against.Model.compare
+    stuck, compare = compared(gap).stuck, against_model.Model.compare
     unproved = replace(stuck, is_proved=False, observation=replace(stuck.observation, length=8))
 
     def giving_up(self, run, most_states=None, *largest):
-        if most_states == _against._STATES_FOR_AN_ATTEMPT and len(run.steps) == 8:
-            return _against.Outcome(run, 7, unproved, "search-limit")
+        if most_states == against_model._STATES_FOR_AN_ATTEMPT and len(run.steps) == 8:
+            return against_model.Outcome(run, 7, unproved, "search-limit")
         return compare(self, run, most_states, *largest)
 
-    monkeypatch.setattr(_against.Model, "compare", giving_up)
+    monkeypatch.setattr(against_model.Model, "compare", giving_up)
     walking(monkeypatch, gap, shorter)
     ended, document = fuzzed(1)
     gaps = [(each["kind"], each["walks"], each["length"]) for each in document["gaps"]]
@@ -245,7 +245,7 @@ def test_a_gap_in_a_stored_run_names_the_cases_that_the_spec_leaves_out(monkeypa
         avoids = request.get("left_out") == ["stale-checkpoint"]
         return {**run, "steps": run["steps"][1:]} if avoids else run
 
-    monkeypatch.setattr(_fuzz, "cluster", lambda *_: contextlib.nullcontext(lambda asked: list(map(respond, asked))))
-    Path("run.json").write_text(json.dumps(_runs.run_document("4.3.1", _runs.replay_of(run))), encoding="utf-8")
+    monkeypatch.setattr(fuzzing, "cluster", lambda *_: contextlib.nullcontext(lambda asked: list(map(respond, asked))))
+    Path("run.json").write_text(json.dumps(run_files.run_document("4.3.1", run_files.replay_of(run))), encoding="utf-8")
     ended = tidegauge("conform", "replay", "run.json", "--against", SPEC)
     assert (ended.code, "stale-checkpoint" in ended.out, "delayed-fetch" in ended.out) == (1, True, False)

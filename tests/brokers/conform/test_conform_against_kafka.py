@@ -11,8 +11,8 @@ import pytest
 from kafka_sources import jars
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.conform import _against, _fuzz, _mapping, _runs
-from tidegauge.checker.brokers.conform.jars import DEFAULT
+from tidegauge.checker._operations.conform import against_model, fuzzing, mapping, run_files
+from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker.spec import load_spec
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka]
@@ -23,23 +23,23 @@ RELEASED = ROOT / "benchmarks/specs/all-operations.toml"
 @pytest.fixture(scope="module")
 def kafka():
     jars()
-    with _fuzz.cluster(DEFAULT) as ask:
+    with fuzzing.cluster(DEFAULT) as ask:
         yield ask
 
 
 @cache
 def model(name):
-    return _against.Model(load_spec(name))
+    return against_model.Model(load_spec(name))
 
 
 def test_the_variant_with_merged_steps_lacks_the_forgotten_expansion(kafka):
-    comparison = _against.Comparison(DEFAULT, 0, model("kraft/kafka-4"), _fuzz.GROUPS)
-    _against.compare_walks(kafka, comparison, 40)
+    comparison = against_model.Comparison(DEFAULT, 0, model("kraft/kafka-4"), fuzzing.GROUPS)
+    against_model.compare_walks(kafka, comparison, 40)
     assert comparison.gaps.keys() == {"metadata-proposal", "alter-request-eligible"}
     assert comparison.followed + sum(gap.walks for gap in comparison.gaps.values()) == 40
     assert min(comparison.followed, comparison.acknowledged, comparison.elections) >= 20
     events = [step.event for step in comparison.gaps["metadata-proposal"].shortest.run.steps]
-    run = _runs.replay(kafka, events)
+    run = run_files.replay(kafka, events)
     assert comparison.model.compare(run).kind == "metadata-proposal"
     assert len(events) <= 20
     before, after = (step.state["brokers"][events[-1].broker]["replica"] for step in run.steps[len(events) - 2 :][:2])
@@ -57,28 +57,28 @@ def test_walks_have_every_kind_of_event_that_is_not_left_out(kafka):
         return [[step["event"] for step in walk["steps"]] for walk in kafka(asked)]
 
     walks = kinds([], 150)
-    assert {kind for walk in walks for kind in walk} == set(_runs.KINDS)
+    assert {kind for walk in walks for kind in walk} == set(run_files.KINDS)
     assert kinds([], 3) == walks[:3]
-    assert {kind for walk in kinds(_runs.OPTIONAL_KINDS, 20) for kind in walk}.isdisjoint(_runs.OPTIONAL_KINDS)
+    assert {kind for walk in kinds(run_files.OPTIONAL_KINDS, 20) for kind in walk}.isdisjoint(run_files.OPTIONAL_KINDS)
 
 
 @pytest.mark.parametrize("path", sorted((ROOT / "tests/data/kafka-states").glob("*.json")), ids=lambda path: path.stem)
 def test_the_recorded_states_are_kafkas(path, kafka):
-    recorded = _runs.replay_of(json.loads(path.read_text(encoding="utf-8")))
-    again = _runs.replay(kafka, [step.event for step in recorded.steps])
-    old, new = (_mapping.observations(run, 3, delays_responses=True) for run in (recorded, again))
+    recorded = run_files.replay_of(json.loads(path.read_text(encoding="utf-8")))
+    again = run_files.replay(kafka, [step.event for step in recorded.steps])
+    old, new = (mapping.observations(run, 3, delays_responses=True) for run in (recorded, again))
     assert [each.compared for each in old] == [each.compared for each in new]
 
 
 def stored(kafka, name):
     path = ROOT / f"tests/data/kafka-runs/{name}.json"
-    return _runs.replay(kafka, _runs.stored_run(json.loads(path.read_text(encoding="utf-8")), path)[1])
+    return run_files.replay(kafka, run_files.stored_run(json.loads(path.read_text(encoding="utf-8")), path)[1])
 
 
 def test_the_model_with_every_operation_follows_each_stored_loss(kafka):
     runs = {path.stem: stored(kafka, path.stem) for path in (ROOT / "tests/data/kafka-runs").glob("*.json")}
     released = model(RELEASED)
-    released.prepare(list(runs.values()), _against.SIZES[-1])
+    released.prepare(list(runs.values()), against_model.SIZES[-1])
     outcomes = {name: released.compare(run) for name, run in runs.items()}
     endings = {name: (each.stuck, each.length, each.run.violation.cause) for name, each in outcomes.items()}
     assert endings == {name: (None, len(run.steps), name) for name, run in runs.items()}
@@ -89,7 +89,7 @@ def test_the_model_with_every_operation_follows_each_stored_loss(kafka):
 def test_the_model_with_every_operation_stops_at_a_corrupted_value(number, key, value):
     run = json.loads((ROOT / "tests/data/kafka-states/truncation.json").read_text(encoding="utf-8"))
     run["steps"][number - 1]["state"]["controller"][key] = value
-    assert model(RELEASED).compare(_runs.replay_of(run), 300).stuck.observation.length == number
+    assert model(RELEASED).compare(run_files.replay_of(run), 300).stuck.observation.length == number
 
 
 @pytest.mark.thorough
@@ -117,4 +117,4 @@ def test_the_cases_that_a_stored_run_has_are_found(kafka):
     """C's response waits while A is fenced."""
     fixed = model("losses/all-fixed")
     run = stored(kafka, "forgotten-expansion")
-    assert _against.left_out_cases(kafka, fixed, fixed.compare(run)) == ["delayed-fetch-response"]
+    assert against_model.left_out_cases(kafka, fixed, fixed.compare(run)) == ["delayed-fetch-response"]

@@ -10,8 +10,8 @@ import pytest
 from kafka_mutants import BUILDER, BUILDER_MUTANTS, CACHE, CACHE_MUTANTS, CONTROLLER_MUTANTS, KAFKA_MUTANTS, MANAGER
 from kafka_sources import jars, mutant, scala_mutants
 
-from tidegauge.checker.brokers.conform import _against, _fuzz, _runs
-from tidegauge.checker.brokers.conform.jars import DEFAULT
+from tidegauge.checker._operations.conform import against_model, fuzzing, run_files
+from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker.spec import load_spec
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka, pytest.mark.thorough]
@@ -41,7 +41,7 @@ WITHOUT_A_GAP = {
 
 @cache
 def model():
-    return _against.Model(load_spec("kraft/kafka-4"))
+    return against_model.Model(load_spec("kraft/kafka-4"))
 
 
 def walk(ask, number):
@@ -57,7 +57,7 @@ def verdict():
     """`gap` if a mutant's walk has one and the same events on the release do not. Without one, `allowed` if the
     mutant changes some walk, and otherwise `no effect`."""
     jars()
-    with _fuzz.cluster(DEFAULT) as released:
+    with fuzzing.cluster(DEFAULT) as released:
         unchanged = cache(lambda number: digest(walk(released, number)))
 
         def judge(mutated):
@@ -65,12 +65,15 @@ def verdict():
             for number in range(WALKS):
                 if digest(response := walk(mutated, number)) == unchanged(number):
                     continue
-                found, outcome = "allowed", model().compare(_runs.replay_of(response), _against.STATES_FOR_A_WALK)
+                found, outcome = (
+                    "allowed",
+                    model().compare(run_files.replay_of(response), against_model.STATES_FOR_A_WALK),
+                )
                 if outcome.cut_short == "exception":
                     return "exception"
                 if outcome.gap and outcome.kind not in GAPS_OF_THE_RELEASE:
                     events = [step.event for step in outcome.run.steps[: outcome.gap.observation.length]]
-                    assert not model().compare(_runs.replay(released, events)).stuck
+                    assert not model().compare(run_files.replay(released, events)).stuck
                     return "gap"
             return found
 
@@ -81,7 +84,7 @@ def verdict():
 def switches(tmp_path_factory):
     folder = tmp_path_factory.mktemp("mutants")
     classes = scala_mutants(folder, {name: change for name, (change, _) in KAFKA_MUTANTS.items()})
-    with _fuzz.cluster(DEFAULT, classes) as ask:
+    with fuzzing.cluster(DEFAULT, classes) as ask:
         yield folder, ask
 
 
@@ -97,5 +100,5 @@ def test_a_mutant_of_the_brokers(name, verdict, switches):
 
 @pytest.mark.parametrize("name", JAVA_MUTANTS)
 def test_a_mutant_of_the_controller_or_the_epoch_cache(name, verdict, tmp_path):
-    with _fuzz.cluster(DEFAULT, mutant(tmp_path, *JAVA_MUTANTS[name])) as ask:
+    with fuzzing.cluster(DEFAULT, mutant(tmp_path, *JAVA_MUTANTS[name])) as ask:
         assert verdict(ask) == WITHOUT_A_GAP.get(name, "gap")

@@ -11,15 +11,15 @@ import pytest
 from kafka_mutants import CONTROLLER_MUTANTS, KAFKA_MUTANTS, MANAGER, bounds
 from kafka_sources import jars, mutant, scala_mutants
 
-from tidegauge.checker.brokers.conform.brokers import VARIANT, Replication
-from tidegauge.checker.brokers.conform.commands import start
-from tidegauge.checker.brokers.conform.comparison import NOBODY, Ask, Difference, Question
-from tidegauge.checker.brokers.conform.controllers import Controller
-from tidegauge.checker.brokers.conform.difference_file import difference_document, load_differences
-from tidegauge.checker.brokers.conform.elections import Partition
-from tidegauge.checker.brokers.conform.jars import DEFAULT
-from tidegauge.checker.brokers.conform.java import running
-from tidegauge.checker.report.conform import difference_lines
+from tidegauge.checker._operations.conform.brokers import VARIANT, Replication
+from tidegauge.checker._operations.conform.commands import start
+from tidegauge.checker._operations.conform.comparison import NOBODY, Ask, Difference, Question
+from tidegauge.checker._operations.conform.controllers import Controller
+from tidegauge.checker._operations.conform.difference_file import difference_document, load_differences
+from tidegauge.checker._operations.conform.elections import Partition
+from tidegauge.checker._operations.conform.jars import DEFAULT
+from tidegauge.checker._operations.conform.java import running
+from tidegauge.checker._operations.conform.report import difference_lines
 from tidegauge.checker.text import text_of
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds
 

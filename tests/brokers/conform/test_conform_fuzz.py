@@ -12,11 +12,10 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.conform import _fuzz, _runs
-from tidegauge.checker.report import _conform_fuzz
+from tidegauge.checker._operations.conform import fuzzing, report_fuzz, run_files
 from tidegauge.model.kafka.releases import release
 
-JAVA = ROOT / "checker/brokers/conform/fuzz"
+JAVA = ROOT / "checker/_operations/conform/fuzz"
 RUNS = ROOT / "tests/data/kafka-runs"
 STATE = {
     "controller": {"leader": 0, "leader_epoch": 0, "replicas": [0], "isr": [0], "elr": [], "fenced": [], "min_isr": 2},
@@ -35,7 +34,7 @@ class Scripted:
 
     def __init__(self, monkeypatch, failures, interrupt_at=None):
         self.failures, self.interrupt_at, self.shrunk = failures, interrupt_at, 0
-        monkeypatch.setattr(_fuzz, "cluster", lambda *_: contextlib.nullcontext(self.ask))
+        monkeypatch.setattr(fuzzing, "cluster", lambda *_: contextlib.nullcontext(self.ask))
 
     def ask(self, requests):
         return json.loads(json.dumps([getattr(self, each["do"])(each) for each in requests]))
@@ -114,7 +113,7 @@ def test_a_run_that_no_longer_fails_passes(monkeypatch):
 def test_many_unexplained_violations_end_the_search(monkeypatch):
     Scripted(monkeypatch, dict.fromkeys(range(120), ("unknown", "crash")))
     ended, document = fuzzed()
-    assert (ended.code, document["walks"], document["stopped"]) == (1, _fuzz.MOST_UNKNOWN, "too-many-violations")
+    assert (ended.code, document["walks"], document["stopped"]) == (1, fuzzing.MOST_UNKNOWN, "too-many-violations")
 
 
 @pytest.mark.parametrize(("failures", "code"), [({}, 3), ({5: ("re-election", "fence")}, 1)])
@@ -166,7 +165,7 @@ def test_without_maven_or_a_jdk(monkeypatch):
         {"events": [{"event": "write", "broker": True, "value": 0}]},
         {"events": [{"event": "write", "broker": 0, "value": -1}]},
         {"events": [{"event": "write", "broker": 0}]},
-        {"events": [{"event": "clock", "broker": 0, "value": 0}] * (_runs.MOST_EVENTS + 1)},
+        {"events": [{"event": "clock", "broker": 0, "value": 0}] * (run_files.MOST_EVENTS + 1)},
     ],
 )
 def test_a_damaged_run_is_refused(damage):
@@ -182,13 +181,13 @@ def test_python_and_java_have_the_same_events():
         r'^    ([A-Z_]+)\("([a-z-]+)"', (JAVA / "Kind.java").read_text(encoding="utf-8"), re.MULTILINE
     )
     groups = {name.lower().replace("_", "-"): group for name, group in declared}
-    assert groups.keys() == set(_runs.KINDS) == _conform_fuzz._EVENTS.keys()
-    assert set(groups.values()) == {"basic", *_fuzz.GROUPS}
-    assert {kind for kind, group in groups.items() if group != "basic"} == set(_runs.OPTIONAL_KINDS)
+    assert groups.keys() == set(run_files.KINDS) == report_fuzz._EVENTS.keys()
+    assert set(groups.values()) == {"basic", *fuzzing.GROUPS}
+    assert {kind for kind, group in groups.items() if group != "basic"} == set(run_files.OPTIONAL_KINDS)
 
 
-@pytest.mark.parametrize("version", _fuzz.SUPPORTED)
+@pytest.mark.parametrize("version", fuzzing.SUPPORTED)
 def test_each_cause_is_in_the_release_table_and_has_a_stored_run(version):
     causes = set(re.findall(r'"([a-z]+(?:-[a-z]+)+)"', (JAVA / "Ledger.java").read_text(encoding="utf-8")))
     assert causes == {path.stem for path in RUNS.glob("*.json")}
-    assert causes - {bug.name for bug in release(version).bugs} == _fuzz.TRADE_OFFS.keys()
+    assert causes - {bug.name for bug in release(version).bugs} == fuzzing.TRADE_OFFS.keys()

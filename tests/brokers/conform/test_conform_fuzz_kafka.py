@@ -10,9 +10,9 @@ from kafka_fixes import FIXES, fixed_classes
 from kafka_sources import jars, mutant
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.conform import _fuzz, _runs
-from tidegauge.checker.brokers.conform.jars import DEFAULT, kafka_jars
-from tidegauge.checker.report._conform_fuzz import run_lines
+from tidegauge.checker._operations.conform import fuzzing, run_files
+from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
+from tidegauge.checker._operations.conform.report_fuzz import run_lines
 from tidegauge.checker.text import text_of
 from tidegauge.model.errors import MissingError
 
@@ -20,7 +20,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.kafka]
 
 #: By cause.
 RUNS = {
-    path.stem: _runs.stored_run(json.loads(path.read_text(encoding="utf-8")), path)[1]
+    path.stem: run_files.stored_run(json.loads(path.read_text(encoding="utf-8")), path)[1]
     for path in sorted((ROOT / "tests/data/kafka-runs").glob("*.json"))
 }
 UNATTRIBUTED = {
@@ -61,24 +61,26 @@ FIXED_BY = {**{fix: fix for fix in FIXES}, "cancelled-reassignment": "replaced-r
 @pytest.fixture(scope="class")
 def kafka():
     jars()
-    with _fuzz.cluster(DEFAULT) as ask:
+    with fuzzing.cluster(DEFAULT) as ask:
         yield ask
 
 
 def causes(ask):
-    replays = {name: _runs.replay(ask, events) for name, events in RUNS.items()}
+    replays = {name: run_files.replay(ask, events) for name, events in RUNS.items()}
     return {name: run.violation.cause if run.violation else run.recovery for name, run in replays.items()}
 
 
 def unattributed(ask):
     """What each stored run without a known cause violates, with none of its events skipped."""
     paths = (ROOT / "tests/data/kafka-runs/unattributed").glob("*.json")
-    runs = {path.stem: _runs.replay(ask, _runs.stored_run(json.loads(path.read_bytes()), path)[1]) for path in paths}
+    runs = {
+        path.stem: run_files.replay(ask, run_files.stored_run(json.loads(path.read_bytes()), path)[1]) for path in paths
+    }
     return {name: run.violation.invariant for name, run in runs.items() if not run.skipped}
 
 
 def walks(ask, count, seed=1):
-    start = {"do": "start", "seed": seed, "groups": _fuzz.GROUPS}
+    start = {"do": "start", "seed": seed, "groups": fuzzing.GROUPS}
     return ask([start, *[{"do": "walk", "with_events": True}] * count])[1:]
 
 
@@ -86,7 +88,7 @@ def events_of(text):
     """Events are separated by commas, each a kind with perhaps a broker and a value."""
     fields = ([*each.split(), "A", "0"] for each in text.split(","))
     return [
-        _runs.Event(kind, _runs.BROKERS.index(broker), int(value) if value.isdigit() else 0)
+        run_files.Event(kind, run_files.BROKERS.index(broker), int(value) if value.isdigit() else 0)
         for kind, broker, value, *_ in fields
     ]
 
@@ -94,7 +96,7 @@ def events_of(text):
 def scripted(ask, text):
     """All the events must happen."""
     events = events_of(text)
-    run = _runs.replay(ask, events)
+    run = run_files.replay(ask, events)
     assert [step.event for step in run.steps] == events
     return run
 
@@ -111,7 +113,7 @@ def is_lost(state):
 class TestAsReleased:
     @pytest.mark.parametrize("cause", RUNS)
     def test_a_stored_run_loses_a_record_at_its_last_event(self, cause, kafka):
-        run = _runs.replay(kafka, RUNS[cause])
+        run = run_files.replay(kafka, RUNS[cause])
         assert (run.violation.invariant, run.violation.cause) == ("NoAcknowledgedLoss", cause)
         assert tuple(step.event for step in run.steps) == RUNS[cause]
         assert [is_lost(step.state) for step in run.steps] == [False] * (len(run.steps) - 1) + [True]
@@ -178,29 +180,29 @@ class TestAsReleased:
         assert scripted(kafka, f"{text}, preferred-election").recovery == "caught-up"
 
     def test_a_run_is_reported_step_by_step(self, kafka, snapshot):
-        assert text_of(run_lines(DEFAULT, _runs.replay(kafka, RUNS["overtaken-request"]), 80)) == snapshot
+        assert text_of(run_lines(DEFAULT, run_files.replay(kafka, RUNS["overtaken-request"]), 80)) == snapshot
 
     def test_walks_take_every_kind_of_event_and_depend_only_on_the_seed(self, kafka):
         first = walks(kafka, 220)
-        assert {event["event"] for walk in first for event in walk["events"]} == set(_runs.KINDS)
+        assert {event["event"] for walk in first for event in walk["events"]} == set(run_files.KINDS)
         assert walks(kafka, 30) == first[:30]
         assert walks(kafka, 1, seed=2) != first[:1]
 
     def test_a_walk_replays_with_the_same_outcome(self, kafka):
         for walk in walks(kafka, 10):
-            run = _runs.replay(kafka, [_runs.Event(**event) for event in walk["events"]])
+            run = run_files.replay(kafka, [run_files.Event(**event) for event in walk["events"]])
             assert (run.skipped, len(run.steps[-1].state["acknowledged"])) == (0, walk["acknowledged"])
             assert any(is_lost(step.state) for step in run.steps) == bool(walk["violation"])
 
     def test_a_seeded_search_finds_and_shrinks_a_known_loss(self, kafka):
-        search = _fuzz.Search(DEFAULT, SEED, ("network",))
-        _fuzz.fuzz(kafka, search, WALKS)
+        search = fuzzing.Search(DEFAULT, SEED, ("network",))
+        fuzzing.fuzz(kafka, search, WALKS)
         assert search.findings.keys() == {"forgotten-expansion"}
         events = [step.event for step in search.findings["forgotten-expansion"].run.steps]
         assert len(events) < 40
         for index in range(len(events)):
             fewer = events[:index] + events[index + 1 :]
-            run = _runs.replay(kafka, fewer)
+            run = run_files.replay(kafka, fewer)
             assert not any(is_lost(step.state) for step in run.steps[: len(fewer) - run.skipped])
 
 
@@ -209,7 +211,7 @@ def test_the_stored_runs_lose_the_same_on_4_4():
         kafka_jars("4.4.0")
     except MissingError as error:
         pytest.skip(str(error))
-    with _fuzz.cluster("4.4.0") as ask:
+    with fuzzing.cluster("4.4.0") as ask:
         assert causes(ask) == {name: name for name in RUNS}
         assert unattributed(ask) == UNATTRIBUTED
         assert scripted(ask, RAISED_BY_ONE).violation.cause == "raised-min-isr"
@@ -247,9 +249,9 @@ def test_a_new_bug_that_resembles_a_known_one_does_not_get_its_name(tmp_path):
         "last-known-leader with an empty ELR": f"{committed}, begin-shutdown B, stop B, restart B, {loses_power}",
         "dropped-directory": f"{committed}, fail-directory A, crash A, fence A, restart A 1, {returns}",
     }
-    with _fuzz.cluster(DEFAULT, classes) as ask:
+    with fuzzing.cluster(DEFAULT, classes) as ask:
         found = {name: scripted(ask, text).violation.cause for name, text in runs.items()}
-    assert found == dict.fromkeys(runs, _runs.UNKNOWN)
+    assert found == dict.fromkeys(runs, run_files.UNKNOWN)
 
 
 @pytest.mark.thorough
@@ -263,25 +265,25 @@ def test_electing_the_last_known_leader_does_not_explain_the_loss_of_a_later_rec
     text = f"""set-min-isr A 0, fence C, fence B, crash A, {returns}, heartbeat B, metadata A, metadata B, {fetches},
         alter-request A, alter-response A, set-min-isr A 1, metadata A, write A, {fetches}, fence B, power-loss A,
         {returns}"""
-    with _fuzz.cluster(DEFAULT, classes) as ask:
+    with fuzzing.cluster(DEFAULT, classes) as ask:
         violation = scripted(ask, text).violation
-    assert (violation.invariant, violation.cause) == ("NoAcknowledgedLoss", _runs.UNKNOWN)
+    assert (violation.invariant, violation.cause) == ("NoAcknowledgedLoss", run_files.UNKNOWN)
 
 
 def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
-    with _fuzz.cluster(DEFAULT, fixed_classes(tmp_path)) as ask:
+    with fuzzing.cluster(DEFAULT, fixed_classes(tmp_path)) as ask:
         assert causes(ask) == {name: "caught-up" if name in FIXED_BY else name for name in RUNS}
         assert unattributed(ask) == UNATTRIBUTED
-        assert _runs.replay(ask, events_of(COMMITTED_WHEN_DEPOSED)).recovery == "caught-up"
-        assert _runs.replay(ask, events_of(FORGOTTEN_WHEN_ANSWERED)).recovery == "caught-up"
+        assert run_files.replay(ask, events_of(COMMITTED_WHEN_DEPOSED)).recovery == "caught-up"
+        assert run_files.replay(ask, events_of(FORGOTTEN_WHEN_ANSWERED)).recovery == "caught-up"
         assert scripted(ask, REASSIGNED_BELOW_MIN_ISR).violation.cause == "last-known-leader"
-        search = _fuzz.Search(DEFAULT, SEED, ("network",))
-        _fuzz.fuzz(ask, search, WALKS)
+        search = fuzzing.Search(DEFAULT, SEED, ("network",))
+        fuzzing.fuzz(ask, search, WALKS)
     assert (search.findings, search.recoveries) == ({}, {"caught-up": WALKS})
 
 
 @pytest.mark.thorough
 @pytest.mark.parametrize("fix", FIXES)
 def test_each_fix_cures_the_runs_that_are_attributed_to_its_bug(fix, tmp_path):
-    with _fuzz.cluster(DEFAULT, fixed_classes(tmp_path, [fix])) as ask:
+    with fuzzing.cluster(DEFAULT, fixed_classes(tmp_path, [fix])) as ask:
         assert causes(ask) == {name: "caught-up" if FIXED_BY.get(name) == fix else name for name in RUNS}

@@ -10,13 +10,13 @@ import pytest
 from kafka_mutants import BUILDER, BUILDER_MUTANTS, CACHE, CACHE_MUTANTS
 from kafka_sources import jars, mutant
 
-from tidegauge.checker.brokers.conform.comparison import Ask, Difference
-from tidegauge.checker.brokers.conform.elections import Elections
-from tidegauge.checker.brokers.conform.epoch_caches import EpochCaches
-from tidegauge.checker.brokers.conform.jars import DEFAULT
-from tidegauge.checker.brokers.conform.java import running
-from tidegauge.checker.brokers.conform.rings import compare
-from tidegauge.checker.report.conform import difference_lines
+from tidegauge.checker._operations.conform.comparison import Ask, Difference
+from tidegauge.checker._operations.conform.elections import Elections
+from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
+from tidegauge.checker._operations.conform.jars import DEFAULT
+from tidegauge.checker._operations.conform.java import running
+from tidegauge.checker._operations.conform.report import difference_lines
+from tidegauge.checker._operations.conform.rings import compare
 from tidegauge.checker.text import text_of
 from tidegauge.model.kafka import epoch_cache, protocol
 from tidegauge.model.kafka.core.state import Replica, State

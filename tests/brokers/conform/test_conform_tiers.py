@@ -3,11 +3,11 @@
 import pytest
 from kafka_sources import jars
 
-from tidegauge.checker.brokers.conform import tiers
-from tidegauge.checker.brokers.conform.jars import DEFAULT
-from tidegauge.checker.brokers.conform.java import running
-from tidegauge.checker.brokers.conform.rings import ask_again
-from tidegauge.checker.report.conform import difference_lines
+from tidegauge.checker._operations.conform import tiers
+from tidegauge.checker._operations.conform.jars import DEFAULT
+from tidegauge.checker._operations.conform.java import running
+from tidegauge.checker._operations.conform.report import difference_lines
+from tidegauge.checker._operations.conform.rings import ask_again
 from tidegauge.checker.text import text_of
 from tidegauge.model.kafka.mechanisms.storage import log_start, remote_segments
 

@@ -13,10 +13,10 @@ import kafka_files
 import pytest
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.disk.as_spec import disk_spec
-from tidegauge.checker.brokers.disk.diagnosis import Question, diagnose
-from tidegauge.checker.report.disk import disk_lines
-from tidegauge.checker.report.disk_document import disk_document
+from tidegauge.checker._operations.disk.as_spec import disk_spec
+from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker._operations.disk.report import disk_lines
+from tidegauge.checker._operations.disk.report_document import disk_document
 from tidegauge.checker.text import text_of
 from tidegauge.model.errors import TidegaugeError, UsageError
 

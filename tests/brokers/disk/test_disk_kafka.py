@@ -21,10 +21,10 @@ from forced_losses import LOSSES, capture, require_kept_throughout
 from kafka_sources import fetched, jars
 from stopped_losses import STAGES, cluster, lose_tail, stop_cleanly
 
-from tidegauge.checker.brokers.disk.batches import batches
-from tidegauge.checker.brokers.disk.text_files import offsets_by_partition
-from tidegauge.checker.brokers.lab.nodes import find_jdk
-from tidegauge.checker.brokers.lab.settings import CONTROLLER, HOST
+from tidegauge.checker._operations.disk.batches import batches
+from tidegauge.checker._operations.disk.text_files import offsets_by_partition
+from tidegauge.checker._operations.lab.nodes import find_jdk
+from tidegauge.checker._operations.lab.settings import CONTROLLER, HOST
 from tidegauge.model.errors import MissingError
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka, pytest.mark.thorough]

@@ -16,11 +16,11 @@ from forced_losses import ARCHIVE, LOSSES, require_kept, require_kept_throughout
 from kafka_files import checkpoint, log, write_broker
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.disk.archives import unpack
-from tidegauge.checker.brokers.disk.diagnosis import Question, diagnose
-from tidegauge.checker.brokers.disk.inventory import Inventory
-from tidegauge.checker.report.disk_document import disk_document
-from tidegauge.checker.report.disk_summary import sections
+from tidegauge.checker._operations.disk.archives import unpack
+from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
+from tidegauge.checker._operations.disk.inventory import Inventory
+from tidegauge.checker._operations.disk.report_document import disk_document
+from tidegauge.checker._operations.disk.report_summary import sections
 
 DATA = ROOT / "tests/data/disk"
 SEGMENT = f"{0:020}.log"

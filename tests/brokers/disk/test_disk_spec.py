@@ -12,8 +12,8 @@ from exercise import at_a_desk
 from kafka_files import checkpoint, log, write_broker
 from source_tree import ROOT
 
-from tidegauge.checker.brokers.disk.as_spec import disk_spec
-from tidegauge.checker.brokers.disk.diagnosis import Findings
+from tidegauge.checker._operations.disk.as_spec import disk_spec
+from tidegauge.checker._operations.disk.diagnosis import Findings
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.kafka_source import KafkaSource

@@ -38,11 +38,11 @@ from lab_traces import (
     walk,
 )
 
-from tidegauge.checker.brokers.lab.nodes import find_jdk
-from tidegauge.checker.brokers.lab.plan import plan_for
-from tidegauge.checker.brokers.lab.run import run_plan
-from tidegauge.checker.brokers.lab.settings import parse_controls
-from tidegauge.checker.report.lab import lab_document, lab_lines
+from tidegauge.checker._operations.lab.nodes import find_jdk
+from tidegauge.checker._operations.lab.plan import plan_for
+from tidegauge.checker._operations.lab.report import lab_document, lab_lines
+from tidegauge.checker._operations.lab.run import run_plan
+from tidegauge.checker._operations.lab.settings import parse_controls
 from tidegauge.checker.text import text_of
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.model.errors import MissingError

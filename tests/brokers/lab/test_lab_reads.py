@@ -6,10 +6,10 @@ from types import SimpleNamespace
 
 import pytest
 
-from tidegauge.checker.brokers.lab import wire
-from tidegauge.checker.brokers.lab._cluster import RunningCluster
-from tidegauge.checker.brokers.lab.nodes import LabError
-from tidegauge.checker.brokers.lab.settings import CONTROLLER
+from tidegauge.checker._operations.lab import wire
+from tidegauge.checker._operations.lab.cluster import RunningCluster
+from tidegauge.checker._operations.lab.nodes import LabError
+from tidegauge.checker._operations.lab.settings import CONTROLLER
 
 
 @pytest.fixture
@@ -21,9 +21,9 @@ def broker(monkeypatch):
         cluster = RunningCluster(None, SimpleNamespace(ports={CONTROLLER: 0, 1: 0}))
         monkeypatch.setattr(cluster, "_serves", lambda _: True)
         monkeypatch.setattr(cluster, "partition", lambda: SimpleNamespace(leader=-1))
-        monkeypatch.setattr(wire, "_fetch", lambda *_: responses.pop(0))
-        monkeypatch.setattr(wire, "_list_offset", lambda *_: "KAFKA_STORAGE_ERROR")
-        monkeypatch.setattr(wire, "_delete_records", lambda *_: deletion)
+        monkeypatch.setattr(wire, "fetch_as_consumer", lambda *_: responses.pop(0))
+        monkeypatch.setattr(wire, "list_offset", lambda *_: "KAFKA_STORAGE_ERROR")
+        monkeypatch.setattr(wire, "delete_records", lambda *_: deletion)
         return cluster
 
     return responding

@@ -1,0 +1,119 @@
+"""What a Compose file may show of a service that is no Kafka node. Its code is no input, but its orders are.
+
+A service that nothing connects with Kafka is left alone. Each part of any other must be listed here.
+"""
+
+from __future__ import annotations
+
+import enum
+import re
+from collections.abc import Collection
+from typing import Final
+
+from tidegauge.checker._operations.assess.harmless import SETTING, are_usual_options
+from tidegauge.checker._operations.assess.mounts import Mount
+
+
+class Kind(enum.Enum):
+    """Of an image. Each value names products: a word such as `console` may be in any application's name."""
+
+    #: Whatever its configuration, it neither writes to users' topics nor creates them unasked.
+    PASSIVE = (
+        "(?:kafka|kafka-console|kafbat|topics)-ui|(?:conduktor|redpanda)-console|(?:kafka|lag|jmx|node)[_-]exporter"
+        "|control-center|(?:schema|apicurio)-registry|kafdrop|akhq|kminion|kowl|burrow|zookeeper|prometheus|alertmanager"
+        "|^(?:console|grafana|loki|promtail|cadvisor|dozzle|portainer-ce|traefik|nginx|haproxy"
+        "|postgres|mysql|mongo|redis)$"
+    )
+    #: It takes Kafka's settings under their own names.
+    CLIENT = r"(?:kafka|server|debezium)-connect|^connect|kafka-rest|rest-proxy|ksql\w*|flink"
+    UNKNOWN = ""
+
+
+_OF_KAFKA: Final = re.compile(
+    r"kafka|kcat|redpanda|\brpk\b|strimzi|confluent|topic|producer|jikkou|bootstrap.?server|:\d?909[1-9]|/connectors"
+    r"|\b(?:server|broker|controller)[\w-]{0,9}\.properties",
+    re.IGNORECASE,
+)
+#: Addresses, credentials, names, sizes and times, and all that concerns consumers or formats.
+_VARIABLE: Final = re.compile(
+    r"SSL|TLS|SASL|SECURITY|AUTH|CONSUMER|GROUP|OFFSET|COMPRESSION|SERIALIZER|CONVERTER|SCHEMA|RETR[YI]|TIMEOUT|LOG4J"
+    r"|INTERCEPTOR|IDEMPOTEN"
+    r"|(?:SERVERS?|BROKERS?|HOSTS?|PORT|UR[IL]S?|ADDR(?:ESS)?|ENDPOINTS?|CONNECT|LISTENERS|TOPICS?|NAME|PREFIX|ID|USER"
+    r"|PASSWORD|SECRET|TOKEN|KEY|PROTOCOL|VERSION|ENABLED?|PARTITIONS|SIZE|BYTES|MS|SECONDS|^KAFKA)$"
+)
+_CONCERNS_TOPICS: Final = re.compile(r"(?i)topic|producer|(?<![a-z])(?:rf|isr|replicas|replication)(?![a-z])")
+_ADDRESSES: Final = re.compile(r"(?:[\w./:-]+:\d{4,5},?)++")
+#: Without a digit on its own, as in `orders:6:1`, and without pairs.
+_NAMES: Final = re.compile(r"(?:[\w./@%*^, -]|:(?!\d\b))*+")
+_ARGUMENTS: Final = re.compile(
+    r"(?:(?:--(?:concurrency|workers|threads|prefetch-multiplier)[= ]\d+|-w ?\d+|&&"
+    r"|(?:--[\w.-]+=)?(?!(?:-[A-Za-z]?)?\d(?: |$))(?:[\w./@%,;-]|:(?!\d\b))++)(?:\s+|$))*+"
+)
+_SCRIPT: Final = re.compile(r"\.sh\b|\b(?:ba)?sh [^-]")
+_LABEL: Final = re.compile(r"(?:traefik|prometheus|org\.opencontainers|com\.datadoghq|co\.elastic)\.|[^=]*description=")
+_KEYS: Final = re.compile(r"(?i)(?:\.(?:jks|p12|pem|crt|key|keytab|jar)|jaas\.conf|store|localtime)$")
+_CONFIGURATION: Final = re.compile(r"(?i)(?:\.(?:properties|ya?ml|toml)|^conf(?:ig)?s?)$")
+_FOLDER: Final = re.compile(r"(?i)[\w-]*(?:secrets|certs|ssl|tls|jaas|logs|data|plugins|jars|components)")
+
+
+def kind(image: str) -> Kind:
+    name = image.partition("@")[0].rpartition("/")[2].partition(":")[0]
+    return next(
+        (each for each in (Kind.CLIENT, Kind.PASSIVE) if re.search(rf"\b(?:{each.value})\b", name)), Kind.UNKNOWN
+    )
+
+
+def names_kafka(text: str, hosts: Collection[str] = ()) -> bool:
+    words = {*re.findall(r"[\w-]+", text), *re.findall(r"[\w.-]+", text)}
+    return bool(_OF_KAFKA.search(text) or SETTING.search(text)) or not words.isdisjoint(hosts)
+
+
+def has_old_producer(image: str, shown: str) -> bool:
+    """The default was acks=1 in ProducerConfig before 3.0, and in ConsoleProducer last in 3.1.0 (read). Connect sets
+    its own. Confluent Platform 7 is Kafka 3."""
+    if "console-producer" in shown:
+        return bool(re.search(r"cp-[\w-]+:(?:[3-6]|7\.[01])\.|kafka:(?:.*-)?(?:[0-2]\.\d+|3\.[01])(?:\.\d+)*$", image))
+    return bool(re.search(r"cp-(?:kafka-rest|ksql(?:db)?-server):[3-6]\.", image)) and "PRODUCER_ACKS=" not in shown
+
+
+def runs_script(command: str) -> bool:
+    return bool(_SCRIPT.search(command))
+
+
+def is_plain_variable(name: str, text: str) -> bool:
+    """Of an unknown image, which may have any name for a setting. `check_client` judges the usual names."""
+    name, text = re.sub(r"\W", "_", name.upper()), re.sub(r"\$\{\w++(?::?-)?([^{}]*)\}", r"\1", text)
+    if SETTING.search(name) or _ADDRESSES.fullmatch(text) or (name.endswith("_OPTS") and are_usual_options(text)):
+        return True
+    if _CONCERNS_TOPICS.search(name.replace("PRODUCER", "")) and not _NAMES.fullmatch(text):
+        return False
+    if not (_VARIABLE.search(name) or _NAMES.fullmatch(text)) and _CONCERNS_TOPICS.search(text):
+        return False
+    is_topic = "TOPIC" in name and re.fullmatch(r"[A-Za-z_][\w.-]*", text)
+    return bool(is_topic or _VARIABLE.search(name) or not ("KAFKA" in name or _CONCERNS_TOPICS.search(name)))
+
+
+def is_plain_command(command: str, image: Kind, hosts: Collection[str]) -> bool:
+    """Whether it only starts the service's own code."""
+    if image is not Kind.UNKNOWN and command.startswith("-"):
+        return not SETTING.search(command)
+    return bool(_ARGUMENTS.fullmatch(command)) and not (runs_script(command) or names_kafka(command, hosts))
+
+
+def is_plain_label(label: str) -> bool:
+    """Schedulers run commands from labels."""
+    is_plain = _LABEL.match(label) or re.fullmatch(r"[^=]*(?:=[\w.:@,-]*)?", label)
+    return bool(is_plain) and not (SETTING.search(label) or runs_script(label))
+
+
+def is_plain_mount(mount: Mount, is_built: bool) -> bool:
+    """Whether it holds data, keys or the project's own code, and so no configuration."""
+    names = [each.rpartition("/")[2] for each in (mount.source, mount.target)]
+    if mount.kind in ("volume", "tmpfs"):
+        return True
+    if any(map(_CONFIGURATION.search, names)) and not re.fullmatch("secrets|certs|ssl|tls|jaas", names[0]):
+        return False
+    if mount.target.startswith("/run/secrets/") or any(map(_KEYS.search, names)):
+        return True
+    is_code = is_built and not re.search(r"\w\.\w|conf", " ".join(names)) and not names_kafka(names[1])
+    return is_code or bool(_FOLDER.fullmatch(names[0]))

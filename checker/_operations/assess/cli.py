@@ -1,0 +1,161 @@
+"""`tidegauge assess`."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+import click
+
+from tidegauge.checker._operations.assess.assessment import Assessment, Finding, GroupResult, assess
+from tidegauge.checker._operations.assess.decide import ONE_RECORD, strengthened
+from tidegauge.checker._operations.assess.groups import grouped, overrides_of
+from tidegauge.checker._operations.assess.inputs import read_inputs
+from tidegauge.checker._operations.assess.refusals import not_understood
+from tidegauge.checker._operations.assess.report import assess_document, assess_pages, assess_report
+from tidegauge.checker._operations.assess.report_words import finding_text
+from tidegauge.checker._operations.assess.settings import SCENARIOS, released_spec, spec_for
+from tidegauge.checker._operations.assess.version import note_other_versions, stated_version
+from tidegauge.checker.cli.emit import TraceFolder, emit, require_reportable, require_writable
+from tidegauge.checker.cli.options import PATH, output_options, search_options
+from tidegauge.checker.files import write_text
+from tidegauge.checker.options import AUTO, Options
+from tidegauge.checker.report.console import _note, live_progress, warn
+from tidegauge.checker.spec.render import spec_text
+from tidegauge.checker.text import line
+from tidegauge.checker.trace.trace_file import render
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model.errors import ExitCode, UsageError
+from tidegauge.model.kafka.releases import RELEASES, Release, release
+
+
+def _release(_context: click.Context, _option: click.Parameter, version: str | None) -> Release | None:
+    return None if version is None else _named(version)
+
+
+def _named(version: str) -> Release:
+    found, patch = release(version), version.split(".")[2:]
+    if patch and int(patch[0]) < int(found.checked.split(".")[2]):
+        warn(f"the known bugs are those of Kafka {found.checked}; {version} may have more.")
+    return found
+
+
+@click.command()
+@click.argument("files", nargs=-1, type=PATH, metavar="[FILE]...")
+@click.option(
+    "--kafka",
+    callback=_release,
+    metavar="VERSION",
+    help=f"One of {', '.join(RELEASES)}. Default: the version in the files.",
+)
+@click.option("--set", "settings", multiple=True, metavar="NAME=VALUE", help="Override a Kafka setting. Repeatable.")
+@click.option(
+    "--require",
+    multiple=True,
+    type=click.Choice(list(SCENARIOS)),
+    metavar="SCENARIO",
+    help=f"Exit 1 if the settings can lose data in this scenario: {', '.join(SCENARIOS)}. Repeatable.",
+)
+@click.option("--as-released", is_flag=True, help="Make the release's known bugs count for --require and --spec.")
+@click.option("--quick", is_flag=True, help="Skip single bugs and fixes; with --require, the other scenarios too.")
+@click.option("--verbose", is_flag=True, help="Print the whole plan, the commands for each change, and the evidence.")
+@click.option("--report", type=PATH, metavar="DIR", help="Also write the result and every counterexample as HTML.")
+@click.option("--spec", type=PATH, metavar="FILE", help="Also write a spec for `check`; further groups get FILE-2, ...")
+@search_options("max_states", "time_limit", "memory_limit", "cache", "workers")
+@output_options
+def command(
+    files: tuple[Path, ...],
+    kafka: Release | None,
+    settings: tuple[str, ...],
+    require: tuple[str, ...],
+    as_released: bool,
+    quick: bool,
+    verbose: bool,
+    report: Path | None,
+    spec: Path | None,
+    options: Options,
+    output: Path,
+    json_file: str | None,
+    quiet: bool,
+) -> ExitCode:
+    """Find out from a KRaft cluster's settings whether it can lose acknowledged data, and which change prevents it.
+
+    Each FILE is a server.properties, producer properties, Strimzi resources, a Docker Compose or env file, or the
+    output of `kafka-topics --describe`, `kafka-configs --describe` or `kafka-features describe`. Only the values of
+    modelled settings are printed or stored. Each verdict is about a model, once of the release and once with its known
+    bugs fixed. The report opens with a plan, and names the known losses that the model does not have.
+
+    Exit codes: 0 assessed, and no required scenario loses data; 1 one does; 2 bad or ambiguous input, or with --require
+    input that was not fully understood; 3 inconclusive.
+    """
+    inputs = read_inputs(files)
+    kafka = kafka or _named(stated_version(inputs))
+    note_other_versions(inputs, kafka)
+    groups = grouped(inputs, overrides_of(settings), kafka)
+    spec_files = _spec_files(spec, len(groups))
+    _require_outputs([*spec_files, *([Path(json_file)] if json_file else [])], files)
+    require_writable(output, json_file)
+    if report is not None:
+        require_reportable(report)
+    with live_progress(quiet) as observer:
+
+        def show(finding: Finding) -> None:
+            if not quiet:
+                with observer._hidden():
+                    _note(finding_text(finding))
+
+        found = assess(groups, kafka, require, options, observer, quick, show, _as_released=as_released)
+    found = replace(found, not_modelled=tuple(sorted(inputs.not_modelled)))
+    stored = _stored(found, output)
+    more = [] if report is None else stored.add_report(report, assess_pages(found))
+    more += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
+    document = assess_document(found, stored.paths)
+    emit(
+        lambda width: (*assess_report(found, stored.paths, width, _verbose=verbose), *more), document, json_file, quiet
+    )
+    for file, result in zip(spec_files, found.groups, strict=False):
+        write_text(file, _spec_text(found, result))
+    stored.raise_failure()
+    if found.exit_code is ExitCode.MISTAKE:
+        raise not_understood(found._unclear)
+    return found.exit_code
+
+
+def _stored(found: Assessment, output: Path) -> TraceFolder:
+    """Those of the release have their own folder, so that a scenario's name matches one file of a group."""
+    stored = TraceFolder()
+    for result in found.groups:
+        released = {cell.answer.spec.name for cell in result._released}
+        for name, answer in {cell.answer.spec.name: cell.answer for cell in result.all_cells}.items():
+            if answer.trace:
+                folder = output / "as-released" if name in released else output
+                stored.add_texts(answer.spec, {answer.trace.predicate.name: render(answer.trace, answer.spec)}, folder)
+    return stored
+
+
+def _spec_files(first: Path | None, count: int) -> list[Path]:
+    if first is None:
+        return []
+    require_writable(None, str(first))
+    return [first, *(first.with_stem(f"{first.stem}-{number}") for number in range(2, count + 1))]
+
+
+def _require_outputs(outputs: Sequence[Path], inputs: Sequence[Path]) -> None:
+    for path in outputs:
+        if path.is_file() and any(path.samefile(each) for each in inputs):
+            raise UsageError(f"{path} is an input and would be overwritten", instead="Name another file")
+
+
+def _spec_text(found: Assessment, result: GroupResult) -> str:
+    """Among the required scenarios, or else all: the first that is not safe, or else the last."""
+    cells = [cell for cell in found._counted(result) if cell.scenario.name in (found.required or SCENARIOS)]
+    cell = next((each for each in cells if each.answer.verdict is not Verdict.HOLDS), cells[-1])
+    if trace := cell.answer.trace:
+        has_one_record = sum(step.action == "write" for step in trace.steps) == 1  # far fewer states
+        spec = cell.answer.spec.changed(ONE_RECORD if has_one_record else None, invariants=[trace.predicate.name])
+        return spec_text(spec, spec.title, {})
+    # The evidence may be of a larger model, and is seldom within reach of a search.
+    spec = (released_spec if found._as_released else spec_for)(found.release, result.group.settings, cell.scenario)
+    return f'method = "{AUTO}"\n{spec_text(strengthened(spec), spec.title, {})}'

@@ -1,0 +1,139 @@
+"""The commands of a Compose service. They are parsed, never run, and understood only if each is known to be harmless
+or creates a topic.
+
+Kafka's tools take any prefix of an option's name, so those that can change a setting have their options listed.
+"""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import dropwhile, pairwise
+from typing import Final
+
+from tidegauge.checker._operations.assess.facts import TOPIC_NAME, Inputs, Unknown
+from tidegauge.checker._operations.assess.harmless import SETTING
+from tidegauge.checker._operations.assess.settings import REPLICATION, TOPIC_SETTINGS
+from tidegauge.checker._operations.configuration import Setting
+from tidegauge.model.errors import SourceLocation, UsageError
+
+#: The scripts that turn variables into properties and start Kafka. Their arguments override the variables.
+START: Final = r"/etc/(?:confluent|kafka)/docker/run|/opt/bitnami/scripts/kafka/run\.sh"
+_WRAPPERS: Final = ("/__cacert_entrypoint.sh", "/opt/bitnami/scripts/kafka/entrypoint.sh", "exec", "time")
+_KEYWORDS: Final = ("if", "then", "elif", "else", "fi", "while", "until", "do", "done", "!", "{", "}")
+_PROGRAM: Final = re.compile(
+    r"(?:(?:/usr)?/bin/)?([^/.]+)|(?:(?:/opt/\S+|/usr|\$\S+)?/bin/|\$\S+/|\./)?(kafka-[a-z-]+)(?:\.sh)?"
+)
+_ANY_ARGUMENTS: Final = re.compile(
+    r"echo|printf|sleep|true|false|:|exit|break|continue|for|test|\[\[?|set|cd|wait|seq|date|cat|grep|head|tail|wc|ls"
+    r"|mkdir|chown|chmod|nc|ss|netstat|ps|pgrep|kafka-(?:acls|broker-api-versions|cluster|console-consumer"
+    r"|consumer-groups|get-offsets|log-dirs|metadata-quorum)"
+)
+_VALUE, _FACTOR, _ASSIGNMENT = r"[^-\s]\S*", "--replication-factor", "--replica-assignment"
+_CONNECT: Final = rf"--?(?:bootstrap-server|bootstrap-controller|command-config|topic) {_VALUE}"
+_PAIR: Final = r"(?!confluent)[\w.-]++(?:=(?>\[[^\]\s]*\]|[^\s,]*))?"
+#: What the arguments of each program may be made of. A variable may stand for a value, but not for a name.
+_ARGUMENTS: Final = {
+    "kafka-topics": rf"{_CONNECT}|--(?:create|list|describe|if-not-exists|exclude-internal|[a-z-]+-partitions)"
+    rf"|(?:--partitions|{_FACTOR}|{_ASSIGNMENT}) (?:-1|{_VALUE})|--config {_PAIR}(?:,{_PAIR})*",
+    "kafka-configs": rf"{_CONNECT}|--(?:describe|alter|all|entity-default)|--(?:entity-type|entity-name|user) {_VALUE}"
+    rf"|--(?:add|delete)-config {_PAIR}(?:,{_PAIR})*",
+    "kafka-console-producer": rf"--?(?:bootstrap-server|broker-list|topic|property) {_VALUE}",
+    "kafka-features": rf"{_CONNECT}|describe",
+    "kafka-storage": "random-uuid",
+    **dict.fromkeys(("cub", "ub"), r"(?:kafka|sr)-ready(?: \S+)*+"),
+    "curl": r"-[afiklLsS]+|--(?:fail|silent|insecure)|(?:-o|--output) /dev/null|(?:http|localhost)\S*",
+    "wget": r"-q|--(?:spider|quiet|no-verbose|tries \d+)|(?:http|localhost)\S*",
+}
+_TOKEN: Final = re.compile(
+    r"""\#[^\n]*|(?P<redirect>[0-9&]?[<>]+&?)|(?P<end>[;&|()\n])"""
+    r"""|(?P<word>(?:[^\s'"\\;&|()<>]|\\.|'[^']*'|"(?:[^"\\]|\\.)*+")++)|(?P<stray>\S)""",
+    re.DOTALL,
+)
+_INNERMOST: Final = re.compile(r"\$\(\([^()]*\)\)|\$\{[^{}();&|`\n]*\}|\$\(([^()]*)\)|`([^`]*)`")
+_DEPTH_LIMIT: Final = 8
+
+
+@dataclass(frozen=True, slots=True)
+class Commands:
+    """Those at one place. With `has_files` they can write a node's files, and if one `starts` it, set its variables."""
+
+    inputs: Inputs
+    where: SourceLocation
+    has_files: bool
+    starts: bool
+
+    def run(self, words: Sequence[str], depth: int = 0) -> bool:
+        """Whether a program with its arguments is understood. Declares the topic that it creates."""
+        words = list(dropwhile(self._is_prefix, words))
+        if not words or re.fullmatch(START, " ".join(words)):
+            return True
+        program, arguments = (found[1] or found[2]) if (found := _PROGRAM.fullmatch(words[0])) else "", words[1:]
+        if program == "timeout" and re.fullmatch(r"\d+[sm]?", "".join(arguments[:1])):
+            return depth < _DEPTH_LIMIT and self.run(arguments[1:], depth + 1)
+        if program in ("sh", "bash") and re.fullmatch(r"(?:-[euxc]+ )*-[eux]*c[eux]*", " ".join(arguments[:-1])):
+            return depth < _DEPTH_LIMIT and self.script(arguments[-1], depth + 1)
+        arguments = [part for each in arguments for part in (each.split("=", 1) if each[:2] == "--" else [each])]
+        text = "".join(f"{each.replace(' ', '_')} " for each in arguments)
+        if program == "kafka-topics" and "--create" in arguments:
+            self._create(arguments)
+        elif program in ("kafka-configs", "for", "set") and SETTING.search(text):
+            return False
+        if program in _ARGUMENTS:
+            return bool(re.fullmatch(rf"(?:(?:{_ARGUMENTS[program]}) |$)*+", text))
+        return bool(_ANY_ARGUMENTS.fullmatch(program)) or (program == "unset" and not self.starts)
+
+    def script(self, text: str, depth: int = 0) -> bool:
+        """The same for a shell's script. Every command is read, also after one that is not understood."""
+        scripts: list[str] = []
+
+        def hoisted(found: re.Match[str]) -> str:
+            scripts.append(found[1] or found[2] or "")
+            return "$X"
+
+        text = re.sub(r"(?m)^[ \t]*#[^\n\"']*$", "", text.replace("$$", "$"))
+        for _ in range(_DEPTH_LIMIT):
+            text = _INNERMOST.sub(hoisted, text)
+        results = [self.run(words, depth) for each in (*scripts, text) for words in self._split(each)]
+        return all(results) and not re.search(r"\$\(|`|\$\{", text)
+
+    def _split(self, script: str) -> Iterator[list[str]]:
+        """Simple commands. What could hide an effect comes as the unknown command `?`."""
+        words: list[str] = []
+        redirect = ""
+        for token in _TOKEN.finditer(f"{script}\n"):
+            word = "".join(shlex.split(re.sub(r"(\\.)|\\\n", r"\1", token["word"] or ""))).strip()
+            if token["stray"] or (self.has_files and ">" in redirect and word and not re.match(r"/dev/\w|\d$", word)):
+                yield ["?"]
+            if token["end"]:
+                yield words
+                words = []
+            words += [word] if word and not redirect else []
+            redirect = token["redirect"] or ""
+
+    def _is_prefix(self, word: str) -> bool:
+        is_assignment = re.match(r"[a-z_]+=" if self.starts else r"\w+=|export$", word)
+        return word in (*_WRAPPERS, *_KEYWORDS) or bool(is_assignment and not SETTING.search(word))
+
+    def _create(self, words: list[str]) -> None:
+        inputs, where = self.inputs, self.where
+        given = [(REPLICATION, each) for each in _values(words, _FACTOR) if each != "-1"]
+        given += [each.partition("=")[::2] for pairs in _values(words, "--config") for each in pairs.split(",")]
+        values: dict[str, Setting] = {}
+        for key, text in (each for each in given if each[0] in (REPLICATION, *TOPIC_SETTINGS)):
+            if values.setdefault(key, Setting(key, text, where)).text != text:
+                raise UsageError(f"this command gives {key} two values", where=where, instead="Remove one of them")
+        factor = values.pop(REPLICATION, None)
+        if _ASSIGNMENT in words:
+            factor = Unknown(REPLICATION, "", where, reason=f"assess does not read {_ASSIGNMENT}")
+        name = "".join(_values(words, "--topic")[:1])
+        label = name if re.fullmatch(TOPIC_NAME, name) else f"(topic {len(inputs.declared) + 1}, at {where})"
+        inputs.declare(label, factor, values, where)
+        if not any(each == "" for each, _ in inputs.declared):  # clients may create others
+            inputs.declare("", None, {}, where)
+
+
+def _values(words: list[str], option: str) -> list[str]:
+    return [word for before, word in pairwise(words) if before == option]

@@ -1,0 +1,178 @@
+"""Decide whether a spec can lose an acknowledged record, from earlier answers, by replay, or by the method `auto`.
+
+A loss is always a counterexample replayed on that spec's rules. No loss is always an inductive proof or a complete
+search, of that spec or of one that only adds crashes, epochs or operations. It covers `Durability` and `Agreement`, and
+assumes nothing about unclean stops.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tidegauge.checker._operations.assess.replay import Run, replayed, run_of, stored_runs
+from tidegauge.checker._operations.assess.settings import LOSS, USUAL_REPLICATION
+from tidegauge.checker.limits import reason_of
+from tidegauge.checker.observer import Observer
+from tidegauge.checker.options import AUTO, SEARCH, Options
+from tidegauge.checker.outcome import PROOF
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.trace import Trace
+from tidegauge.checker.verdict import Stopped, Verdict
+
+#: Stored states of a search, unless `--max-states` is given.
+MOST_STATES: Final = 30_000_000
+MOST_REPLICAS: Final = 6
+FIRST_LOOK: Final = 2_000_000  # released; nothing here uses it
+
+#: After any other limit, a smaller question may still be answered.
+_FINAL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
+_BUDGETS: Final = ("crashes", "losses", "epochs")
+#: A feature, its rule without the operation, and the features that have an effect only with it. Another rule only adds
+#: steps that need not be taken.
+_OPTIONAL: Final = (
+    ("shutdown", "none", ("clean_stops",)),
+    ("reassignment", "none", ("removal", "reassignment_completes", "reassignment_cancels")),
+    ("min_insync_change", "none", ("min_insync_fencing",)),
+    ("failed_directory", "none", ()),
+    ("page_cache", "lost-or-flushed", ()),
+)
+#: The weakest comes first: its counterexample shows a leader that serves clients without the record.
+_INVARIANTS: Final = (LOSS, "Durability", "Agreement")
+ONE_RECORD: Final = {"records": 1, "log_size": 1}
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """`spec` has the bounds of the evidence. `method` is `search`, `proof` or `replay`; without a verdict there is a
+    `reason` instead."""
+
+    verdict: Verdict
+    spec: Spec
+    method: str = ""
+    trace: Trace | None = None
+    reason: str = ""
+
+
+class Decider:
+    """Answers one question after another and reuses earlier evidence. After Ctrl-C or the time limit, whatever is not
+    known already is inconclusive."""
+
+    def __init__(self, options: Options, observer: Observer) -> None:
+        self.stopped: Stopped | None = None
+        self._options = replace(options, max_states=options.max_states or MOST_STATES, fail_fast=True, _exercised=False)
+        self._observer = observer
+        self._answers: dict[object, Answer] = {}
+        self._in_vain: set[object] = set()
+
+    def decide(self, spec: Spec) -> Answer:
+        if spec.protocol_source not in self._answers:
+            self._answers[spec.protocol_source] = self._implied(spec) or self._worked_out(spec, self._settled)
+        answer = self._answers[spec.protocol_source]
+        return replace(answer, spec=replace(answer.spec, name=spec.name, title=spec.title))
+
+    def _knows(self, spec: Spec) -> bool:
+        return spec.protocol_source in self._answers or self._implied(spec) is not None
+
+    def _without_search(self, spec: Spec, *, proves: bool) -> Answer | None:
+        """The answer, if it is known or a replay gives it, or the lemmas do."""
+        if not self._knows(spec) and (spec.protocol_source, proves) not in self._in_vain:
+            answer = self._worked_out(spec, self._replayed_or_proved if proves else self._replayed)
+            if answer.verdict is Verdict.INCONCLUSIVE:
+                self._in_vain.add((spec.protocol_source, proves))
+            else:
+                self._answers[spec.protocol_source] = answer
+        return self.decide(spec) if self._knows(spec) else None
+
+    def _implied(self, spec: Spec) -> Answer | None:
+        safe = (each for each in self._answers.values() if each.verdict is Verdict.HOLDS)
+        return next((each for each in safe if _includes(each.spec, spec)), None)
+
+    def _worked_out(self, spec: Spec, method: Callable[[Spec], Answer | None]) -> Answer:
+        spec = strengthened(spec)
+        if spec.all_bounds()["replicas"] > MOST_REPLICAS:
+            return Answer(Verdict.INCONCLUSIVE, spec, reason=f"assess handles at most {MOST_REPLICAS} replicas")
+        if self.stopped is None and self._options.seconds_left == 0:
+            self.stopped = Stopped.TIME_LIMIT
+        try:
+            if self.stopped is None and (answer := method(spec)) is not None:
+                return answer
+        except KeyboardInterrupt as interruption:
+            if (stopped := reason_of(interruption)) not in _FINAL:
+                return Answer(Verdict.INCONCLUSIVE, spec, reason=stopped.text)
+            self.stopped = stopped
+        reason = self.stopped.text if self.stopped else "no proof was found, and the search reached its limit"
+        return Answer(Verdict.INCONCLUSIVE, spec, reason=reason)
+
+    def _replayed(self, spec: Spec) -> Answer | None:
+        clock = self._options.clock(self._observer)
+        with clock.phase("staging"):
+            protocol = spec.full_protocol().selecting(spec.invariants, spec.reachable)
+        with clock.phase("replaying"):
+            trace = replayed(protocol, spec.bounds.replicas, self._runs())
+        return Answer(Verdict.VIOLATED, spec, "replay", trace) if trace else None
+
+    def _replayed_or_proved(self, spec: Spec) -> Answer | None:
+        """By the lemmas alone. A second round is slow where it fails, and `check` has it."""
+        from tidegauge.checker._auto.induction import proved_names
+
+        if (answer := self._replayed(spec)) or _is_unprovable(spec):
+            return answer
+        whole = spec.full_protocol()
+        goals = whole.selecting(spec.invariants, spec.reachable).invariants
+        rounds = proved_names(whole, goals, self._options, self._options.clock(self._observer))
+        wanted = frozenset(goal.name for goal in goals)
+        is_proved = next(rounds, None) == wanted and all(rounds)  # the result is cached once they are exhausted
+        return Answer(Verdict.HOLDS, spec, PROOF) if is_proved else None
+
+    def _settled(self, spec: Spec) -> Answer | None:
+        """The cheapest method first. One record is enough for most losses, but says nothing about safety."""
+        if answer := self._replayed_or_proved(spec):
+            return answer
+        is_small = spec.bounds.replicas < USUAL_REPLICATION
+        if is_small and (answer := self._checked(spec, SEARCH)):
+            return answer
+        answer = None if self.stopped else self._checked(spec.changed(ONE_RECORD))
+        if answer and answer.trace:
+            return answer
+        is_hopeless = not answer and spec.bounds.replicas > USUAL_REPLICATION
+        would_repeat = is_small and _is_unprovable(spec)
+        return None if self.stopped or is_hopeless or would_repeat else self._checked(spec)
+
+    def _runs(self) -> list[Run]:
+        found = (each.trace for each in self._answers.values() if each.trace and each.method == SEARCH)
+        return [*stored_runs(), *sorted(map(run_of, found), key=len)]
+
+    def _checked(self, spec: Spec, method: str = AUTO) -> Answer | None:
+        outcome = check(spec, replace(self._options, method=method), self._observer)
+        if outcome.explored.stopped in _FINAL:
+            self.stopped = outcome.explored.stopped
+        if found := next((each for each in outcome.invariants if each.trace), None):
+            return Answer(Verdict.VIOLATED, spec, found.method, found.trace)
+        searched = [each for each in outcome.invariants if each.method != PROOF]
+        if outcome.verdict is Verdict.INCONCLUSIVE or any(each.unexercised for each in searched):
+            return None
+        return Answer(Verdict.HOLDS, spec, SEARCH if searched else PROOF)
+
+
+def strengthened(spec: Spec) -> Spec:
+    return replace(spec, invariants=_INVARIANTS) if spec.invariants == (LOSS,) else spec
+
+
+def _is_unprovable(spec: Spec) -> bool:
+    """The lemmas do not hold with stale follower offsets."""
+    return spec.all_features()["positions"] == "kept" and spec.bounds.replicas > 1
+
+
+def _includes(wide: Spec, narrow: Spec) -> bool:
+    """Whether `wide` has every run of `narrow`, because crashes, elections and operations are optional."""
+    had, wanted = wide.all_bounds(), narrow.all_bounds()
+    if had != {**wanted, **{name: max(had[name], wanted[name]) for name in _BUDGETS}}:
+        return False
+    rules, own = wide.all_features(), narrow.all_features()
+    unused = {name for feature, off, others in _OPTIONAL if own[feature] == off for name in (feature, *others)}
+    if (own["shutdown"], own["restart"], rules["restart"]) == ("none", "leaves-isr-and-elr", "as-stopped"):
+        unused.add("restart")  # without a clean stop, every restart is unclean
+    return all(rules.get(name) == own.get(name) for name in (rules.keys() | own.keys()) - unused)

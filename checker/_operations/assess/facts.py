@@ -1,0 +1,170 @@
+"""What the readers find in the input files."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._operations.assess.settings import (
+    ACKS,
+    DEFAULT_REPLICATION,
+    ELR,
+    FLUSH,
+    REPLICATION,
+    TOPIC_SETTINGS,
+)
+from tidegauge.checker._operations.configuration import SIZE_LIMIT, Setting, node_names
+from tidegauge.model.errors import SourceLocation, UsageError
+from tidegauge.model.text_files import read_text
+
+NODE_SETTINGS: Final = (*node_names(*TOPIC_SETTINGS), DEFAULT_REPLICATION)
+#: Modelled settings that a broker does not have.
+NOT_OF_NODES: Final = (REPLICATION, FLUSH, ELR, ACKS)
+TOPIC_NAME: Final = r"[A-Za-z0-9._-]{1,249}"
+_PLACES_NAMED: Final = 3
+
+Values = dict[str, Setting]
+
+
+class Syntax(enum.Enum):
+    """How a file writes a node's settings."""
+
+    PROPERTIES = enum.auto()
+    STRIMZI = enum.auto()
+    COMPOSE_MAPPING = enum.auto()
+    COMPOSE_LIST = enum.auto()
+    ENV = enum.auto()
+
+
+@dataclass(frozen=True, slots=True)
+class Origin:
+    """Where a node's settings are written. `prefix` is that of its variables."""
+
+    syntax: Syntax
+    where: SourceLocation
+    prefix: str = ""
+
+
+@dataclass(slots=True)
+class Scope:
+    """Where the settings of a group of topics can be changed."""
+
+    nodes: Sequence[Origin] = ()
+    producers: Sequence[str] = ()
+    #: Whether kafka-configs has described the nodes or the cluster.
+    has_dynamic: bool = False
+    #: The dynamic settings of single brokers, by broker.
+    per_broker: Mapping[str, Collection[str]] = field(default_factory=dict)
+    #: Zero unless the files list the whole cluster.
+    brokers: int = 0
+    #: Whether the group has the topics that are created with the defaults.
+    defaults: bool = False
+    #: Topics that Kafka's tools describe and no operator manages; and those whose min ISR partition 0 caps.
+    running: list[str] = field(default_factory=list)
+    capped: list[str] = field(default_factory=list)
+    #: KafkaTopic resources, and `kafka-topics --create` commands.
+    resources: list[SourceLocation] = field(default_factory=list)
+    commands: list[SourceLocation] = field(default_factory=list)
+    #: Those of the group's notes that keep a required scenario from passing.
+    unclear: Sequence[str] = ()
+
+
+@dataclass(slots=True)
+class Topic:
+    """`descriptions` has the settings of each mention; `factors` every replication factor of its partitions.
+
+    kafka-topics and `kafka-configs --all` include what the topic inherits from the broker that answered. `is_own` tells
+    the two apart, by setting, where kafka-configs does. A topic that is `declared` in a file has only its own settings.
+    """
+
+    descriptions: list[Values] = field(default_factory=list)
+    factors: dict[int, Setting] = field(default_factory=dict)
+    is_own: dict[str, bool] = field(default_factory=dict)
+    declared: SourceLocation | None = None
+    #: The replicas that partition 0 has or is moving to, and the factors of the other partitions.
+    first_factor: int | None = None
+    other_factors: set[int] = field(default_factory=set)
+    #: The factors that a reassignment leads from or to.
+    moving: set[int] = field(default_factory=set)
+    _is_resource: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Node:
+    """A node's file, or its section in the output of kafka-configs. `id` and `roles` are empty if not given."""
+
+    values: Values
+    id: str = field(default="", repr=False)
+    roles: str = field(default="", repr=False)
+
+
+@dataclass(slots=True)
+class Inputs:
+    """Each list has an entry for each file or section. `fragments` do not say which node or client they are for."""
+
+    topics: dict[str, Topic] = field(default_factory=dict)
+    nodes: list[Node] = field(default_factory=list)
+    cluster: list[Values] = field(default_factory=list)
+    static: list[Node] = field(default_factory=list)
+    producers: list[Values] = field(default_factory=list)
+    fragments: list[Values] = field(default_factory=list)
+    features: list[Values] = field(default_factory=list)
+    not_modelled: set[str] = field(default_factory=set)
+    #: Topics that a file asks for. The empty name stands for those that are created with the defaults.
+    declared: list[tuple[str, Topic]] = field(default_factory=list)
+    #: Kafka's versions and metadata versions, such as 4.1 or 4.1.2.
+    versions: list[Setting] = field(default_factory=list)
+    metadata_versions: list[Setting] = field(default_factory=list)
+    #: Zero unless the files list the whole cluster.
+    brokers: int = 0
+    is_ephemeral: bool = False
+    lacks_storage: bool = False
+    remarks: dict[str, dict[SourceLocation, None]] = field(default_factory=dict)
+    _origins: list[Origin] = field(default_factory=list)
+    _producer_files: list[str] = field(default_factory=list)
+    _per_broker: dict[str, set[str]] = field(default_factory=dict)
+    _without_version: list[SourceLocation] = field(default_factory=list)
+    _unclear: set[str] = field(default_factory=set)
+
+    def note(self, where: SourceLocation, text: str) -> None:
+        self.remarks.setdefault(text, {})[where] = None
+
+    def unclear(self, where: SourceLocation, text: str) -> None:
+        """A note on something that could change a modelled setting. No required scenario passes with one."""
+        self._unclear.add(text := f"not understood: {text}")
+        self.note(where, text)
+
+    def _unasked(self, file: Path) -> str:
+        """The text of a file that was not given but may apply. Empty if it is missing or cannot be read."""
+        try:
+            return read_text(file, limit=SIZE_LIMIT, fallback="latin-1") if file.is_file() else ""
+        except UsageError:
+            self.unclear(SourceLocation(str(file), 1), "this file may apply too, and cannot be read")
+            return ""
+
+    def notes(self, *, only_unclear: bool = False) -> Iterator[str]:
+        for text, places in self.remarks.items():
+            if only_unclear and text not in self._unclear:
+                continue
+            more = f" and {len(places) - _PLACES_NAMED:,} more" if len(places) > _PLACES_NAMED else ""
+            yield f"{', '.join(map(str, list(places)[:_PLACES_NAMED]))}{more}: {text}."
+
+    def declare(
+        self, name: str, factor: Setting | None, values: Values, where: SourceLocation, is_resource: bool = False
+    ) -> None:
+        """The factor is parsed when it is needed, so that --set can replace a placeholder."""
+        topic = Topic([values], {0: factor} if factor else {}, dict.fromkeys(values, True), declared=where)
+        self.declared.append((name, replace(topic, _is_resource=is_resource)))
+
+
+@dataclass(frozen=True, slots=True)
+class Unknown(Setting):
+    """A setting whose value the files leave open, for `reason`. That is an error unless --set gives the value."""
+
+    reason: str = ""
+
+    def _invalid(self, _expected: str) -> UsageError:
+        return UsageError(self.reason, where=self.where, instead=f"Pass --set {self.name}=VALUE")

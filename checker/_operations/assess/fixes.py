@@ -1,0 +1,195 @@
+"""What a change of settings costs, and the commands or lines that apply it to a group of topics."""
+
+from __future__ import annotations
+
+import json
+import shlex
+import textwrap
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Final, NamedTuple
+
+from tidegauge.checker._operations.assess.facts import Origin, Scope, Syntax
+from tidegauge.checker._operations.assess.groups import Group
+from tidegauge.checker._operations.assess.settings import (
+    ACKS,
+    DEFAULT_REPLICATION,
+    ELR,
+    FLUSH,
+    REPLICATION,
+    STORAGE,
+    TOPIC_SETTINGS,
+    Durability,
+)
+from tidegauge.checker._operations.configuration import MIN_ISR, UNCLEAN_ELECTION, node_names
+from tidegauge.checker.text import count_text, listed
+
+_SERVER: Final = "--bootstrap-server HOST:9092"
+_NAMED: Final = 3
+_LOOP_WIDTH: Final = 70
+_ENTITY_WIDTH: Final = 56
+_IN_SYNTAX: Final = {
+    Syntax.PROPERTIES: ("In {}", "{name}={value}"),
+    Syntax.STRIMZI: ("Under spec.kafka.config at {}", "{name}: {value}"),
+    Syntax.COMPOSE_MAPPING: ("In the environment of the services at {}", '{variable}: "{value}"'),
+    Syntax.COMPOSE_LIST: ("In the environment of the services at {}", "- {variable}={value}"),
+    Syntax.ENV: ("In {}", "{variable}={value}"),
+}
+_PERSISTENT: Final = {
+    Syntax.STRIMZI: (
+        "Move the partitions to a node pool with this storage, since a pool's type cannot change:",
+        ("storage: {type: persistent-claim, size: SIZE}",),
+    ),
+    Syntax.COMPOSE_MAPPING: ("Replace each broker's tmpfs with a named volume:", ("volumes: [VOLUME:LOG_DIR]",)),
+}
+
+
+class Instruction(NamedTuple):
+    """`lines` are to be typed as they are, except for words in capitals such as HOST."""
+
+    text: str
+    lines: tuple[str, ...]
+
+
+def costs(settings: Durability, changes: Mapping[str, str]) -> dict[str, str]:
+    """By changed setting."""
+    replicas = int(changes.get(REPLICATION, settings.replicas))
+    spare = replicas - int(changes.get(MIN_ISR, settings.min_isr))
+    known = {
+        REPLICATION: f"{replicas} brokers store each partition instead of {settings.replicas}",
+        MIN_ISR: f"writes stop when {spare + 1} replicas are out of sync" if spare else "any outage then stops writes",
+        ACKS: "each write waits for every in-sync replica, and fails below min ISR",
+        UNCLEAN_ELECTION: "a partition stays offline until a replica that may lead returns",
+        ELR: "min ISR can no longer be set for a single broker",
+        FLUSH: "every replica waits for its disk on each write",
+        STORAGE: "a persistent volume for each broker",
+    }
+    return {name: known[name] for name in changes}
+
+
+def instructions(group: Group, changes: Mapping[str, str], most_topics: int | None = None) -> Iterator[Instruction]:
+    """In the order in which to follow them. A command for more than `most_topics` has a placeholder instead."""
+    scope = group._scope
+    configs = {name: value for name, value in changes.items() if name in TOPIC_SETTINGS}
+    factor = changes.get(REPLICATION)
+    if factor and 0 < scope.brokers < int(factor):
+        yield Instruction(f"First add brokers: the files define {scope.brokers}, and this needs {factor}.", ())
+    if STORAGE in changes:
+        is_strimzi = not any(each.syntax in (Syntax.COMPOSE_MAPPING, Syntax.COMPOSE_LIST) for each in scope.nodes)
+        yield Instruction(*_PERSISTENT[Syntax.STRIMZI if is_strimzi else Syntax.COMPOSE_MAPPING])
+    if factor and scope.running:
+        yield from _reassignment(f"each partition of {_some(scope.running)}", scope.running[0], int(factor))
+    elif MIN_ISR in changes and scope.capped:
+        yield from _reassignment(f"partition 0 of {_some(scope.capped)}", scope.capped[0], int(changes[MIN_ISR]))
+    if configs and scope.running:
+        yield _altered_topics(scope.running, configs, most_topics)
+    if configs or factor:
+        yield from _declarations(scope, configs, factor)
+    if scope.defaults:
+        yield from _defaults(scope, configs, factor, group.settings.elr)
+        yield from _deletions(scope, list(configs))
+    if ELR in changes:  # last: under ELR, raising min ISR and reassigning can themselves lose records
+        lines = (f"kafka-features.sh {_SERVER} upgrade \\", f"  --feature {ELR}=1")
+        start = "Once those changes are complete, for" if configs or factor else "For"
+        yield Instruction(f"{start} the whole cluster, with metadata version 4.0 or later:", lines)
+    if ACKS in changes:
+        files = f"In {_some(scope.producers)} and every other" if scope.producers else "In every"
+        yield Instruction(f"{files} producer's configuration:", (f"{ACKS}={changes[ACKS]}",))
+
+
+def _some(things: Iterable[object]) -> str:
+    names = list(dict.fromkeys(map(str, things)))
+    return listed([*names[:_NAMED], f"{len(names) - _NAMED:,} more"] if len(names) > _NAMED else names)
+
+
+def _reassignment(what: str, topic: str, replicas: int) -> Iterator[Instruction]:
+    entry = (
+        f'  {{"topic": {json.dumps(topic)},',
+        f'   "partition": 0, "replicas": {list(range(1, replicas + 1))}}}]}}',
+    )
+    text = f"In plan.json, list {replicas} of your brokers for {what}, the present ones first, as in:"
+    yield Instruction(text, ('{"version": 1, "partitions": [', *entry))
+    lines = (f"kafka-reassign-partitions.sh {_SERVER} \\", "  --execute --reassignment-json-file plan.json")
+    yield Instruction("Then:", lines)
+
+
+def _alter(entity: str, configs: Mapping[str, str]) -> tuple[str, ...]:
+    pairs = ",".join(f"{name}={value}" for name, value in configs.items())
+    return _configs_command(entity, f"--add-config {pairs}")
+
+
+def _configs_command(entity: str, change: str) -> tuple[str, ...]:
+    kind, _, name = entity.partition(" ")
+    chosen = [f"--entity-type {entity}"] if len(entity) <= _ENTITY_WIDTH else [f"--entity-type {kind}", name]
+    return f"kafka-configs.sh {_SERVER} --alter \\", *(f"  {each} \\" for each in chosen), f"  {change}"
+
+
+def _altered_topics(topics: Sequence[str], configs: Mapping[str, str], most: int | None) -> Instruction:
+    text = f"For the {count_text(len(topics), 'topics')}"
+    if len(topics) == 1:
+        return Instruction("For the topic:", _alter(f"topics --entity-name {topics[0]}", configs))
+    if most is not None and len(topics) > most:
+        text += ", each in place of TOPIC (--json and --report have the whole loop):"
+        return Instruction(text, _alter("topics --entity-name TOPIC", configs))
+    head = f"for topic in {' '.join(topics)}"
+    *first, last = textwrap.wrap(
+        head, _LOOP_WIDTH, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False
+    )
+    body = (f"  {each}" for each in _alter('topics --entity-name "$topic"', configs))
+    return Instruction(f"{text}:", (*(f"{each} \\" for each in first), f"{last}; do", *body, "done"))
+
+
+def _declarations(scope: Scope, configs: Mapping[str, str], factor: str | None) -> Iterator[Instruction]:
+    if scope.resources:
+        lines = [f"replicas: {factor}"] if factor else []
+        lines += ["config:", *(f"  {name}: {value}" for name, value in configs.items())] if configs else []
+        needs = " (changing the replicas of an existing topic needs Cruise Control)" if factor else ""
+        yield Instruction(f"Under spec of the KafkaTopic at {_some(scope.resources)}{needs}:", tuple(lines))
+    if scope.commands:
+        lines = [f"--replication-factor {factor}"] if factor else []
+        lines += [f"--config {name}={value}" for name, value in configs.items()]
+        text = f"In kafka-topics --create at {_some(scope.commands)}, which leaves an existing topic as it is:"
+        yield Instruction(text, tuple(lines))
+
+
+def _defaults(scope: Scope, configs: Mapping[str, str], factor: str | None, has_elr: bool) -> Iterator[Instruction]:
+    """A dynamic setting overrides the files. With ELR, Kafka makes min ISR one when it first starts."""
+    named = {node_names(name)[0]: value for name, value in configs.items()}
+    is_strimzi = any(each.syntax is Syntax.STRIMZI for each in scope.nodes)
+    is_dynamic = not is_strimzi and (scope.has_dynamic or not scope.nodes)
+    static = ({DEFAULT_REPLICATION: factor} if factor else {}) | ({} if is_dynamic else named)
+    if static:
+        yield from _node_lines(scope.nodes, static)
+    if is_dynamic and named:
+        yield Instruction("As the cluster's default:", _alter("brokers --entity-default", named))
+    elif has_elr and MIN_ISR in named and not is_strimzi:
+        text = "With ELR, a cluster that has run before ignores that min ISR. There, also:"
+        yield Instruction(text, _alter("brokers --entity-default", {MIN_ISR: named[MIN_ISR]}))
+
+
+def _deletions(scope: Scope, configs: Sequence[str]) -> Iterator[Instruction]:
+    """Strimzi keeps its brokers' dynamic settings up to date by itself."""
+    if any(each.syntax is Syntax.STRIMZI for each in scope.nodes):
+        return
+    lines: list[str] = []
+    for broker, own in scope.per_broker.items():
+        if names := ",".join(name for name in node_names(*configs) if name in own):
+            lines += _configs_command(f"brokers --entity-name {shlex.quote(broker)}", f"--delete-config {names}")
+    if lines:
+        yield Instruction("A broker's own value overrides the default, so delete it:", tuple(lines))
+
+
+def _node_lines(nodes: Sequence[Origin], settings: Mapping[str, str]) -> Iterator[Instruction]:
+    places: dict[tuple[Syntax, str], list[object]] = {}
+    for each in nodes:
+        places.setdefault((each.syntax, each.prefix), []).append(each.where)
+    if not places:
+        places[Syntax.PROPERTIES, ""] = ["server.properties"]
+    only_new = " (existing topics keep their replicas)" if DEFAULT_REPLICATION in settings else ""
+    for (syntax, prefix), where in places.items():
+        text, form = _IN_SYNTAX[syntax]
+        lines = (
+            form.format(name=name, variable=prefix + name.upper().replace(".", "_"), value=value)
+            for name, value in settings.items()
+        )
+        restart = "" if syntax is Syntax.STRIMZI else ", for every node, then restart"
+        yield Instruction(f"{text.format(_some(where))}{restart}{only_new}:", tuple(lines))

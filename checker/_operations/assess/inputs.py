@@ -1,0 +1,256 @@
+"""Read what operators have: properties files, the output of kafka-topics, kafka-configs and kafka-features, and
+through their own modules Strimzi's resources, Compose files and env files.
+
+The files hold passwords. Only the modelled settings are kept, and no error quotes a file.
+Formats: TopicCommand, ConfigCommand and FeatureCommand (4.3.1, read).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._operations.assess import compose, strimzi, variables, yaml_tree
+from tidegauge.checker._operations.assess.facts import (
+    NODE_SETTINGS,
+    TOPIC_NAME,
+    Inputs,
+    Node,
+    Origin,
+    Syntax,
+    Topic,
+    Values,
+)
+from tidegauge.checker._operations.assess.harmless import check_setting, normal
+from tidegauge.checker._operations.assess.refusals import INSTEAD, in_zookeeper_mode, with_commands
+from tidegauge.checker._operations.assess.settings import ACKS, ELR, FLUSH, NOT_MODELLED, REPLICATION, TOPIC_SETTINGS
+from tidegauge.checker._operations.configuration import (
+    SIZE_LIMIT,
+    Setting,
+    as_kafka_reads,
+    entries_of,
+    parse_properties,
+)
+from tidegauge.checker._operations.formats import ENV, JSON, UNKNOWN, YAML, Format, other_format
+from tidegauge.checker._operations.ignored import ignored_lines
+from tidegauge.model.errors import SourceLocation, UsageError
+from tidegauge.model.text_files import decode_text, read_bytes
+
+__all__ = ["OUTPUT_LIMIT", "Inputs", "Node", "Topic", "Values", "read_inputs"]
+
+OUTPUT_LIMIT: Final = 256 * 2**20
+
+_ELSEWHERE: Final = (REPLICATION, FLUSH, ELR)  # no properties file of Kafka's has these
+_ROLES, _ZOOKEEPER = "process.roles", "zookeeper.connect"
+_OF_NODES: Final = (_ROLES, _ZOOKEEPER, "node.id", "broker.id", "log.dirs", "log.dir", "listeners")
+_OF_CLIENTS: Final = ("bootstrap.servers", "key.serializer", "value.serializer", "client.id", "linger.ms")
+#: What Connect, Streams, Spring and librdkafka call acks. Each has its own precedence.
+_OTHER_ACKS: Final = ("producer.acks", "producer.override.acks", "spring.kafka.producer.acks", "request.required.acks")
+_OF_EITHER: Final = ("security.protocol", "sasl.mechanism", "sasl.jaas.config", "compression.type")
+
+_IDS: Final = r"([0-9][0-9,]*)"
+_TOPIC: Final = re.compile(
+    rf"Topic: ?({TOPIC_NAME})\s+(?:TopicId: ?\S+\s+)?PartitionCount: ?\d+\s+ReplicationFactor: ?(\S+)\s+Configs:(.*)"
+)
+_PARTITION: Final = re.compile(
+    rf"Topic: ?({TOPIC_NAME})\s+Partition: ?(\d+)\s+Leader: ?\S+\s+Replicas: ?{_IDS}\s+Isr:(.*)"
+)
+_SECTION: Final = re.compile(
+    r"(?:Dynamic|All) configs for (\S+) (\S+) are:|Default configs for (\S+) in the cluster are:"
+)
+_ENTRY: Final = re.compile(r"([\w.$-]+)=(.*?) sensitive=(?:true|false)(.*)")
+_FEATURE: Final = re.compile(r"Feature: (\S+)\s.*FinalizedVersionLevel: (\S+).*")
+_IS_OUTPUT: Final = re.compile(r"(?m)^[ \t]*(?:Topic:|Feature: |(?:Dynamic|All|Default) configs for )| sensitive=[tf]")
+
+
+def read_inputs(files: Sequence[Path]) -> Inputs:
+    """Each file is recognised by its content. Raises `UsageError` with file and line."""
+    inputs = Inputs()
+    project, resources, env_files = compose.Project(inputs), [], {}
+    for file in dict.fromkeys(files):
+        content = read_bytes(file, limit=OUTPUT_LIMIT)
+        text = decode_text(content, str(file), fallback="latin-1")
+        # Other formats may quote the tools, or have a key `Topic`.
+        is_output = _IS_OUTPUT.match(next(_lines(text, ""), ("",))[0])
+        other = None if is_output else other_format(text[:SIZE_LIMIT], str(file))
+        if (other is None or other.name == UNKNOWN) and _IS_OUTPUT.search(text):
+            _read_output(inputs, text, str(file))
+        elif other is None:
+            _read_properties(inputs, content, str(file))
+        elif other.name == ENV:
+            env_files[file] = text
+        else:
+            resources += _read_tree(inputs, project, text, other)
+    for file, text in env_files.items():
+        if file.resolve() not in project.env_files:
+            variables.read_env_file(inputs, text, str(file))
+    strimzi.read_resources(inputs, resources)
+    inputs.brokers = 0 if inputs.nodes else inputs.brokers + project.brokers(len(inputs.static))
+    for node in inputs.nodes:
+        _require_kraft(node.values)
+    return inputs
+
+
+def _read_tree(inputs: Inputs, project: compose.Project, text: str, other: Format) -> list[yaml_tree.Tree]:
+    """Returns Strimzi's resources, which refer to those of other files."""
+    is_general = other.name in (YAML, JSON)
+    try:
+        documents = yaml_tree.documents(text, other.where.file) if other.is_tree else []
+    except UsageError as error:
+        raise with_commands(error if is_general else other.refusal("assess", INSTEAD)) from None
+    if any(map(strimzi.is_kubernetes, documents)):
+        merged = yaml_tree.documents(text, other.where.file, as_kubectl=True) if "<<" in text else documents
+        return strimzi.resources(inputs, merged)
+    if documents and all(map(compose.is_compose, documents)) and (is_general or compose.has_images(documents[0])):
+        for document in documents:
+            project.read(document)
+        return []
+    what = f"this is {other.name}, but neither Strimzi's resources nor a Compose file"
+    raise with_commands(
+        UsageError(what, where=other.where, instead=INSTEAD) if is_general else other.refusal("assess", INSTEAD)
+    )
+
+
+def _read_properties(inputs: Inputs, content: bytes, file: str) -> None:
+    if len(content) > SIZE_LIMIT:
+        raise UsageError("a properties file may have at most 1 MiB", where=SourceLocation(file, 1))
+    relevant = (*NODE_SETTINGS, ACKS, _ROLES, _ZOOKEEPER)
+    text = as_kafka_reads(content, file, relevant)
+    ignored = list(ignored_lines(text, file, relevant))
+    for where, cause in ignored:
+        inputs.note(where, cause)
+    wanted = {*NODE_SETTINGS, ACKS, *_OTHER_ACKS, *_ELSEWHERE, *_OF_NODES, *_OF_CLIENTS, *_OF_EITHER, *NOT_MODELLED}
+    found = parse_properties(text, file, wanted)
+    if not found:
+        where, why = ignored[0] if ignored else (SourceLocation(file, 1), "")
+        what = "this file has no Kafka setting that assess knows"
+        raise with_commands(UsageError(what, where=where, why=why, instead=INSTEAD))
+    _require_kraft(found)
+    for entry in entries_of(text, file):
+        check_setting(inputs, entry.key, entry.value, where := SourceLocation(file, entry.line))
+        is_log = entry.key in ("log.dirs", "log.dir", "metadata.log.dir")
+        if is_log and any(re.match(r"/tmp(?:/|$)", normal(each)) for each in entry.value.split(",")):
+            inputs.unclear(where, "many hosts keep /tmp in memory or empty it, which loses the whole log")
+    if other := next((found[name] for name in _OTHER_ACKS if name in found), None):
+        instead = f"Leave out this file and pass --set {ACKS}=VALUE"
+        raise UsageError(f"assess reads {ACKS}, but not {other.name}", where=other.where, instead=instead)
+    is_node = any(name in found for name in _OF_NODES)
+    is_client = not is_node and any(name in found for name in _OF_CLIENTS)
+    for name in (*_ELSEWHERE, *((ACKS,) if is_node else NODE_SETTINGS if is_client else ())):
+        if name in found:
+            owner = "a broker's" if is_node else "a producer's" if is_client else "broker or producer"
+            instead = f"Remove it; if the value is in effect by other means, pass --set {name}=VALUE"
+            raise UsageError(f"{name} has no effect in {owner} properties", where=found[name].where, instead=instead)
+    if re.fullmatch(r"\W*(?!all)(?i:all)\W*", _text(found, ACKS)):
+        raise UsageError(
+            "Kafka's producer rejects this acks", where=found[ACKS].where, instead="Write all in lower case"
+        )
+    inputs.not_modelled.update(name for name in found if name in NOT_MODELLED)
+    values = {name: setting for name, setting in found.items() if name in (*NODE_SETTINGS, ACKS)}
+    if is_node or values.keys() - {ACKS}:
+        inputs._origins.append(Origin(Syntax.PROPERTIES, SourceLocation(file, 0)))
+    if is_client or ACKS in values:
+        inputs._producer_files.append(file)
+    if is_node:
+        inputs.static.append(Node(values, _text(found, "node.id") or _text(found, "broker.id"), _text(found, _ROLES)))
+    else:
+        (inputs.producers if is_client else inputs.fragments).append(values)
+
+
+def _require_kraft(node: Values) -> None:
+    if _text(node, _ZOOKEEPER) and not _text(node, _ROLES):
+        raise in_zookeeper_mode(node[_ZOOKEEPER].where)
+
+
+def _text(values: Values, name: str) -> str:
+    return values[name].text.strip() if name in values else ""
+
+
+def _read_output(inputs: Inputs, text: str, file: str) -> None:
+    section: Values | None = None
+    topic, broker, is_dynamic = None, "", False
+    for line, where in _lines(text, file):
+        if line.startswith(("Topic:", "Feature:")) and line.count("Topic:") + line.count("Feature:") > 1:
+            raise UsageError("several lines are joined here", where=where, instead="Keep the tool's line breaks")
+        if found := _PARTITION.fullmatch(line):
+            _partition(inputs, found, where)
+        elif found := _TOPIC.fullmatch(line):
+            _topic(inputs, found, where)
+            section = None
+        elif found := _SECTION.fullmatch(line):
+            section = _section(inputs, found[1] or found[3], found[2], where)
+            topic, is_dynamic = inputs.topics[found[2]] if found[1] == "topic" else None, line.startswith("Dynamic")
+            broker = found[2] if found[1] in ("broker", "brokers") else ""
+        elif found := _FEATURE.fullmatch(line):
+            inputs.features.append({found[1]: Setting(found[1], found[2], where)})
+        elif section is not None and (found := _ENTRY.fullmatch(line)):
+            _keep(inputs, section, Setting(found[1], found[2], where))
+            if topic and found[1] in section:
+                topic.is_own[found[1]] = is_dynamic or "DYNAMIC_TOPIC_CONFIG:" in found[3]
+            if broker and found[1] in section and (is_dynamic or f"DYNAMIC_BROKER_CONFIG:{found[1]}=" in found[3]):
+                inputs._per_broker.setdefault(broker, set()).add(found[1])
+        else:
+            what = "this line is not output of kafka-topics, kafka-configs or kafka-features"
+            raise UsageError(what, where=where, instead="Remove it; properties go in a file of their own")
+
+
+def _lines(text: str, file: str) -> Iterator[tuple[str, SourceLocation]]:
+    """Without blank lines, comments, and what kafka-configs prints about users and quotas."""
+    for number, line in enumerate(map(str.strip, text.split("\n")), start=1):
+        if line and not line.startswith(("#", "Quota configs for ", "SCRAM credential configs for ")):
+            yield line, SourceLocation(file, number)
+
+
+def _topic(inputs: Inputs, found: re.Match[str], where: SourceLocation) -> None:
+    topic, factor = inputs.topics.setdefault(found[1], Topic()), Setting(REPLICATION, found[2], where)
+    topic.factors.setdefault(factor.integer(), factor)
+    topic.descriptions.append({})
+    for pair in found[3].partition("MarkedForDeletion:")[0].split(","):
+        name, _, value = pair.partition("=")
+        _keep(inputs, topic.descriptions[-1], Setting(name.strip(), value, where))
+
+
+def _partition(inputs: Inputs, found: re.Match[str], where: SourceLocation) -> None:
+    """The topic's own line has the replication factor of its first partition only."""
+    if found[1] not in inputs.topics:
+        instead = "Run kafka-topics --describe without a filter such as --under-replicated-partitions"
+        raise UsageError("this partition comes without its topic's settings", where=where, instead=instead)
+    topic, replicas = inputs.topics[found[1]], set(found[3].split(",")) - {""}
+    before, target = (
+        len(replicas - set(ids[1].split(",") if (ids := re.search(rf"{word} Replicas: ?{_IDS}", found[4])) else ()))
+        for word in ("Adding", "Removing")
+    )
+    for count in (before, target):
+        topic.factors.setdefault(count, Setting(REPLICATION, str(count), where))
+    if min(before, target) < len(replicas):
+        topic.moving |= {before, target}
+    if found[2] == "0":
+        topic.first_factor = target
+    else:
+        topic.other_factors |= {before, target}
+
+
+def _section(inputs: Inputs, kind: str, name: str, where: SourceLocation) -> Values:
+    values: Values = {}
+    if kind == "topic":
+        if not re.fullmatch(TOPIC_NAME, name or ""):
+            raise UsageError("this is not a valid topic name", where=where)
+        inputs.topics.setdefault(name, Topic()).descriptions.append(values)
+    elif kind in ("broker", "brokers") and name:
+        inputs.nodes.append(Node(values, name))
+    elif kind in ("broker", "brokers"):
+        inputs.cluster.append(values)
+    return values
+
+
+def _keep(inputs: Inputs, values: Values, setting: Setting) -> None:
+    if setting.text == "null":
+        return
+    if setting.text and setting.where and re.search(r"^log\.dirs?$|placement\.constraints$", setting.name):
+        check_setting(inputs, setting.name, setting.text, setting.where)
+    if setting.name in NOT_MODELLED:
+        inputs.not_modelled.add(setting.name)
+    elif setting.name in (*TOPIC_SETTINGS, *NODE_SETTINGS, _ROLES, _ZOOKEEPER):
+        values[setting.name] = setting

@@ -1,0 +1,348 @@
+"""The report of `assess`: a plan and then a summary or the details, the same as HTML, and the JSON document."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from itertools import groupby
+from pathlib import Path, PurePath
+from typing import Any, Final
+
+from tidegauge.checker._operations.assess.assessment import Assessment, Cell, GroupResult, warnings_of
+from tidegauge.checker._operations.assess.bugs import TRIGGERS, bugs_of, not_assessed
+from tidegauge.checker._operations.assess.decide import Answer
+from tidegauge.checker._operations.assess.fixes import costs, instructions
+from tidegauge.checker._operations.assess.report_plan import HEADING, hanging, in_groups, plan, plan_lines, step_text
+from tidegauge.checker._operations.assess.report_summary import assumption_text, bug_texts, verdict_texts
+from tidegauge.checker._operations.assess.report_table import (
+    RULES,
+    WORDS,
+    label_of,
+    scenario_names,
+    table_lines,
+    verdicts,
+    worst_first,
+)
+from tidegauge.checker._operations.assess.report_words import Row, assumptions, cost_text, pairs, sections, verdict_text
+from tidegauge.checker._operations.assess.settings import EPOCHS, RECORDS
+from tidegauge.checker.export.page import page
+from tidegauge.checker.export.template import filled
+from tidegauge.checker.files import SIGN
+from tidegauge.checker.report._unmodelled import evidence_text, unmodelled_document
+from tidegauge.checker.report.check import STYLE_OF
+from tidegauge.checker.spec.wording import bounds_text, explaining
+from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, listed, wrapped
+from tidegauge.checker.trace.trace_file import StoredTrace, file_name
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model.kafka.releases import KnownBug, Release
+
+SCHEMA: Final = "tidegauge/assessment/1"
+TOPICS_NAMED: Final = 3
+
+#: The files of counterexamples, by spec and invariant.
+Stored = Mapping[str, Mapping[str, Path]]
+
+_BOUNDS: Final = (
+    f"{RECORDS} records, {EPOCHS} leader epochs; any broker may be fenced at any time. No verdict covers a "
+    "combination of scenarios."
+)
+_RELEASED: Final = "the release with its modelled bugs; - is not checked"
+_FIXED: Final = "what the settings allow, with those bugs switched off; no release is like that"
+_NO_LOSS: Final = 'in the model, within the bounds, with no delayed fetch and nothing under "Not assessed"'
+_LEGEND: Final = ((RULES[0], _RELEASED), (RULES[1], _FIXED), (WORDS[Verdict.HOLDS], _NO_LOSS), ("bounds", _BOUNDS))
+_TOPICS_IN_COMMANDS: Final = 20
+_GATE: Final = {Verdict.HOLDS: "passed", Verdict.VIOLATED: "FAILED", Verdict.INCONCLUSIVE: "inconclusive"}
+
+
+def assess_report(found: Assessment, stored: Stored, width: int, *, _verbose: bool = True) -> Iterator[Line]:
+    """The whole report. The short one has the same notes and conclusions."""
+    notes = [each for text in _input_notes(found) for each in wrapped(text, width, Style.WARNING)]
+    yield from (*notes, BLANK) if notes else ()
+    yield from plan_lines(found, width, is_whole=_verbose)
+    yield BLANK
+    yield from (_details if _verbose else _summary)(found, stored, width)
+    for text, verdict in _conclusions(found):
+        yield from wrapped(text, width, STYLE_OF[verdict])
+
+
+def _summary(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
+    for result in worst_first(found):
+        yield from wrapped(_heading(result), width, Style.HEADING)
+        yield from hanging("- ", ", ".join(_given(result)), width)
+        for text, style in verdict_texts(result):
+            yield from hanging("- ", text, width, style)
+    yield from wrapped(f"Known bugs of Kafka {found.release.checked} (docs/losses.md)", width, Style.HEADING)
+    for text in bug_texts(found):
+        yield from hanging("- ", text, width)
+    yield from wrapped(assumption_text(found), width)
+    where = f" Counterexamples are in {_folder(lost)}." if (lost := _lost(found, stored)) else ""
+    yield from wrapped(f"--verbose adds commands and evidence.{where}", width, Style.FAINT)
+
+
+def _lost(found: Assessment, stored: Stored) -> list[tuple[Cell, Path]]:
+    cells = (cell for each in worst_first(found) for cell in (*each._released, *each.all_cells))
+    return [(cell, path) for cell in cells if (path := _path(cell.answer, stored))]
+
+
+def _folder(lost: list[tuple[Cell, Path]]) -> Path:
+    return min((path.parent for _, path in lost), key=lambda each: len(each.parts))
+
+
+def _details(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
+    yield from wrapped(_title(found), width, Style.HEADING)
+    yield from table_lines(found, width)
+    yield BLANK
+    for label, text in _LEGEND:
+        yield from labelled(label, text, width)
+    for result in worst_first(found):
+        yield BLANK
+        yield from _group_lines(found, result, width)
+    if lost := _lost(found, stored):
+        yield BLANK
+        yield line(f"Counterexamples are in {_folder(lost)}. To print the first:", Style.HEADING)
+        yield line(f"  {explaining(lost[0][0].answer.spec, lost[0][1])}")
+    yield BLANK
+    yield line(f"Modelled bugs of Kafka {found.release.checked}", Style.HEADING)
+    for text in _bug_texts(found):
+        yield from wrapped(text, width, margin="  ")
+    yield BLANK
+    yield from wrapped(_unmodelled_heading(found), width, Style.HEADING)
+    for name, loss, evidence in _unmodelled(found):
+        yield from wrapped(f"{name}: {loss.failures}", width, margin="  ")
+        yield from wrapped(f"evidence: {evidence}", width, Style.FAINT, "    ")
+    yield line("  docs/losses.md describes each, as do --report and --json.", Style.FAINT)
+
+
+def _title(found: Assessment) -> str:
+    return f"Loss of acknowledged data in the model of Kafka {found.release.version}, worst group first"
+
+
+def _group_lines(found: Assessment, result: GroupResult, width: int) -> Iterator[Line]:
+    """Results that have the same advice are listed together."""
+    yield from wrapped(_heading(result), width, Style.HEADING)
+    for label, text in _facts(found, result):
+        yield from labelled(label, text, width)
+    for section in sections(found.release, result):
+        yield from wrapped(section.heading, width, Style.HEADING, "  ")
+        for advice, rows in groupby(section.rows, lambda row: row.advice):
+            for row in rows:
+                answer = row.cell.answer
+                yield from wrapped(f"{row.title}: {verdict_text(answer)}", width, STYLE_OF[answer.verdict], "    ")
+            yield from wrapped(advice, width, margin="      ")
+            yield from wrapped(cost_text(result, row), width, margin="      ")
+            for text, lines in instructions(result.group, row.changes, _TOPICS_IN_COMMANDS):
+                yield from wrapped(text, width, Style.FAINT, "      ")
+                yield from (line(each, margin="      ") for each in lines)
+        for text in section.notes:
+            yield from wrapped(text, width, Style.FAINT, "    ")
+
+
+def _unmodelled_heading(found: Assessment) -> str:
+    return f"Not assessed: other ways in which Kafka {found.release.version} may lose acknowledged data"
+
+
+def _unmodelled(found: Assessment) -> Iterator[tuple[str, KnownBug, str]]:
+    """Those that need ELR are listed for every group, because a fix may enable it."""
+    for bug in not_assessed(found.release):
+        yield bug.name + (" (with ELR)" if bug.needs_elr else ""), bug, evidence_text(bug, found.release)
+
+
+def _heading(result: GroupResult) -> str:
+    topics = result.group.topics
+    more = [f"{len(topics) - TOPICS_NAMED:,} more"] if len(topics) > TOPICS_NAMED else []
+    named = f"{count_text(len(topics), 'topics')} ({listed([*topics[:TOPICS_NAMED], *more])})"
+    default = "a topic without settings of its own"
+    also = f", and {default}" if result.group._scope.defaults else ""
+    return f"Group {result.number}: {named + also if topics else default}"
+
+
+def _input_notes(found: Assessment) -> Iterator[str]:
+    groups: dict[str, list[int]] = {}
+    for result in found.groups:
+        for note in result.group.notes - warnings_of(result, found.release):
+            groups.setdefault(note, []).append(result.number)
+    for note in sorted(groups):
+        yield f"Note{in_groups(groups[note], found)}: {note}"
+    if assumed := _assumed(found):
+        yield f"Assumed, since no input states it: {', '.join(assumed)}."
+    if found.not_modelled:
+        yield f"Not modelled: {', '.join(found.not_modelled)}."
+
+
+def _assumed(found: Assessment) -> list[str]:
+    return sorted({pair for result in found.groups for pair in pairs(result.group.assumed)})
+
+
+def _given(result: GroupResult) -> list[str]:
+    settings = result.group.settings.as_kafka()
+    return pairs({name: value for name, value in settings.items() if name not in result.group.assumed})
+
+
+def _facts(found: Assessment, result: GroupResult) -> list[tuple[str, str]]:
+    facts = {
+        "settings": ", ".join(_given(result)),
+        "assumed": ", ".join(pairs(result.group.assumed)),
+        "note": " ".join(sorted(warnings_of(result, found.release))),
+    }
+    return [(label, text) for label, text in facts.items() if text]
+
+
+def _bug_texts(found: Assessment) -> Iterator[str]:
+    for bug in (bug for bug in bugs_of(found.release) if bug in TRIGGERS):
+        yield f"{bug.name}{' (with ELR)' * bug.needs_elr}: {bug.summary}."
+
+
+def _conclusions(found: Assessment) -> Iterator[tuple[str, Verdict]]:
+    if found.stopped:
+        yield f"The assessment is incomplete: {found.stopped.text}.", Verdict.INCONCLUSIVE
+    scope = "as released; what is not assessed aside" if found._as_released else "settings only; known bugs aside"
+    for name in found.required:
+        verdict = found.verdict(name)
+        yield f"--require {name}: {_GATE[verdict]} ({scope}).", verdict
+    passed = [name for name in found.required if found.verdict(name) is Verdict.HOLDS]
+    lost = {cell.scenario.name for result in found.groups for cell in result._released if cell.answer.trace}
+    if names := [name for name in passed if name in lost]:
+        text = f"As released, Kafka {found.release.version} CAN LOSE DATA in {listed(names)}."
+        yield f"{text} With --as-released, that fails.", Verdict.VIOLATED
+    if passed and (assumed := _assumed(found)):
+        yield f"Passing assumes what no input states: {', '.join(assumed)}.", Verdict.INCONCLUSIVE
+
+
+def _path(answer: Answer, stored: Stored) -> Path | None:
+    return stored.get(answer.spec.name, {}).get(answer.trace.predicate.name) if answer.trace else None
+
+
+# HTML
+
+
+def assess_pages(found: Assessment) -> dict[str, str]:
+    """`index.html` and a page for each counterexample, by file name."""
+    groups = [
+        {
+            "number": result.number,
+            "label": label_of(result),
+            "summary": dict(zip(RULES, zip(*verdicts(result), strict=True), strict=True)),
+            "heading": _heading(result),
+            "facts": _facts(found, result),
+            "topics": result.group.topics if len(result.group.topics) > TOPICS_NAMED else (),
+            "sections": [
+                (each.heading, [_page_row(result, row) for row in each.rows], each.notes)
+                for each in sections(found.release, result)
+            ],
+        }
+        for result in worst_first(found)
+    ]
+    notes = [text for text, _ in _conclusions(found)]
+    index = filled(
+        "_operations/assess/report.html",
+        sign=SIGN,
+        title=_title(found),
+        columns=scenario_names(found),
+        words=WORDS,
+        facts=_LEGEND,
+        inputs=list(_input_notes(found)),
+        plan_heading=HEADING,
+        plan=list(map(step_text, plan(found))),
+        groups=groups,
+        bugs=list(_bug_texts(found)),
+        notes=notes,
+        release=found.release.checked,
+        unmodelled_heading=_unmodelled_heading(found),
+        unmodelled=list(_unmodelled(found)),
+    )
+    answers = [cell.answer for result in found.groups for cell in result.all_cells]
+    pages = {
+        _page_name(each): page(StoredTrace(each.trace, each.spec, ""), "index.html") for each in answers if each.trace
+    }
+    return {"index.html": index, **pages}
+
+
+def _page_name(answer: Answer) -> str:
+    name = answer.trace and file_name(answer.spec, answer.trace.predicate.name)
+    return str(PurePath(name).with_suffix(".html")) if name else ""
+
+
+def _page_row(result: GroupResult, row: Row) -> dict[str, Any]:
+    answer = row.cell.answer
+    return {
+        "title": row.title,
+        "bounds": bounds_text(answer.spec) if answer.trace else "",
+        "verdict": answer.verdict.value,
+        "text": verdict_text(answer),
+        "advice": row.advice,
+        "cost": cost_text(result, row),
+        "instructions": list(instructions(result.group, row.changes)),
+        "page": _page_name(answer),
+    }
+
+
+# JSON
+
+
+def assess_document(found: Assessment, stored: Stored) -> dict[str, Any]:
+    """Described in `docs/result.schema.json`."""
+    return {
+        "schema": SCHEMA,
+        "kafka": found.release.version,
+        "exit_code": found.exit_code,
+        "stopped": found.stopped.text if found.stopped else None,
+        "required": {name: found.verdict(name).value for name in found.required},
+        "required_as_released": found._as_released,
+        "not_modelled": list(found.not_modelled),
+        "unmodelled_losses": unmodelled_document(found.release, not_assessed(found.release)),
+        "plan": [{"kind": each.kind, "text": each.text, "against": list(each.against)} for each in plan(found)],
+        "groups": [_group(found.release, result, stored) for result in found.groups],
+    }
+
+
+def _group(release: Release, result: GroupResult, stored: Stored) -> dict[str, Any]:
+    def evidence(cell: Cell) -> dict[str, Any]:
+        return {**_answer(cell.answer, stored), "assumes": assumptions(release, cell)}
+
+    def scenarios(cells: tuple[Cell, ...]) -> dict[str, Any]:
+        return {cell.scenario.name: {**evidence(cell), "fix": _fix(release, result, cell)} for cell in cells}
+
+    released = {cell.scenario: {**evidence(cell), "by_elections": cell._by_elections} for cell in result._released}
+    return {
+        "topics": result.group.topics,
+        "settings": result.group.settings.as_kafka(),
+        "assumed": result.group.assumed,
+        "notes": sorted(result.group.notes),
+        "as_released": {cell.scenario.name: released.get(cell.scenario) for cell in result.cells},
+        "scenarios": scenarios(result.cells),
+        "known_bugs": {
+            each.bug.name: {
+                "summary": each.bug.summary,
+                "spec": each.bug.spec or None,
+                "not_checked": each.reason or None,
+                "protection": each._protection,
+                "scenarios": scenarios(each.cells),
+            }
+            for each in result.bugs
+        },
+    }
+
+
+def _answer(answer: Answer, stored: Stored) -> dict[str, Any]:
+    path = _path(answer, stored)
+    return {
+        "verdict": answer.verdict.value,
+        "method": answer.method or None,
+        "reason": answer.reason or None,
+        "bounds": answer.spec.used_bounds(),
+        "invariants": [answer.trace.predicate.name] if answer.trace else list(answer.spec.invariants),
+        "steps": len(answer.trace.steps) if answer.trace else None,
+        "trace": path.as_posix() if path else None,
+    }
+
+
+def _fix(release: Release, result: GroupResult, cell: Cell) -> dict[str, Any] | None:
+    if (fix := cell.fix) is None:
+        return None
+    evidence = {**_answer(fix.answer, {}), "assumes": assumptions(release, cell, fix.answer)} if fix.answer else None
+    return {
+        "changes": dict(fix.changes),
+        "conclusive": fix.is_conclusive,
+        "evidence": evidence,
+        "costs": costs(result.group.settings, fix.changes),
+        "apply": [{"text": text, "lines": list(lines)} for text, lines in instructions(result.group, fix.changes)],
+    }

@@ -1,0 +1,189 @@
+"""What `assess` says of one result, in the terminal and in HTML alike."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, Final, NamedTuple
+
+from tidegauge.checker._operations.assess.assessment import BugResult, Cell, Finding, Fix, GroupResult
+from tidegauge.checker._operations.assess.bugs import TRIGGERS, assumed_fixes, not_assessed
+from tidegauge.checker._operations.assess.decide import Answer
+from tidegauge.checker._operations.assess.fixes import costs
+from tidegauge.checker._operations.assess.settings import ELR
+from tidegauge.checker.text import listed, steps_text
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model.kafka.releases import _DROPPED_DIRECTORY, _ELR_SWITCHED_OFF, _RAISED_MIN_ISR, Release
+
+_WITHOUT_ELR: Final = (
+    f"a setting protects against each bug above that needs ELR: {ELR}=0, but then one failed disk can lose data; "
+    f"{_ELR_SWITCHED_OFF.mitigation}"
+)
+
+
+class Row(NamedTuple):
+    """One or more results that read the same. `cell` is the first of them."""
+
+    title: str
+    cell: Cell
+    advice: str = ""
+
+    @property
+    def changes(self) -> Mapping[str, str]:
+        return self.cell.fix.changes if self.cell.fix else {}
+
+
+class Section(NamedTuple):
+    """`notes` follow the rows."""
+
+    heading: str
+    rows: list[Row]
+    notes: list[str]
+
+
+def pairs(settings: Mapping[str, str]) -> list[str]:
+    return [f"{name}={value}" for name, value in settings.items()]
+
+
+def verdict_text(answer: Answer) -> str:
+    if answer.trace:
+        return f"CAN LOSE DATA ({answer.method}, {steps_text(len(answer.trace.steps))})"
+    return f"no loss ({answer.method}) in the model" if answer.verdict is Verdict.HOLDS else "inconclusive"
+
+
+def finding_text(found: Finding) -> str:
+    """One result, while the others are still open."""
+    cell = found.cell
+    rules = "as released" if found.as_released else f"with {found.bug.name}" if found.bug else "if bugs were fixed"
+    text = _fix_text(cell.fix) if cell.fix else verdict_text(cell.answer)
+    return f"group {found.group}, {cell.scenario.name} {rules}: {text}"
+
+
+def cost_text(result: GroupResult, row: Row) -> str:
+    found = costs(result.group.settings, row.changes)
+    return f"cost: {'; '.join(found.values())}" if found else ""
+
+
+def assumptions(release: Release, cell: Cell, answer: Answer | None = None) -> dict[str, Any] | None:
+    """What a "no loss" rests on, besides its bounds. `answer` is that of a fix, if it is not the cell's own."""
+    answer = answer or cell.answer
+    if answer.verdict is not Verdict.HOLDS:
+        return None
+    features = answer.spec.all_features()
+    has_elr = features["restart"] != "leaves-isr"
+    return {
+        "scenario": cell.scenario.title + _extent(cell.scenario.name, answer),
+        "fixed": assumed_fixes(features, release, has_elr, cell.scenario.name),
+        "delayed_fetches": features["fetch_requests"] != "arrive",
+        "not_assessed": [bug.name for bug in not_assessed(release) if has_elr or not bug.needs_elr],
+    }
+
+
+def _extent(scenario: str, answer: Answer) -> str:
+    bounds = answer.spec.bounds
+    extents = {"reassignment": f" (among {bounds.replicas} brokers)", "min-isr-change": f" (up to {bounds.min_insync})"}
+    return extents.get(scenario, "")
+
+
+def extended(text: str, cell: Cell) -> str:
+    """A loss may need the further broker or the other min ISR, and not the operation itself."""
+    return text + _extent(cell.scenario.name, cell.answer)
+
+
+def sections(release: Release, result: GroupResult) -> list[Section]:
+    """The release as it is comes first."""
+    checked = {cell.scenario for cell in result._released}
+    unchecked = [cell.scenario.name for cell in result.cells if cell.scenario not in checked]
+    skipped = [f"not checked with --quick, unless --as-released is given: {', '.join(unchecked)}"] if unchecked else []
+    return [
+        Section(f"Kafka {release.version} as released", list(_released_rows(result)), skipped),
+        Section("Its known bugs, each alone", list(_bug_rows(result)), list(_bug_notes(result))),
+        Section("If those bugs were fixed", list(_fixed_rows(release, result)), []),
+    ]
+
+
+def _safe_rows(cells: tuple[Cell, ...], prefix: str = "", advice: str = "") -> Iterator[Row]:
+    """The scenarios without a loss, by their method."""
+    alike: dict[str, list[Cell]] = {}
+    for cell in cells:
+        if cell.answer.verdict is Verdict.HOLDS:
+            alike.setdefault(cell.answer.method, []).append(cell)
+    for each in alike.values():
+        names = (extended(cell.scenario.name, cell) for cell in each)
+        yield Row(prefix + ", ".join(names), each[0], advice)
+
+
+def _released_rows(result: GroupResult) -> Iterator[Row]:
+    cells = result._released
+    if inherited := next((cell for cell in cells if cell._by_elections), None):
+        yield Row("every scenario, by elections alone", inherited)
+        return
+    unsafe = (cell for cell in cells if cell.answer.verdict is not Verdict.HOLDS)
+    yield from (Row(extended(cell.scenario.title, cell), cell, cell.answer.reason) for cell in unsafe)
+    yield from _safe_rows(cells, advice='assumes that nothing under "Not assessed" happens')
+
+
+def _bug_rows(result: GroupResult) -> Iterator[Row]:
+    for each in result.bugs:
+        yield from _safe_rows(each.cells, f"{each.bug.name}, in ", "the present settings protect there")
+        for cell in (cell for cell in each.cells if cell.answer.verdict is not Verdict.HOLDS):
+            yield Row(extended(f"{each.bug.name}, in {cell.scenario.name}", cell), cell, _protection_text(each, cell))
+
+
+def _protection_text(result: BugResult, cell: Cell) -> str:
+    if result.bug.needs_elr:
+        return "; ".join(filter(None, (cell.answer.reason, _WITHOUT_ELR)))
+    if cell.fix and cell.fix.answer:
+        return _fix_text(cell.fix, "a setting protects against each bug above in its scenario")
+    if cell.fix:
+        return "no stricter setting protects" if cell.fix.is_conclusive else "it is unknown whether a setting protects"
+    return cell.answer.reason or "no other settings were tried"
+
+
+def _bug_notes(result: GroupResult) -> Iterator[str]:
+    """The modelled bugs that were not checked, by reason."""
+    names: dict[str, list[str]] = {}
+    for each in result.bugs:
+        if each.reason and each.bug in TRIGGERS:
+            names.setdefault(each.reason, []).append(each.bug.name + (" (only with ELR)" * each.bug.needs_elr))
+    yield from (f"not checked, since {reason}: {', '.join(bugs)}" for reason, bugs in names.items())
+
+
+def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
+    """Losses with the same advice follow each other."""
+    unsafe: dict[str, list[Row]] = {}
+    for cell in (cell for cell in result.cells if cell.answer.verdict is not Verdict.HOLDS):
+        advice = _fix_text(cell.fix) if cell.fix else cell.answer.reason
+        if cell.scenario.name == _DROPPED_DIRECTORY.name and cell.answer.trace:
+            advice = "; ".join(filter(None, (advice, _replacement_text(result))))
+        unsafe.setdefault(advice, []).append(Row(extended(cell.scenario.title, cell), cell, advice))
+    yield from (row for rows in unsafe.values() for row in rows)
+    names = switched_off(release, result.cells)
+    fixed = ", ".join(names) + unpatched_text(names)
+    advice = f'assumes fixes that no release has ({fixed}), and that nothing under "Not assessed" happens'
+    yield from _safe_rows(result.cells, advice=advice)
+
+
+def switched_off(release: Release, cells: Iterable[Cell]) -> list[str]:
+    """The bugs that the cells without a loss take as fixed."""
+    found = filter(None, (assumptions(release, cell) for cell in cells))
+    return list(dict.fromkeys(name for each in found for name in each["fixed"]))
+
+
+def unpatched_text(names: Iterable[str]) -> str:
+    return f"; none is proposed for {_RAISED_MIN_ISR.name}" if _RAISED_MIN_ISR.name in names else ""
+
+
+def _replacement_text(result: GroupResult) -> str:
+    """Only where a replaced disk is safe, or has a fix."""
+    text = _DROPPED_DIRECTORY.mitigation
+    cell = next((each for each in result.cells if each.scenario.name == "replaced-disk"), None)
+    if cell and cell.fix and cell.fix.answer:
+        return f"apply the fix for a replaced disk, and {text}"
+    return text if cell and cell.answer.verdict is Verdict.HOLDS else ""
+
+
+def _fix_text(fix: Fix, label: str = "fix in the model") -> str:
+    if fix.answer is None:
+        return "no stricter setting prevents it" if fix.is_conclusive else "the search for a fix was inconclusive"
+    caveat = "" if fix.is_conclusive else "; a smaller change may do"
+    return f"{label}: {listed(pairs(fix.changes))} ({fix.answer.method}){caveat}"

@@ -1,0 +1,212 @@
+"""The Kafka settings that the model depends on, the failure scenarios, and the spec that the two make."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from itertools import product
+from typing import Final
+
+from tidegauge.checker._operations.assess.bugs import TRIGGERS
+from tidegauge.checker._operations.configuration import CLEANUP_POLICY, MIN_ISR, REMOTE_STORAGE, UNCLEAN_ELECTION
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.kafka_settings import split_settings
+from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka.releases import REPLACED_REPLICA, KnownBug, Release
+
+REPLICATION: Final = "replication.factor"
+DEFAULT_REPLICATION: Final = "default.replication.factor"
+ACKS: Final = "acks"
+FLUSH: Final = "flush.messages"
+ELR: Final = "eligible.leader.replicas.version"
+STORAGE: Final = "storage"
+TOPIC_SETTINGS: Final = (MIN_ISR, UNCLEAN_ELECTION, FLUSH)
+
+#: Settings that bear on losing data and that the model does not have. Only their names are ever shown.
+NOT_MODELLED: Final = (
+    *(CLEANUP_POLICY, "log.cleanup.policy", REMOTE_STORAGE, "remote.log.storage.system.enable"),
+    *("retention.ms", "retention.bytes", *(f"log.retention.{unit}" for unit in ("ms", "minutes", "hours", "bytes"))),
+    *("flush.ms", "log.flush.interval.ms", "replica.lag.time.max.ms", "broker.session.timeout.ms", "broker.rack"),
+    *("offsets.topic.replication.factor", "transaction.state.log.min.isr"),
+    *("transaction.state.log.replication.factor", "enable.idempotence", "transactional.id", "retries"),
+    "delivery.timeout.ms",
+)
+
+LOSS: Final = "NoAcknowledgedLoss"
+RECORDS: Final = 2
+EPOCHS: Final = 4
+USUAL_REPLICATION: Final = 3
+#: The presets delay fetch requests. That doubles the time of a proof, and the lemmas do not cover it in reassignments.
+_PROMPT_FETCHES: Final = {"fetch_requests": "arrive"}
+
+
+@dataclass(frozen=True, slots=True)
+class Durability:
+    """A topic's effective settings. `min_isr` is capped at `replicas`; `flushes` stands for flush.messages=1.
+    On `ephemeral` storage any stop may lose the whole log."""
+
+    replicas: int
+    min_isr: int
+    acks: str
+    unclean: bool
+    flushes: bool
+    elr: bool
+    ephemeral: bool = False
+
+    def as_kafka(self) -> dict[str, str]:
+        """Under Kafka's names."""
+        return {
+            REPLICATION: str(self.replicas),
+            MIN_ISR: str(self.min_isr),
+            ACKS: self.acks,
+            UNCLEAN_ELECTION: str(self.unclean).lower(),
+            ELR: str(int(self.elr)),
+            **({FLUSH: "1"} if self.flushes else {}),
+            **({STORAGE: "ephemeral"} if self.ephemeral else {}),
+        }
+
+    def changes_from(self, other: Durability) -> dict[str, str]:
+        changes = {name: value for name, value in self.as_kafka().items() if other.as_kafka().get(name) != value}
+        return changes | ({STORAGE: "persistent"} if other.ephemeral and not self.ephemeral else {})
+
+
+@dataclass(frozen=True, slots=True)
+class Scenario:
+    """At most `crashes` unclean stops, `losses` of which lose records, and any number of the `_operations`. Elections
+    and fencing are part of every one."""
+
+    name: str
+    title: str
+    crashes: int
+    losses: int
+    wipes_disk: bool = False
+    _operations: tuple[str, ...] = field(default=(), kw_only=True)
+
+
+_STOP, _REASSIGN, _CHANGE_MIN_ISR, _REPLACE, _DROP = "stop", "reassign", "change min ISR", "replaced", "dropped"
+
+SCENARIOS: Final = {
+    each.name: each
+    for each in (
+        Scenario("elections", "elections only", 0, 0),
+        Scenario("process-crash", "two process crashes", 2, 0),
+        Scenario("power-loss", "one power loss", 1, 1),
+        Scenario("power-loss-and-stop", "a power loss and another stop", 2, 1),
+        Scenario("replaced-disk", "one replaced disk", 1, 1, wipes_disk=True, _operations=(_REPLACE,)),
+        Scenario("dropped-directory", "one failed disk, dropped from log.dirs", 1, 1, True, _operations=(_DROP,)),
+        Scenario("rolling-restart", "clean stops, one by one or all together", 0, 0, _operations=(_STOP,)),
+        Scenario("reassignment", "reassignments, completed or cancelled", 0, 0, _operations=(_REASSIGN,)),
+        Scenario("min-isr-change", f"changes of {MIN_ISR}", 0, 0, _operations=(_CHANGE_MIN_ISR,)),
+    )
+}
+
+
+def spec_for(release: Release, settings: Durability, scenario: Scenario, bug: KnownBug | None = None) -> Spec:
+    """The release's rules under these settings, with every modelled bug fixed except `bug`."""
+    if bug is None:
+        return scenario_spec(release, settings, scenario, {}, "modelled bugs fixed")
+    trigger = TRIGGERS.get(bug)
+    features = {**trigger.features, **trigger.route} if trigger else bug.features
+    more_epochs = trigger.more_epochs if trigger else 0
+    return scenario_spec(release, settings, scenario, features, f"with the {bug.name} bug", more_epochs)
+
+
+def released_spec(release: Release, settings: Durability, scenario: Scenario) -> Spec:
+    """Every release has the rules of every modelled bug, also where they are not known to lose anything."""
+    needed = [each for each in TRIGGERS.values() if each.scenario in ("elections", scenario.name)]
+    features = {name: rule for each in needed for name, rule in each.features.items()}
+    return scenario_spec(release, settings, scenario, features, "as released")
+
+
+def scenario_spec(
+    release: Release,
+    settings: Durability,
+    scenario: Scenario,
+    bugs: Mapping[str, str],
+    label: str,
+    more_epochs: int = 0,
+) -> Spec:
+    bounds = _bounds(settings, scenario)
+    chosen = {**_operations(release, settings, scenario), **bugs, UNCLEAN_ELECTION: str(settings.unclean)}
+    if settings.acks != "all" and bounds.replicas > 1:  # a single replica is the whole ISR
+        chosen[ACKS] = "1"
+    if settings.flushes and scenario.losses and not (scenario.wipes_disk or settings.ephemeral):
+        chosen[FLUSH] = "1"
+        if scenario.crashes > 1:  # what a process crash leaves unflushed matters only to a later power loss
+            chosen["page_cache"] = "survives"
+            more_epochs += bounds.replicas == 1  # each of its two restarts takes two epochs
+    base = release.variant(fixed=True, elr=settings.elr).changed(_PROMPT_FETCHES)
+    features, _ = split_settings(chosen, {}, base)
+    size = replace(bounds, epochs=EPOCHS + more_epochs)
+    source = KafkaSource(release.variant_name(settings.elr), base.changed(features), size=size)
+    return Spec(scenario.name, source, title=f"Kafka {release.version}, {label}: {scenario.title}", invariants=(LOSS,))
+
+
+def _bounds(settings: Durability, scenario: Scenario) -> Bounds:
+    """A small partition gets a further broker to move to, and a min ISR of 1 a higher value to change to."""
+    replicas, min_isr, crashes = settings.replicas, settings.min_isr, scenario.crashes
+    if _REASSIGN in scenario._operations and replicas < USUAL_REPLICATION:
+        replicas += 1
+    if _CHANGE_MIN_ISR in scenario._operations:
+        min_isr = max(min_isr, min(2, replicas))
+    if _STOP in scenario._operations and settings.ephemeral:  # no broker finds its log again
+        crashes = max(crashes, replicas)
+    losses = crashes if settings.ephemeral else scenario.losses
+    return Bounds(replicas, RECORDS, RECORDS, EPOCHS, crashes, min_isr, losses)
+
+
+def _operations(release: Release, settings: Durability, scenario: Scenario) -> dict[str, str]:
+    notices_clean_stops = {"restart": "as-stopped"} if settings.elr else {}
+    completes = "added-in-sync" if REPLACED_REPLICA in release.bugs else "all-in-sync"
+    features = {
+        _STOP: {"shutdown": "controlled", "clean_stops": "any", **notices_clean_stops},
+        _REASSIGN: {"reassignment": "fenced", "reassignment_cancels": "any-time", "reassignment_completes": completes},
+        _CHANGE_MIN_ISR: {"min_insync_change": "any"},
+        _REPLACE: {"failed_directory": "replaced"},
+        _DROP: {"failed_directory": "dropped", **notices_clean_stops},
+    }
+    return {name: rule for each in scenario._operations for name, rule in features[each].items()}
+
+
+def combined_scenario(settings: Durability, scenario: Scenario, asked: Iterable[Scenario]) -> Scenario | None:
+    """This scenario together with those others that are likely to be safe even in combination, if there are any."""
+
+    def fits(other: Scenario) -> bool:
+        bounds = _bounds(settings, other)
+        if (bounds.replicas, bounds.min_insync) != (settings.replicas, settings.min_isr) or _DROP in other._operations:
+            return False
+        if settings.elr and _CHANGE_MIN_ISR in other._operations:
+            return False  # it clears the last known leader, on which the proof of `Durability` in reassignments rests
+        if not scenario.losses:
+            return not bounds.losses and bool(other.crashes or other._operations)
+        return bool(other.losses) and settings.elr and not settings.flushes and other.crashes < settings.min_isr
+
+    parts = list(filter(fits, asked))
+    if scenario not in parts or len(parts) == 1:
+        return None
+    operations = tuple(name for each in parts for name in each._operations)
+    crashes = max(each.crashes for each in parts)
+    return Scenario("combined", "several scenarios", crashes, scenario.losses, _operations=operations)
+
+
+def stricter(settings: Durability, release: Release) -> Iterator[Durability]:
+    """Every stricter choice of settings, the fewest changes first; among equals, the cheapest to operate."""
+    choices = product(
+        {settings.replicas, *range(settings.replicas, USUAL_REPLICATION + 1)},
+        {settings.acks, "all"},
+        {settings.unclean, False},
+        {settings.flushes, True},
+        {settings.elr, release.supports_elr},
+        {settings.ephemeral, False},
+    )
+    bases = [Durability(choice[0], settings.min_isr, *choice[1:]) for choice in choices]
+    found = [replace(base, min_isr=least) for base in bases for least in range(base.min_isr, base.replicas + 1)]
+
+    def cost(each: Durability) -> tuple[int, tuple[bool, ...], int, int, str]:
+        stops_on_any_outage = each.min_isr == each.replicas
+        changes = each.changes_from(settings)
+        drawbacks = (each.ephemeral, stops_on_any_outage, each.flushes)
+        return len(changes), drawbacks, each.replicas, each.min_isr, str(changes)
+
+    return (each for each in sorted(found, key=cost) if each != settings)

@@ -1,0 +1,250 @@
+"""Strimzi's resources Kafka, KafkaNodePool and KafkaTopic.
+
+Source: KafkaClusterSpec, KafkaConfiguration, KafkaBrokerConfigurationBuilder, KafkaTopicSpec and TopicOperatorUtil
+(Strimzi for Kafka 4.3.1, read). `strimzi_harmless` checks all that is not read here.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Sequence
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._operations.assess import strimzi_harmless, yaml_tree
+from tidegauge.checker._operations.assess.facts import (
+    NODE_SETTINGS,
+    NOT_OF_NODES,
+    TOPIC_NAME,
+    Inputs,
+    Node,
+    Origin,
+    Syntax,
+    Values,
+)
+from tidegauge.checker._operations.assess.harmless import check_setting
+from tidegauge.checker._operations.assess.refusals import INSTEAD, in_zookeeper_mode, with_commands
+from tidegauge.checker._operations.assess.settings import NOT_MODELLED, REPLICATION, TOPIC_SETTINGS
+from tidegauge.checker._operations.assess.yaml_tree import Tree
+from tidegauge.checker._operations.configuration import Setting, is_placeholder
+from tidegauge.checker._operations.ignored import meant
+from tidegauge.model.errors import UsageError
+
+_KINDS: Final = ("Kafka", "KafkaNodePool", "KafkaTopic")
+_VOLATILE: Final = re.compile(
+    r"(?<![a-z])(?:z?ram|mem|shm)(?:disk|fs|dir)?(?![a-z])|memory|ramdisk|tmp|ephemeral|scratch"
+)
+_OTHER_KINDS: Final = {
+    "KafkaConnect": "a Kafka Connect resource",
+    "KafkaConnector": "a Kafka Connect resource",
+    "KafkaMirrorMaker": "a MirrorMaker resource",
+    "KafkaMirrorMaker2": "a MirrorMaker resource",
+    "HelmRelease": "a Helm release",
+    "Kustomization": "a Kustomize file",
+}
+_MODELLED: Final = (*NODE_SETTINGS, *NOT_OF_NODES)
+#: kubectl reads YAML 1.1.
+_BOOLEANS: Final = {**dict.fromkeys(("y", "yes", "on"), "true"), **dict.fromkeys(("n", "no", "off"), "false")}
+#: What Strimzi sets for these fields of `spec.kafka`.
+_IMPLIED: Final = {"rack": "broker.rack", "tieredStorage": "remote.log.storage.system.enable"}
+
+
+def is_kubernetes(document: Tree) -> bool:
+    return any({"kind", "apiVersion"} <= set(each.pairs or ()) for each in document.items or [document])
+
+
+def resources(inputs: Inputs, documents: Sequence[Tree]) -> list[Tree]:
+    """Those of one file, and a kustomization beside it that lists it and so may patch it. Raises `UsageError`."""
+    found = [each for document in documents for each in _flattened(document)]
+    for each in found:
+        kind, is_strimzi = each["kind"].text, (each["apiVersion"].text or "").startswith("kafka.strimzi.io/")
+        if not kind:
+            raise UsageError("this document has no kind", where=each.where, instead="Add it, or remove the document")
+        if kind in (*_KINDS, "Topic", "KafkaCluster") and not is_strimzi:
+            what = f"this {kind} resource is not Strimzi's, and assess does not read it"
+            raise with_commands(UsageError(what, where=each["apiVersion"].where, instead=INSTEAD))
+        if is_strimzi and kind not in _KINDS and meant(kind, _KINDS):
+            instead = f"Check its spelling: assess reads {', '.join(_KINDS)}"
+            raise UsageError("this kind of Strimzi resource is not known", where=each["kind"].where, instead=instead)
+    file = Path(documents[0].where.file)
+    for other in map(file.with_name, ("kustomization.yaml", "kustomization.yml", "Kustomization") if found else ()):
+        if re.search(rf"(?<![\w.-]){re.escape(file.name)}", text := inputs._unasked(other)):
+            try:
+                found += yaml_tree.documents(text, str(other))
+            except UsageError as error:
+                inputs.unclear(error.where or documents[0].where, "this file may apply too, and cannot be read")
+    return found or list(documents)
+
+
+def _flattened(document: Tree) -> Iterator[Tree]:
+    """kubectl's lists and OpenShift's templates hold other resources."""
+    if document.items is not None:
+        inner = document.items
+    elif (kind := document["kind"].text or "").endswith("List") or kind == "Template":
+        inner = document["objects" if kind == "Template" else "items"].sequence()
+    else:
+        yield document
+        return
+    for each in inner:
+        yield from _flattened(each)
+
+
+def read_resources(inputs: Inputs, found: Sequence[Tree]) -> None:
+    """The resources of all files. Raises `UsageError`."""
+    kafkas, pools, topics = ([each for each in found if each["kind"].text == kind] for kind in _KINDS)
+    if found and not (kafkas or pools or topics):
+        name = _OTHER_KINDS.get(found[0]["kind"].text or "", "a Kubernetes manifest")
+        what = f"this is {name}; assess reads only Strimzi's {', '.join(_KINDS)}"
+        raise with_commands(UsageError(what, where=found[0].where, instead=INSTEAD))
+    for each in (*pools, *topics):
+        if kafkas and not any(_belongs(each, kafka) for kafka in kafkas):
+            what = f"this {each['kind'].text} is labelled for a cluster other than the one at {kafkas[0].where}"
+            raise UsageError(what, where=_cluster(each).where, instead="Assess each cluster with its own resources")
+    for kafka in kafkas:
+        _kafka(inputs, kafka, [each for each in pools if _belongs(each, kafka)])
+    for pool in filter(_has_nodes, pools):
+        _storage(inputs, pool["spec"]["storage"], _has_brokers(pool))
+    for topic in topics:
+        _topic(inputs, topic)
+    if topics and any(map(_creates_topics, kafkas)):
+        inputs.declare("", None, {}, kafkas[0].where)
+    elif kafkas and (idle := [each for each in topics if not _has_operator(each, kafkas[0])]):
+        inputs.note(idle[0].where, "no Topic Operator is known to apply this, so the defaults are assessed too")
+        inputs.declare("", None, {}, kafkas[0].where)
+    for each in found:
+        if each["kind"].text in _KINDS:
+            strimzi_harmless.check(inputs, each, kafkas, pools)
+        else:
+            strimzi_harmless.check_other(inputs, each)
+    inputs.lacks_storage |= bool(topics) and not (kafkas or pools)
+
+
+def _creates_topics(kafka: Tree) -> bool:
+    """Whether a producer gets a topic with the defaults by naming it."""
+    name = "auto.create.topics.enable"
+    return _setting(name, kafka["spec"]["kafka"]["config"][name]).text.lower() != "false"
+
+
+def _has_operator(topic: Tree, kafka: Tree) -> bool:
+    return bool(topic["status"].pairs or kafka["spec"]["entityOperator"]["topicOperator"])
+
+
+def _cluster(resource: Tree) -> Tree:
+    return resource["metadata"]["labels"]["strimzi.io/cluster"]
+
+
+def _belongs(resource: Tree, kafka: Tree) -> bool:
+    """Namespaces are not compared: the Topic Operator may watch another one."""
+    names = (_cluster(resource).text, kafka["metadata"]["name"].text)
+    return names[0] == names[1] or any(not name or is_placeholder(name) for name in names)
+
+
+def _kafka(inputs: Inputs, resource: Tree, pools: Sequence[Tree]) -> None:
+    spec, status = resource["spec"]["kafka"], resource["status"]
+    if resource["spec"]["zookeeper"] and resource["metadata"]["annotations"]["strimzi.io/kraft"].text != "enabled":
+        raise in_zookeeper_mode(resource["spec"]["zookeeper"].where)
+    if not spec:
+        raise UsageError("this Kafka resource has no spec.kafka", where=resource.where, instead="Give all of it")
+    _require_in_config(resource["spec"], spec)
+    inputs.static.append(Node(_config(inputs, spec["config"], NODE_SETTINGS)))
+    inputs._origins.append(Origin(Syntax.STRIMZI, resource.where))
+    inputs.not_modelled.update(name for key, name in _IMPLIED.items() if spec[key])
+    inputs.versions += _versions(spec["version"], status["kafkaVersion"])
+    if image := re.fullmatch(strimzi_harmless.IMAGE, spec["image"].text or ""):
+        inputs.versions.append(Setting("version", image[1], spec["image"].where))
+    inputs.metadata_versions += _versions(spec["metadataVersion"], status["kafkaMetadataVersion"])
+    if spec["metadataVersion"] and not any(_versions(spec["metadataVersion"])):
+        inputs.unclear(spec["metadataVersion"].where, "this metadata version, which decides on ELR, is not known")
+    counts = [each["spec"]["replicas"].text or "" for each in pools if _has_brokers(each) and _has_nodes(each)]
+    if not counts:
+        _storage(inputs, spec["storage"], has_brokers=True)
+    elif all(re.fullmatch(r"[0-9]{1,9}", each) for each in counts):
+        inputs.brokers += sum(map(int, counts))
+
+
+def _versions(*trees: Tree) -> Iterator[Setting]:
+    for tree in trees:
+        if found := re.fullmatch(r"([0-9]{1,3}\.[0-9]{1,3}(?:\.[0-9]{1,3})?)(?:-IV[0-9]+)?", tree.text or ""):
+            yield Setting("version", found[1], tree.where)
+
+
+def _has_nodes(pool: Tree) -> bool:
+    """Strimzi does not remove brokers that still hold partitions, or their role; the status shows what it kept."""
+    status = pool["status"]
+    return (
+        pool["spec"]["replicas"].text != "0"
+        or status["replicas"].text not in (None, "0")
+        or any(status["nodeIds"].words())
+    )
+
+
+def _has_brokers(pool: Tree) -> bool:
+    return {*pool["spec"]["roles"].words(), *pool["status"]["roles"].words()} != {"controller"}
+
+
+def _storage(inputs: Inputs, storage: Tree, has_brokers: bool) -> None:
+    """Any partition may be on any volume of any broker, so one ephemeral volume counts for all."""
+    if not storage:
+        inputs.lacks_storage |= has_brokers
+        return
+    volumes = storage["volumes"].sequence() if storage["type"].text == "jbod" else [storage]
+    if has_brokers and len(volumes) > 1:
+        inputs.note(storage.where, "a failed JBOD volume counts as a replaced disk; offline volumes are not modelled")
+    for name in filter(None, (each["class"] for each in volumes)):
+        remark = inputs.unclear if _VOLATILE.search(name.text or "") else inputs.note
+        remark(name.where, "this storage class is assumed to keep its data when a pod or its node restarts")
+    for kind in (each["type"] for each in volumes):
+        if kind.text not in ("ephemeral", "persistent-claim"):
+            instead = "Write ephemeral or persistent-claim, or jbod with volumes of these"
+            raise UsageError("the type of this storage is not known", where=kind.where, instead=instead)
+        if kind.text == "ephemeral" and has_brokers:
+            inputs.is_ephemeral = True
+            inputs.note(kind.where, "ephemeral storage goes with its pod, so any stop may lose a broker's whole log")
+        elif kind.text == "ephemeral":
+            inputs.unclear(kind.where, "controllers on ephemeral storage can lose the metadata, which is not modelled")
+
+
+def _topic(inputs: Inputs, resource: Tree) -> None:
+    spec = resource["spec"]
+    name = spec["topicName"] or resource["metadata"]["name"]
+    if not name or not (re.fullmatch(TOPIC_NAME, name.text or "") or is_placeholder(name.text or "")):
+        raise UsageError("this is not a valid topic name", where=name.where)
+    _require_in_config(spec)
+    for key in ("replicationFactor", "replication-factor", "replica", "configs"):
+        if spec[key]:
+            instead = "Write replicas for the replication factor, and config for the settings"
+            raise UsageError(f"a KafkaTopic has no field {key}", where=spec[key].where, instead=instead)
+    factor = _setting(REPLICATION, spec["replicas"]) if spec["replicas"] else None
+    label = f"(at {name.where})" if is_placeholder(name.text or "") else name.text or ""
+    inputs.declare(label, factor, _config(inputs, spec["config"], TOPIC_SETTINGS), resource.where, is_resource=True)
+
+
+def _require_in_config(*parents: Tree) -> None:
+    for parent in parents:
+        for key in (key for key in _MODELLED if parent[key]):
+            what, instead = f"{key} is outside config, where Strimzi does not take it", "Indent it under config"
+            raise UsageError(what, where=parent[key].where, instead=instead)
+
+
+def _config(inputs: Inputs, config: Tree, known: Collection[str]) -> Values:
+    """A broker ignores a name that it does not know, but a topic with one is rejected."""
+    values: Values = {}
+    for key in config.mapping():
+        if key in known:
+            values |= {key: _setting(key, config[key])} if config[key] else {}
+        elif key in NOT_MODELLED:
+            inputs.not_modelled.add(key)
+        elif name := meant(key, _MODELLED):
+            what = f"this spelling of {name}" if key != name else f"{name} here"
+            if known is TOPIC_SETTINGS:
+                instead = f"A topic has spec.replicas, and in config {', '.join(known)}"
+                raise UsageError(f"Kafka rejects {what}", where=config[key].where, instead=instead)
+            inputs.note(config[key].where, f"Kafka ignores {what}")
+        else:
+            check_setting(inputs, key, "", config.mapping()[key][0].where)
+    return values
+
+
+def _setting(name: str, tree: Tree) -> Setting:
+    text = tree.text or ""
+    return Setting(name, _BOOLEANS.get(text.lower(), text) if tree.is_plain else text, tree.where)

@@ -1,0 +1,173 @@
+"""Whether the spec of a Strimzi resource is all that decides, and is in effect. What is not listed here is unclear.
+
+Source: the classes of Strimzi's API, KafkaSpecChecker, KafkaPool and BatchingTopicController (for Kafka 4.3.1, read).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from tidegauge.checker._operations.assess.facts import Inputs
+from tidegauge.checker._operations.assess.harmless import SETTING, check_client, check_variable, normal, note_digest
+from tidegauge.checker._operations.assess.settings import DEFAULT_REPLICATION
+from tidegauge.checker._operations.assess.yaml_tree import Tree
+from tidegauge.checker._operations.configuration import MIN_ISR
+
+IMAGE: Final = r"(?:.*/)?strimzi/kafka:[\w.]+-kafka-([0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3})(?:@.*)?"
+
+_STORAGE: Final = "id type size sizeLimit class volumeAttributesClass selector deleteClaim kraftMetadata"
+_PROCESS: Final = "resources jvmOptions logging startupProbe livenessProbe readinessProbe"
+_CONTAINER: Final = "env securityContext volumeMounts"
+#: The fields under each key, wherever it is; those of `spec` are under the kind. Nothing matters within the others.
+_FIELDS: Final = {
+    "metadata": """name namespace labels annotations generation uid resourceVersion creationTimestamp finalizers
+        managedFields ownerReferences selfLink""",
+    "Kafka": "kafka entityOperator clusterCa clientsCa cruiseControl kafkaExporter maintenanceTimeWindows zookeeper",
+    "KafkaNodePool": "replicas roles storage resources jvmOptions template",
+    "KafkaTopic": "topicName partitions replicas config",
+    "kafka": f"""version metadataVersion image replicas storage config listeners authorization rack brokerRackInitImage
+        jmxOptions metricsConfig template tieredStorage quotas {_PROCESS}""",
+    "storage": f"{_STORAGE} volumes",
+    "volumes": _STORAGE,
+    "jvmOptions": "-Xms -Xmx -XX gcLoggingEnabled javaSystemProperties",
+    "entityOperator": "topicOperator userOperator template tlsSidecar",
+    "topicOperator": f"watchedNamespace reconciliationIntervalMs reconciliationIntervalSeconds {_PROCESS}",
+    "template": """pod podSet deployment bootstrapService brokersService externalBootstrapService perPodService
+        externalBootstrapRoute perPodRoute externalBootstrapIngress perPodIngress persistentVolumeClaim
+        podDisruptionBudget kafkaContainer initContainer topicOperatorContainer userOperatorContainer clusterCaCert
+        serviceAccount jmxSecret clusterRoleBinding entityOperatorRole topicOperatorRoleBinding
+        userOperatorRoleBinding""",
+    "kafkaContainer": _CONTAINER,
+    "topicOperatorContainer": _CONTAINER,
+    "status": """conditions observedGeneration listeners kafkaNodePools clusterId operatorLastSuccessfulVersion
+        kafkaVersion kafkaMetadataVersion kafkaMetadataState registeredNodeIds autoRebalance clusterSecurity nodeIds
+        roles replicas labelSelector topicName topicId""",
+}
+#: The tools that apply resources or provide volumes take orders from annotations.
+_TOOLS: Final = re.compile(
+    r"(?:(?:strimzi|argoproj|fluxcd|crossplane|(?:config|volume\.beta)\.kubernetes)\.io|helm\.sh)/"
+)
+_ANNOTATION: Final = re.compile(
+    r"strimzi\.io/(?:(?:kraft|node-pools)=enabled|managed=true|pause-reconciliation=false"
+    r"|(?:(?:next|remove)-node-ids|manual-rolling-update|in-place-resizing[\w-]*)=.*)"
+    r"|argocd\.argoproj\.io/(?:sync-wave|tracking-id)=.*|meta\.helm\.sh/.*"
+    r"|argocd\.argoproj\.io/sync-options=(?!.*Force=true).*"  # which deletes the resource and creates it again
+    r"|.*/(?:resource-policy|prune|compare-options)=.*"
+)
+#: After these Strimzi still applies all of the spec that is read.
+_WARNINGS: Final = (
+    *("KafkaKRaftControllerNodeCount", "KafkaInterBrokerProtocolVersionInKRaft", "KafkaLogMessageFormatVersionInKRaft"),
+    *("DeprecatedFields", "DeprecatedObjects", "QuotasPluginConflict", "PvcResizingWarning"),
+)
+_IF_UNSET: Final = {"KafkaDefaultReplicationFactor": DEFAULT_REPLICATION, "KafkaMinInsyncReplicas": MIN_ISR}
+_INERT_KINDS: Final = re.compile(
+    r"Kafka(?:User|Rebalance|Access)|Namespace|(?:External|Sealed)Secret|Service(?:Account)?|Ingress|\w*Route"
+    r"|(?:Cluster)?(?:Role(?:Binding)?|Issuer)|Certificate|NetworkPolicy|(?:Pod|Service)Monitor|PrometheusRule"
+    r"|PodDisruptionBudget|CustomResourceDefinition"
+)
+_PAIR: Final = re.compile(r"""(?<![\w.-])([\w.-]++)["']?[ \t]*+[=:][ \t]*+["']?([\w$-]++)""")
+_CLIENT_KINDS: Final = ("KafkaBridge", "KafkaConnect", "KafkaConnector")
+
+
+def check(inputs: Inputs, resource: Tree, kafkas: Sequence[Tree], pools: Sequence[Tree]) -> None:
+    """A Kafka, KafkaNodePool or KafkaTopic."""
+    kind, metadata, status = resource["kind"].text or "", resource["metadata"], resource["status"]
+    _check_fields(inputs, resource, "apiVersion kind metadata spec status", kind)
+    template = (resource["spec"]["kafka"] if kind == "Kafka" else resource["spec"])["template"]
+    for owner in (resource, template["pod"], template["podSet"], template["persistentVolumeClaim"]):
+        annotations = owner["metadata"]["annotations"]
+        for name, where in (annotations.places or {}).items():
+            if name == "strimzi.io/skip-broker-scaledown-check":  # only KafkaClusterCreator.brokerRemovalCheck reads it
+                if (annotations[name].text or "").lower() != "false":
+                    inputs.note(where, "Strimzi will remove brokers that still hold replicas, which is in no scenario")
+            elif _TOOLS.search(name) and not _ANNOTATION.fullmatch(f"{name}={annotations[name].text}"):
+                inputs.unclear(where, "this annotation may keep the spec from being applied, or put storage at risk")
+    for sign in _not_in_effect(resource):
+        inputs.unclear(sign.where, "the operator has not reported that all of this spec is in effect")
+    if kind == "Kafka":
+        if (image := resource["spec"]["kafka"]["image"]) and not re.fullmatch(IMAGE, image.text or ""):
+            inputs.unclear(image.where, "this image is not Strimzi's, and may configure Kafka otherwise")
+        note_digest(inputs, image.text or "", image.where)
+        for key, values in resource["spec"]["kafka"].mapping().items():  # Strimzi copies many into the properties
+            for name, leaf in () if key == "config" else _leaves(values[0]):
+                if SETTING.search(f"{name}={leaf.text}"):
+                    inputs.unclear(leaf.where, "this names a modelled setting outside config")
+        given = {each["metadata"]["name"].text for each in pools}
+        for each in (each for each in status["kafkaNodePools"].sequence() if each["name"].text not in given):
+            inputs.unclear(each.where, "this node pool was not given, so its storage is not known")
+    elif not status.pairs and not _is_watched(resource, kafkas):
+        inputs.unclear(metadata.where, "by its label strimzi.io/cluster or its namespace, the operator may ignore this")
+
+
+def check_other(inputs: Inputs, resource: Tree) -> None:
+    """Any other kind. A Kustomize file may only list resources. MirrorMaker copies another cluster's settings."""
+    kind = resource["kind"].text or ""
+    if kind in _CLIENT_KINDS and "Mirror" not in (resource["spec"]["class"].text or ""):
+        for name, value in _leaves(resource["spec"]):
+            check_client(inputs, name, value.text or "", value.where)
+    elif kind in ("ConfigMap", "Secret"):  # a client's variables or files
+        for key, value in _leaves(resource["data" if kind == "ConfigMap" else "stringData"]):
+            for name, text in _PAIR.findall(f"{key}={value.text}\n{value.text}"):
+                if SETTING.search(name):
+                    check_client(inputs, name, text, value.where)
+    elif not _INERT_KINDS.fullmatch(kind) and any(resource.others("apiVersion kind metadata resources namespace")):
+        inputs.unclear(resource.where, "this kind of resource is not read, and may change topics, settings or storage")
+        return
+    inputs.note(resource.where, "this kind of resource is not read")
+
+
+def _leaves(tree: Tree, name: str = "") -> Iterator[tuple[str, Tree]]:
+    yield from () if tree.text is None else ((name, tree),)
+    for key, values in (tree.pairs or {name: tree.items or []}).items():
+        yield from (leaf for each in values for leaf in _leaves(each, key))
+
+
+def _check_fields(inputs: Inputs, tree: Tree, known: str, kind: str) -> None:
+    for where in tree.others(known):
+        inputs.unclear(where, "this field may change the settings, or shows that they are not in effect")
+    for key in (
+        key for key in known.split() if key in (*_FIELDS, "spec", "env", "volumeMounts", "javaSystemProperties", "-XX")
+    ):
+        for child in filter(None, [tree[key]] if tree[key].items is None else tree[key].sequence()):
+            if (fields := _FIELDS.get(kind if key == "spec" else key)) and child.pairs:
+                _check_fields(inputs, child, fields, kind)
+            elif key == "env":
+                text = "$X" if child["valueFrom"] else child["value"].text or ""
+                check_variable(inputs, child["name"].text or "", text, child.where, are_properties=False)
+            elif key == "volumeMounts" and not normal(child["mountPath"].text or "").startswith("/mnt"):
+                inputs.unclear(child.where, "this mount may replace the log or the configuration")
+            elif key in ("javaSystemProperties", "-XX"):
+                flags = [f"-XX:{name}={child[name].text}" for name in child.mapping()]
+                text = " ".join(flags) if key == "-XX" else f"-D{child['name'].text}={child['value'].text}"
+                check_variable(inputs, "KAFKA_OPTS", text, child.where, are_properties=False)
+
+
+def _not_in_effect(resource: Tree) -> Iterator[Tree]:
+    """A manifest has no status. A resource from the API server needs a current one. A pool is never called ready."""
+    kind, metadata, status = resource["kind"].text, resource["metadata"], resource["status"]
+    config, is_ready = resource["spec"]["kafka"]["config"], kind == "KafkaNodePool"
+    harmless = [*_WARNINGS, *(reason for reason, name in _IF_UNSET.items() if not config[name])]
+    harmless += ["KafkaMetadataVersion"] if status["kafkaMetadataVersion"] else []
+    for each in status["conditions"].sequence():
+        if (each["type"].text, each["status"].text) == ("Ready", "True"):
+            is_ready = True
+        elif each["type"].text != "Warning" or each["reason"].text not in harmless:
+            yield each
+    yield from (each for each in [status["kafkaMetadataState"]] if each.text not in (None, "KRaft"))
+    seen, latest = status["observedGeneration"], metadata["generation"]
+    if latest and seen.text != latest.text:
+        yield seen or latest
+    elif not is_ready and (sign := latest or metadata["uid"] or seen or status["conditions"]):
+        yield sign
+
+
+def _is_watched(resource: Tree, kafkas: Sequence[Tree]) -> bool:
+    metadata, is_topic = resource["metadata"], resource["kind"].text == "KafkaTopic"
+    label = metadata["labels"]["strimzi.io/cluster"].text
+    for kafka in (each for each in kafkas if each["metadata"]["name"].text == label):
+        watched = is_topic and kafka["spec"]["entityOperator"]["topicOperator"]["watchedNamespace"].text
+        if len({watched or kafka["metadata"]["namespace"].text, metadata["namespace"].text} - {None}) < 2:
+            return True
+    return bool(label) and not kafkas

@@ -1,0 +1,188 @@
+"""Kafka's configuration: properties files, synonyms and precedence. The only importer of javaproperties.
+
+These files hold passwords, so only the settings that the caller names are kept. Errors never quote the file: after a
+stray backslash, even the value of a harmless setting contains the next line.
+
+Source: KafkaConfigSchema.resolveEffectiveTopicConfig, ServerTopicConfigSynonyms, ConfigDef.parseType (3.9, read).
+"""
+
+from __future__ import annotations
+
+import enum
+import re
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Final
+
+import javaproperties
+
+from tidegauge.model.errors import SourceLocation, UsageError
+from tidegauge.model.text_files import decode_text, encoding_of, read_bytes
+
+MIN_ISR: Final = "min.insync.replicas"
+UNCLEAN_ELECTION: Final = "unclean.leader.election.enable"
+CLEANUP_POLICY: Final = "cleanup.policy"
+REMOTE_STORAGE: Final = "remote.storage.enable"
+
+#: Topic settings and their names in a node's configuration, by priority. Others have the same name in both.
+SYNONYMS: Final[Mapping[str, tuple[str, ...]]] = {
+    CLEANUP_POLICY: ("log.cleanup.policy",),
+    REMOTE_STORAGE: (),
+    "flush.messages": ("log.flush.interval.messages",),
+    "flush.ms": ("log.flush.interval.ms", "log.flush.scheduler.interval.ms"),
+}
+SIZE_LIMIT: Final = 2**20
+
+#: What Java's String.trim removes. Python would also remove a no-break space.
+_BLANKS: Final = "".join(map(chr, range(33)))
+_LONGS: Final = ("flush.messages", "log.flush.interval.messages")
+
+
+class Level(enum.Enum):
+    """Where a setting is made, by precedence."""
+
+    TOPIC = "topic"
+    NODE = "node"
+    CLUSTER = "cluster default"
+    STATIC = "static"
+
+
+@dataclass(frozen=True, slots=True)
+class Setting:
+    """An unparsed value. The methods parse it as Kafka does, or raise `UsageError`. Print only what they return."""
+
+    name: str
+    text: str = field(repr=False)
+    where: SourceLocation | None = None
+    level: Level = Level.STATIC
+
+    def boolean(self) -> bool:
+        return self.choice(("true", "false")) == "true"
+
+    def integer(self, minimum: int = 1) -> int:
+        found = re.fullmatch(r"([+-]?)0*([0-9]{1,19})", self.text.strip(_BLANKS))
+        if not found or (number := int(found[1] + found[2])) < minimum:
+            raise self._invalid(f"a whole number of at least {minimum}")
+        if number >= (limit := 2 ** (63 if self.name in _LONGS else 31)):
+            raise self._invalid(f"a whole number below {limit:,}")
+        return number
+
+    def choice(self, allowed: Collection[str]) -> str:
+        """One of the lower-case words `allowed`, written in any case."""
+        word = self.text.strip(_BLANKS).lower()
+        if word not in allowed:
+            raise self._invalid(" or ".join(allowed))
+        return word
+
+    def choices(self, allowed: Collection[str]) -> frozenset[str]:
+        """A comma-separated list of such words."""
+        return frozenset(replace(self, text=word).choice(allowed) for word in self.text.split(",") if word.strip())
+
+    def _invalid(self, expected: str) -> UsageError:
+        if is_placeholder(self.text):
+            instead = f"Give the rendered file, or replace the placeholder with {expected}"
+            return UsageError(f"{self.name} is a placeholder, not a value", where=self.where, instead=instead)
+        advice = f"Write {expected}, without quotes or a trailing comment"
+        why = "" if self.text.isascii() else "It has a character that is not ASCII, and may be invisible"
+        return UsageError(f"{self.name} has an invalid value", where=self.where, why=why, instead=advice)
+
+
+def is_placeholder(text: str) -> bool:
+    """Of a shell, Compose, a template engine or one of Kafka's configuration providers."""
+    return bool(re.search(r"\$[{(\w$]|\{\{|<%|%\{", text))
+
+
+Settings = Mapping[str, Setting]
+
+
+def node_names(*names: str) -> tuple[str, ...]:
+    """The names that these topic settings have in a node's configuration."""
+    return tuple(synonym for name in names for synonym in SYNONYMS.get(name, (name,)))
+
+
+def read_properties(file: Path, wanted: Collection[str]) -> dict[str, Setting]:
+    """The `wanted` settings of a Java properties file. As in Kafka, the last duplicate wins. Raises `UsageError`."""
+    content = read_bytes(file, limit=SIZE_LIMIT)
+    return parse_properties(as_kafka_reads(content, str(file), wanted), str(file), wanted)
+
+
+def as_kafka_reads(content: bytes, file: str, relevant: Collection[str]) -> str:
+    """The text of a properties file. Raises `UsageError` if its encoding hides a relevant setting from Kafka.
+
+    Utils.loadProps reads ISO-8859-1, in which a byte order mark is the start of the first key.
+    """
+    text, (mark, encoding) = decode_text(content, file, fallback="latin-1"), encoding_of(content)
+    instead = "If Kafka has these same bytes, that is a fault to fix there. Save the file as UTF-8 without the mark"
+    if encoding != "UTF-8":
+        what = f"Kafka sees no setting in this file: it is {encoding}, with a byte order mark"
+        raise UsageError(what, where=SourceLocation(file, 1), instead=instead)
+    first = next(entries_of(text, file), None) if mark else None
+    if first and first.line == 1 and first.key in relevant:
+        what = f"Kafka never sees {first.key}: the byte order mark before it becomes part of the key"
+        raise UsageError(what, where=SourceLocation(file, 1), instead=instead)
+    return mark.decode("latin-1") + text
+
+
+def parse_properties(text: str, file: str, wanted: Collection[str]) -> dict[str, Setting]:
+    """As `read_properties`, for text that is already read."""
+    entries = (each for each in entries_of(text, file) if each.key in wanted)
+    return {each.key: Setting(each.key, each.value, SourceLocation(file, each.line)) for each in entries}
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Entry:
+    """A key and its value. `start` is how its first line begins, as written."""
+
+    key: str
+    value: str
+    line: int
+    last_line: int
+    start: str
+
+
+def _java_lines(text: str) -> Iterator[str]:
+    """For Java a lone backslash continues nothing, so a comment may follow it. javaproperties would join the two."""
+    is_continued = False
+    for line in text.split("\n"):
+        start = "" if is_continued else line.lstrip(" \t\f")
+        yield "" if start == "\\" else line
+        backslashes = len(line) - len(line.rstrip("\\"))
+        is_continued = backslashes % 2 == 1 and start != "\\" and not start.startswith(("#", "!"))
+
+
+def entries_of(text: str, file: str) -> Iterator[Entry]:
+    line = 1
+    try:
+        for element in javaproperties.parse("\n".join(_java_lines(text))):
+            if isinstance(element, javaproperties.KeyValue):
+                last_line = line + element.source.removesuffix("\n").count("\n")
+                yield Entry(element.key, element.value, line, last_line, element.source[:200].partition("\n")[0])
+            line += element.source.count("\n")
+    except javaproperties.InvalidUEscapeError:
+        raise UsageError(
+            "\\u is not followed by four hexadecimal digits",
+            where=SourceLocation(file, line),
+            instead="Double each backslash that is part of a value",
+        ) from None
+
+
+def resolve(
+    name: str,
+    *,
+    topic: Settings | None = None,
+    node: Settings | None = None,
+    cluster: Settings | None = None,
+    static: Settings | None = None,
+) -> Setting | None:
+    """The effective value of the topic setting `name`, with its level; none if Kafka's default applies."""
+    for level, settings in zip(Level, (topic, node, cluster, static), strict=True):
+        for key in (name,) if level is Level.TOPIC else node_names(name):
+            if settings and key in settings:
+                return replace(settings[key], level=level)
+    return None
+
+
+def effective_min_isr(configured: int, replication_factor: int) -> int:
+    """ReplicationControlManager.getTopicEffectiveMinIsr (3.9 and 4.3.1, read)."""
+    return min(configured, replication_factor)

@@ -1,0 +1,257 @@
+"""Compares every step of Kafka's Partition, UnifiedLog and AbstractFetcherThread within bounds with the model.
+
+The model's controller fences, elects and alters the ISR, and Kafka's brokers receive its changes. After each command
+they must match a state that the model reaches by the same step, followed by steps that brokers take by themselves.
+`likeness` defines a match.
+"""
+
+from __future__ import annotations
+
+import json
+import time
+from collections import Counter, deque
+from collections.abc import Iterable, Iterator, Set
+from dataclasses import asdict
+from itertools import pairwise
+from typing import Any, Final, TypeAlias
+
+from tidegauge.checker._operations.conform.commands import HIDDEN, Move, moves, start
+from tidegauge.checker._operations.conform.comparison import NOBODY, Ask, Comparison, Difference, Question
+from tidegauge.checker._operations.conform.likeness import Likeness
+from tidegauge.checker._operations.conform.walked import Edge, Node, Walked
+from tidegauge.checker.limits import resident_memory
+from tidegauge.checker.observer import SILENT, Observer, Progress
+from tidegauge.checker.text import count_text
+from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
+from tidegauge.model.language import successors
+from tidegauge.model.language.protocol import State, Step
+from tidegauge.model.language.show import sentence
+
+#: The Java program.
+PROGRAM: Final = "Brokers"
+#: The name of the initial pseudo-move.
+START: Final = "start"
+#: Stop at this many differences, which usually share a cause.
+ENOUGH: Final = 1_000
+VARIANT: Final = "kraft/kafka-4"
+
+#: States of the model, each a hidden step after the one before.
+Path: TypeAlias = "tuple[State, ...]"
+#: A move after which Kafka's brokers match no state of the model, and their state.
+Parting: TypeAlias = "tuple[Node, str, Any]"
+
+
+class Replication:
+    """The model at some bounds, and the exploration of Kafka's brokers beside it."""
+
+    def __init__(self, bounds: Bounds) -> None:
+        self.bounds = bounds
+        self._protocol = kafka(NAMED_VARIANTS[VARIANT], bounds)
+        self._likeness = Likeness(self._protocol, bounds)
+        self._known: dict[State, list[tuple[Step, State]]] = {}
+
+    def compare(self, ask: Ask, observer: Observer = SILENT, enough: int = ENOUGH) -> Comparison:
+        """Explore every state and move of Kafka's brokers, but not past a difference. Stops at `enough` differences."""
+        starts = [self._start(number, ask) for number in range(len(self._protocol.initial))]
+        walked, partings = Walked(starts), list[Parting]()
+        for first in starts:
+            if self._likeness.is_like(first.state, first.real):
+                walked.add(first, self._moves(first))
+            else:
+                partings.append((first, START, first.real))
+        began = time.monotonic()
+        while len(partings) < enough and (node := walked.next_untried()):
+            observer.progress(_progress(walked, node, time.monotonic() - began))
+            self._lead_to(node, walked, ask)
+            partings += self._walk(node, walked, ask)
+        return self._comparison(starts, walked, partings)
+
+    def _walk(self, node: Node, walked: Walked, ask: Ask) -> Iterator[Parting]:
+        """Continue from that node while an untried move is nearby and Kafka matches the model."""
+        while (way := walked.way_onwards(node)) is not None:
+            node = self._go(node, way, ask)
+            name, move = walked.untried[node].popitem()
+            answer = _answer(node, move, ask)
+            path = self._explained(node, move, answer)
+            if path is None:
+                yield node, name, answer
+                return
+            end = Node(path[-1], _text(answer))
+            if end not in walked.edges:
+                walked.add(end, self._moves(end))
+            walked.connect(node, Edge(name, move.command, path, end))
+            node = end
+
+    def _lead_to(self, node: Node, walked: Walked, ask: Ask) -> None:
+        """Bring new Kafka brokers to that node."""
+        way = walked.way_to(node)
+        first = way[0][0] if way else node
+        ask(self._beginning(first.state))
+        self._go(first, [edge for _, edge in way], ask)
+
+    def _go(self, node: Node, way: list[Edge], ask: Ask) -> Node:
+        """Repeat moves. Kafka's brokers must reach the same states as before."""
+        commands = [edge.command for edge in way if edge.command is not None]
+        end = way[-1].end if way else node
+        assert not commands or _text(ask(commands)[-1]) == end.brokers, "Kafka's brokers behaved differently on replay"
+        return end
+
+    def replay(self, difference: Difference, ask: Ask) -> list[Difference]:
+        """Repeat the moves of a stored difference, and return the difference if it remains."""
+        number = difference.question["start"]
+        node, way = self._start(number, ask), list[tuple[Node, Edge]]()
+        if not self._likeness.is_like(node.state, node.real):
+            return [self._difference(number, way, (node, START, node.real))]
+        for name in (*(each["move"] for each, _ in difference.before), difference.question["move"]):
+            move = self._moves(node).get(name)
+            if move is None:  # Kafka took another path that the model allows
+                return []
+            answer = _answer(node, move, ask)
+            path = self._explained(node, move, answer)
+            if path is None:
+                return [self._difference(number, way, (node, name, answer))]
+            edge = Edge(name, move.command, path, Node(path[-1], _text(answer)))
+            way.append((node, edge))
+            node = edge.end
+        return []
+
+    # One move
+
+    def _beginning(self, state: State) -> list[Question]:
+        leader = self._likeness.value(state, "quorum", "leader")
+        return start(self.bounds.replicas, self.bounds.min_insync, leader)
+
+    def _start(self, number: int, ask: Ask) -> Node:
+        state = self._protocol.initial[number]
+        return Node(state, _text(ask(self._beginning(state))[-1]))
+
+    def _moves(self, node: Node) -> dict[str, Move]:
+        return moves(self._likeness, node.state, node.real, self._steps(node.state))
+
+    def _steps(self, state: State) -> list[tuple[Step, State]]:
+        """The model's enabled steps."""
+        if state not in self._known:
+            self._known[state] = list(successors(self._protocol, state))
+        return self._known[state]
+
+    def _explained(self, node: Node, move: Move, answer: Any) -> Path | None:
+        """The states through which the model matches the move; nothing if it cannot."""
+        if "error" in answer:
+            return None
+        paths = self._paths(_outcomes(node, move))
+        return next((path for path in paths if self._likeness.is_like(path[-1], answer)), None)
+
+    def _paths(self, outcomes: Iterable[State]) -> Iterator[Path]:
+        """These states and their successors by hidden steps, nearest first."""
+        seen = dict.fromkeys(outcomes)
+        waiting: deque[Path] = deque((state,) for state in seen)
+        while waiting:
+            path = waiting.popleft()
+            yield path
+            for step, after in self._steps(path[-1]):
+                if step.action in HIDDEN and after not in seen:
+                    seen[after] = None
+                    waiting.append((*path, after))
+
+    # Results
+
+    def _comparison(self, starts: list[Node], walked: Walked, partings: list[Parting]) -> Comparison:
+        differences = []
+        for parting in partings:
+            way = walked.way_to(parting[0])
+            differences.append(self._difference(starts.index(way[0][0] if way else parting[0]), way, parting))
+        return Comparison(
+            "brokers",
+            bounds_text(self.bounds),
+            len(walked.edges),
+            "states",
+            len(partings) + walked.moves,
+            tuple(sorted(differences, key=lambda difference: len(difference.before))),
+            () if partings else self._beyond({node.state for node in walked.edges}),
+        )
+
+    def _difference(self, number: int, way: list[tuple[Node, Edge]], parting: Parting) -> Difference:
+        """The moves from that initial state, and both sides' results of the last one. The model's closest result comes
+        first; each lists the parts in which it differs from Kafka's."""
+        node, name, answer = parting
+        move = self._moves(node).get(name, Move(self._beginning(node.state)[-1], (node.state,)))
+        allowed, parted = [path[-1] for path in self._paths(_outcomes(node, move))], list[list[str]]()
+        if "error" not in answer:
+            allowed.sort(key=lambda state: sum(map(len, self._likeness.differing(state, answer))))
+            parted = self._likeness.differing(allowed[0], answer)
+        question = {
+            "program": PROGRAM,
+            "bounds": asdict(self.bounds),
+            "start": number,
+            "move": name,
+            "command": move.command,
+            "at": node.real,
+            "parted": parted,
+        }
+        before = (
+            (
+                {"move": edge.name, "command": edge.command, "told": self._sentences(start.state, edge.path)},
+                edge.end.real,
+            )
+            for start, edge in way
+        )
+        return Difference(question, answer, tuple(map(self._likeness.brokers, allowed)), tuple(before))
+
+    def _sentences(self, state: State, path: Path) -> list[str]:
+        """A sentence for each step of the model."""
+        sentences = []
+        for before, after in pairwise((state, *path)):
+            step = next((step for step, reached in self._steps(before) if reached == after), None)
+            sentences += [] if step is None else [sentence(self._protocol, step, before, after)]
+        return sentences
+
+    def _beyond(self, reached: Set[State]) -> tuple[tuple[str, int], ...]:
+        """The model's states that Kafka never reached, counted by the first hidden step enabled in each."""
+        found = dict.fromkeys(self._protocol.initial)
+        waiting, beyond = deque(found), Counter[str]()
+        while waiting:
+            state = waiting.popleft()
+            steps = self._steps(state)
+            new = {after: None for _, after in steps if after not in found}
+            found.update(new)
+            waiting.extend(new)
+            if state not in reached:
+                beyond[next((step.action for step, _ in steps if step.action in HIDDEN), "")] += 1
+        return tuple(sorted(beyond.items(), reverse=True))
+
+
+def _progress(walked: Walked, node: Node, elapsed: float) -> Progress:
+    rate = len(walked.edges) / max(elapsed, 0.001)
+    return Progress(
+        walked.distance(node), len(walked.edges), walked.moves, walked.waiting, rate, resident_memory(), elapsed
+    )
+
+
+def bounds_text(bounds: Bounds) -> str:
+    """`2 replicas, log size 2, 2 records, 3 epochs`."""
+    return (
+        f"{bounds.replicas} replicas, log size {bounds.log_size}, {count_text(bounds.records, 'records')}, "
+        f"{bounds.epochs} epochs, min.insync.replicas {bounds.min_insync}"
+    )
+
+
+def _answer(node: Node, move: Move, ask: Ask) -> Any:
+    """Kafka's brokers after the move; they do not notice what the controller does."""
+    return node.real if move.command is None else ask([move.command])[0]
+
+
+def _outcomes(node: Node, move: Move) -> list[State]:
+    """The model's possible results of the move. Kafka's broker may do nothing in two cases where the model's acts: it
+    or its leader has learned that the partition has no leader; or it follows and still has to forget an epoch."""
+    may_stand_still = False
+    if move.command is not None and move.command["do"] != "replay":
+        own = node.real[move.command["broker"]]
+        cache, leader = own["epoch_cache"], own["leader"]
+        is_retired = leader == NOBODY or node.real[leader]["leader"] == NOBODY
+        is_ahead = move.command["do"] == "fetch" and bool(cache) and cache[-1][1] >= len(own["log"])
+        may_stand_still = is_retired or is_ahead
+    return [*move.outcomes, *([node.state] if may_stand_still else [])]
+
+
+def _text(value: Any) -> str:
+    return json.dumps(value)

@@ -1,0 +1,240 @@
+"""`tidegauge conform`."""
+
+from __future__ import annotations
+
+import dataclasses
+import functools
+import time
+from pathlib import Path
+
+import click
+from click.core import ParameterSource
+
+from tidegauge.checker._operations.conform import (
+    against_model,
+    difference_file,
+    fuzzing,
+    report_against,
+    report_fuzz,
+    run_files,
+)
+from tidegauge.checker._operations.conform.difference_file import difference_document, stored_differences
+from tidegauge.checker._operations.conform.jars import DEFAULT
+from tidegauge.checker._operations.conform.report import conform_document, conform_lines, exit_code, replay_lines
+from tidegauge.checker._operations.conform.rings import QUICK, ask_again, compare
+from tidegauge.checker.cli.emit import emit, require_writable
+from tidegauge.checker.cli.options import PATH, output_options
+from tidegauge.checker.files import write_text
+from tidegauge.checker.report.console import Console, live_progress
+from tidegauge.checker.report.result import json_text
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec.shipped import shipped_specs
+from tidegauge.checker.trace.trace_file import read_document
+from tidegauge.model.errors import ExitCode, UsageError
+
+_PATCH = click.option(
+    "--classes",
+    "patch",
+    type=PATH,
+    metavar="DIR",
+    help="A directory of compiled classes that override Kafka's, to test a patch.",
+)
+_AGAINST = click.option("--against", metavar="SPEC", help="Check that this spec's model can follow Kafka's events.")
+
+
+@click.group(invoke_without_command=True)
+@click.option(
+    "--kafka", "version", default=DEFAULT, show_default=True, metavar="VERSION", help="The release to compare."
+)
+@click.option(
+    "--epochs",
+    type=click.IntRange(1, 9),
+    default=QUICK.epochs,
+    show_default=True,
+    metavar="N",
+    help="Leader epochs in the broker comparison; 3 takes minutes.",
+)
+@_PATCH
+@output_options
+@click.pass_context
+def command(
+    context: click.Context,
+    version: str,
+    epochs: int,
+    patch: Path | None,
+    output: Path,
+    json_file: str | None,
+    quiet: bool,
+) -> ExitCode:
+    """Compare Kafka's epoch cache, controller and broker classes with the model, exhaustively within small bounds.
+    Differences are saved for `conform replay`.
+
+    Needs JDK 17 or later, and Maven to download Kafka once.
+
+    Exit codes: 0 no differences, 1 differences found, 3 Java, Maven or Kafka is missing.
+    """
+    if context.invoked_subcommand:
+        _refuse_options(context)
+        return ExitCode.PASSED
+    require_writable(output, json_file)
+    started = time.perf_counter()
+    with live_progress(quiet) as observer:
+        comparisons = compare(version, dataclasses.replace(QUICK, epochs=epochs), patch, observer)
+    differences = [difference for comparison in comparisons for difference in comparison.differences]
+    stored = output / f"conform-{version}.json" if differences else None
+    if stored:
+        write_text(stored, json_text(difference_document(version, differences)))
+    seconds = time.perf_counter() - started
+    emit(
+        lambda width: conform_lines(version, comparisons, stored, seconds, width),
+        conform_document(version, comparisons, stored),
+        json_file,
+        quiet,
+    )
+    return exit_code(comparisons)
+
+
+def _refuse_options(context: click.Context) -> None:
+    """Before the name of a command below, options are about a comparison that is not made."""
+    for parameter in context.command.params:
+        if context.get_parameter_source(str(parameter.name)) is ParameterSource.COMMANDLINE:
+            option, name = parameter.opts[-1], context.invoked_subcommand
+            raise click.UsageError(f"{option} has no effect before {name}; put options after the subcommand")
+
+
+@command.command("fuzz")
+@click.option("--kafka", "version", default=DEFAULT, show_default=True, metavar="VERSION", help="A 4.3 or 4.4 release.")
+@click.option(
+    "--seed", type=click.IntRange(0, 2**63 - 1), default=0, show_default=True, metavar="N", help="Random seed."
+)
+@click.option(
+    "--walks", type=click.IntRange(min=1), default=5_000, show_default=True, metavar="N", help="Number of walks."
+)
+@click.option(
+    "--events",
+    "kinds",
+    default="all",
+    show_default=True,
+    metavar="KINDS",
+    help=f"all, basic, or kinds to add to the basic events, separated by commas: {', '.join(fuzzing.GROUPS)}.",
+)
+@_AGAINST
+@_PATCH
+@output_options
+def _fuzz_command(
+    version: str,
+    seed: int,
+    walks: int,
+    kinds: str,
+    against: str | None,
+    patch: Path | None,
+    output: Path,
+    json_file: str | None,
+    quiet: bool,
+) -> ExitCode:
+    """Search Kafka's own classes for lost records, by random walks that do not use the model. One shrunk run for each
+    cause is saved for `conform replay`.
+
+    With --against, search instead for runs of Kafka that the spec's model cannot follow.
+
+    Needs JDK 17 or later, and Maven to download Kafka once.
+
+    Exit codes: 1 a violation or gap found, 3 none found, or Java, Maven or Kafka is missing.
+    """
+    search = fuzzing.Search(version, seed, fuzzing.event_groups(kinds))
+    require_writable(output, json_file)
+    if against is not None:
+        comparison = against_model.Comparison(version, seed, against_model.Model(load_spec(against)), search.groups)
+        return _fuzz_against(comparison, walks, patch, output, json_file, quiet)
+    started = time.perf_counter()
+    with live_progress(quiet) as observer:
+        observer.phase("preparing Kafka's classes")
+        with fuzzing.cluster(version, patch, walks) as ask:
+            fuzzing.fuzz(ask, search, walks, observer)
+    seconds, stored = time.perf_counter() - started, dict[str, Path]()
+    try:
+        for finding in search.findings.values():
+            path = output / f"fuzz-{version}-{seed}-{finding.name}.json"
+            write_text(path, json_text(run_files.run_document(version, finding.run)))
+            stored[finding.name] = path
+    finally:  # a long search is reported even if its runs cannot be saved
+        report = functools.partial(report_fuzz.fuzz_lines, search, stored, seconds)
+        emit(report, report_fuzz.fuzz_document(search, stored), json_file, quiet)
+    return report_fuzz.exit_code(search)
+
+
+def _fuzz_against(
+    comparison: against_model.Comparison,
+    walks: int,
+    patch: Path | None,
+    output: Path,
+    json_file: str | None,
+    quiet: bool,
+) -> ExitCode:
+    started, version = time.perf_counter(), comparison.version
+    with live_progress(quiet) as observer:
+        observer.phase("preparing Kafka's classes")
+        with fuzzing.cluster(version, patch) as ask:
+            against_model.compare_walks(ask, comparison, walks, observer)
+    seconds, stored = time.perf_counter() - started, dict[str, Path]()
+    try:
+        for kind, gap in comparison.shortest_runs():
+            path = output / f"gap-{version}-{comparison.seed}-{kind}.json"
+            document = {**run_files.run_document(version, gap.shortest.run), "against": comparison.model.name}
+            write_text(path, json_text(document))
+            stored[kind] = path
+    finally:
+        report = functools.partial(report_against.comparison_lines, comparison, stored, seconds)
+        emit(report, report_against.comparison_document(comparison, stored), json_file, quiet)
+    return report_against.exit_code(comparison)
+
+
+@command.command("replay")
+@click.argument("file", type=PATH)
+@click.option("--kafka", "version", metavar="VERSION", help="Use this release instead of the one recorded in FILE.")
+@_AGAINST
+@_PATCH
+def replay(file: Path, version: str | None, against: str | None, patch: Path | None) -> ExitCode:
+    """Repeat the differences, or the run of `conform fuzz`, saved in FILE.
+
+    Exit codes: 0 all resolved, 1 a difference, violation or gap remains, 2 invalid file, 3 the comparison was cut
+    short, or Java, Maven or Kafka is missing.
+    """
+    document = read_document(file, difference_file.SCHEMA, "record of differences", run_files.SCHEMA)
+    if document["schema"] == run_files.SCHEMA:
+        stored, events = run_files.stored_run(document, file)
+        return _replay_run(version or stored, events, _model_for(file, document.get("against"), against), patch)
+    if against is not None:
+        raise UsageError(f"{file} is not a run of conform fuzz", instead="Leave out --against")
+    stored, differences = stored_differences(document, file)
+    left = ask_again(version or stored, differences, patch)
+    console = Console()
+    console.show(replay_lines(version or stored, len(differences), left, console.width))
+    return ExitCode.FAILED if left else ExitCode.PASSED
+
+
+def _model_for(file: Path, stored: object, given: str | None) -> against_model.Model | None:
+    """A spec may run code, so a stored file chooses only among the shipped ones."""
+    if given is not None:
+        return against_model.Model(load_spec(given))
+    if stored is None:
+        return None
+    if not isinstance(stored, str) or stored not in shipped_specs():
+        raise UsageError(f"{file} is a gap of {stored!r}, which is not a shipped spec", instead="Add --against SPEC")
+    return against_model.Model(load_spec(shipped_specs()[stored]))
+
+
+def _replay_run(
+    version: str, events: tuple[run_files.Event, ...], model: against_model.Model | None, patch: Path | None
+) -> ExitCode:
+    with fuzzing.cluster(version, patch) as ask:
+        run = run_files.replay(ask, events)
+        if model is not None:
+            outcome = model.compare(run)
+            cases = against_model.left_out_cases(ask, model, outcome)
+    console = Console()
+    if model is None:
+        console.show(report_fuzz.run_lines(version, run, console.width))
+        return ExitCode.FAILED if run.violation else ExitCode.PASSED
+    console.show(report_against.outcome_lines(version, model, outcome, cases, console.width))
+    return ExitCode.FAILED if outcome.gap else ExitCode.INCONCLUSIVE if outcome.cut_short else ExitCode.PASSED

@@ -1,0 +1,36 @@
+"""Differences between Kafka and the model as a JSON file (schema `tidegauge/differences/1`), for replay."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._operations.conform.comparison import Difference
+from tidegauge.checker.trace.trace_file import read_document
+from tidegauge.model.errors import TraceError
+
+SCHEMA: Final = "tidegauge/differences/1"
+
+
+def difference_document(version: str, differences: Sequence[Difference]) -> dict[str, Any]:
+    """What is stored: Kafka's version, and each question with the answers."""
+    return {"schema": SCHEMA, "kafka": version, "differences": [asdict(each) for each in differences]}
+
+
+def load_differences(path: Path) -> tuple[str, tuple[Difference, ...]]:
+    """The version, and the differences. Raises `TraceError` for a file that has none."""
+    return stored_differences(read_document(path, SCHEMA, "record of differences"), path)
+
+
+def stored_differences(document: Mapping[str, Any], path: Path) -> tuple[str, tuple[Difference, ...]]:
+    try:
+        return str(document["kafka"]), tuple(map(_difference, document["differences"]))
+    except (KeyError, TypeError, ValueError) as error:
+        raise TraceError(f"{path} is damaged: {type(error).__name__} {error}") from error
+
+
+def _difference(stored: Mapping[str, Any]) -> Difference:
+    before = tuple((question, answer) for question, answer in stored["before"])
+    return Difference(dict(stored["question"]), stored["kafka"], tuple(stored["model"]), before)

@@ -1,0 +1,262 @@
+"""Compares every partition state of Kafka's PartitionChangeBuilder, under every next event, with the model.
+
+Kafka's partitions are explored breadth-first from new ones. The model's answers are steps of `tidegauge.model.kafka`,
+evaluated in a state that has the same partition.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict, dataclass, fields, replace
+from itertools import combinations, permutations, product
+from typing import Any, ClassVar, Final, TypeAlias
+
+from tidegauge.checker._operations.conform.comparison import NAMES, NOBODY, Ask, Comparison, Difference, Question
+from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
+from tidegauge.model.language import Protocol, apply
+from tidegauge.model.language.evaluate import enabled
+from tidegauge.model.language.protocol import State, Step
+
+REPLICAS: Final = (0, 1, 2)
+
+#: Who may lead once the ISR is empty; the last two are with eligible leader replicas.
+RULES: Final = {
+    "clean": "leaves-isr",
+    "unclean": "leaves-isr",
+    "eligible": "leaves-isr-and-elr",
+    "last-known": "leaves-isr-and-elr",
+}
+
+#: The model's actions that an event may be; the first parameter of each is the broker that it is about.
+ACTIONS: Final = {
+    "fence": ("fence", "fence_leader", "fence_leader_and_elect"),
+    "unfence": ("unfence", "unfence_and_elect"),
+    "register": ("register", "register_uncleanly", "register_uncleanly_and_elect"),
+    "register-cleanly": ("register", "register_cleanly"),
+    "alter": ("controller_alters_isr",),
+    "prefer": ("elect_preferred",),
+    "elect-by-hand": ("elect_by_hand",),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Partition:
+    """One partition as the controller has it. Brokers are numbers in ascending order, `NOBODY` is none."""
+
+    leader: int
+    isr: tuple[int, ...]
+    elr: tuple[int, ...]
+    last_leader: int
+    fenced: tuple[int, ...]
+
+
+#: What happens, and to which brokers: one is fenced, unfenced, or registers after an unclean stop; the leader asks for
+#: another ISR (`alter`); an operator requests the preferred leader.
+Event: TypeAlias = "tuple[str, tuple[int, ...]]"
+
+#: Where each partition came from: the one before, what happened to it, and Kafka's answer; nothing for a new one.
+_CameBy: TypeAlias = "dict[Partition, tuple[Partition, Event, Any] | None]"
+
+
+def compare(ask: Ask) -> Comparison:
+    """Every rule with every min.insync.replicas."""
+    settings = product(RULES, range(1, len(REPLICAS) + 1))
+    bounds = f"{len(REPLICAS)} replicas, min.insync.replicas 1 to {len(REPLICAS)}, {len(RULES)} rules"
+    return combined("elections", bounds, [Elections(rule, min_insync).explore(ask) for rule, min_insync in settings])
+
+
+def combined(name: str, bounds: str, explored: Sequence[Explored]) -> Comparison:
+    """What was explored under several settings."""
+    partitions, changes = (sum(getattr(each, name) for each in explored) for name in ("partitions", "changes"))
+    differences = [difference for each in explored for difference in each.differences]
+    differences.sort(key=lambda difference: len(difference.before))
+    return Comparison(name, bounds, partitions, "partitions", changes, tuple(differences))
+
+
+def case_of(question: Question) -> tuple[Partition, Event]:
+    """What a question is about."""
+    partition = Partition(**{field.name: _hashable(question[field.name]) for field in fields(Partition)})
+    return partition, (question["event"], tuple(question["brokers"]))
+
+
+def _hashable(value: Any) -> Any:
+    return tuple(value) if isinstance(value, list) else value
+
+
+def new_partitions() -> Iterator[Partition]:
+    """New partitions: every live broker is in the ISR, and the first of them leads."""
+    for fenced in subsets(REPLICAS):
+        isr = tuple(broker for broker in REPLICAS if broker not in fenced)
+        if isr:
+            yield Partition(isr[0], isr, (), NOBODY, fenced)
+
+
+def events(partition: Partition) -> Iterator[Event]:
+    """The possible next events."""
+    active = tuple(broker for broker in REPLICAS if broker not in partition.fenced)
+    yield from (("fence", (broker,)) for broker in active)
+    for broker in partition.fenced:
+        yield from (("unfence", (broker,)), ("register", (broker,)))
+    yield "prefer", ()
+    if partition.leader != NOBODY:
+        yield from (("alter", isr) for isr in subsets(active) if partition.leader in isr and isr != partition.isr)
+
+
+def subsets(brokers: Sequence[int]) -> Iterator[tuple[int, ...]]:
+    """Every subset, in order."""
+    for size in range(len(brokers) + 1):
+        yield from combinations(brokers, size)
+
+
+@dataclass(frozen=True, slots=True)
+class Explored:
+    """How many partitions Kafka has made, and how many changes of them were compared."""
+
+    partitions: int
+    changes: int
+    differences: tuple[Difference, ...]
+
+
+class Elections:
+    """One rule of election and one min.insync.replicas: Kafka's partitions explored, and the model's answers."""
+
+    #: The Java program.
+    program: ClassVar[str] = "Rules"
+
+    def __init__(self, rule: str, min_insync: int, **features: str) -> None:
+        self._settings = {"program": self.program, "rule": rule, "min_insync": min_insync}
+        rules = {"election": rule, "restart": RULES[rule], "election_order": "assignment", **features}
+        bounds = Bounds(replicas=3, log_size=1, records=1, epochs=4, crashes=1, min_insync=min_insync)
+        self._model = _Model(kafka(NAMED_VARIANTS["kraft/kip-966"].changed(rules), bounds))
+
+    def explore(self, ask: Ask) -> Explored:
+        """Explore breadth-first from new partitions, but not past a difference."""
+        came_by: _CameBy = dict.fromkeys(new_partitions())
+        level, changes = list(came_by), 0
+        differences: list[Difference] = []
+        while level:
+            cases = [(partition, event) for partition in level for event in self.events(partition)]
+            answers = ask([self.question(*case) for case in cases])
+            changes, level = changes + len(cases), []
+            for (partition, event), answer in zip(cases, answers, strict=True):
+                if found := self.differing(partition, event, answer):
+                    before = tuple(self._way_to(partition, came_by))
+                    differences += (replace(difference, before=before) for difference in found)
+                elif (after := _after(partition, event, answer)) not in came_by:
+                    came_by[after] = partition, event, answer
+                    level.append(after)
+        return Explored(len(came_by), changes, tuple(differences))
+
+    def differing(self, partition: Partition, event: Event, answer: Any) -> list[Difference]:
+        """The difference, if there is one."""
+        allowed = self.answers(partition, event)
+        if answer in allowed and (len(allowed) == 1 or _has_a_choice(event)):
+            return []
+        return [Difference(self.question(partition, event), answer, tuple(allowed))]
+
+    def _way_to(self, partition: Partition, came_by: _CameBy) -> list[tuple[Question, Any]]:
+        way = []
+        while came := came_by[partition]:
+            partition, event, answer = came
+            way.append((self.question(partition, event), answer))
+        return way[::-1]
+
+    def events(self, partition: Partition) -> Iterator[Event]:
+        """The possible next events."""
+        return events(partition)
+
+    def question(self, partition: Partition, event: Event) -> Question:
+        """As the Java program reads it."""
+        return {**self._settings, **asdict(partition), "event": event[0], "brokers": event[1]}
+
+    def answers(self, partition: Partition, event: Event) -> list[Any]:
+        """The model's possible next partitions, in the form of Kafka's answer."""
+        return self._model.answers(partition, event)
+
+
+def _has_a_choice(event: Event) -> bool:
+    """The model allows several partitions, and Kafka makes one of them."""
+    kind, brokers = event
+    return kind == "elect-by-hand" or (kind == "fence" and len(brokers) > 1)
+
+
+def _after(partition: Partition, event: Event, answer: Any) -> Partition:
+    """Kafka's resulting partition, and the fenced brokers, which only the full controller reports."""
+    kind, brokers = event
+    fenced = set(partition.fenced) | set(brokers if kind == "fence" else ())
+    left = answer.get("fenced", sorted(fenced - set(brokers if kind == "unfence" else ())))
+    return Partition(answer["leader"], tuple(answer["isr"]), tuple(answer["elr"]), answer["last_leader"], tuple(left))
+
+
+class _Model:
+    """The staged protocol, asked for the steps that one event may be."""
+
+    def __init__(self, protocol: Protocol) -> None:
+        self._protocol = protocol
+        self._cells = {cell.path.names: cell.number for cell in protocol.cells}
+        self._steps: dict[tuple[str, int], list[Step]] = {}
+        for step in protocol.steps:
+            self._steps.setdefault((step.action, step.arguments[0] if step.arguments else NOBODY), []).append(step)
+
+    def answers(self, partition: Partition, event: Event, with_fenced: bool = False) -> list[Any]:
+        kind, brokers = event
+        state = self._state(partition, event)
+        if kind == "fence":  # the controller fences one after the other
+            orders = [self._in_turn(state, ACTIONS[kind], order) for order in permutations(brokers)]
+            after = [reached for order in orders for reached in order]
+        else:
+            about = {"alter": (partition.leader,), "prefer": REPLICAS[:1], "elect-by-hand": REPLICAS}.get(kind, brokers)
+            after = [reached for one in about for reached in self._steps_from(state, ACTIONS.get(kind, ()), one)]
+        answers = [self._answer(reached, with_fenced) for reached in after or [state]]
+        return [answer for number, answer in enumerate(answers) if answer not in answers[:number]]
+
+    def _in_turn(self, state: State, actions: Sequence[str], brokers: Sequence[int]) -> list[State]:
+        reached = [state]
+        for broker in brokers:
+            reached = [after for before in reached for after in self._steps_from(before, actions, broker)]
+        return reached
+
+    def _steps_from(self, state: State, actions: Sequence[str], broker: int) -> list[State]:
+        steps = [step for action in actions for step in self._steps.get((action, broker), ())]
+        return [apply(self._protocol, step, state) for step in steps if enabled(step, state)]
+
+    def _state(self, partition: Partition, event: Event) -> State:
+        """Brokers are up unless they register, and the leader has asked for the ISR that the event says."""
+        kind, brokers = event
+        state = list(self._protocol.initial[0])
+        view: dict[tuple[str, ...], int] = {
+            ("quorum", "leader"): partition.leader,
+            ("quorum", "last_leader"): partition.last_leader,
+        }
+        for broker, name in enumerate(NAMES):
+            view["quorum", "isr", name] = broker in partition.isr
+            view["quorum", "eligible", name] = broker in partition.elr
+            view["quorum", "fenced", name] = broker in partition.fenced
+            view["replicas", name, "leader"] = partition.leader
+            view["replicas", name, "up"] = not (kind.startswith("register") and broker in brokers)
+            view["replicas", name, "clean"] = kind == "register-cleanly" and broker in brokers
+            if kind == "alter":
+                leader = NAMES[partition.leader]
+                view["replicas", leader, "proposal", "isr", name] = broker in brokers
+                view["replicas", leader, "proposal", "stands"] = True
+        for path, value in view.items():
+            if path in self._cells:
+                state[self._cells[path]] = int(value)
+        return tuple(state)
+
+    def _answer(self, state: State, with_fenced: bool) -> dict[str, Any]:
+        def value(*path: str) -> int:
+            """Variables that a rule does not need are not there."""
+            return state[self._cells[path]] if path in self._cells else NOBODY
+
+        def members(field: str) -> list[int]:
+            return [broker for broker, name in enumerate(NAMES) if value("quorum", field, name) > 0]
+
+        return {
+            "leader": value("quorum", "leader"),
+            "isr": members("isr"),
+            "elr": members("eligible"),
+            "last_leader": value("quorum", "last_leader"),
+            "new_epoch": value("quorum", "leader_epoch") > 0,  # the first leader's is 0
+            **({"fenced": members("fenced")} if with_fenced else {}),
+        }

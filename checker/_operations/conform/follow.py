@@ -1,0 +1,289 @@
+"""Decides whether the model has a run that passes through Kafka's observed states, in order.
+
+Each event may take any number of the model's steps. They must leave alone the compared values that the event leaves
+alone, and move the others only towards their new values. All other variables are free. A gap is reported only when a
+search over all actions, from the start of the run, finds no such run; `moves` merely finds one sooner.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import math
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, Final, NamedTuple, TypeAlias
+
+from tidegauge.checker._operations.conform.mapping import CONSTANTS, Observation, Values
+from tidegauge.checker._operations.conform.moves import ACTIONS, Move
+from tidegauge.checker._operations.conform.run_files import BROKERS, Event
+from tidegauge.checker.cache import user_cache
+from tidegauge.checker.compile.native import NativeProtocol, compile_native
+from tidegauge.checker.compile.packing import WORD_BITS, Packing
+from tidegauge.checker.compile.python_calls import _EXPAND
+from tidegauge.model.language.domains import INT
+from tidegauge.model.language.evaluate import apply
+from tidegauge.model.language.protocol import Protocol, Step
+
+#: A packed state as one number, so that a mask compares many cells at once.
+_State: TypeAlias = int
+
+#: How many of the states that a search finds for an observation are carried on to the next.
+_KEPT: Final = 6
+_MOST_CACHED: Final = 20_000
+
+
+@dataclass(frozen=True, slots=True)
+class Stuck:
+    """The model did not reach `observation`. `nearest` has the state that came closest. It is a gap if `is_proved`;
+    otherwise the search reached its limit first."""
+
+    observation: Observation
+    nearest: Values
+    is_proved: bool
+
+
+class _Target(NamedTuple):
+    """An observation, packed. `moving` has the mask and the new value of each cell that changes, and whether its values
+    are ordered. `fixed` masks the compared cells that do not."""
+
+    observation: Observation
+    mask: int
+    value: int
+    fixed: int
+    moving: Sequence[tuple[int, int, bool]]
+
+    def matching(self, states: Iterable[_State]) -> list[_State]:
+        return [state for state in states if state & self.mask == self.value]
+
+    def allows(self, state: _State, after: _State) -> bool:
+        if (state ^ after) & self.fixed:
+            return False
+        for mask, wanted, is_ordered in self.moving:
+            old, new = state & mask, after & mask
+            if not (old <= new <= wanted or wanted <= new <= old if is_ordered else new in (old, wanted)):
+                return False
+        return True
+
+
+class _LimitError(Exception):
+    pass
+
+
+class _Actions:
+    """The successor function of each action, compiled when it is first needed. Most events need only one or two."""
+
+    def __init__(self, protocol: Protocol, packing: Packing) -> None:
+        self._protocol, self._packing, self._size = protocol, packing, packing.words * WORD_BITS // 8
+        self.steps: dict[str, list[Step]] = {}
+        for step in protocol.steps:
+            self.steps.setdefault(step.action, []).append(step)
+        most = max(map(len, self.steps.values()))
+        self._after, self._numbers = ctypes.create_string_buffer(self._size * most), (ctypes.c_uint16 * most)()
+        self._bytes = memoryview(self._after)
+        self._compiled: dict[str, tuple[Any, NativeProtocol]] = {}
+
+    def enabled(self, action: str, state: _State) -> list[int]:
+        """The numbers of its enabled steps. `successor` has their results until the next call."""
+        if action not in self._compiled:
+            part = replace(self._protocol, steps=tuple(self.steps[action]))
+            native = compile_native(part, self._packing, None, user_cache())
+            self._compiled[action] = _EXPAND(native.expand), native
+        count = self._compiled[action][0](state.to_bytes(self._size, "little"), self._after, self._numbers)
+        if count < 0:  # the evaluator raises the model's error
+            words = [state >> at * WORD_BITS & (1 << WORD_BITS) - 1 for at in range(self._packing.words)]
+            apply(self._protocol, self._protocol.steps[-count - 1], self._packing.unpack(words))
+        return self._numbers[:count]
+
+    def successor(self, index: int) -> _State:
+        return int.from_bytes(self._bytes[index * self._size : (index + 1) * self._size], "little")
+
+
+class Follower:
+    """Follows runs with one protocol."""
+
+    def __init__(self, protocol: Protocol) -> None:
+        self.protocol, packing = protocol, Packing(protocol)
+        self._actions, self._bits = _Actions(protocol, packing), packing.words * WORD_BITS
+        #: By path: the first bit, the mask, the lowest value, and whether the values are ordered.
+        self._cells: dict[tuple[str, ...], tuple[int, int, int, bool]] = {}
+        for cell, at in zip(protocol.cells, packing.positions, strict=True):
+            word = at.word * WORD_BITS
+            self._cells[cell.path.names] = (word + at.shift, at.mask << word, cell.domain.low, cell.domain.sort == INT)
+        paths = list(self._cells)
+        self._initial = [self._packed(dict(zip(paths, state, strict=True)))[1] for state in protocol.initial]
+        for path, value in CONSTANTS.items():
+            self._cells.setdefault(path, (0, 0, value, False))
+        self._cached: dict[tuple[Event, ...] | None, dict[_State, list[_State]]] = defaultdict(dict)
+        self._likely: dict[tuple[Event, ...], dict[str, frozenset[int]]] = {}
+        self._left = math.inf
+
+    def follow(self, observations: Iterable[Observation], most_states: int) -> Stuck | None:
+        """None if the model follows. Each search that goes back to earlier events visits at most `most_states`."""
+        first, *others = observations
+        self._cached.clear()
+        mask, value = self._packed(first.compared)
+        start = min(self._initial, key=lambda state: ((state ^ value) & mask).bit_count())
+        targets: list[_Target] = []
+        kept = [[start]]  # before each target
+        for target in self._targets(start, (first, *others)):
+            targets.append(target)
+            if not (found := self._guess(kept[-1], target)):
+                try:
+                    self._left = most_states
+                    reached = self._search(targets, kept)
+                except _LimitError:
+                    return Stuck(target.observation, self._nearest(kept[-1], target), is_proved=False)
+                # The last ones have taken most steps, such as a fetch whose offset will count later.
+                if not (found := target.matching(reached)[::-1][:_KEPT]):
+                    return Stuck(target.observation, self._nearest(reached, target), is_proved=True)
+            for move in target.observation.last_moves:
+                found = [next(iter(target.matching([self._moved(state, move, target)])), state) for state in found]
+            kept.append(found)
+        return None
+
+    def _guess(self, states: Sequence[_State], target: _Target) -> list[_State]:
+        """Each state after the observation's moves, and the fewest likely steps that then match the target."""
+        found = []
+        for start in states:
+            state = start
+            for move in target.observation.moves:
+                state = self._moved(state, move, target)
+            if state & target.mask == target.value:
+                found.append(state)
+                continue
+            self._left = math.inf
+            for origin in dict.fromkeys((state, start)):
+                reached = self._reach([origin], target, is_free=False)
+                if (match := next((each for each in reached if target.matching([each])), None)) is not None:
+                    found.append(match)
+                    break
+        return found
+
+    def _moved(self, state: _State, move: Move, target: _Target) -> _State:
+        for step in move:
+            number = self.protocol.step_numbers.get(step)
+            if number is not None and number in (enabled := self._actions.enabled(step[0], state)):
+                after = self._actions.successor(enabled.index(number))
+                if target.allows(state, after):
+                    return after
+        return state
+
+    def _search(self, targets: Sequence[_Target], kept: Sequence[list[_State]]) -> list[_State]:
+        """The states reached for the last target, if none are dropped from ever earlier events on: a step that was
+        needed may no longer be possible. The table's actions are cheaper, so they go further back."""
+        back = 1
+        while True:
+            for is_free in (False, True):
+                first = max(0, len(targets) - (back if is_free else 9 * back))
+                found = reached = kept[first]
+                for target in targets[first:]:
+                    reached = list(self._reach(found, target, is_free=is_free))
+                    found = target.matching(reached)
+                if found or (is_free and not first):
+                    return reached
+            back *= 3
+
+    def _reach(self, states: Sequence[_State], target: _Target, *, is_free: bool) -> Iterator[_State]:
+        """All states on the way to the target, nearest first: by its likely steps, or by any if the search is free."""
+        reached, seen = list(states), set(states)
+        yield from states
+        for state in reached:
+            for after in self._successors(state, None if is_free else target.observation.events):
+                if target.allows(state, after) and after not in seen:
+                    seen.add(after)
+                    reached.append(after)
+                    yield after
+            self._left -= 1
+            if self._left < 0:
+                raise _LimitError
+
+    def _successors(self, state: _State, events: tuple[Event, ...] | None) -> list[_State]:
+        """By the likely steps for these events, or else by any."""
+        cached = self._cached[events]
+        if (known := cached.get(state)) is not None:
+            return known
+        if len(cached) >= _MOST_CACHED:
+            cached.clear()
+        actions, likely = self._actions, None if events is None else self._likely_steps(events)
+        found = cached[state] = [
+            actions.successor(index)
+            for action in (actions.steps if likely is None else likely)
+            for index, number in enumerate(actions.enabled(action, state))
+            if likely is None or number in likely[action]
+        ]
+        return found
+
+    def _likely_steps(self, events: tuple[Event, ...]) -> dict[str, frozenset[int]]:
+        """The steps of the table's actions. Those of a fetch concern only its follower."""
+        if events not in self._likely:
+            own = BROKERS[events[0].broker]
+
+            def is_likely(step: Step) -> bool:
+                return "fetch" not in events[0].event or self.protocol.arguments(step).get("follower", own) == own
+
+            steps, names = self._actions.steps, " ".join(ACTIONS.get(event.event, "") for event in events).split()
+            self._likely[events] = {
+                name: frozenset(step.number for step in steps[name] if is_likely(step))
+                for name in names
+                if name in steps
+            }
+        return self._likely[events]
+
+    def _targets(self, start: _State, observations: Sequence[Observation]) -> Iterator[_Target]:
+        """Only the parts that have changed are packed again."""
+        first = observations[0].parts
+        before: Sequence[Values] = [self._values(start, part) for part in first]
+        packed = list(map(self._packed, before))
+        mask, value = _joined(packed)
+        for observation in observations:
+            changing, moving = 0, []
+            pairs = () if observation.parts is before else enumerate(observation.parts)
+            changes = [at for at, part in pairs if part is not before[at] and part != before[at]]
+            for at in changes:
+                packed[at] = self._packed(observation.parts[at])
+                for path, _ in observation.parts[at].items() - before[at].items():
+                    if cell := self._cells.get(path):
+                        changing |= cell[1]
+                        if path in before[at]:
+                            moving.append((cell[1], packed[at][1] & cell[1], cell[3]))
+            if changes:
+                mask, value = _joined(packed)
+            yield _Target(observation, mask, value, mask & ~changing, moving)
+            before = observation.parts
+
+    def _nearest(self, states: list[_State], target: _Target) -> Values:
+        """The state that differs in the fewest cells. One of the event's likely steps may change a value that it should
+        not, since that often explains more than its absence."""
+        masks = [self._cells[path][1] for path in target.observation.compared if path in self._cells]
+
+        def distance(state: _State) -> int:
+            return sum(bool((state ^ target.value) & mask) for mask in masks)
+
+        self._left = math.inf
+        states = list(self._reach(states, target, is_free=False))
+        closest = sorted({state & target.mask: state for state in states}.values(), key=distance)[:_KEPT]
+        beyond = [after for state in closest for after in self._successors(state, target.observation.events)]
+        return self._values(min([*closest, *self._reach(beyond, target, is_free=False)], key=distance), self._cells)
+
+    def _packed(self, values: Values) -> tuple[int, int]:
+        """The mask of the cells, and their values. One outside its cell's range sets bits that no state has."""
+        masks = packed = 0
+        for path, value in values.items():
+            if cell := self._cells.get(path):
+                masks |= cell[1]
+                code = (value - cell[2]) << cell[0]
+                packed |= 1 << self._bits if code & ~cell[1] else code
+        return masks, packed
+
+    def _values(self, state: _State, paths: Iterable[tuple[str, ...]]) -> Values:
+        cells = ((path, self._cells[path]) for path in paths if path in self._cells)
+        return {path: low + ((state & mask) >> shift) for path, (shift, mask, low, _) in cells}
+
+
+def _joined(packed: Iterable[tuple[int, int]]) -> tuple[int, int]:
+    masks = values = 0
+    for mask, value in packed:
+        masks |= mask
+        values |= value
+    return masks, values

@@ -1,0 +1,155 @@
+"""Seeded walks over Kafka's own inputs. The JVM walks and shrinks; this module groups what it finds by cause."""
+
+from __future__ import annotations
+
+import contextlib
+import zipfile
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, Final, Literal
+
+from tidegauge.checker._operations.conform.comparison import Ask
+from tidegauge.checker._operations.conform.jars import TESTED, kafka_jars
+from tidegauge.checker._operations.conform.java import running_program
+from tidegauge.checker._operations.conform.run_files import OPTIONAL_KINDS, UNKNOWN, Event, Replay, Violation, replay
+from tidegauge.checker.observer import SILENT, Observer
+from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka.releases import release
+
+#: What `--events` can add to the basic events, which every walk has.
+GROUPS: Final = ("network", "shutdown", "crash", "power-loss", "reassign", "min-isr", "directory", "delete-records")
+#: Each has a folder with its Release.java.
+SUPPORTED: Final = ("4.3", "4.4")
+#: Losses that Kafka accepts by design.
+TRADE_OFFS: Final = {
+    "last-known-leader": "With no replica left in the ISR or ELR, the last known leader is elected despite lost records"
+}
+#: Each violation without a known cause is shrunk, which takes far longer than a walk. The search stops at this many.
+MOST_UNKNOWN: Final = 10
+
+_BATCH: Final = 50
+_LONG_SEARCH: Final = 3_000
+
+
+@dataclass(slots=True)
+class Finding:
+    """The walks that failed for one cause. `run` is the first of them, shrunk: walk number `walk`, which ended after
+    `events` events of the search."""
+
+    name: str
+    violation: Violation
+    run: Replay
+    walk: int
+    events: int
+    walks: int = 1
+
+
+@dataclass(slots=True)
+class Search:
+    """What was tried and found. `recoveries` counts how the walks without a violation ended."""
+
+    version: str
+    seed: int
+    groups: tuple[str, ...]
+    walks: int = 0
+    events: int = 0
+    acknowledged: int = 0
+    elections: int = 0
+    recoveries: Counter[str] = field(default_factory=Counter)
+    findings: dict[object, Finding] = field(default_factory=dict)
+    stopped: Literal["interrupted", "too-many-violations"] | None = None
+
+
+def event_groups(text: str) -> tuple[str, ...]:
+    """The groups that `--events` names, in a fixed order. Raises `UsageError` for an unknown one."""
+    names = [name.strip() for name in text.split(",")]
+    for name in names:
+        if name not in ("all", "basic", *GROUPS):
+            instead = f"Write all, basic, or some of {','.join(GROUPS)}"
+            raise UsageError(f"--events has no kind {name!r}", instead=instead)
+    return tuple(group for group in GROUPS if group in names or "all" in names)
+
+
+@contextlib.contextmanager
+def cluster(version: str, patch: Path | None = None, walks: int = 0) -> Iterator[Ask]:
+    """Fuzz.java, tuned for so many `walks`. Raises `UsageError` for a release that it does not support."""
+    if version.rpartition(".")[0] not in SUPPORTED:
+        tested = " or ".join(each for each in TESTED if each.rpartition(".")[0] in SUPPORTED)
+        raise UsageError(f"walks cannot run on Kafka {version!r}", instead=f"Use --kafka {tested}")
+    if patch is not None and not _has_kafka_classes(patch):
+        instead = "Give --classes the compiler's output directory, which contains kafka/ or org/apache/kafka/"
+        raise UsageError(f"{patch} has no compiled classes of Kafka", instead=instead)
+    with running_program("fuzz/Fuzz", kafka_jars(version), patch, is_long=walks >= _LONG_SEARCH) as ask:
+        yield ask
+
+
+def _has_kafka_classes(patch: Path) -> bool:
+    """Java silently ignores a class path entry whose packages do not start at its root."""
+    packages = ("kafka/", "org/apache/kafka/")
+    try:
+        with zipfile.ZipFile(patch) as jar:
+            return any(name.startswith(packages) and name.endswith(".class") for name in jar.namelist())
+    except (OSError, zipfile.BadZipFile):
+        return any(any((patch / package).rglob("*.class")) for package in packages)
+
+
+def standing(cause: str, version: str) -> tuple[Literal["known-bug", "trade-off", "new"], str]:
+    """Whether the cause is known for that release, and its summary if so."""
+    if cause in TRADE_OFFS:
+        return "trade-off", TRADE_OFFS[cause]
+    summary = next((bug.summary for bug in release(version).bugs if bug.name == cause), None)
+    return ("known-bug", summary) if summary else ("new", "")
+
+
+def fuzz(ask: Ask, search: Search, walks: int, observer: Observer = SILENT) -> None:
+    """Take that many walks and record them in `search`. Ctrl-C ends it early and keeps what was found."""
+    observer.phase("walking")
+    try:
+        ask([{"do": "start", "seed": search.seed, "groups": search.groups}])
+        while search.walks < walks:
+            for walk in ask([{"do": "walk"}] * min(_BATCH, walks - search.walks)):
+                _record(ask, search, walk)
+                unknown = (each.walks for each in search.findings.values() if each.violation.cause == UNKNOWN)
+                if sum(unknown) >= MOST_UNKNOWN and search.walks < walks:
+                    search.stopped = "too-many-violations"
+                    return
+            observer.done(search.walks, walks, "walks")
+    except KeyboardInterrupt:
+        search.stopped = "interrupted"
+
+
+def _record(ask: Ask, search: Search, walk: Mapping[str, Any]) -> None:
+    if walk["violation"]:
+        _note_violation(ask, search, walk)
+    else:
+        search.recoveries[walk["recovery"]] += 1
+    search.walks += 1
+    search.events += walk["length"]
+    search.acknowledged += walk["acknowledged"]
+    search.elections += walk["elections"]
+
+
+def _note_violation(ask: Ask, search: Search, walk: Mapping[str, Any]) -> None:
+    """Violations without a known cause are grouped by the faults that their shrunk runs need."""
+    cause = walk["violation"]["cause"]
+    if cause in search.findings:
+        search.findings[cause].walks += 1
+        return
+    run = _shrunk(ask, walk["events"])
+    if run.violation is None or run.violation.cause != cause:
+        raise RuntimeError(f"walk {search.walks} of seed {search.seed} does not repeat")
+    faults = frozenset(step.event.event for step in run.steps if step.event.event in OPTIONAL_KINDS)
+    key = (run.violation.invariant, faults) if cause == UNKNOWN else cause
+    if key in search.findings:
+        search.findings[key].walks += 1
+        return
+    earlier = sum(each.violation.cause == UNKNOWN for each in search.findings.values())
+    name = f"{UNKNOWN}-{earlier + 1}" if cause == UNKNOWN else cause
+    search.findings[key] = Finding(name, run.violation, run, search.walks, search.events + walk["length"])
+
+
+def _shrunk(ask: Ask, events: Sequence[Mapping[str, Any]]) -> Replay:
+    (shortest,) = ask([{"do": "shrink", "events": events}])
+    return replay(ask, [Event(**each) for each in shortest["events"]])

@@ -1,0 +1,104 @@
+"""Converts the model's brokers to the form of Kafka's, and compares the two.
+
+What Kafka does is not a copy of the model, so that some differences are none; `docs/validation.md` lists them:
+
+- A follower of the model forgets an epoch that it has led without records when it follows, Kafka's at its next fetch.
+- A leader of the model does not ask for another ISR where the controller would refuse, Kafka's does.
+- A leader of the model forgets what followers outside the ISR had fetched; Kafka's remembers, and lets them in only by
+  what they fetch next.
+- A broker of the model does not learn that there is no leader. Kafka's does, and waits for one.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Final, TypeAlias
+
+from tidegauge.checker._operations.conform.comparison import NAMES, NOBODY
+from tidegauge.model.kafka import Bounds
+from tidegauge.model.language import Protocol
+from tidegauge.model.language.protocol import State
+
+#: One broker as the Java program describes it, and all of them. `fetcher` is what only Kafka has.
+Broker: TypeAlias = "dict[str, Any]"
+Brokers: TypeAlias = "list[Broker]"
+
+#: What a broker keeps when the leader changes.
+_LOG: Final = ("log", "epoch_cache", "high_watermark")
+
+
+class Likeness:
+    """Reads the variables of a state."""
+
+    def __init__(self, protocol: Protocol, bounds: Bounds) -> None:
+        self.protocol, self.bounds = protocol, bounds
+        self._cells = {cell.path.names: cell.number for cell in protocol.cells}
+
+    def value(self, state: State, *path: str) -> int:
+        """A variable that is a number, a replica or a Boolean."""
+        return state[self._cells[path]]
+
+    def members(self, state: State, *path: str) -> list[int]:
+        """A variable that is a set of replicas."""
+        return [broker for broker in range(self.bounds.replicas) if state[self._cells[*path, NAMES[broker]]]]
+
+    def brokers(self, state: State) -> Brokers:
+        """The replicas in the form of Kafka's brokers."""
+        return [self._broker(state, broker) for broker in range(self.bounds.replicas)]
+
+    def _broker(self, state: State, broker: int) -> Broker:
+        def value(*path: str) -> int:
+            return state[self._cells["replicas", NAMES[broker], *path]]
+
+        offsets = map(str, range(value("log", "length")))
+        starts = {epoch: value("epoch_cache", str(epoch)) for epoch in range(self.bounds.epochs)}
+        replica = {
+            "log": [[value("log", offset, "id"), value("log", offset, "epoch")] for offset in offsets],
+            "epoch_cache": [[epoch, start] for epoch, start in starts.items() if start != NOBODY],
+            **{name: value(name) for name in ("high_watermark", "leader", "leader_epoch")},
+        }
+        if value("leader") != broker:
+            return replica
+        own = ("replicas", NAMES[broker])
+        others = [other for other in range(self.bounds.replicas) if other != broker]
+        return replica | {
+            "epoch_start": value("epoch_start"),
+            "isr": self.members(state, *own, "isr"),
+            "proposal": self.members(state, *own, "proposal", "isr"),
+            "positions": {str(other): value("positions", NAMES[other]) for other in others},
+        }
+
+    def is_like(self, state: State, real: Brokers) -> bool:
+        """Whether Kafka's brokers are those of the model."""
+        return not any(self.differing(state, real))
+
+    def differing(self, state: State, real: Brokers) -> list[list[str]]:
+        """For each broker, the parts in which it differs from the model."""
+        return [
+            [name for name in model if model[name] != seen.get(name)]
+            for model, seen in (
+                self._comparable(state, broker, model, real[broker]) for broker, model in enumerate(self.brokers(state))
+            )
+        ]
+
+    def _comparable(self, state: State, number: int, model: Broker, real: Broker) -> tuple[Broker, Broker]:
+        """Both sides without the accepted differences."""
+        if real["leader"] != number:
+            known = [entry for entry in real["epoch_cache"] if entry[1] < len(real["log"])]
+            real = real | {"epoch_cache": known}
+        elif model["leader"] == number:
+            unknown = [other for other, offset in model["positions"].items() if offset == NOBODY]
+            outside = {other: NOBODY for other in unknown if int(other) not in model["isr"]}
+            real = real | {"positions": real["positions"] | outside}
+            if not model["proposal"] and not self._is_heard(state, number):
+                real = real | {"proposal": []}
+        if real["leader"] == NOBODY:
+            known = [entry for entry in model["epoch_cache"] if entry[1] < len(model["log"])]
+            model = {name: model[name] for name in _LOG} | {"epoch_cache": known}
+        return model, real
+
+    def _is_heard(self, state: State, leader: int) -> bool:
+        """The controller would apply a request of this leader."""
+        quorum = (self.value(state, "quorum", "leader"), self.value(state, "quorum", "leader_epoch"))
+        own = ("replicas", NAMES[leader])
+        is_known = self.members(state, *own, "isr") == self.members(state, "quorum", "isr")
+        return is_known and quorum == (leader, self.value(state, *own, "leader_epoch"))

@@ -1,0 +1,192 @@
+"""Which variables of the model correspond to Kafka's state, and which events a spec claims to have."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from operator import itemgetter
+from typing import Any, Final, TypeAlias
+
+from tidegauge.checker._operations.conform.comparison import NOBODY
+from tidegauge.checker._operations.conform.moves import Move, Moves, log_end
+from tidegauge.checker._operations.conform.run_files import BROKERS, Event, Replay
+
+#: Values of the model's cells, by their paths. A path that the model lacks is ignored, unless it is in `CONSTANTS`.
+Values: TypeAlias = "dict[tuple[str, ...], int]"
+
+#: What a model without these variables assumes.
+CONSTANTS: Final[Values] = {
+    ("quorum", "min_insync"): 2,
+    **{("quorum", "removed", name): False for name in BROKERS},
+    **{("replicas", name, "log_start"): 0 for name in BROKERS},
+}
+
+#: What a spec needs for each optional kind of event, and for each case that Recorder.java can avoid.
+_NEEDS: Final[dict[str, Callable[[Mapping[str, str]], bool]]] = {
+    "delayed-fetch-request": lambda has: has["fetch_requests"] == "may-be-late",
+    "delayed-fetch-response": lambda has: has["fetch_answers"] == "may-be-late",
+    "multi-record-response": lambda has: has["fetch_answers"] != "may-be-late" or has["response_records"] != "one",
+    "stale-checkpoint": lambda has: has["checkpoint"] != "exact",
+    "dropped-directory": lambda has: has["failed_directory"] == "dropped",
+    "fetch-disconnect": lambda has: has["fetch_answers"] != "arrive",
+    "alter-disconnect": lambda has: has["isr_messages"] == "separate",
+    "late-fetch": lambda has: has["fetch_requests"] == "may-be-late",
+    "late-alter": lambda has: has["isr_messages"] == "separate",
+    "begin-shutdown": lambda has: has["shutdown"] != "none",
+    "crash": lambda has: has["crash"] != "none",
+    "power-loss": lambda has: has["crash"] not in ("none", "process") and has["flush"] != "before-it-counts",
+    "checkpoint": lambda has: has["crash"] != "none" and has["checkpoint"] != "lost",
+    "reassign": lambda has: has["reassignment"] != "none",
+    "cancel-reassignment": lambda has: has["reassignment"] != "none",
+    "set-min-isr": lambda has: has["min_insync_change"] != "none",
+    "fail-directory": lambda has: has["failed_directory"] != "none",
+    "delete-records": lambda has: has["retention"] != "none",
+}
+
+
+def outside(features: Mapping[str, str]) -> tuple[str, ...]:
+    """The kinds of event and the cases that a spec with these features does not claim to have."""
+    return tuple(name for name, is_modelled in _NEEDS.items() if not is_modelled(features))
+
+
+@dataclass(slots=True)
+class Observation:
+    """Kafka after `events`, the last of which is number `length` of the run. The model must have the values in `parts`.
+    A part that an event leaves alone is the same object as before. The moves are those of `Moves`."""
+
+    events: tuple[Event, ...]
+    length: int
+    parts: Sequence[Values]
+    moves: Sequence[Move]
+    last_moves: Sequence[Move]
+
+    @property
+    def compared(self) -> Values:
+        return {path: value for part in self.parts for path, value in part.items()}
+
+
+def extra_epochs(replicas: int) -> int:
+    """The model's leader epochs are this far above Kafka's, because it takes one to remove the fourth broker."""
+    return replicas - 3
+
+
+def observations(run: Replay, replicas: int, *, delays_responses: bool) -> Iterator[Observation]:
+    """One for the start and one for each event; a fetch and its response count as one if the model cannot part them."""
+    reader, moves = _Reader(replicas), Moves(run, extra_epochs(replicas))
+    start = Event("start")
+    yield Observation((start,), 0, reader.read(run.initial, start), moves.at_start(), moves.after(0))
+    events: list[Event] = []
+    first: list[Move] = []
+    for length, step in enumerate(run.steps, start=1):
+        events.append(step.event)
+        first += moves.before(length)
+        if not delays_responses and step.event.event == "fetch-request" and length < len(run.steps):
+            following = run.steps[length].event
+            if (following.event, following.broker) == ("fetch-response", step.event.broker):
+                continue
+        last = moves.after(length) if len(events) == 1 else [*moves.after(length - 1), *moves.after(length)]
+        yield Observation(tuple(events), length, reader.read(step.state, events[0]), first, last)
+        events, first = [], []
+
+
+_LOG_OF: Final = itemgetter("log", "log_start", "status", "failed_directory")
+
+
+def _is_running(broker: Mapping[str, Any]) -> bool:
+    """For the model, a broker whose directory has failed is down."""
+    return broker["status"] != "down" and not broker["failed_directory"]
+
+
+class _Reader:
+    """Reads the states of one run, in order. Most events change little, so it reads again only what has changed."""
+
+    def __init__(self, replicas: int) -> None:
+        self.names, self.extra = BROKERS[:replicas], extra_epochs(replicas)
+        self.offsets: dict[int, int] = {}
+        self.last: Mapping[str, Any] = {"controller": None, "brokers": [{}] * replicas, "acknowledged": None}
+        #: The controller; each broker's log, status and pending expansion; the acknowledgements.
+        self.parts: list[Values] = [{}] * (3 * replicas + 2)
+        self.has_new_expansion = False
+
+    def read(self, state: Mapping[str, Any], event: Event) -> list[Values]:
+        if state is self.last and not self.has_new_expansion:
+            return self.parts
+        parts, last, controller = list(self.parts), self.last, state["controller"]
+        is_decided = controller is not last["controller"]
+        is_all_due, self.has_new_expansion = is_decided or self.has_new_expansion, False
+        if is_decided:
+            parts[0] = self._controller(controller)
+        for number, was, broker in zip(range(len(self.names)), last["brokers"], state["brokers"], strict=False):
+            if is_all_due or broker is not was:
+                if not was or _LOG_OF(broker) != _LOG_OF(was):
+                    parts[3 * number + 1] = self._log(number, broker)
+                parts[3 * number + 2] = self._status(number, broker, controller)
+                parts[3 * number + 3] = self._expansion(number, state, event)
+        if state["acknowledged"] != last["acknowledged"]:
+            # A record that the model acknowledges may have timed out in Kafka, so only this direction is compared.
+            unknown = len(self.offsets)
+            parts[-1] = {
+                ("acknowledged", f"m{each}"): self.offsets.get(each, unknown) for each in state["acknowledged"]
+            }
+        self.parts, self.last = parts, state
+        return parts
+
+    def _controller(self, controller: Mapping[str, Any]) -> Values:
+        values: Values = {
+            ("quorum", "leader"): controller["leader"],
+            ("quorum", "leader_epoch"): controller["leader_epoch"] + self.extra,
+            ("quorum", "last_leader"): next(iter(controller["last_known_elr"]), NOBODY),
+            ("quorum", "min_insync"): controller["min_isr"],
+        }
+        for number, name in enumerate(self.names):
+            values["quorum", "isr", name] = number in controller["isr"]
+            values["quorum", "eligible", name] = number in controller["elr"]
+            values["quorum", "removed", name] = number not in controller["replicas"]
+        return values
+
+    def _log(self, number: int, broker: Mapping[str, Any]) -> Values:
+        """Nobody reads the log of a broker that is down, so it may lose its tail at any time until it starts."""
+        if not _is_running(broker):
+            return {}
+        name = self.names[number]
+        values: Values = {
+            ("replicas", name, "log_start"): broker["log_start"],
+            ("replicas", name, "log", "length"): log_end(broker),
+        }
+        for offset, (record, epoch) in enumerate(broker["log"], start=broker["log_start"]):
+            self.offsets.setdefault(record, offset)
+            values["replicas", name, "log", str(offset), "id"] = record
+            values["replicas", name, "log", str(offset), "epoch"] = epoch + self.extra
+        return values
+
+    def _status(self, number: int, broker: Mapping[str, Any], controller: Mapping[str, Any]) -> Values:
+        name = self.names[number]
+        values: Values = {("replicas", name, "up"): _is_running(broker)}
+        if broker["status"] == "up":  # the model also fences a broker as it stops
+            values["quorum", "fenced", name] = number in controller["fenced"]
+            values["quorum", "shutting_down", name] = False
+        if _is_running(broker) and (replica := broker["replica"]):
+            values["replicas", name, "high_watermark"] = replica["high_watermark"]
+            if replica["leader"] != NOBODY:  # the model's brokers do not hear of an epoch without a leader
+                values["replicas", name, "leader_epoch"] = replica["leader_epoch"] + self.extra
+        return values
+
+    def _expansion(self, number: int, state: Mapping[str, Any], event: Event) -> Values:
+        """A model may omit requests that cannot succeed. So it must have an expansion only from the fetch that makes
+        a valid one, and must have none while the current leader has none."""
+        replica, controller = state["brokers"][number]["replica"] or {}, state["controller"]
+        if "isr" not in replica or replica["partition_epoch"] != controller["partition_epoch"]:
+            return {}
+        before, proposal = self.last["brokers"][number].get("replica") or {}, replica["proposal"] or ()
+        values: Values = {}
+        for other, name in enumerate(self.names):
+            path = ("replicas", self.names[number], "proposal", "isr", name)
+            if other in controller["isr"]:
+                continue
+            if other not in proposal:
+                values[path] = False
+            elif not before.get("proposal") and (event.event, event.broker) == ("fetch-request", other):
+                is_active = other not in controller["fenced"] and state["brokers"][other]["status"] == "up"
+                if is_active and other in controller["replicas"]:
+                    values[path] = self.has_new_expansion = True
+        return values

@@ -1,0 +1,270 @@
+"""The steps of the model that probably match each event of a run.
+
+They only save time, and no verdict depends on them: a step is skipped unless the model allows it and it agrees with
+what was observed, and where they fall short all actions are searched. They know the run's future, so they can take a
+step whose effect shows only later, such as sending a response that will arrive.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from functools import cache
+from itertools import takewhile
+from typing import Any, Final, TypeAlias
+
+from tidegauge.checker._operations.conform.comparison import NOBODY
+from tidegauge.checker._operations.conform.run_files import Replay, Step
+
+#: Steps of which the first possible one is taken. Each is an action and the codes of its arguments.
+Move: TypeAlias = "tuple[tuple[str, tuple[int, ...]], ...]"
+_Json: TypeAlias = Mapping[str, Any]
+
+_COMMIT: Final = "advance_high_watermark acknowledge_by_offset"
+#: To commit, a leader may first have to drop a request for a follower that has restarted, and whose offset it forgot.
+_LEARN: Final = f"{_COMMIT} leader_gives_up_request leader_replays_partition change_partition_otherwise"
+_ARRIVE: Final = f"late_fetch_arrives further_fetch_arrives propose_expansion {_LEARN}"
+_SERVE: Final = f"fetch_unanswered send_fetch send_diverging_fetch {_ARRIVE}"
+_RECEIVE: Final = """fetch_record_if_matching fetch_nothing_if_matching fetch_diverging fetch_out_of_range restart_log
+    receive_record receive_one_of_several receive_nothing receive_divergence"""
+_ADOPT: Final = f"become_leader follow delete_log {_LEARN}"
+_ELECT: Final = "elect_preferred elect_when_possible depose_offline_leader"
+_REPORT: Final = """begin_shutdown_and_elect begin_shutdown_of_last_leader begin_shutdown remove_offline_follower
+    remove_offline_leader repeat_election"""
+_REGISTER: Final = "register register_cleanly register_uncleanly register_uncleanly_and_elect drop_directory"
+#: Any partition change may also complete a reassignment, or elect a leader.
+_REMOVE: Final = f"remove_replica cancel_reassignment remove_replica_and_elect {_ELECT}"
+_FENCE: Final = f"fence fence_leader fence_leader_and_elect {_REMOVE}"
+_ALTER: Final = f"controller_alters_isr controller_accepts_late_copy complete_reassignment {_REMOVE}"
+
+#: The actions that are searched first, if an event's moves do not reach Kafka's state.
+ACTIONS: Final = {
+    "start": f"remove_replica set_min_insync {_ADOPT}",
+    "metadata": f"{_ADOPT} leader_replays_known_change delay_fetch",
+    "fetch-request": _SERVE,
+    "fetch-wakeup": "send_fetch",
+    "fetch-response": _RECEIVE,
+    "fetch-disconnect": "delay_fetch",
+    "late-fetch": _ARRIVE,
+    "alter-request": f"{_ALTER} controller_refuses_isr",
+    "alter-response": f"leader_learns_isr {_LEARN}",
+    "alter-disconnect": "retry_alter_partition",
+    "late-alter": _ALTER,
+    "heartbeat": f"unfence unfence_and_elect unfence_offline {_REPORT} {_FENCE}",
+    "assign-directory": _REMOVE,
+    "write": f"write {_COMMIT}",
+    "isr-timer": "propose_shrink propose_shrink_of_several",
+    "fence": _FENCE,
+    "preferred-election": _REMOVE,
+    "stop": "stop stop_unannounced delay_fetch retry_alter_partition",
+    "crash": "crash lose_power delay_fetch retry_alter_partition",
+    "power-loss": "lose_power delay_fetch retry_alter_partition",
+    "checkpoint": "checkpoint_high_watermark",
+    "restart": f"{_REGISTER} {_ADOPT} {_REMOVE}",
+    "reassign": f"assign_replica assign_replica_and_elect {_REMOVE}",
+    "cancel-reassignment": _REMOVE,
+    "set-min-isr": "set_min_insync",
+    "fail-directory": "fail_directory delay_fetch retry_alter_partition",
+    "delete-records": "delete_records",
+}
+_ENDS_A_FETCH: Final = ("fetch-request", "fetch-wakeup", "fetch-response", "fetch-disconnect")
+
+
+@cache
+def _move(actions: str, *arguments: int) -> Move:
+    return tuple((action, arguments) for action in actions.split())
+
+
+def log_end(broker: _Json) -> int:
+    return int(broker["log_start"] + len(broker["log"]))
+
+
+def _leading(broker: _Json) -> _Json:
+    """Its view of the partition if it leads, and otherwise empty."""
+    replica: _Json = broker["replica"] or {}
+    return replica if "isr" in replica else {}
+
+
+class Moves:
+    """For the events of one run, in order. The model's leader epochs are `offset` above Kafka's."""
+
+    def __init__(self, run: Replay, offset: int) -> None:
+        self.steps, self.offset = run.steps, offset
+        self.states = [run.initial, *(step.state for step in run.steps)]
+        #: By leader epoch, the first partition epoch and the ISR of each record that the model's leader has not read.
+        self.unread: dict[int, list[tuple[int, Any]]] = defaultdict(list)
+        self.removals: dict[int, list[int]] = defaultdict(list)
+        self.is_clean: dict[int, bool] = {}
+        #: By the number of the event.
+        self.delays: dict[int, list[Move]] = defaultdict(list)
+        self.arrivals: dict[int, Move] = {}
+        self._plan_late_fetches()
+
+    def at_start(self) -> list[Move]:
+        """The fourth broker is removed, if the model has it."""
+        moves = [_move("set_min_insync", self.states[0]["controller"]["min_isr"])]
+        if self.offset:
+            moves += [_move("remove_replica", 3), _move("delete_log", 3), _move("become_leader", 0, self.offset)]
+            moves += [_move("follow", follower, 0, self.offset) for follower in (1, 2)]
+        return [*moves, _move("leader_replays_partition", 0)]
+
+    def before(self, number: int) -> Iterator[Move]:
+        """The moves for that event, which are made before any search."""
+        step, old, new = self.steps[number - 1], self.states[number - 1], self.states[number]
+        yield from self._of_event(step, number, old["brokers"][step.event.broker], new["brokers"][step.event.broker])
+        if new is old:
+            return
+        if old["controller"] is not new["controller"]:
+            yield from self._of_controller(step, old["controller"], new["controller"])
+        for own, (was, now) in enumerate(zip(old["brokers"], new["brokers"], strict=True)):
+            if was is not now and was["replica"] != now["replica"] and now["status"] != "down":
+                if now["failed_directory"]:
+                    continue
+                yield from self._of_role(own, was["replica"] or {}, now["replica"] or {})
+                if leader := _leading(now):
+                    yield from self._of_leader(step, own, was["replica"] or {}, leader)
+
+    def after(self, number: int) -> list[Move]:
+        """The moves that change nothing that is compared, once the model agrees with Kafka."""
+        old, new = self.states[max(0, number - 1)]["controller"], self.states[number]["controller"]
+        is_changed = old["partition_epoch"] != new["partition_epoch"] and old["leader_epoch"] == new["leader_epoch"]
+        return [*[_move("change_partition_otherwise")] * is_changed, *self.delays.get(number, ())]
+
+    def _of_event(self, step: Step, number: int, was: _Json, now: _Json) -> Iterator[Move]:
+        own, kind = step.event.broker, step.event.event
+        retry = _move("retry_alter_partition", own)
+        match kind:
+            case "fetch-request" | "fetch-wakeup" | "late-fetch" if number in self.arrivals:
+                yield self.arrivals[number]
+            case "fetch-request" | "fetch-wakeup" if step.error == "NONE":
+                yield from self._of_fetch(kind, number, own, was["replica"])
+            case "fetch-response" if step.error == "NONE":
+                link, count = (own, was["replica"]["leader"]), log_end(now) - log_end(was)
+                yield from [_move("receive_one_of_several fetch_record_if_matching", *link)] * (count - 1)
+                if count > 0:
+                    yield _move("receive_record fetch_record_if_matching", *link)
+                else:
+                    yield _move("receive_divergence receive_nothing", *link)
+            case "alter-request" if step.error == "INELIGIBLE_REPLICA":
+                yield _move("controller_refuses_isr", own)
+            case "alter-disconnect":
+                yield retry
+            case "write" if step.error == "NONE":
+                yield _move("write", own)
+            case "checkpoint":
+                yield _move("checkpoint_high_watermark", own)
+            case "stop" | "crash" | "power-loss" | "fail-directory":
+                self.is_clean[own] = kind == "stop"
+                yield from (retry, retry)  # the first may only undo a refusal
+                yield self._going_down(kind, number, own)
+            case "restart":
+                if was["failed_directory"] and step.event.value and self.is_clean.get(own):
+                    yield _move("drop_directory", own)
+                yield _move("register register_cleanly register_uncleanly", own)
+                if own not in step.state["controller"]["replicas"]:
+                    yield _move("delete_log", own)
+            case "set-min-isr" if step.state["controller"] != self.states[number - 1]["controller"]:  # else no record
+                yield _move("set_min_insync", step.state["controller"]["min_isr"])
+
+    def _going_down(self, kind: str, number: int, own: int) -> Move:
+        """A broker that has crashed may lose power later, so the model's loses at once what Kafka's will."""
+        if kind in ("stop", "fail-directory"):
+            return _move("stop stop_unannounced" if kind == "stop" else "fail_directory", own)
+        later = (state["brokers"][own] for state in self.states[number:])
+        first, *others = map(log_end, takewhile(lambda broker: broker["status"] == "down", later))
+        loss = _move("lose_power", own, min([first, *others]))
+        return loss if kind == "power-loss" or min([first, *others]) < first else _move("crash", own) + loss
+
+    def _of_fetch(self, kind: str, number: int, own: int, replica: _Json) -> Iterator[Move]:
+        """A response is sent only if it will arrive, because the follower waits for it."""
+        link = (own, replica["leader"])
+        if _leading(self.states[number]["brokers"][link[1]]).get("leader_epoch") != replica["leader_epoch"]:
+            return
+        for at in range(number, len(self.steps)):
+            event = self.steps[at].event
+            if event.broker == own and event.event in _ENDS_A_FETCH:
+                if event.event == "fetch-response":
+                    has_effect = self.states[at]["brokers"][own] != self.states[at + 1]["brokers"][own]
+                    yield _move(f"send_diverging_fetch {'send_fetch' * has_effect} fetch_unanswered", *link)
+                    return
+                break
+        if kind == "fetch-request":
+            yield _move("fetch_unanswered", *link)
+
+    def _of_controller(self, step: Step, old: _Json, new: _Json) -> Iterator[Move]:
+        epoch, own = new["leader_epoch"], step.event.broker
+        if epoch == old["leader_epoch"] and new["partition_epoch"] != old["partition_epoch"]:
+            records = self.unread[epoch]
+            if not records or records[-1][1] != new["isr"]:
+                records.append((new["partition_epoch"], new["isr"]))
+            if step.event.event == "alter-request" and step.error == "NONE":
+                yield _move("controller_alters_isr", own)
+        for removed in set(old["replicas"]) - set(new["replicas"]):
+            self.removals[removed].append(epoch)
+        if own in new["fenced"] and own not in old["fenced"]:
+            yield _move("fence_leader_and_elect", own, new["leader"]) + _move("fence fence_leader", own)
+        elif own in old["fenced"] and own not in new["fenced"]:
+            yield _move("unfence_and_elect unfence unfence_offline", own)
+
+    def _of_role(self, own: int, was: _Json, now: _Json) -> Iterator[Move]:
+        if not now:
+            epoch = next((each for each in self.removals[own] if each > was["leader_epoch"]), NOBODY)
+            yield _move("delete_log_late", own, epoch + self.offset) + _move("delete_log", own)
+        elif now["leader_epoch"] != was.get("leader_epoch"):
+            epoch = now["leader_epoch"] + self.offset
+            yield _move("become_leader", own, epoch) if "isr" in now else _move("follow", own, now["leader"], epoch)
+
+    def _of_leader(self, step: Step, own: int, was: _Json, now: _Json) -> Iterator[Move]:
+        records, is_response = self.unread[now["leader_epoch"]], step.event.event == "alter-response"
+        while records and records[0][0] <= now["partition_epoch"]:
+            del records[0]
+            yield _move(f"{'leader_learns_isr' * is_response} leader_replays_partition", own)
+        if was.get("proposal") and not now["proposal"] and was["partition_epoch"] == now["partition_epoch"]:
+            if is_response:
+                yield _move("leader_gives_up_request", own) + _move("leader_replays_partition", own) * (not records)
+            else:
+                yield from (_move("retry_alter_partition", own), _move("leader_replays_known_change", own))
+        is_current = now["partition_epoch"] == step.state["controller"]["partition_epoch"]
+        if is_current and now["proposal"] and not was.get("proposal"):
+            changed = set(now["proposal"]) ^ set(now["isr"])
+            if len(changed) > 1:
+                asks = _move("propose_shrink_of_several", own, sum(1 << each for each in changed))
+            else:
+                asks = _move("propose_shrink" if changed < set(now["isr"]) else "propose_expansion", own, *changed)
+            yield from (asks + _move("leader_reads_min_insync", own), asks)
+        commits = now["high_watermark"] - was.get("high_watermark", now["high_watermark"])
+        yield from [_move("advance_high_watermark", own)] * commits
+
+    def _plan_late_fetches(self) -> None:
+        """Each is sent as late as possible, in the first slot that is free by then."""
+        busy_until: dict[tuple[int, int], int] = {}
+        for sent, number, follower, leader in sorted(self._late_fetches()):
+            slot = next((each for each in range(2) if busy_until.get((follower, each), 0) <= sent), 2)
+            busy_until[follower, slot] = number
+            if slot:
+                self.delays[sent].append(_move("delay_further_fetch", follower, slot - 1))
+                self.arrivals[number] = _move("further_fetch_arrives", follower, leader, slot - 1)
+            else:
+                self.delays[sent].append(_move("delay_fetch", follower))
+                self.arrivals[number] = _move("late_fetch_arrives", follower, leader)
+
+    def _late_fetches(self) -> Iterator[tuple[int, int, int, int]]:
+        """For each fetch that a leader recorded after its follower had given it up: the last event after which the
+        follower could have sent it, the event of its arrival, the follower and the leader."""
+        for number, step in enumerate(self.steps, start=1):
+            kind, follower = step.event.event, step.event.broker
+            if kind not in ("late-fetch", "fetch-request") or step.state is self.states[number - 1]:
+                continue
+            before = self.states[number - 1]["brokers"]
+            own = before[follower]["replica"] or {}
+            for leader, (old, new) in enumerate(zip(before, step.state["brokers"], strict=True)):
+                if old is new or old == new or not (now := _leading(new)):
+                    continue
+                if kind == "late-fetch" or own.get("leader_epoch") != now["leader_epoch"]:
+                    asked = (now["leader_epoch"], now["follower_offsets"][follower])
+                    times = (at for at in reversed(range(number)) if self._fetch_of(follower, at) == asked)
+                    yield next(times, 0), number, follower, leader
+
+    def _fetch_of(self, follower: int, number: int) -> tuple[int, int] | None:
+        broker = self.states[number]["brokers"][follower]
+        return (broker["replica"]["leader_epoch"], log_end(broker)) if broker["replica"] else None

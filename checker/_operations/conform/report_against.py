@@ -1,0 +1,177 @@
+"""The output of `conform fuzz --against`, and of `conform replay` for its runs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import asdict, replace
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._operations.conform.against_model import Comparison, Model, Outcome
+from tidegauge.checker._operations.conform.comparison import NOBODY
+from tidegauge.checker._operations.conform.mapping import Values, extra_epochs
+from tidegauge.checker._operations.conform.report_fuzz import steps_lines
+from tidegauge.checker._operations.conform.run_files import BROKERS
+from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, seconds_text, wrapped
+from tidegauge.model.errors import ExitCode
+
+SCHEMA: Final = "tidegauge/fuzz-against/1"
+
+_REASONS: Final = {
+    "bounds": "more records or leader epochs than the model is staged for",
+    "search-limit": "the search for the model's steps reached its limit",
+    "left-out": "an event is outside the spec's features",
+    "exception": "Kafka threw an exception",
+}
+_VARIABLES: Final = {
+    "isr": "ISR",
+    "eligible": "ELR",
+    "last_leader": "last known leader",
+    "fenced": "fenced brokers",
+    "removed": "unassigned brokers",
+    "proposal": "pending ISR expansion",
+    "shutting_down": "brokers in controlled shutdown",
+    "min_insync": "min ISR",
+    "up": "status",
+    "acknowledged": "acknowledged records",
+}
+
+
+def exit_code(comparison: Comparison) -> ExitCode:
+    """Random walks prove nothing, so a comparison never passes."""
+    return ExitCode.FAILED if comparison.gaps else ExitCode.INCONCLUSIVE
+
+
+def comparison_document(comparison: Comparison, stored: Mapping[str, Path]) -> dict[str, Any]:
+    """Its form is fixed by `docs/result.schema.json`. `stored` has the files by the kinds of gap."""
+    counts = ("walks", "followed", "violations", "events", "acknowledged", "elections")
+    runs = [
+        {
+            "kind": kind,
+            "walks": gap.walks,
+            "length": len(gap.shortest.run.steps),
+            "differences": list(_differences(gap.shortest)),
+            "stored": stored[kind].as_posix() if kind in stored else None,
+        }
+        for kind, gap in comparison.shortest_runs()
+    ]
+    return {
+        "schema": SCHEMA,
+        "kafka": comparison.version,
+        "spec": comparison.model.name,
+        "exit_code": int(exit_code(comparison)),
+        "seed": comparison.seed,
+        "left_out": comparison.left_out,
+        "bounds": comparison.model.bounds and asdict(comparison.model.bounds),
+        **{name: getattr(comparison, name) for name in counts},
+        "cut_short": dict(sorted(comparison.cut_short.items())),
+        "stopped": "interrupted" if comparison.is_interrupted else None,
+        "gaps": [run for run in runs if run["kind"] in comparison.gaps],
+        "undecided": [run for run in runs if run["kind"] not in comparison.gaps],
+    }
+
+
+def comparison_lines(comparison: Comparison, stored: Mapping[str, Path], seconds: float, width: int) -> Iterator[Line]:
+    """How much was followed, then the shortest run for each kind of gap."""
+    share = f"{comparison.followed:,} of {count_text(comparison.walks, 'walks')}"
+    followed = f"{comparison.model.name} followed {share} of Kafka {comparison.version}"
+    if comparison.gaps:
+        yield from wrapped(f"{followed}, and has {count_text(len(comparison.gaps), 'gaps')}.", width, Style.BAD)
+    else:
+        yield from wrapped(f"{followed}. No gap was found; this is not a proof.", width)
+    counts = _counts_text(comparison.events, comparison.acknowledged, comparison.elections)
+    yield from labelled("followed", f"{counts}; seed {comparison.seed}", width)
+    if comparison.violations:
+        yield from labelled("violated", f"in Kafka, in {comparison.violations:,} of the followed walks", width)
+    cut = (f"{count_text(count, 'walks')}: {_REASONS[why]}" for why, count in sorted(comparison.cut_short.items()))
+    yield from labelled("cut short", "; ".join(cut), width, Style.WARNING)
+    yield from labelled("left out", ", ".join(comparison.left_out), width)
+    if bounds := comparison.model.bounds:
+        size = f"{bounds.replicas} replicas, {bounds.records} records, {bounds.epochs} epochs"
+        yield from labelled("bounds", f"up to {size}", width)
+    yield from labelled("stopped", "interrupted" if comparison.is_interrupted else "", width, Style.WARNING)
+    yield from labelled("time", seconds_text(seconds), width)
+    for kind, gap in comparison.shortest_runs():
+        yield BLANK
+        found = f"in {count_text(gap.walks, 'walks')}" if gap.walks else "in a walk that was cut short"
+        shrunk = count_text(len(gap.shortest.run.steps), "events")
+        name, style = (kind, Style.BAD) if gap.shortest.gap else (f"{kind} (undecided)", Style.WARNING)
+        yield from wrapped(f"{name}: {found}, shrunk to {shrunk}", width, style)
+        yield from _gap_lines(gap.shortest, width)
+        if kind in stored:
+            yield line(str(stored[kind]), margin="  ")
+    if stored:
+        yield from (BLANK, line("To run one again: tidegauge conform replay FILE"))
+
+
+def outcome_lines(version: str, model: Model, outcome: Outcome, cases: Sequence[str], width: int) -> Iterator[Line]:
+    """A stored run that was taken again. It has the `cases`, which the spec leaves out."""
+    run = f"this run of Kafka {version}"
+    if outcome.gap:
+        yield from wrapped(f"{model.name} cannot follow {run}.", width, Style.BAD)
+    elif outcome.cut_short:
+        where = f"at event {outcome.length + 1}: {_REASONS[outcome.cut_short]}"
+        yield from wrapped(f"The comparison of {model.name} with {run} was cut short {where}.", width, Style.WARNING)
+    else:
+        yield from wrapped(f"{model.name} follows {run}.", width, Style.GOOD)
+    yield from labelled("followed", _counts_text(outcome.length, outcome.acknowledged, outcome.elections), width)
+    if cases:
+        cause = f"by the spec, but in this run, and so a possible cause: {', '.join(cases)}"
+        yield from labelled("left out", cause, width, Style.WARNING)
+    if outcome.run.skipped:
+        yield from labelled("skipped", f"{count_text(outcome.run.skipped, 'events')} that could not happen", width)
+    yield BLANK
+    yield from _gap_lines(outcome, width) if outcome.stuck else steps_lines(outcome.run, width)
+
+
+def _counts_text(events: int, acknowledged: int, elections: int) -> str:
+    counts = ((events, "events"), (acknowledged, "acknowledgements"), (elections, "elections"))
+    return ", ".join(count_text(*each) for each in counts)
+
+
+def _gap_lines(outcome: Outcome, width: int) -> Iterator[Line]:
+    assert outcome.stuck is not None
+    length = outcome.stuck.observation.length
+    yield from steps_lines(replace(outcome.run, steps=outcome.run.steps[:length], violation=None), width)
+    what = f"event {length}" if length else "the start"
+    if outcome.gap:
+        yield from wrapped(f"No steps of the model follow {what}. Its nearest state:", width, Style.BAD, margin="  ")
+    else:
+        yield from wrapped(f"No steps were found for {what}. The nearest state:", width, Style.WARNING, margin="  ")
+    for each in _differences(outcome):
+        yield from wrapped("{variable}: {model}, but {kafka} in Kafka".format(**each), width, margin=" " * 8)
+
+
+def _differences(outcome: Outcome) -> Iterator[dict[str, str]]:
+    assert outcome.stuck is not None
+    kafka, model = outcome.stuck.observation.compared, outcome.stuck.nearest
+    extra = extra_epochs(sum(path[:2] == ("quorum", "isr") for path in kafka))
+    for variable in outcome.differences:
+        name = _VARIABLES.get(variable[-1], variable[-1].replace("_", " "))
+        paths = [path for path in kafka if path[: len(variable)] == variable]
+        yield {
+            "variable": f"{variable[1]}'s {name}" if variable[0] == "replicas" else name,
+            "kafka": _value_text(variable, paths, kafka, extra),
+            "model": _value_text(variable, paths, model, extra),
+        }
+
+
+def _value_text(variable: tuple[str, ...], paths: list[tuple[str, ...]], values: Values, extra: int) -> str:
+    """`paths` are the variable's cells that are compared."""
+    match variable[-1]:
+        case "log":
+            offsets = range(values.get((*variable[:2], "log_start"), 0), values[*variable, "length"])
+            entries = ((values[*variable, str(at), "id"], values[*variable, str(at), "epoch"]) for at in offsets)
+            return f"[{', '.join(f'm{record} of epoch {epoch - extra}' for record, epoch in entries)}]"
+        case "acknowledged":
+            return f"{{{', '.join(f'{path[-1]} at {values[path]}' for path in paths if values[path] != NOBODY)}}}"
+        case "up":
+            return "running" if values[variable] else "down"
+        case _ if variable not in values:
+            return f"{{{', '.join(path[-1] for path in paths if values[path])}}}"
+        case _ if values[variable] == NOBODY:
+            return "none"
+        case "leader" | "last_leader":
+            return BROKERS[values[variable]]
+        case name:
+            return str(values[variable] - extra if name == "leader_epoch" else values[variable])

@@ -1,0 +1,108 @@
+"""A difference between Kafka's brokers and the model's: the steps that lead to it, then both side by side."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import Any, Final
+
+from tidegauge.checker._operations.conform.comparison import NAMES, NOBODY, Difference, Question
+from tidegauge.checker.text import Line, Piece, Style, faint, grid, labelled, plain, wrapped
+
+
+def brokers_lines(version: str, difference: Difference, width: int) -> Iterator[Line]:
+    """The numbered steps, then lanes: the brokers before the last step, after it in the model, and in Kafka."""
+    number = 0
+    for question, _ in difference.before:
+        for sentence in question["told"] or _command_sentences(question["command"]):
+            number += 1
+            yield from wrapped(f"{number}. {sentence}", width, margin="  ")
+    yield from wrapped(f"{number + 1}. {_sentence(difference.question['command'])}:", width, margin="  ")
+    if "error" in difference.kafka:
+        yield from labelled(f"Kafka {version}", f"throws {difference.kafka['error']}", width, Style.BAD)
+        return
+    yield from _lanes(version, difference)
+
+
+def _lanes(version: str, difference: Difference) -> Iterator[Line]:
+    """What changed on either side; a sign marks where they differ."""
+    heads = ("", "", "before", "the model", f"Kafka {version}")
+    rows: list[list[Piece]] = [[faint(head) for head in heads]]
+    sides = (difference.question["at"], difference.model[0], difference.kafka)
+    for number, brokers in enumerate(zip(*sides, strict=True)):
+        name, parted = NAMES[number], difference.question["parted"][number]
+        for field, (parts, describe) in _FIELDS.items():
+            before, model, kafka = map(describe, brokers)
+            if not before == model == kafka:
+                sign, style = ("≠", Style.BAD) if set(parts) & set(parted) else ("", Style.PLAIN)
+                rows.append([plain(name), plain(field), faint(before), plain(model), (kafka, style), (sign, style)])
+                name = ""
+    return iter(grid(rows, margin="     "))
+
+
+# Brokers in words
+
+
+def _log(broker: Mapping[str, Any]) -> str:
+    return " ".join(f"m{record}(e{epoch})" for record, epoch in broker["log"]) or "empty"
+
+
+def _epochs(broker: Mapping[str, Any]) -> str:
+    return ", ".join(f"e{epoch} from {start}" for epoch, start in broker["epoch_cache"]) or "empty"
+
+
+def _role(broker: Mapping[str, Any]) -> str:
+    if broker["leader"] == NOBODY:
+        return f"no leader in e{broker['leader_epoch']}"
+    verb = "leads" if "isr" in broker else f"follows {NAMES[broker['leader']]} in"
+    return f"{verb} e{broker['leader_epoch']}"
+
+
+def _asked(broker: Mapping[str, Any]) -> str:
+    return _set(broker["proposal"]) if broker.get("proposal") else "–"
+
+
+def _positions(broker: Mapping[str, Any]) -> str:
+    known = {NAMES[int(other)]: offset for other, offset in broker.get("positions", {}).items() if offset != NOBODY}
+    return ", ".join(f"{name} from {offset}" for name, offset in known.items()) or "–"
+
+
+def _set(brokers: Iterable[int]) -> str:
+    return f"{{{', '.join(NAMES[broker] for broker in brokers)}}}"
+
+
+#: By printed field of a broker: the parts of its description, and the function that formats them.
+_FIELDS: Final[dict[str, tuple[tuple[str, ...], Callable[[Mapping[str, Any]], str]]]] = {
+    "log": (("log",), _log),
+    "epoch cache": (("epoch_cache",), _epochs),
+    "high watermark": (("high_watermark",), lambda broker: str(broker["high_watermark"])),
+    "role": (("leader", "leader_epoch"), _role),
+    "epoch start offset": (("epoch_start",), lambda broker: str(broker.get("epoch_start", "–"))),
+    "its ISR": (("isr",), lambda broker: _set(broker["isr"]) if "isr" in broker else "–"),
+    "proposed ISR": (("proposal",), _asked),
+    "follower offsets": (("positions",), _positions),
+}
+
+
+# Commands in words
+
+
+def _command_sentences(command: Question | None) -> list[str]:
+    """Sentences for a command that has no step in the model."""
+    return [f"{_sentence(command)}, which changes nothing."] if command else []
+
+
+def _sentence(command: Question) -> str:
+    name = NAMES[command["broker"]]
+    match command["do"]:
+        case "write":
+            return f"{name} is sent m{command['record']}"
+        case "fetch":
+            return f"{name} fetches" if command["answered"] else f"{name} fetches, and the response is lost"
+        case "shrink":
+            return f"{name} checks the ISR for lagging followers"
+        case "answer":
+            return f"{name} receives the AlterPartition response"
+        case _:
+            leader = "no replica" if command["leader"] == NOBODY else NAMES[command["leader"]]
+            isr = f" with ISR {_set(command['isr'])}" if leader == name else ""
+            return f"{name} learns that {'it' if leader == name else leader} leads epoch {command['epoch']}{isr}"

@@ -1,0 +1,231 @@
+"""The output of `conform fuzz`, and of `conform replay` for its runs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._operations.conform.comparison import NOBODY
+from tidegauge.checker._operations.conform.fuzzing import MOST_UNKNOWN, Finding, Search, standing
+from tidegauge.checker._operations.conform.run_files import BROKERS, Replay, Step, Violation
+from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, seconds_text, wrapped
+from tidegauge.model.errors import ExitCode
+
+SCHEMA: Final = "tidegauge/fuzz/1"
+
+_STANDINGS: Final = {"new": "new", "known-bug": "known bug", "trade-off": "documented trade-off"}
+_STOPS: Final = {
+    "interrupted": "interrupted",
+    "too-many-violations": f"after {MOST_UNKNOWN} violations without a known cause",
+}
+_RECOVERIES: Final = {
+    "caught-up": "every replica caught up",
+    "leaderless": "no leader could be elected",
+    "stalled": "a replica did not catch up",
+}
+_EVENTS: Final = {
+    "metadata": "{broker} applies metadata",
+    "fetch-request": "{broker}'s fetch reaches its leader",
+    "fetch-wakeup": "{broker}'s waiting fetch completes",
+    "fetch-response": "{broker} receives its fetch response",
+    "fetch-disconnect": "{broker}'s fetch connection breaks",
+    "late-fetch": "A fetch from a closed connection of {broker} arrives",
+    "alter-request": "{broker}'s AlterPartition request reaches the controller",
+    "alter-response": "{broker} receives its AlterPartition response",
+    "alter-disconnect": "{broker}'s controller connection breaks, and it resends",
+    "late-alter": "An AlterPartition request from a closed connection of {broker} arrives",
+    "heartbeat": "{broker} sends a heartbeat",
+    "assign-directory": "{broker} reports its replica's directory",
+    "write": "{broker} receives a write",
+    "isr-timer": "{broker} checks for lagging followers",
+    "clock": "Time passes",
+    "fence": "{broker}'s session expires",
+    "preferred-election": "A preferred leader election is requested",
+    "begin-shutdown": "{broker} begins a controlled shutdown",
+    "stop": "{broker} stops cleanly",
+    "crash": "{broker} crashes",
+    "power-loss": "{broker} loses power",
+    "checkpoint": "{broker} checkpoints its high watermark",
+    "restart": "{broker} restarts",
+    "reassign": "A reassignment to {target} is requested",
+    "cancel-reassignment": "The reassignment's cancellation is requested",
+    "set-min-isr": "min.insync.replicas is set",
+    "fail-directory": "{broker}'s log directory fails",
+    "delete-records": "{broker} receives DeleteRecords",
+}
+
+
+def exit_code(search: Search) -> ExitCode:
+    """Any violation fails, known or not. Random walks prove nothing, so a search never passes."""
+    return ExitCode.FAILED if search.findings else ExitCode.INCONCLUSIVE
+
+
+def fuzz_document(search: Search, stored: Mapping[str, Path]) -> dict[str, Any]:
+    """Its form is fixed by `docs/result.schema.json`. `stored` has the files by the names of the findings."""
+    return {
+        "schema": SCHEMA,
+        "kafka": search.version,
+        "exit_code": int(exit_code(search)),
+        "seed": search.seed,
+        "kinds": ["basic", *search.groups],
+        "walks": search.walks,
+        "events": search.events,
+        "acknowledged": search.acknowledged,
+        "elections": search.elections,
+        "recoveries": {name: search.recoveries[name] for name in _RECOVERIES},
+        "stopped": search.stopped,
+        "findings": [
+            {
+                "cause": each.violation.cause,
+                "standing": standing(each.violation.cause, search.version)[0],
+                "invariant": each.violation.invariant,
+                "walks": each.walks,
+                "first_walk": each.walk,
+                "events_to_first": each.events,
+                "length": len(each.run.steps),
+                "stored": stored[each.name].as_posix() if each.name in stored else None,
+            }
+            for each in _ordered(search)
+        ],
+    }
+
+
+def fuzz_lines(search: Search, stored: Mapping[str, Path], seconds: float, width: int) -> Iterator[Line]:
+    """How much was tried, then each cause. Only new ones are shown step by step."""
+    findings, walks = _ordered(search), count_text(search.walks, "walks")
+    if findings:
+        new = sum(standing(each.violation.cause, search.version)[0] == "new" for each in findings)
+        failed = f"{sum(each.walks for each in findings):,} of {walks}"
+        causes = f"{count_text(len(findings), 'causes')}, {new or 'none'} new"
+        yield from wrapped(f"Kafka {search.version}: violations in {failed} ({causes}).", width, Style.BAD)
+    else:
+        yield from wrapped(f"Kafka {search.version}: no violation found in {walks}. This is not a proof.", width)
+    counts = ((search.events, "events"), (search.acknowledged, "acknowledged records"), (search.elections, "elections"))
+    yield from labelled("tried", f"{', '.join(count_text(*each) for each in counts)}; seed {search.seed}", width)
+    yield from labelled("kinds", ", ".join(("basic", *search.groups)), width)
+    ends = (
+        f"{text} in {count_text(count, 'walks')}"
+        for name, text in _RECOVERIES.items()
+        if (count := search.recoveries[name])
+    )
+    yield from labelled("recovery", "; ".join(ends), width)
+    yield from labelled("stopped", _STOPS.get(search.stopped or "", ""), width, Style.WARNING)
+    yield from labelled("time", seconds_text(seconds), width)
+    for finding in findings:
+        yield BLANK
+        yield from _finding_lines(finding, search.version, stored.get(finding.name), width)
+    if stored:
+        yield from (BLANK, line("To run one again: tidegauge conform replay FILE"))
+
+
+def _ordered(search: Search) -> list[Finding]:
+    order = list(_STANDINGS)
+    return sorted(
+        search.findings.values(), key=lambda each: order.index(standing(each.violation.cause, search.version)[0])
+    )
+
+
+def _finding_lines(finding: Finding, version: str, path: Path | None, width: int) -> Iterator[Line]:
+    kind, summary = standing(finding.violation.cause, version)
+    yield from wrapped(f"{finding.name} ({_STANDINGS[kind]}): {finding.violation.invariant}", width, Style.BAD)
+    if summary:
+        yield from wrapped(f"{summary}.", width, margin="  ")
+    else:
+        yield from steps_lines(finding.run, width)
+    first = f"first after {count_text(finding.events, 'events')}, shrunk to {len(finding.run.steps)}"
+    yield from wrapped(f"In {count_text(finding.walks, 'walks')}; {first}.", width, margin="  ")
+    if path:
+        yield line(str(path), margin="  ")
+
+
+def run_lines(version: str, run: Replay, width: int) -> Iterator[Line]:
+    """A stored run that was taken again."""
+    if run.violation:
+        kind, summary = standing(run.violation.cause, version)
+        after = count_text(len(run.steps), "events")
+        yield from wrapped(f"Kafka {version} violates {run.violation.invariant} after {after}.", width, Style.BAD)
+        cause = f"{run.violation.cause} ({_STANDINGS[kind]})"
+        yield from labelled("cause", f"{cause}: {summary}" if summary else cause, width)
+    else:
+        yield line(f"Kafka {version}: no violation in this run.", Style.GOOD)
+        yield from labelled("recovery", _RECOVERIES[run.recovery or ""], width)
+    if run.skipped:
+        yield from labelled("skipped", f"{count_text(run.skipped, 'events')} that could not happen", width)
+    yield BLANK
+    yield from steps_lines(run, width)
+
+
+def steps_lines(run: Replay, width: int) -> Iterator[Line]:
+    yield from wrapped("A leads with ISR {A, B, C} and min.insync.replicas=2.", width, margin="  ")
+    before = run.initial
+    for number, step in enumerate(run.steps, start=1):
+        yield from wrapped(f"{number:2}. {_event_text(step, before)}.", width, margin="  ")
+        old = _facts(before)
+        for who, facts in _facts(step.state).items():
+            if changed := [fact for fact in facts if fact not in old[who]]:
+                yield from wrapped(f"{who}: {', '.join(changed)}", width, margin=" " * 8)
+        before = step.state
+    if run.violation:
+        yield from wrapped(_violation_text(run.violation), width, Style.BAD, margin="  ")
+
+
+def _event_text(step: Step, before: Mapping[str, Any]) -> str:
+    event = step.event
+    others = [each for each in range(len(BROKERS)) if each != event.broker]
+    target = [event.broker, *(each for place, each in enumerate(others) if place != event.value)]
+    text = _EVENTS[event.event].format(broker=BROKERS[event.broker], target=f"[{_names(target)}]")
+    if event.event == "restart" and before["brokers"][event.broker]["failed_directory"]:
+        text += " without its failed directory" if event.value else " with a new disk"
+    elif event.event == "metadata" and event.value:
+        text += f", except for the last {count_text(event.value, 'changes')}"
+    return text if step.error == "NONE" else f"{text}: {step.error}"
+
+
+def _facts(state: Mapping[str, Any]) -> dict[str, list[str]]:
+    """What is true of each party, in phrases that are shown when they become true."""
+    controller = state["controller"]
+    leader = "no leader" if controller["leader"] == NOBODY else f"leader {BROKERS[controller['leader']]}"
+    of_controller = [
+        f"{leader} in epoch {controller['leader_epoch']}",
+        f"replicas [{_names(controller['replicas'])}]",
+        *(f"{name} {{{_names(controller[name.lower()])}}}" for name in ("ISR", "ELR", "fenced")),
+        f"min ISR {controller['min_isr']}",
+    ]
+    return {
+        "controller": of_controller,
+        **{name: list(_broker_facts(broker)) for name, broker in zip(BROKERS, state["brokers"], strict=True)},
+        "acknowledged": [f"m{record}" for record in state["acknowledged"]],
+    }
+
+
+def _broker_facts(broker: Mapping[str, Any]) -> Iterator[str]:
+    start = f" from offset {broker['log_start']}" if broker["log_start"] else ""
+    yield f"log [{' '.join(f'm{record}' for record, _ in broker['log'])}]{start}"
+    replica = broker["replica"]
+    if replica is None:
+        yield "no online replica"
+        return
+    if "isr" in replica:
+        yield f"leads epoch {replica['leader_epoch']}"
+        proposal = f" and proposal {{{_names(replica['proposal'])}}}" if replica["proposal"] else " and no proposal"
+        yield f"ISR {{{_names(replica['isr'])}}}{proposal}"
+        yield from (f"{BROKERS[each]} at {end}" for each, end in enumerate(replica["follower_offsets"]) if end >= 0)
+    else:
+        leader = "no leader" if replica["leader"] == NOBODY else BROKERS[replica["leader"]]
+        yield f"follows {leader} in epoch {replica['leader_epoch']}"
+    yield f"high watermark {replica['high_watermark']}"
+    yield f"min ISR {replica['min_isr']}"
+
+
+def _violation_text(violation: Violation) -> str:
+    names = [BROKERS[broker] for broker in violation.brokers]
+    if violation.exception:
+        return f"The event throws {violation.exception}."
+    if len(names) == 1:
+        return f"{names[0]} leads without m{violation.record}, which was acknowledged at offset {violation.offset}."
+    return f"{' and '.join(names)} hold different records at offset {violation.offset}, below both high watermarks."
+
+
+def _names(brokers: Iterable[int]) -> str:
+    return ", ".join(BROKERS[broker] for broker in brokers)

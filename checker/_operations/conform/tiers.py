@@ -1,0 +1,83 @@
+"""The pure rules of retention and tiered storage: every cache trim and lineage test within bounds."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import cache
+from typing import Any, Final
+
+from tidegauge.checker._operations.conform.comparison import Ask, Comparison, Difference, Question, differing
+from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
+from tidegauge.model.kafka.mechanisms.storage import log_start, remote_segments
+from tidegauge.model.language import Bool, Map, Option, Protocol, Range, action, apply, protocol
+
+PROGRAM: Final = "Tiers"
+EPOCHS, LOG_SIZE = 4, 4
+
+
+@action
+def trim(state: Any) -> None:
+    """The log starts at `offset`."""
+    state.cache = log_start.trimmed(state.cache, state.offset)
+
+
+@action
+def lineage(state: Any) -> None:
+    """Is the segment in the lineage of a log that ends at `offset`?"""
+    state.result = remote_segments.is_in_lineage(state.segment, state.end, state.cache, state.offset)
+
+
+def compare(ask: Ask) -> tuple[Comparison, ...]:
+    """Ask Kafka and the model every question."""
+    caches, bounds = list(EpochCaches(EPOCHS, LOG_SIZE).caches()), f"{EPOCHS} epochs, offsets 0 to {LOG_SIZE}"
+    filled = [each for each in caches if each]  # Kafka runs the lineage test for each cached epoch
+    trims = [
+        {"program": PROGRAM, "ask": "trim", "cache": each, "offset": start}
+        for each in caches
+        for start in range(LOG_SIZE + 1)
+    ]
+    tests = [
+        {"program": PROGRAM, "ask": "lineage", "cache": each, "offset": log_end, "segment": segment, "end": end}
+        for each in filled
+        for log_end in range(each[-1][1], LOG_SIZE + 1)
+        for segment in filled
+        for end in range(segment[-1][1] + 1, LOG_SIZE + 1)
+    ]
+    return tuple(
+        Comparison(name, bounds, len(states), "caches", len(asked), tuple(differences(asked, ask)))
+        for name, states, asked in (("cache trims", caches, trims), ("lineage", filled, tests))
+    )
+
+
+def differences(questions: Sequence[Question], ask: Ask) -> Iterator[Difference]:
+    for question, kafka in zip(questions, ask(questions), strict=True):
+        yield from differing(question, kafka, [answer(question)])
+
+
+def answer(question: Question) -> Any:
+    """The model's answer, in the form of Kafka's."""
+    model = _protocol()
+    maps = [dict(question.get(key, ())) for key in ("cache", "segment")]
+    before = (
+        *(each.get(epoch, -1) for each in maps for epoch in range(EPOCHS)),
+        question["offset"],
+        question.get("end", 0),
+        0,
+    )
+    after = apply(model, model.steps[model.step_numbers[question["ask"], ()]], before)
+    return (
+        bool(after[-1])
+        if "segment" in question
+        else [[epoch, after[epoch]] for epoch in range(EPOCHS) if after[epoch] >= 0]
+    )
+
+
+@cache
+def _protocol() -> Protocol:
+    offset = Range(0, LOG_SIZE)
+    epochs = Map(Range(0, EPOCHS - 1), Option(offset))
+    return protocol(
+        "tiers",
+        variables={"cache": epochs, "segment": epochs, "offset": offset, "end": offset, "result": Bool()},
+        actions=[trim, lineage],
+    )

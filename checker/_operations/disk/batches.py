@@ -1,0 +1,208 @@
+"""Segments: files of record batches (magic 2), read by their headers through a small window.
+
+Source: Kafka's DefaultRecordBatch, DefaultRecord; unchanged from 0.11 to 4.4.
+"""
+
+from __future__ import annotations
+
+import enum
+import os
+import struct
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from tidegauge.checker._operations.disk.encoding import Decoder, Malformed
+
+HEADER: Final = struct.Struct(">qiibIhiqqqhii")
+_PREFIX: Final = 12  # the offset and the length, which the length does not count
+_CHECKED: Final = 21  # the checksum covers what comes after it
+_WINDOW: Final = 2**16
+_LARGE: Final = 2**12  # behind a batch of that size, reading only the next header is cheaper
+_MAGIC: Final = 2
+_MAGIC_AT: Final = 16
+_SMALLEST: Final = HEADER.size - _PREFIX
+_CODEC, _CONTROL, _DELETE_HORIZON = 0x07, 0x20, 0x40
+
+#: CRC32C of some bytes, going on from the value for those before them.
+Checksum = Callable[[bytes, int], int]
+
+
+class Batch(NamedTuple):
+    """The header of a batch, field by field as it is on disk. Timestamps are in milliseconds; -1 is none.
+
+    Replicas copy batches byte for byte, and the checksum covers all that the leader does not set: two replicas hold the
+    same batch if and only if the headers are equal.
+    """
+
+    base_offset: int
+    length: int
+    epoch: int
+    magic: int
+    crc: int
+    attributes: int
+    last_offset_delta: int
+    base_timestamp: int
+    max_timestamp: int
+    producer_id: int
+    producer_epoch: int
+    base_sequence: int
+    record_count: int
+
+    @property
+    def end_offset(self) -> int:
+        """The offset past its last one, also after compaction."""
+        return self.base_offset + self.last_offset_delta + 1
+
+    @property
+    def size(self) -> int:
+        """Bytes on disk."""
+        return _PREFIX + self.length
+
+    @property
+    def is_control(self) -> bool:
+        return bool(self.attributes & _CONTROL)
+
+    @property
+    def is_original(self) -> bool:
+        """Whether compaction has left it as the leader wrote it."""
+        return self.record_count == self.last_offset_delta + 1 and not self.attributes & _DELETE_HORIZON
+
+
+class Ending(enum.Enum):
+    """Why no whole batch stands where the next one should."""
+
+    CUT_OFF = "an incomplete batch"
+    ZEROS = "zeros"
+    OLD_FORMAT = "a batch in a format from before 0.11, which has no epochs"
+    NONSENSE = "bytes that are no batch"
+    CHECKSUM = "a batch whose checksum is wrong"
+
+
+@dataclass(frozen=True, slots=True)
+class Tail:
+    """What stands behind the last whole batch of a file: `size` bytes from `position` on."""
+
+    file: Path
+    position: int
+    size: int
+    ending: Ending
+
+
+def batches(file: Path, tails: list[Tail] | None = None, checksum: Checksum | None = None) -> Iterator[Batch]:
+    """The whole batches of a segment, up to the size that it has now. If something else follows them, it is added to
+    `tails`. Raises `OSError`."""
+    descriptor = os.open(file, os.O_RDONLY | os.O_CLOEXEC)
+    try:
+        size = os.fstat(descriptor).st_size
+        at = start = 0
+        window, wanted = b"", _WINDOW
+        while at < size:
+            if at - start + HEADER.size > len(window):
+                start, window = at, os.pread(descriptor, wanted, at)
+            try:
+                batch = tuple.__new__(Batch, HEADER.unpack_from(window, at - start))  # `_make`, without a Python call
+            except struct.error:
+                batch = None
+            ending = _ending(batch, size - at) or (checksum and batch and _refuted(checksum, descriptor, batch, at))
+            if batch is None or ending:
+                if tails is not None:
+                    tails.append(Tail(file, at, size - at, ending or Ending.CUT_OFF))
+                return
+            yield batch
+            at += _PREFIX + batch.length
+            wanted = _WINDOW if batch.length < _LARGE else HEADER.size
+    finally:
+        os.close(descriptor)
+
+
+def batches_behind(tail: Tail, offset: int) -> Iterator[Batch]:
+    """The batches from `offset` on that follow the damage, found by their magic byte. Raises `OSError`."""
+    at, end = tail.position + 1, tail.position + tail.size
+    with tail.file.open("rb") as file:
+        while at + HEADER.size <= end:
+            window = os.pread(file.fileno(), _WINDOW, at)
+            last = len(window) - HEADER.size
+            if last < 0:
+                return
+            found = 0
+            while (magic := window.find(_MAGIC, found + _MAGIC_AT, last + _MAGIC_AT + 1)) >= 0:
+                found = magic - _MAGIC_AT
+                batch = Batch._make(HEADER.unpack_from(window, found))
+                is_near = 0 <= batch.base_offset - offset < 2**31  # as in any one segment
+                is_whole = is_near and batch.is_original and not _ending(batch, end - at - found)
+                if is_whole:
+                    yield batch
+                found += batch.size if is_whole else 1
+            at += max(found, last + 1)
+
+
+def _ending(batch: Batch | None, left: int) -> Ending | None:
+    """Why a header is that of no whole batch, if so; `left` bytes are there from its start on."""
+    if batch is None:
+        return Ending.CUT_OFF
+    if batch.magic == _MAGIC and _SMALLEST <= batch.length <= left - _PREFIX and batch.last_offset_delta >= 0:
+        return None
+    if not any(batch):
+        return Ending.ZEROS
+    if 0 <= batch.magic < _MAGIC and batch.length > 0:
+        return Ending.OLD_FORMAT
+    is_cut = batch.magic == _MAGIC and batch.length > left - _PREFIX
+    return Ending.CUT_OFF if is_cut else Ending.NONSENSE
+
+
+def _refuted(checksum: Checksum, descriptor: int, batch: Batch, at: int) -> Ending | None:
+    """What the checksum says against a batch; read in pieces, as a batch may be large."""
+    crc, position, end = 0, at + _CHECKED, at + batch.size
+    while position < end:
+        piece = os.pread(descriptor, min(2**20, end - position), position)
+        if not piece:
+            return Ending.CUT_OFF
+        crc, position = checksum(piece, crc), position + len(piece)
+    return None if crc == batch.crc else Ending.CHECKSUM
+
+
+# Records, of uncompressed batches
+
+
+class Record(NamedTuple):
+    """A record of a batch. `timestamp` is in milliseconds; headers are names and values."""
+
+    offset: int
+    timestamp: int
+    key: bytes | None
+    value: bytes | None
+    headers: tuple[tuple[bytes, bytes | None], ...]
+
+
+def with_records(file: Path, tails: list[Tail] | None = None) -> Iterator[tuple[Batch, bytes]]:
+    """The batches of a file that is small enough to read their records too, each with the bytes of them."""
+    with file.open("rb") as data:
+        at = 0
+        for batch in batches(file, tails):
+            data.seek(at + HEADER.size)
+            yield batch, data.read(batch.size - HEADER.size)
+            at += batch.size
+
+
+def records(batch: Batch, data: bytes) -> Iterator[Record]:
+    """The records of an uncompressed batch. Raises `Malformed`."""
+    if batch.attributes & _CODEC:
+        raise Malformed("a batch is compressed that never is")
+    decoder = Decoder(data)
+    for _ in range(batch.record_count):
+        length = decoder.varint()
+        end = decoder.position + length
+        decoder.number("b")  # attributes, unused
+        timestamp, offset = batch.base_timestamp + decoder.varint(), batch.base_offset + decoder.varint()
+        key, value = _bytes(decoder), _bytes(decoder)
+        headers = tuple((_bytes(decoder) or b"", _bytes(decoder)) for _ in range(decoder.varint()))
+        if decoder.position != end:
+            raise Malformed(f"the record at offset {offset} has not the length that it says")
+        yield Record(offset, timestamp, key, value, headers)
+
+
+def _bytes(decoder: Decoder) -> bytes | None:
+    length = decoder.varint()
+    return None if length < 0 else decoder.take(length)

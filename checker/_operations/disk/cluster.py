@@ -1,0 +1,248 @@
+"""What the controller knew: brokers, topics, configurations and partitions, by replaying the metadata log.
+
+Source: Kafka's PartitionRegistration.merge, ClusterControlManager, ConfigurationControlManager.
+"""
+
+from __future__ import annotations
+
+import dataclasses
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from typing import Any, Final
+
+from tidegauge.checker._operations.configuration import CLEANUP_POLICY, Setting
+from tidegauge.checker._operations.disk.metadata_log import NO_TIME, Entry
+from tidegauge.checker._operations.disk.metadata_records import LEADER_UNCHANGED, NO_LEADER, Kind
+
+ELR_FEATURE: Final = "eligible.leader.replicas.version"
+_METADATA_VERSION_4_0: Final = 25  # MetadataVersion.LATEST_PRODUCTION in 4.0.2
+_TOPIC, _BROKER = 2, 4
+_FENCED, _UNFENCED = 1, -1
+
+
+@dataclass(frozen=True, slots=True)
+class Registration:
+    """A partition as the controller has it. `last_known` is the last leader of a partition that has none (KIP-966)."""
+
+    replicas: tuple[int, ...]
+    isr: tuple[int, ...]
+    leader: int
+    leader_epoch: int
+    partition_epoch: int = 0
+    elr: tuple[int, ...] = ()
+    last_known: tuple[int, ...] = ()
+    removing: tuple[int, ...] = ()
+    adding: tuple[int, ...] = ()
+    is_recovering: bool = False
+    directories: tuple[str, ...] = ()
+
+    @property
+    def is_reassigned(self) -> bool:
+        """Whether replicas are being moved."""
+        return bool(self.removing or self.adding)
+
+
+@dataclass(frozen=True, slots=True)
+class Change:
+    """A partition's registration from some offset of the metadata log on. `timestamp` is in milliseconds."""
+
+    offset: int
+    timestamp: int
+    registration: Registration
+
+    @property
+    def from_snapshot(self) -> bool:
+        """If so, the change happened at or before `offset`, at an unknown time."""
+        return self.timestamp == NO_TIME
+
+
+@dataclass(frozen=True, slots=True)
+class BrokerChange:
+    """A broker was registered, fenced or unfenced: `what` is the word for it."""
+
+    offset: int
+    timestamp: int
+    broker: int
+    what: str
+
+
+@dataclass(slots=True)
+class BrokerRegistration:
+    """A broker's last registration, with the ids of its online log directories (none before Kafka 3.7).
+    `active_epoch` is the last epoch in which it may have been unfenced."""
+
+    epoch: int
+    is_fenced: bool
+    directories: tuple[str, ...] = ()
+    active_epoch: int = -1
+
+
+@dataclass(slots=True)
+class Cluster:
+    """Everything as of the end of the log, and how partitions came to it. What was changed from offset `confirmed` on
+    is not known to be committed. `deleted` has the ids of deleted topics, and `once_compacted` the names of topics
+    that have been compacted at some time."""
+
+    brokers: dict[int, BrokerRegistration] = field(default_factory=dict)
+    topics: dict[str, str] = field(default_factory=dict)
+    features: dict[str, int] = field(default_factory=dict)
+    configs: dict[tuple[int, str], dict[str, str]] = field(default_factory=dict, repr=False)  # may hold passwords
+    history: dict[tuple[str, int], list[Change]] = field(default_factory=dict)
+    broker_history: list[BrokerChange] = field(default_factory=list)
+    confirmed: int = 0
+    voters: tuple[int, ...] = ()
+    deleted: set[str] = field(default_factory=set)
+    last_change: int = -1
+    once_compacted: set[str] = field(default_factory=set)
+
+    @property
+    def may_be_before_4_1(self) -> bool:
+        """Newer servers can run with an old metadata version, but not the reverse."""
+        return 0 < self.features.get("metadata.version", 0) <= _METADATA_VERSION_4_0
+
+    def topic_settings(self, topic: str) -> dict[str, Setting]:
+        return self._settings(_TOPIC, topic)
+
+    def node_settings(self, node: int | None) -> dict[str, Setting]:
+        """The dynamic settings of a node, or the cluster defaults."""
+        return self._settings(_BROKER, "" if node is None else str(node))
+
+    def _settings(self, kind: int, resource: str) -> dict[str, Setting]:
+        return {name: Setting(name, text) for name, text in self.configs.get((kind, resource), {}).items()}
+
+    def changes(self, topic: str, partition: int) -> tuple[Change, ...]:
+        """The registrations of a partition, the oldest first."""
+        return tuple(self.history.get((self.topics.get(topic, ""), partition), ()))
+
+    def config(self, topic: str, name: str) -> str | None:
+        """A topic's setting, its own or that of all brokers; none if it is not in the metadata log."""
+        places = (_TOPIC, topic), (_BROKER, "")
+        return next((self.configs[place][name] for place in places if name in self.configs.get(place, {})), None)
+
+
+def replayed(entries: Iterable[Entry]) -> Cluster:
+    """The cluster after these records; what `entries` raises is passed on."""
+    cluster = Cluster()
+    for entry in entries:
+        _apply(cluster, entry, entry.record.fields)
+        if entry.record.kind is not Kind.NO_OP:
+            cluster.last_change = entry.offset
+    return cluster
+
+
+def _apply(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
+    match entry.record.kind:
+        case Kind.TOPIC:
+            cluster.topics[fields["name"]] = fields["topic_id"]
+        case Kind.REMOVE_TOPIC:
+            cluster.deleted.add(fields["topic_id"])
+            for name in [name for name, topic in cluster.topics.items() if topic == fields["topic_id"]]:
+                del cluster.topics[name]
+                cluster.configs.pop((_TOPIC, name), None)
+                cluster.once_compacted.discard(name)
+        case Kind.PARTITION:
+            _register(cluster, entry, _registration(fields))
+        case Kind.PARTITION_CHANGE:
+            if known := cluster.history.get((fields["topic_id"], fields["partition_id"])):
+                _register(cluster, entry, merged(known[-1].registration, fields))
+        case Kind.CONFIG:
+            _configure(cluster.configs.setdefault((fields["resource_type"], fields["resource_name"]), {}), fields)
+            is_policy = (fields["resource_type"], fields["name"]) == (_TOPIC, CLEANUP_POLICY)
+            if is_policy and "compact" in (fields["value"] or ""):
+                cluster.once_compacted.add(fields["resource_name"])
+        case Kind.FEATURE_LEVEL:
+            cluster.features[fields["name"]] = fields["feature_level"]
+        case Kind.CLEAR_ELR:
+            _clear_elr(cluster, entry, fields["topic_name"])
+        case _:
+            _apply_to_broker(cluster, entry, fields)
+
+
+def _register(cluster: Cluster, entry: Entry, registration: Registration) -> None:
+    key = entry.record.fields["topic_id"], entry.record.fields["partition_id"]
+    cluster.history.setdefault(key, []).append(Change(entry.offset, entry.timestamp, registration))
+
+
+def _registration(fields: Mapping[str, Any]) -> Registration:
+    return Registration(
+        replicas=fields["replicas"] or (),
+        isr=fields["isr"] or (),
+        leader=fields["leader"],
+        leader_epoch=fields["leader_epoch"],
+        partition_epoch=fields["partition_epoch"],
+        elr=fields.get("eligible_leader_replicas") or (),
+        last_known=fields.get("last_known_elr") or (),
+        removing=fields["removing_replicas"] or (),
+        adding=fields["adding_replicas"] or (),
+        is_recovering=bool(fields.get("leader_recovery_state")),
+        directories=fields.get("directories") or (),
+    )
+
+
+_CHANGED: Final = {
+    "isr": "isr",
+    "directories": "directories",
+    "replicas": "replicas",
+    "removing_replicas": "removing",
+    "adding_replicas": "adding",
+    "eligible_leader_replicas": "elr",
+    "last_known_elr": "last_known",
+}
+
+
+def merged(old: Registration, fields: Mapping[str, Any]) -> Registration:
+    """A registration after a PartitionChange: a leader that is named begins an epoch, even if it is the same one."""
+    changed = {ours: fields[name] for name, ours in _CHANGED.items() if fields.get(name) is not None}
+    leader, recovery = fields.get("leader", LEADER_UNCHANGED), fields.get("leader_recovery_state", -1)
+    is_named = leader != LEADER_UNCHANGED
+    return dataclasses.replace(
+        old,
+        **changed,
+        leader=leader if is_named else old.leader,
+        leader_epoch=old.leader_epoch + is_named,
+        partition_epoch=old.partition_epoch + 1,
+        is_recovering=old.is_recovering if recovery == -1 else bool(recovery),
+    )
+
+
+def _configure(settings: dict[str, str], fields: Mapping[str, Any]) -> None:
+    if fields["value"] is None:
+        settings.pop(fields["name"], None)
+    else:
+        settings[fields["name"]] = fields["value"]
+
+
+def _clear_elr(cluster: Cluster, entry: Entry, topic: str) -> None:
+    """Of one topic, or of all if none is named."""
+    ids = {cluster.topics.get(topic)} if topic else set(cluster.topics.values())
+    for (topic_id, _), changes in cluster.history.items():
+        now = changes[-1].registration
+        if topic_id in ids and (now.elr or now.last_known):
+            cleared = dataclasses.replace(now, elr=(), last_known=(), partition_epoch=now.partition_epoch + 1)
+            changes.append(Change(entry.offset, entry.timestamp, cleared))
+
+
+def _apply_to_broker(cluster: Cluster, entry: Entry, fields: Mapping[str, Any]) -> None:
+    broker, epoch = fields.get("broker_id", NO_LEADER), fields.get("broker_epoch", -1)
+    known = cluster.brokers.get(broker)
+    match entry.record.kind:
+        case Kind.REGISTER_BROKER:
+            active = known.active_epoch if known and fields["fenced"] else epoch
+            cluster.brokers[broker] = BrokerRegistration(epoch, fields["fenced"], fields.get("log_dirs") or (), active)
+            what = "registered"
+        case Kind.UNREGISTER_BROKER:
+            cluster.brokers.pop(broker, None)
+            what = "unregistered"
+        case Kind.FENCE_BROKER | Kind.UNFENCE_BROKER | Kind.BROKER_REGISTRATION_CHANGE if known:
+            known.directories = fields.get("log_dirs") or known.directories
+            fenced = {Kind.FENCE_BROKER: _FENCED, Kind.UNFENCE_BROKER: _UNFENCED}.get(entry.record.kind)
+            change = fields.get("fenced", 0) if fenced is None else fenced
+            if change not in (_FENCED, _UNFENCED):
+                return
+            known.is_fenced = change == _FENCED
+            known.active_epoch = known.active_epoch if known.is_fenced else known.epoch
+            what = "fenced" if known.is_fenced else "unfenced"
+        case _:
+            return
+    if entry.timestamp != NO_TIME:
+        cluster.broker_history.append(BrokerChange(entry.offset, entry.timestamp, broker, what))

@@ -1,0 +1,312 @@
+"""What one broker has of one partition: its log by epochs, its epoch cache and checkpoints.
+
+Source: Kafka's LogLoader, LogSegment.recover, LeaderEpochFileCache.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import sys
+from bisect import bisect_right
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+from itertools import chain, pairwise
+from operator import itemgetter
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._operations.disk.batches import Batch, Checksum, Tail, batches
+from tidegauge.checker._operations.disk.directories import CleanStop, LogDirectory, SmallFiles, Unreadable
+from tidegauge.checker._operations.disk.text_files import parse_epoch_starts, parse_topic_id
+
+EPOCH_CACHE: Final = "leader-epoch-checkpoint"
+TOPIC_ID: Final = "partition.metadata"
+
+#: Epochs and the offsets where they start.
+Epochs = tuple[tuple[int, int], ...]
+#: Ranges of offsets: the first of each, and the one past its last.
+Ranges = tuple[tuple[int, int], ...]
+
+_START: Final = itemgetter(1)
+_LOG_FILE: Final = re.compile(r"([0-9]{20})(\.log|\.log\.swap|\..*\.cleaned)")
+
+
+@dataclass(frozen=True, slots=True)
+class Cleanup:
+    """What may have removed records on purpose. Compaction has reached `cleaned` on some replica."""
+
+    compacted: bool = False
+    tiered: bool = False
+    cleaned: int = 0
+
+
+DELETE_ONLY: Final = Cleanup()
+
+
+@dataclass(frozen=True, slots=True)
+class Disorder:
+    """A batch that cannot follow the one before it: its epoch or its offset is lower."""
+
+    file: Path
+    offset: int
+    epoch: int
+    epoch_before: int
+
+
+@dataclass(frozen=True, slots=True)
+class Log:
+    """A log's headers, summed up: offsets `start` up to `end` in whole batches. `tail` is what follows them, `is_cut`
+    whether whole segments do, `has_gaps` whether offsets are missing in between, for whatever reason.
+
+    `holes` are the gaps that compaction cannot explain, and `suspect` those that only an unfinished compaction can.
+    `corrupt` is damage in segments that Kafka will not recover. Logs with equal batches have an equal `digest`.
+    `epoch_ends` has the end of the last batch of each of `epochs`. The last gap within a segment, which a crash cannot
+    cause, ends at `thinned`."""
+
+    segments: tuple[Path, ...]
+    start: int
+    end: int
+    epochs: Epochs
+    disorder: Disorder | None
+    tail: Tail | None
+    is_cut: bool
+    has_gaps: bool
+    holes: Ranges = ()
+    suspect: Ranges = ()
+    corrupt: tuple[Tail, ...] = ()
+    digest: int | None = None
+    epoch_ends: tuple[int, ...] = ()
+    thinned: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class Replica:
+    """A broker's replica, as it is on disk. Checkpoints that have no entry are none. One that `is_absent` has
+    no usable folder, and Kafka will create it empty. One that `is_stale` is from before the broker's last run."""
+
+    broker: int
+    folder: Path
+    directory: Path
+    log: Log
+    epoch_cache: Epochs
+    topic_id: str | None
+    high_watermark: int | None
+    recovery_point: int | None
+    log_start: int | None
+    clean_stop: CleanStop | None
+    unreadable: tuple[Unreadable, ...]
+    is_absent: bool = False
+    is_stale: bool = False
+
+    @property
+    def epochs(self) -> Epochs:
+        """The epochs of the log. Where records are gone, the epoch cache still has the true start offsets."""
+        if not self.log.has_gaps:
+            return self.log.epochs
+        entries = (*self.log.epochs, *(entry for entry in self.epoch_cache if entry[1] < self.log.end))
+        return tuple(sorted(dict(sorted(entries, reverse=True)).items()))
+
+    def highest_epoch(self, offset: int) -> int:
+        """An upper bound on the epoch at an offset below the log end, even if that record is gone."""
+        following = bisect_right(self.log.epoch_ends, offset)
+        if following < len(self.log.epoch_ends):
+            return self.log.epochs[following][0]
+        ends = (epoch_at(self.epoch_cache, at) for at in (self.log.end - 1, self.log.end))
+        return next((epoch for epoch in ends if epoch >= 0), sys.maxsize)
+
+    @property
+    def intended_start(self) -> int:
+        """Offsets below this were deleted on purpose. Kafka trims the epoch cache whenever it moves the log start."""
+        trimmed = self.epoch_cache[0][1] if self.epoch_cache else 0 if self.log.epochs else self.log.start
+        return max(min(self.log.start, trimmed), self.log_start or 0)
+
+    def holds(self, start: int, end: int) -> bool:
+        """Whether the log covers these offsets."""
+        in_hole = any(first < end and start < last for first, last in self.log.holes)
+        return self.log.start <= start and end <= self.log.end and not in_hole
+
+    @property
+    def start(self) -> int:
+        """The first offset that the broker will serve: records below it were deleted."""
+        return min(max(self.log.start, self.log_start or 0), self.log.end)
+
+    @property
+    def vouched(self) -> int:
+        """Up to here the log is known to hold what was committed."""
+        return min(self.high_watermark or 0, self.log.end)
+
+
+def epoch_at(epochs: Epochs, offset: int) -> int:
+    """The epoch of an offset; -1 before the first."""
+    found = bisect_right(epochs, offset, key=_START)
+    return epochs[found - 1][0] if found else -1
+
+
+def read_replica(
+    name: str, directory: LogDirectory, checksum: Checksum | None = None, cleanup: Cleanup = DELETE_ONLY
+) -> Replica:
+    """Read the replica called `topic-partition`, the headers of its log included. Raises `OSError`."""
+    folder = directory.partitions[name]
+    files = SmallFiles(folder)
+    recover_from = None if directory.clean_stop else directory.recovery_points.get(name, 0)
+    return Replica(
+        broker=directory.identity.node,
+        folder=folder,
+        directory=directory.path,
+        log=read_log(folder, checksum, recover_from, cleanup),
+        epoch_cache=files.parse(EPOCH_CACHE, parse_epoch_starts, ()),
+        topic_id=files.parse(TOPIC_ID, parse_topic_id, None),
+        high_watermark=directory.high_watermarks.get(name),
+        recovery_point=directory.recovery_points.get(name),
+        log_start=directory.log_starts.get(name),
+        clean_stop=directory.clean_stop,
+        unreadable=tuple(files.unreadable),
+    )
+
+
+def absent_replica(name: str, directory: LogDirectory, *, with_checkpoints: bool) -> Replica:
+    """The empty replica that Kafka creates in place of a missing folder."""
+    log = Log((), 0, 0, (), None, None, is_cut=False, has_gaps=False, digest=0)
+    node, path = directory.identity.node, directory.path
+    replica = Replica(node, path / name, path, log, (), None, None, None, None, directory.clean_stop, (), True)
+    if not with_checkpoints:
+        return replica
+    return replace(
+        replica,
+        high_watermark=directory.high_watermarks.get(name),
+        recovery_point=directory.recovery_points.get(name),
+        log_start=directory.log_starts.get(name),
+    )
+
+
+# The log
+
+
+def read_log(
+    folder: Path, checksum: Checksum | None = None, recover_from: int | None = 0, cleanup: Cleanup = DELETE_ONLY
+) -> Log:
+    """The log as Kafka will load it. Recovery starts at the segment with offset `recover_from` (none after a clean
+    shutdown), truncates at the first invalid batch and deletes all later segments. Damage elsewhere stays."""
+    segments = _loaded_segments(folder)
+    start = segments[0][0] if segments else 0
+    scan = _Scan(cleanup, start)
+    corrupt: list[Tail] = []
+    torn = None
+    for number, (base, file) in enumerate(segments):
+        following = segments[number + 1][0] if number + 1 < len(segments) else None
+        tail = scan.read(base, file, checksum)
+        if tail and recover_from is not None and (following is None or following > recover_from):
+            torn = tail
+            break
+        if tail:
+            corrupt.append(tail)
+    return Log(
+        segments=tuple(file for _, file in segments),
+        start=start,
+        end=scan.end,
+        epochs=tuple(scan.epochs),
+        disorder=scan.disorder,
+        tail=torn,
+        is_cut=torn is not None and torn.file != segments[-1][1],
+        has_gaps=scan.has_gaps,
+        holes=tuple(scan.holes),
+        suspect=tuple(scan.suspect),
+        corrupt=tuple(corrupt),
+        digest=scan.digest,
+        epoch_ends=(*scan.before_epochs, scan.last_batch_end)[1:],
+        thinned=scan.thinned,
+    )
+
+
+@dataclass(slots=True)
+class _Scan:
+    cleanup: Cleanup
+    end: int
+    epochs: list[tuple[int, int]] = field(default_factory=list)
+    holes: list[tuple[int, int]] = field(default_factory=list)
+    suspect: list[tuple[int, int]] = field(default_factory=list)
+    disorder: Disorder | None = None
+    has_gaps: bool = False
+    after_damage: bool = False
+    after_swap: bool = False
+    digest: int = 0
+    before_epochs: list[int] = field(default_factory=list)
+    last_batch_end: int = 0
+    thinned: int = 0
+
+    def read(self, base: int, file: Path, checksum: Checksum | None) -> Tail | None:
+        """Add a segment, and return whatever follows its last valid batch."""
+        tails: list[Tail] = []
+        is_explained = self.after_damage or self.after_swap
+        if self.cleanup.compacted and not is_explained and base > max(self.end, self.cleanup.cleaned):
+            self.suspect.append((self.end, base))
+        self._skip_to(base)
+        self.after_damage = False
+        last = self.epochs[-1][0] if self.epochs else -1
+        for batch in batches(file, tails, checksum):
+            if batch.epoch != last or batch.base_offset != self.end:
+                if self.disorder is None and (batch.epoch < last or batch.base_offset < self.end):
+                    self.disorder = Disorder(file, batch.base_offset, batch.epoch, last)
+                if batch.base_offset > self.end:
+                    self.thinned = batch.base_offset
+                self._skip_to(batch.base_offset)
+                if batch.epoch > last:
+                    last = batch.epoch
+                    self.epochs.append((last, batch.base_offset))
+                    self.before_epochs.append(self.last_batch_end)
+            self.end = self.last_batch_end = batch.end_offset
+            self.digest = hash((self.digest, batch))
+        self.after_damage, self.after_swap = bool(tails), file.name.endswith(".swap")
+        return tails[0] if tails else None
+
+    def _skip_to(self, offset: int) -> None:
+        if offset > self.end:
+            if self.after_damage or not (self.cleanup.compacted or offset <= self.cleanup.cleaned):
+                self.holes.append((self.end, offset))
+            self.end, self.has_gaps = offset, True
+
+
+def _loaded_segments(folder: Path) -> list[tuple[int, Path]]:
+    """`.swap` files replace the segments that they cover, unless a `.cleaned` file shows that they are incomplete."""
+    names = os.listdir(folder)  # noqa: PTH208  # most files are indexes, and need no Path
+    found = [(int(match[1]), match[0]) for match in map(_LOG_FILE.fullmatch, names) if match]
+    segments = {base: folder / name for base, name in found if name.endswith(".log")}
+    cleaned = [base for base, name in found if name.endswith(".cleaned")]
+    swaps = {base: folder / name for base, name in found if name.endswith(".swap") and all(base < c for c in cleaned)}
+    if swaps:
+        end = max((batch.end_offset for batch in batches(swaps[max(swaps)])), default=max(swaps))
+        segments = {base: file for base, file in segments.items() if not min(swaps) <= base < end} | swaps
+    return sorted(segments.items())
+
+
+def log_batches(log: Log) -> Iterator[Batch]:
+    """The batches of a log again, one after the other, up to its end."""
+    every = chain.from_iterable(batches(file) for file in log.segments)
+    for batch in every:
+        if batch.base_offset >= log.end:
+            return
+        yield batch
+
+
+# What a broker has once it has started
+
+
+def loaded_epochs(replica: Replica) -> Epochs:
+    """The epoch cache after recovery: entries beyond the log's end are dropped, newer epochs of the log added, and what
+    is below the log's start is moved up to it."""
+    recovered = () if replica.clean_stop else replica.log.epochs
+    return _loaded_epochs(replica.epoch_cache, recovered, replica.start, replica.log.end)
+
+
+@lru_cache(maxsize=8)  # the replicas of a partition are usually alike
+def _loaded_epochs(cached: Epochs, recovered: Epochs, log_start: int, log_end: int) -> Epochs:
+    entries: list[tuple[int, int]] = []
+    newest = max((epoch for epoch, _ in cached), default=-1)
+    for epoch, start in (*cached, *(entry for entry in recovered if entry[0] > newest)):
+        while entries and (entries[-1][0] >= epoch or entries[-1][1] >= start):
+            entries.pop()
+        entries.append((epoch, start))
+    inside = [(epoch, max(start, log_start)) for epoch, start in entries if start < log_end]
+    return tuple(entry for entry, later in pairwise([*inside, (-1, -1)]) if later[1] != entry[1])

@@ -1,0 +1,183 @@
+"""The console output of `disk`: the summary, then details of partitions."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Sequence
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._operations.disk.cluster import Registration
+from tidegauge.checker._operations.disk.findings import Diagnosis, Findings
+from tidegauge.checker._operations.disk.judgements import REMARK, Judgement, Weight
+from tidegauge.checker._operations.disk.metadata_records import NO_LEADER
+from tidegauge.checker._operations.disk.pictures import timeline_of
+from tidegauge.checker._operations.disk.report_summary import Section, counts_text, sections, worst_first
+from tidegauge.checker._operations.disk.wording import basis_text, cost_text, headline, rules_text, start_text
+from tidegauge.checker.text import BLANK, Line, Style, count_text, faint, grid, line, plain, text_of, wrap, wrapped
+from tidegauge.checker.trace.lanes import Lanes
+
+#: The columns of the table of registrations.
+HISTORY: Final = ("offset", "time (UTC)", "leader", "epoch", "ISR", "ELR", "last known", "brokers")
+_MARGIN: Final = "  "
+_STYLES: Final = {Weight.WORRY: Style.BAD, Weight.INCONCLUSIVE: Style.WARNING, Weight.REMARK: Style.PLAIN}
+_LATEST_YEAR: Final = 253_402_300_799_000  # milliseconds; the latest date that can be formatted
+
+
+def disk_lines(
+    findings: Findings,
+    if_leads: int | None,
+    verified: bool,
+    width: int,
+    spec: Path | None = None,
+    verbose: bool = False,
+    everything: bool = False,
+) -> Iterator[Line]:
+    """The summary. Details follow for a single partition, for those with findings if `verbose`, or for `everything`."""
+    yield from wrapped(counts_text(findings), width, Style.HEADING)
+    yield BLANK
+    for section in sections(findings, full=verbose):
+        yield from _summary_lines(section, width)
+    everything = everything or if_leads is not None or len(findings.partitions) == 1
+    for diagnosis in worth_telling(findings, everything) if verbose or everything else ():
+        yield from _partition_lines(diagnosis, if_leads, width)
+    yield from wrapped(last_remark(verified), width, Style.FAINT)
+    if not (verbose or everything):
+        yield line("Details: --topic NAME, --verbose or --report DIR.", Style.FAINT)
+    if spec:
+        check = ["tidegauge", "check", str(spec)]
+        yield BLANK
+        yield line("Check every order of restarts and elections:", Style.HEADING)
+        yield line(f"  {shlex.join(check)}")
+        yield line("Search for a restart without loss, allowing unclean elections:", Style.HEADING)
+        yield line(f"  {shlex.join([*check, '--set', 'election_by_hand=unclean', '--invariant', 'LossIsCertain'])}")
+
+
+def _summary_lines(section: Section, width: int) -> Iterator[Line]:
+    yield from wrapped(
+        section.title, width, Style.HEADING if section.weight is Weight.REMARK else _STYLES[section.weight]
+    )
+    for number, item in enumerate(section.items, start=1):
+        names = ", ".join(item.partitions) + (f" and {item.more:,} more" if item.more else "")
+        bullet = f"{number}. " if section.is_numbered else ""
+        indent = _MARGIN + " " * (len(bullet) or 2) if item.text else _MARGIN
+        for row, text in enumerate(wrap(f"{names}: {item.text}" if names else item.text, max(width - len(indent), 1))):
+            yield line(text, margin=indent if row else _MARGIN + bullet)
+        yield from (line(text, margin=indent) for text in item.literal)
+    yield BLANK
+
+
+def worth_telling(findings: Findings, everything: bool = False) -> tuple[Diagnosis, ...]:
+    """The partitions with findings, the worst first; all if there is only one."""
+    everything = everything or len(findings.partitions) == 1
+    healthy = (each for each in findings.partitions if each.weight is Weight.REMARK)
+    notable = (each for each in healthy if everything or any(one.kind is not REMARK for one in each.judgements))
+    return (*(each for _, each in worst_first(findings)), *notable)
+
+
+def quiet_text(findings: Findings, shown: Sequence[Diagnosis]) -> str:
+    """How many partitions are shown without details; empty if none."""
+    quiet = len(findings.partitions) - len(shown)
+    return f"Details of {count_text(quiet, 'partitions')} are left out; --topic shows them." if quiet else ""
+
+
+def last_remark(verified: bool) -> str:
+    """The limits of every verdict."""
+    unchecked = "" if verified else " Checksums were not verified (--verify)."
+    return f"After a crash, stored high watermarks can be 5 seconds old.{unchecked}"
+
+
+def rules_of(diagnosis: Diagnosis) -> str:
+    return rules_text(diagnosis.rules, [rules for rules, _ in diagnosis.alternatives]) if diagnosis.rules else ""
+
+
+def _partition_lines(diagnosis: Diagnosis, if_leads: int | None, width: int) -> Iterator[Line]:
+    yield from wrapped(f"{diagnosis.name}: {headline(diagnosis)}.", width, Style.HEADING)
+    yield BLANK
+    if diagnosis.partition:
+        leaders = () if if_leads is None else (if_leads,)
+        timeline = timeline_of(diagnosis, diagnosis.partition, leaders)
+        lanes = Lanes(timeline, width, full=True)
+        for frame in timeline.frames:
+            yield from wrapped(frame.sentence, width) if frame.number else ()
+            yield from lanes(frame.number, _MARGIN)
+            yield BLANK
+    yield from _section("Metadata history", list(_history_lines(diagnosis, width)))
+    yield from _section("Findings", list(_judgement_lines(diagnosis.judgements, width)))
+    rules = wrapped(rules_of(diagnosis), width, Style.FAINT, _MARGIN)
+    starts = (start_text(diagnosis, start) for start in diagnosis.starts)
+    yield from _section("Elections without intervention", [*_sentences(starts, width), *rules])
+    yield from _section("Loss by leader", list(_costs(diagnosis, width)))
+
+
+def _section(title: str, lines: Sequence[Line]) -> Iterator[Line]:
+    if lines:
+        yield line(title, Style.HEADING)
+        yield from lines
+        yield BLANK
+
+
+def _judgement_lines(judgements: Sequence[Judgement], width: int, margin: str = _MARGIN) -> Iterator[Line]:
+    """Each with the files that it rests on."""
+    for each in judgements:
+        yield from wrapped(each.text, width, _STYLES[each.kind.weight], margin)
+        if each.files:
+            yield from wrapped(basis_text(each), width, Style.FAINT, margin + _MARGIN)
+
+
+def _sentences(texts: Iterator[str], width: int) -> Iterator[Line]:
+    for text in texts:
+        yield from wrapped(text, width, margin=_MARGIN)
+
+
+def _costs(diagnosis: Diagnosis, width: int) -> Iterator[Line]:
+    for each in diagnosis.leading:
+        text = cost_text(diagnosis, each)
+        yield from wrapped(text, width, Style.BAD if each.loses else Style.PLAIN, _MARGIN)
+
+
+# The history
+
+
+def _history_lines(diagnosis: Diagnosis, width: int) -> Iterator[Line]:
+    """What happened to brokers goes below its row if it does not fit."""
+    rows = history_rows(diagnosis)
+    for row, whole, short in zip(rows, grid(rows, _MARGIN), grid([row[:-1] for row in rows], _MARGIN), strict=True):
+        if len(text_of([whole]).rstrip()) <= width:
+            yield whole
+        else:
+            yield short
+            yield from wrapped(row[-1][0], width, row[-1][1], _MARGIN * 2)
+
+
+def history_rows(diagnosis: Diagnosis) -> list[list[tuple[str, Style]]]:
+    """A table of the partition's registrations, with what happened to brokers at the same time."""
+    if not diagnosis.history:
+        return []
+    return [[faint(name) for name in HISTORY], *([plain(text) for text in row] for row in history_texts(diagnosis))]
+
+
+def history_texts(diagnosis: Diagnosis) -> Iterator[tuple[str, ...]]:
+    """The rows of that table."""
+    for change in diagnosis.history:
+        together = [each for each in diagnosis.broker_history if each.timestamp == change.timestamp]
+        why = ", ".join(f"{each.broker} {each.what}" for each in together)
+        when = ("–", "from a snapshot") if change.from_snapshot else (f"{change.offset:,}", time_text(change.timestamp))
+        yield (*when, *_registration(change.registration), why)
+
+
+def _registration(now: Registration) -> tuple[str, ...]:
+    leader = "none" if now.leader == NO_LEADER else str(now.leader)
+    return leader, str(now.leader_epoch), *(_members(some) for some in (now.isr, now.elr, now.last_known))
+
+
+def _members(brokers: tuple[int, ...]) -> str:
+    return ",".join(map(str, brokers)) or "–"
+
+
+def time_text(milliseconds: int) -> str:
+    """`2026-12-09 17:19:35`, in UTC."""
+    if not 0 <= milliseconds <= _LATEST_YEAR:
+        return "–"
+    return datetime.fromtimestamp(milliseconds // 1000, UTC).strftime("%Y-%m-%d %H:%M:%S")

@@ -1,0 +1,97 @@
+"""The report of `disk` as a folder: one page, and beside it the picture of each partition on that page.
+
+Like the other pages it has no scripts and fetches nothing, and it is the same for the same directories.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator
+from typing import Any, Final
+
+from tidegauge.checker._operations.disk.directories import parsed
+from tidegauge.checker._operations.disk.findings import Diagnosis, Findings, Step
+from tidegauge.checker._operations.disk.judgements import Judgement, Weight
+from tidegauge.checker._operations.disk.pictures import timeline_of
+from tidegauge.checker._operations.disk.report import (
+    HISTORY,
+    history_texts,
+    last_remark,
+    quiet_text,
+    rules_of,
+    worth_telling,
+)
+from tidegauge.checker._operations.disk.report_commands import election_file
+from tidegauge.checker._operations.disk.report_summary import counts_text, sections
+from tidegauge.checker._operations.disk.wording import basis_text, cost_text, headline, start_text
+from tidegauge.checker.export.svg import svg_of
+from tidegauge.checker.export.template import filled
+
+#: By this a folder is known to be a report, which a newer one may replace.
+SIGN: Final = '<meta name="generator" content="tidegauge disk">'
+MAX_DETAILED: Final = 200
+#: A name from a damaged metadata log must not become a path.
+_FILE_NAME: Final = re.compile(r"[A-Za-z0-9._-]{1,250}")
+
+
+def disk_pages(findings: Findings, verified: bool, everything: bool = False) -> dict[str, str]:
+    """The files of the folder, by name."""
+    shown = worth_telling(findings, everything)[:MAX_DETAILED]
+    pictures = {each.name: _picture(each) for each in shown if each.partition}
+    page = filled(
+        "_operations/disk/report_pages.html",
+        sign=SIGN,
+        summary=counts_text(findings),
+        sections=list(sections(findings, full=True)),
+        anchors={each.name: number for number, each in enumerate(shown)},
+        partitions=[_partition(each, pictures.get(each.name, "")) for each in shown],
+        columns=HISTORY,
+        remark=f"{quiet_text(findings, shown)} {last_remark(verified)}",
+    )
+    return {
+        "index.html": page,
+        **{f"{name}.svg": picture for name, picture in pictures.items() if _FILE_NAME.fullmatch(name)},
+        **{
+            election_file(step): _election_json(step) for step in (findings.repair or findings.plan).steps if step.elect
+        },
+    }
+
+
+def _election_json(step: Step) -> str:
+    """The input of `kafka-leader-election.sh --path-to-json-file`."""
+    partitions = [{"topic": topic, "partition": number} for topic, number in filter(None, map(parsed, step.elect))]
+    return json.dumps({"partitions": partitions}, indent=2) + "\n"
+
+
+def _picture(diagnosis: Diagnosis) -> str:
+    assert diagnosis.partition is not None
+    return svg_of(timeline_of(diagnosis, diagnosis.partition, tuple(diagnosis.partition.replicas)))
+
+
+def _partition(diagnosis: Diagnosis, picture: str) -> dict[str, Any]:
+    return {
+        "name": diagnosis.name,
+        "headline": headline(diagnosis),
+        "weight": diagnosis.weight.value,
+        "picture": picture,
+        "judgements": [_judgement(each) for each in diagnosis.judgements],
+        "leaders": list(_leaders(diagnosis)),
+        "costs": [_item(cost_text(diagnosis, each), each.loses) for each in diagnosis.leading],
+        "history": list(history_texts(diagnosis)),
+    }
+
+
+def _leaders(diagnosis: Diagnosis) -> Iterator[dict[str, str]]:
+    for start in diagnosis.starts:
+        yield _item(start_text(diagnosis, start), start in diagnosis.losing_starts)
+    if diagnosis.rules:
+        yield _item(rules_of(diagnosis))
+
+
+def _item(text: str, is_worry: bool = False) -> dict[str, str]:
+    return {"text": text, "weight": (Weight.WORRY if is_worry else Weight.REMARK).value, "basis": ""}
+
+
+def _judgement(found: Judgement) -> dict[str, str]:
+    return {"text": found.text, "weight": found.kind.weight.value, "basis": basis_text(found) if found.files else ""}

@@ -1,0 +1,179 @@
+"""The small text files of a broker: checkpoints, properties, and JSON on one line.
+
+Source: Kafka's CheckpointFile, MetaProperties, PartitionMetadataFile, CleanShutdownFileHandler, FileQuorumStateStore.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+from dataclasses import dataclass
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+from tidegauge.checker._operations.configuration import parse_properties
+from tidegauge.checker._operations.disk.encoding import Malformed
+from tidegauge.model.errors import UsageError
+from tidegauge.model.text_files import decode_text
+
+#: No such file has more; what has is something else.
+_LARGEST = 2**26
+_USUAL = 2**12
+_IDENTITY_KEYS = ("node.id", "broker.id", "cluster.id", "directory.id")
+
+
+@dataclass(frozen=True, slots=True)
+class Identity:
+    """`meta.properties`: whose directory it is. Ids are base64; Kafka before 3.7 has no directory id."""
+
+    node: int
+    cluster: str
+    directory: str | None = None
+
+
+def text_of_file(file: Path) -> str:
+    """The text of a small file. Raises `OSError`, `Malformed`."""
+    return _text(content_of(file))
+
+
+def content_of(file: Path | str) -> bytes:
+    """The bytes of a small file. Raises `OSError`, `Malformed`."""
+    descriptor, content = os.open(file, os.O_RDONLY), b""  # a file object costs more than reading such a file
+    try:
+        while len(content) <= _LARGEST and (piece := os.read(descriptor, _USUAL + len(content))):
+            content += piece
+    finally:
+        os.close(descriptor)
+    if len(content) > _LARGEST:
+        raise Malformed("it is larger than 64 MiB")
+    return content
+
+
+def _text(content: bytes) -> str:
+    try:
+        return decode_text(content, "")
+    except UsageError as error:
+        raise Malformed("it is not text") from error
+
+
+def checkpoint(file: Path) -> tuple[tuple[str, ...], ...]:
+    """The entries of a checkpoint, a tuple of words each. None if the file is empty: it was made, and never written."""
+    return _entries(content_of(file))
+
+
+def _entries(content: bytes) -> tuple[tuple[str, ...], ...]:
+    lines = [line.strip() for line in _text(content).splitlines()]
+    if not lines:
+        return ()
+    if lines[0] != "0":
+        raise Malformed(f"its first line should be 0, the version, and is {lines[0][:40]!r}")
+    count = _number(lines[1]) if len(lines) > 1 else -1
+    entries = tuple(tuple(line.split()) for line in lines[2:] if line.strip())
+    if count != len(entries):
+        raise Malformed(f"it announces {max(count, 0)} entries and has {len(entries)}")
+    return entries
+
+
+def offsets_by_partition(file: Path) -> dict[str, int]:
+    """`topic partition offset` as offsets by `topic-partition`."""
+    rows = _rows(content_of(file), 3, "topic partition offset")
+    return {sys.intern(f"{topic}-{partition}"): offset for topic, partition, offset in rows}
+
+
+def epoch_starts(file: Path) -> tuple[tuple[int, int], ...]:
+    """`leader-epoch-checkpoint`: epochs and the offsets where they start."""
+    return parse_epoch_starts(content_of(file))
+
+
+@lru_cache(maxsize=1)  # the next replica usually has the same file
+def parse_epoch_starts(content: bytes) -> tuple[tuple[int, int], ...]:
+    return tuple((_number(epoch), start) for epoch, start in _rows(content, 2, "epoch offset"))
+
+
+def _rows(content: bytes, columns: int, form: str) -> list[tuple[Any, ...]]:
+    rows = _entries(content)
+    if any(len(row) != columns for row in rows):
+        raise Malformed(f"an entry is not of the form `{form}`")
+    return [(*row[:-1], _number(row[-1])) for row in rows]
+
+
+def properties(file: Path) -> dict[str, str]:
+    """Java properties, as far as Kafka uses them: `name=value`, and remarks."""
+    lines = (line for line in text_of_file(file).splitlines() if not line.startswith("#"))
+    return {name.strip(): value.strip() for name, equals, value in (line.partition("=") for line in lines) if equals}
+
+
+def identity(file: Path) -> Identity:
+    """Reads `meta.properties`."""
+    try:
+        settings = parse_properties(text_of_file(file), file.name, _IDENTITY_KEYS)
+    except UsageError as error:
+        raise Malformed("it is not a properties file") from error
+    found = {name: setting.text.strip() for name, setting in settings.items()}
+    node = found.get("node.id", found.get("broker.id"))
+    if node is None:
+        raise Malformed("it has no node.id")
+    return Identity(_number(node), found.get("cluster.id", ""), found.get("directory.id"))
+
+
+def topic_id(file: Path) -> str:
+    """Reads `partition.metadata`."""
+    return parse_topic_id(content_of(file))
+
+
+@lru_cache(maxsize=1)  # partitions are read topic by topic
+def parse_topic_id(content: bytes) -> str:
+    words = [line.partition(":") for line in _text(content).splitlines()]
+    ids = [value.strip() for name, _, value in words if name.strip() == "topic_id"]
+    if not ids or not ids[0]:
+        raise Malformed("it has no topic_id")
+    return ids[0]
+
+
+def broker_epoch_of_clean_stop(file: Path) -> int | None:
+    """Reads `.kafka_cleanshutdown`: the broker's epoch when it stopped; none before Kafka 3.9, when it was empty."""
+    text = text_of_file(file)
+    if not text.strip():
+        return None
+    epoch = _json(text).get("brokerEpoch")
+    if not isinstance(epoch, int):
+        raise Malformed("it has no brokerEpoch")
+    return epoch
+
+
+@dataclass(frozen=True, slots=True)
+class QuorumState:
+    """`quorum-state`: what a node knew last of the leader of the metadata log, and of its voters if they are fixed."""
+
+    leader: int
+    epoch: int
+    voters: tuple[int, ...]
+
+
+def quorum_state(file: Path) -> QuorumState:
+    """Reads `quorum-state`, versions 0 and 1."""
+    found = _json(text_of_file(file))
+    leader, epoch = found.get("leaderId"), found.get("leaderEpoch")
+    if not isinstance(leader, int) or not isinstance(epoch, int):
+        raise Malformed("it has no leaderId and leaderEpoch")
+    voters = found.get("currentVoters")
+    ids = [voter.get("voterId") for voter in voters if isinstance(voter, dict)] if isinstance(voters, list) else []
+    return QuorumState(leader, epoch, tuple(each for each in ids if isinstance(each, int)))
+
+
+def _json(text: str) -> dict[str, Any]:
+    try:
+        found = json.loads(text)
+    except (ValueError, RecursionError) as error:
+        raise Malformed("it is not JSON") from error
+    if not isinstance(found, dict):
+        raise Malformed("it is not a JSON object")
+    return found
+
+
+def _number(text: str) -> int:
+    if not (text.removeprefix("-").isdecimal() and text.isascii() and len(text) < 20):
+        raise Malformed(f"{text[:40]!r} is not a number")
+    return int(text)

@@ -1,0 +1,145 @@
+"""Distinguish Java properties from the other formats that Kafka settings are kept in.
+
+Any text is valid Java properties, so a parser finds `min.insync.replicas: 2` in a YAML file and misses what surrounds
+it. Other formats are therefore recognised by their structure, and other programs' properties by their keys.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+from pathlib import PurePath
+from typing import Final
+
+from tidegauge.checker._operations.configuration import Entry, entries_of
+from tidegauge.model.errors import SourceLocation, UsageError
+
+YAML: Final = "YAML"
+JSON: Final = "JSON"
+ENV: Final = "an env file"
+_HELM_VALUES: Final = "a Helm chart's values"
+UNKNOWN: Final = "text in an unknown format"
+_INI: Final = "an INI or TOML file"
+_SPRING: Final = "a Spring application's configuration"
+
+#: Keys that only a broker or a controller has. Kafka Connect and others have `listeners` too.
+NODE_KEYS: Final = ("process.roles", "node.id", "broker.id", "log.dirs", "log.dir", "zookeeper.connect")
+
+#: How a line starts, or ends, that no properties file has.
+_SYNTAX: Final = {
+    "a template": r"\{\{|\{%|<%|%\{",
+    "Markdown": r"```",
+    "XML": r"<[?!]?[A-Za-z-][^<>]*>",
+    "Terraform": r'(?:(?:resource|data|module|variable|provider|output)\s+"|(?:terraform|locals)\s*\{)|\w+\s*=\s*<<',
+    "a script": r"(?:cat|tee|sudo|docker|podman|kubectl|echo|sed)\s+[^\s=:]",
+    "a Dockerfile": r"FROM\s+[\w$]",
+    "a log": r".*\b(?:Kafka|Producer|Consumer)Config values:",
+    _INI: r"\[\[?[A-Za-z][\w .:\"-]*\]\]?\s*$",
+    "a file with nested blocks, such as HCL or HOCON": r"[\w.\"-]+\s*[=:]?\s*\{\s*$",
+}
+#: Keys of other programs, which pass settings on to Kafka by rules of their own.
+_PROGRAMS: Final = {
+    _SPRING: r"spring\..*",
+    "a MirrorMaker configuration": r"clusters|[\w.-]+->.*|(?:source|target)\.cluster\..*",
+    "a Kafka Connect configuration": r"connector\.class|(?:key|value)\.converter|offset\.storage\..*|plugin\.path",
+    "a Schema Registry configuration": r"kafkastore\..*",
+    "a ksqlDB configuration": r"ksql\..*",
+    "a Quarkus or MicroProfile configuration": r"(?:quarkus|mp\.messaging)\..*",
+}
+#: The same for keys at the top level of a YAML or JSON file.
+_DOCUMENTS: Final = {
+    _SPRING: r"spring(?:\..*)?",
+    "a Kafka Connect configuration": r"connector\.class",
+    _HELM_VALUES: r"replicaCount|(?:full)?nameOverride|extraConfig(?:Yaml)?|overrideConfiguration|kraft|cp-kafka",
+}
+_YAML_KEY: Final = re.compile(r"""(?:"[^"]*"|'[^']*'|[^\s=:]+)\s*:(?:\s|$)""")
+_YAML_PARENT: Final = re.compile(_YAML_KEY.pattern + r"\s*(?:&\S+\s*)?(?:(?P<block>[|>][+-]?)\s*)?(?:#.*)?")
+_VARIABLE: Final = re.compile(r"(?:export\s+)?[A-Z][A-Z0-9]*_\w+\s*[=:]")
+_SETTING: Final = re.compile(r"[\w.$/\[\]-]+\s*[=:]|[\w-]+\.[\w.-]+(?:\s|$)|(?:acks|retries|listeners)\s")
+_HELM: Final = re.compile(r'\{\{.*(?:\.Values|\.Release|\.Chart|include ")')
+_KAFKA_KEY: Final = re.compile(r"acks|bootstrap\.|min\.insync|unclean\.|default\.replication|log\.flush")
+_WITHOUT_DOT: Final = ("acks", "retries", "listeners")
+
+
+@dataclass(frozen=True, slots=True)
+class Format:
+    """What a file is, as a noun phrase, and the first line that shows it. `is_tree` for any YAML or JSON."""
+
+    name: str
+    where: SourceLocation
+    is_tree: bool = False
+
+    def refusal(self, reader: str, instead: str) -> UsageError:
+        return UsageError(f"this is {self.name}, which {reader} does not read", where=self.where, instead=instead)
+
+
+def other_format(text: str, file: str) -> Format | None:
+    """None for the properties of a Kafka node or client, and for text without any sign of a format."""
+    # Other formats need not have valid \u escapes.
+    entries = list(entries_of(text.replace("\\u", "\\U"), file))
+    name, line = next(_signs(text, entries), ("", 0))
+    if name not in (YAML, JSON):
+        return Format(name, SourceLocation(file, line)) if name else None
+    top = [each.key for each in entries if not each.start[0].isspace()]
+    keys = re.findall(r'"([\w.]{1,40})"\s*:', text) if name == JSON else top
+    name = next((name for name, key in _DOCUMENTS.items() if any(re.fullmatch(key, each) for each in keys)), name)
+    is_values = name == YAML and "values" in re.split(r"[._-]", PurePath(file).name)
+    return Format(_HELM_VALUES if is_values else name, SourceLocation(file, line), is_tree=True)
+
+
+def _signs(text: str, entries: Sequence[Entry]) -> Iterator[tuple[str, int]]:
+    """The most telling sign first."""
+    if re.match(r"#! ?/", text):
+        yield "a script", 1
+    if not entries:
+        return
+    if re.match(r'\s*(?://.*\n\s*)?(?:\{\s*(?:["}]|\w+:)|\[\s*[{\["\]])', text):
+        yield JSON, entries[0].line
+    structure, is_node = min(_yaml(entries), default=None), any(each.key in NODE_KEYS for each in entries)
+    for each in entries:
+        if (structure or each.start.lstrip().startswith("{{")) and _HELM.search(each.start):
+            yield "a Helm template", each.line
+    for name, pattern in _SYNTAX.items():
+        starts = re.compile(pattern).match
+        lines = [each.line for each in entries if starts(each.start.lstrip())]
+        if name == _INI and len(lines) == 1 and is_node:  # Kafka ignores a heading, and one hides nothing
+            continue
+        if lines and (structure is None or lines[0] < structure):  # YAML may embed any other syntax
+            yield name, lines[0]
+    if structure:
+        yield YAML, structure
+    variables = [each.line for each in entries if _VARIABLE.match(each.start.lstrip())]
+    settings = [each.key for each in entries if "." in each.key or each.key in _WITHOUT_DOT]
+    if len(variables) > 2 * len(settings) and not any(key in NODE_KEYS or _KAFKA_KEY.match(key) for key in settings):
+        yield ENV, variables[0]
+    if not is_node:
+        yield from _not_of_a_node(entries)
+
+
+def _yaml(entries: Sequence[Entry]) -> Iterator[int]:
+    """Lines that open a document, or a nested mapping, list or text."""
+    if entries[0].start.startswith(("---", "%YAML", "- ")) and any(_YAML_KEY.search(e.start) for e in entries[:2]):
+        yield entries[0].line
+    for entry, following in pairwise(entries):
+        parent, child = entry.start.lstrip(), following.start.lstrip()
+        if parent.startswith("apiVersion:") or (parent.rstrip() == "---" and _YAML_KEY.match(child)):
+            yield entry.line
+        elif found := _YAML_PARENT.fullmatch(parent):
+            is_deeper = len(following.start) - len(child) > len(entry.start) - len(parent)
+            if child.startswith("- ") or (is_deeper and (found["block"] or _YAML_KEY.match(child))):
+                yield entry.line
+
+
+def _not_of_a_node(entries: Sequence[Entry]) -> Iterator[tuple[str, int]]:
+    for name, key in _PROGRAMS.items():
+        yield from ((name, each.line) for each in entries if re.fullmatch(key, each.key))
+    keys = {each.key for each in entries}
+    if {"listeners", "bootstrap.servers"} <= keys:
+        yield "the configuration of a service that is a client of Kafka", entries[0].line
+    if all(_YAML_KEY.match(each.start) for each in entries) and "bootstrap.servers" not in keys:
+        yield from ((YAML, each.line) for each in entries if "." not in each.key and each.key not in _WITHOUT_DOT)
+    odd = [each.line for each in entries if not _SETTING.match(each.start.lstrip())]
+    if 2 * len(odd) > len(entries):
+        yield UNKNOWN, odd[0]

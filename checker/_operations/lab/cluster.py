@@ -1,0 +1,294 @@
+"""What can be seen of a running cluster, and what clients do to it, however its faults are forced."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final, Literal, TypeAlias, TypeVar
+
+from tidegauge.checker._operations.disk import metadata_log
+from tidegauge.checker._operations.disk.batches import records, with_records
+from tidegauge.checker._operations.disk.cluster import Cluster, Registration, replayed
+from tidegauge.checker._operations.lab import wire
+from tidegauge.checker._operations.lab.nodes import LabError, Nodes
+from tidegauge.checker._operations.lab.properties import History, Read
+from tidegauge.checker._operations.lab.settings import ACKS, CLEANUP, CONTROLLER, MIN_ISR, TOPIC, Settings, name_of
+
+Found = TypeVar("Found")
+Kind: TypeAlias = Literal["edited-file", "lost-message", "admin-request", "retry", "late-request", "failed-disk"]
+
+#: Seconds to wait for something that must happen; running out makes the run inconclusive.
+PATIENCE: Final = 300
+#: Seconds to wait for something that Kafka may decline to do.
+GRACE: Final = 45
+PARTITION: Final = f"{TOPIC}-0"
+_POLL_SECONDS: Final = 0.1
+
+
+@dataclass(frozen=True, slots=True)
+class Intervention:
+    """Something beyond delays, pauses and kills that was done in a step, or in the setup (step 0)."""
+
+    step: int
+    kind: Kind
+    what: str
+
+
+@dataclass(frozen=True, slots=True)
+class Pause:
+    """The time from SIGSTOP to SIGCONT."""
+
+    broker: str
+    seconds: float
+
+
+class RunningCluster:
+    """Brokers are given by id. `marks` has the end of the metadata log at the start and after each step."""
+
+    def __init__(self, settings: Settings, nodes: Nodes) -> None:
+        self.marks: list[int] = []
+        self._history = History()
+        self._interventions: list[Intervention] = []
+        self._pauses: list[Pause] = []
+        self._settings, self._nodes = settings, nodes
+        self._controller = nodes.ports[CONTROLLER]
+        self._brokers = [node for node in nodes.ports if node != CONTROLLER]
+        self._writes: dict[str, wire.Write] = {}
+        self._producer_ids: dict[str, int] = {}
+        self._skipped: list[str] = []
+        self._log_starts = dict.fromkeys(self._brokers, 0)
+
+    def close(self) -> None:
+        for write in self._writes.values():
+            write.close()
+
+    def mark(self) -> None:
+        """End a step."""
+        self.marks.append(self._metadata().end)
+
+    def recover(self) -> tuple[str, ...]:
+        """End all faults, wait until every replica is in sync, and return what a consumer reads."""
+        raise NotImplementedError
+
+    def _finish(self) -> History:
+        """What clients have seen, once the cluster has recovered."""
+        self._history.acknowledged = self.acknowledged()
+        self._history.offsets = {value: self._writes[value]._offset for value in self._history.acknowledged}
+        return self._history
+
+    def _note(self, kind: Kind, what: str) -> None:
+        if (found := Intervention(len(self.marks), kind, what)) not in self._interventions:
+            self._interventions.append(found)
+
+    def _skip(self, why: str) -> None:
+        """Most messages change nothing that is compared, so the report would not show that one was missing."""
+        where = f"Step {len(self.marks)}" if self.marks else "The setup"
+        if (note := f"{where} was not fully forced: {why}.") not in self._skipped:
+            self._skipped.append(note)
+
+    # Waiting
+
+    def poll(self, condition: Callable[[], Found | None], seconds: float = GRACE) -> Found | None:
+        """The first true value of the condition, or None when the time is up."""
+        deadline = time.monotonic() + seconds
+        while not (found := condition()):
+            self._require_working()
+            if time.monotonic() > deadline:
+                return None
+            time.sleep(_POLL_SECONDS)
+        return found
+
+    def _require_working(self) -> None:
+        self._nodes.require_alive()
+
+    def _wait(self, what: str, condition: Callable[[], Found | None]) -> Found:
+        found = self.poll(condition, PATIENCE)
+        if found is None:
+            raise LabError(f"timed out after {PATIENCE} seconds waiting for {what}")
+        return found
+
+    # The nodes' files
+
+    def partition(self) -> Registration:
+        """The partition as the controller has it."""
+        return self._cluster().changes(TOPIC, 0)[-1].registration
+
+    def log(self, broker: int) -> tuple[str, ...]:
+        """The values in the broker's segments, from its log start offset on."""
+        return tuple(self._stored(broker).values())
+
+    def _stored(self, broker: int) -> dict[int, str]:
+        start = self._log_start(broker)
+        try:
+            found = [each for segment in self._segments(broker) for each in with_records(segment)]
+        except FileNotFoundError:  # Kafka has just deleted a segment
+            return self._stored(broker)
+        stored = (each for batch, data in found for each in records(batch, data))
+        return {each.offset: (each.value or b"").decode() for each in stored if each.offset >= start}
+
+    def _segments(self, broker: int) -> list[Path]:
+        return sorted((self._disk(broker) / PARTITION).glob("*.log"))
+
+    def _disk(self, broker: int) -> Path:
+        """The log directory that has the partition, if any has."""
+        disks = self._nodes._disks[broker]
+        return next((disk for disk in disks if (disk / PARTITION).exists()), disks[0])
+
+    def _metadata(self) -> metadata_log.MetadataLog:
+        return metadata_log.open_log(self._nodes.directory(CONTROLLER) / metadata_log.FOLDER, CONTROLLER)
+
+    def _cluster(self) -> Cluster:
+        return replayed(metadata_log.entries(self._metadata(), []))
+
+    def _is_fenced(self, broker: int) -> bool:
+        return self._cluster().brokers[broker].is_fenced
+
+    # Consumers
+
+    def epoch_end(self, broker: int, current_epoch: int, epoch: int) -> tuple[int, int] | str:
+        return wire.epoch_end(self._nodes.ports[broker], current_epoch, epoch)
+
+    def _serves(self, broker: int) -> bool:
+        if not self._nodes._is_running(broker):
+            return False
+        try:
+            self.epoch_end(broker, -1, 0)
+        except ConnectionError:
+            return False
+        return True
+
+    def _log_start(self, broker: int) -> int:
+        """As the broker last reported it."""
+        if self._serves(broker):
+            found = wire.list_offset(self._nodes.ports[broker], wire.EARLIEST)
+            self._log_starts[broker] = found if isinstance(found, int) else 0
+        return self._log_starts[broker]
+
+    def _read(self, broker: int, step: int | None = None) -> Read | None:
+        """None if the broker does not serve the partition."""
+        port = self._nodes.ports[broker]
+        fetched = wire.fetch_as_consumer(port, self._log_start(broker)) if self._serves(broker) else None
+        if fetched and max(fetched[0], default=-1) >= fetched[1]:
+            # Partition.readRecords takes the high watermark before the records, and it may advance in between.
+            fetched = wire.fetch_as_consumer(port, self._log_start(broker))
+        if fetched is None:
+            return None
+        partition = self.partition()
+        latest = wire.list_offset(port, wire.LATEST, partition.leader_epoch) if partition.leader == broker else None
+        return Read(step, name_of(broker), *fetched, latest)
+
+    def _read_everywhere(self) -> None:
+        """Consumers may fetch from followers (KIP-392), and from a leader that does not know it has been replaced."""
+        self._history.reads += filter(None, (self._read(broker, len(self.marks) - 1) for broker in self._brokers))
+
+    def _consumed(self) -> tuple[str, ...]:
+        consumer = self._history.consumer
+        return tuple(consumer.records.values()) if consumer else ()
+
+    def _read_back(self) -> tuple[str, ...]:
+        """Wait until every replica is in sync, and read from the leader."""
+
+        def read() -> Read | None:
+            partition = self.partition()
+            if partition.leader < 0 or set(partition.isr) != set(partition.replicas):
+                return None
+            found = self._read(partition.leader)
+            return found if found and all(self._agrees(each, found) for each in partition.isr) else None
+
+        self._history.reads.append(self._wait("all replicas to be in sync", read))
+        self.poll(lambda: all(write.acknowledged() is not None for write in self._writes.values()))
+        return tuple(self._history.reads[-1].records.values())
+
+    def _agrees(self, broker: int, read: Read) -> bool:
+        """A follower never lowers its log start offset to the leader's."""
+        start = self._log_start(broker)
+        return self._stored(broker) == {offset: value for offset, value in read.records.items() if offset >= start}
+
+    # Producers
+
+    def acknowledged(self) -> tuple[str, ...]:
+        return tuple(value for value, write in self._writes.items() if write.acknowledged())
+
+    def write(self, leader: int, value: str) -> None:
+        write = self._writes[value] = self._send(leader, value)
+        self._wait(f"{value} to be appended", lambda: write.acknowledged() is not None or value in self.log(leader))
+
+    def _send(self, leader: int, value: str) -> wire.Write:
+        values, producer_id = self._settings.values, self._producer_ids.get(value, -1)
+        port = self._nodes.ports[leader]
+        return wire.Write(port, value, values[ACKS], _producer_id=producer_id, _has_key=CLEANUP in values)
+
+    def _write_idempotently(self, leader: int, value: str) -> None:
+        self._producer_ids[value] = self._wait(
+            "a producer id", lambda: wire.new_producer_id(self._nodes.ports[leader])
+        )[0]
+        self.write(leader, value)
+
+    def _retry(self, leader: int, value: str) -> None:
+        """The producer sends the same batch again. A leader that already has it responds with its offset."""
+        first = self._writes[value]
+        if first.acknowledged() or not self._serves(leader):
+            return
+        first.close()
+        self._writes[value] = self._send(leader, value)
+        why = first._error or "no response"
+        self._note("retry", f"the idempotent producer of {value} got {why}, and retried only now, at {name_of(leader)}")
+
+    # Admin requests
+
+    def reassign(self, add: int | None = None, remove: int | None = None) -> None:
+        staying = [each for each in self._target() if each not in (add, remove)]
+        self._assign(staying if add is None else [*staying, add], "reassignment to")
+
+    def _begin_long_reassignment(self, add: int) -> None:
+        """Kafka completes a reassignment once all new replicas are in the ISR. The spare broker never gets there."""
+        spare = self._settings._spare
+        assert spare is not None
+        what = f"reassignment that also adds {name_of(spare)}, a further broker that does not catch up, to"
+        self._assign([*(each for each in self._target() if each not in (add, spare)), add, spare], what)
+
+    def _cancel_reassignment(self) -> None:
+        if self.partition().is_reassigned:
+            wire.cancel_reassignment(self._controller)
+            self._note("admin-request", "reassignment cancelled")
+        else:
+            self._skip("there was no reassignment to cancel")
+
+    def _reorder_replicas(self) -> None:
+        self.prefer(self._target()[-1])
+
+    def _set_min_isr(self, value: int) -> None:
+        wire.configure_topic(self._controller, MIN_ISR, str(value))
+        self._note("admin-request", f"{MIN_ISR}={value}")
+
+    def prefer(self, broker: int) -> None:
+        """Move the broker to the front of the assignment: Kafka elects the first candidate, the model any."""
+        target = self._target()
+        if broker in target[1:]:
+            self._assign(sorted(target, key=lambda each: each != broker), "replicas reordered to")
+
+    def _assign(self, replicas: Sequence[int], what: str) -> None:
+        wire.reassign(self._controller, replicas)
+        self._note("admin-request", f"{what} {', '.join(map(name_of, replicas))}")
+
+    def elect(self, unclean: bool) -> None:
+        wire.elect(self._controller, unclean=unclean)
+        self._note("admin-request", "manual unclean election" if unclean else "preferred leader election")
+
+    def _target(self) -> list[int]:
+        partition = self.partition()
+        return [each for each in partition.replicas if each not in partition.removing]
+
+    def _delete_records(self, leader: int, offset: int) -> None:
+        before = self._read(leader)
+        if before is None:
+            return
+        response = wire.delete_records(self._nodes.ports[leader], offset)
+        if response in wire.DELETED:
+            if offset > before.high_watermark:  # what it removed would be taken for lost
+                raise LabError("DeleteRecords removed records that lab had not read")
+            self._history.deleted += tuple(value for at, value in before.records.items() if at < offset)
+            self._history.deleted_below = max(self._history.deleted_below, offset)
+        self._note("admin-request", f"DeleteRecords below offset {offset} at {name_of(leader)} ({response})")

@@ -1,0 +1,414 @@
+"""What can be done to the cluster and seen of it. Every operation returns once its effect has been observed.
+
+The driver does not know the model. An operation that does not apply to the cluster as it is, such as a fetch from a
+broker that does not lead, is skipped. A run can therefore continue after Kafka has departed from the trace.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._operations.disk.batches import batches
+from tidegauge.checker._operations.disk.cluster import Registration
+from tidegauge.checker._operations.disk.text_files import offsets_by_partition
+from tidegauge.checker._operations.lab import wire
+from tidegauge.checker._operations.lab.cluster import GRACE, PARTITION, PATIENCE, Found, RunningCluster
+from tidegauge.checker._operations.lab.consumer import MARKER, JavaConsumer
+from tidegauge.checker._operations.lab.nodes import LabError, Nodes
+from tidegauge.checker._operations.lab.properties import History
+from tidegauge.checker._operations.lab.relay import ALTER_PARTITION, FETCH, Exchange, Relay
+from tidegauge.checker._operations.lab.settings import CONTROLLER, FLUSH, RESET, TOPIC, Settings, name_of
+
+__all__ = ["GRACE", "PATIENCE", "Driver", "Found"]
+
+_OFFSET_OUT_OF_RANGE: Final = 1
+_ASKING_SECONDS: Final = 2
+#: What Partition logs once it has handled an AlterPartition response. No request shows that.
+_HANDLED: Final = re.compile("ISR updated to|Failed to alter partition to")
+
+
+class Driver(RunningCluster):
+    """Forces faults through the relay."""
+
+    def __init__(self, settings: Settings, nodes: Nodes, relay: Relay) -> None:
+        super().__init__(settings, nodes)
+        self._relay = relay
+        self._isr_responses: dict[int, Exchange] = {}
+        self._fetch_responses: dict[tuple[int, int], Exchange] = {}
+        self._late_isr_requests: dict[frozenset[int], Exchange] = {}  # by the followers that they add or remove
+        self._late_fetches: dict[int, Exchange] = {}
+        self._failed_disks: dict[int, Path] = {}
+        self._consumer: JavaConsumer | None = None
+
+    def close(self) -> None:
+        super().close()
+        if self._consumer:
+            self._consumer.close()
+
+    def mark(self) -> None:
+        """End a step. Raises `LabError` if the controller stalled for so long that a session expired by itself."""
+        super().mark()
+        for broker, link in self._relay.links.items():
+            if link.kept and self._is_fenced(broker):
+                raise LabError(f"the session of {name_of(broker)} expired out of turn", why="The machine is overloaded")
+
+    def _require_working(self) -> None:
+        super()._require_working()
+        if self._relay.failure:
+            raise LabError("a message between the nodes cannot be decoded", why=self._relay.failure)
+
+    def _view(self, broker: int) -> Registration | None:
+        """The partition as the broker has it, if it hosts a replica."""
+        limit = self._relay.links[broker].metadata_limit or 0
+        known = [each.registration for each in self._cluster().changes(TOPIC, 0) if each.offset < limit]
+        return known[-1] if known and self._nodes.is_up(broker) and broker in known[-1].replicas else None
+
+    # Processes and sessions
+
+    def boot(self, replicas: Sequence[int]) -> None:
+        """Start all nodes and create the partition, led by the first replica."""
+        self._nodes.start(CONTROLLER, self._relay.ports)
+        self._start_all()
+        wire.create_topic(self._controller, replicas, self._settings.topic)
+        for broker in sorted(self._settings._two_disks):
+            self.deliver_metadata(broker)
+            self._await_directory(broker)
+        for broker in sorted(self._brokers, key=lambda each: each == replicas[0]):  # the leader's lag timer starts last
+            self.deliver_metadata(broker)
+
+    def _start_all(self) -> None:
+        for broker in self._relay.links:
+            if not self._nodes.is_up(broker):
+                self._launch(broker)
+        for broker in self._relay.links:
+            self._await_registration(broker)
+            self.unfence(broker)
+
+    def _launch(self, broker: int) -> None:
+        link = self._relay.links[broker]
+        if link.heartbeat:
+            link.ended_epoch = link.heartbeat.broker_epoch
+        link.kept, link.heartbeat, link.metadata_limit = False, None, None
+        link._repeated, link._asked_to_stop, link._may_stop = None, False, not self._relay.holding
+        self._nodes.start(broker, self._relay.ports)
+
+    def _await_registration(self, broker: int) -> None:
+        link = self._relay.links[broker]
+        self._wait(f"{name_of(broker)} to start", lambda: link.heartbeat and not link.heartbeat.wants_fence)
+
+    def restart(self, broker: int) -> None:
+        """The broker registers and recovers its log, but stays fenced."""
+        if broker in self._failed_disks:
+            self._remove_failed_directory(broker, is_replaced=True)
+        self._launch(broker)
+        self._await_registration(broker)
+        if broker in self._settings._two_disks:
+            self._await_directory(broker)
+        self.deliver_metadata(broker)
+
+    def crash(self, broker: int, kept: int | None = None) -> None:
+        """SIGKILL. With `kept`, a power loss: unflushed records from that offset on are removed from the segment."""
+        flushed = self._recovery_point(broker) if FLUSH in self._settings.values else 0
+        self._nodes.kill(broker)
+        for segment in self._segments(broker) if kept is not None else ():
+            size = sum(each.size for each in batches(segment) if each.base_offset < max(kept or 0, flushed))
+            if size < segment.stat().st_size:
+                os.truncate(segment, size)
+                self._note("edited-file", f"the segment of {name_of(broker)} was truncated to imitate a power loss")
+
+    def _recovery_point(self, broker: int) -> int:
+        """The offset up to which the broker reports having flushed."""
+        file = self._disk(broker) / "recovery-point-offset-checkpoint"
+        self.poll(lambda: offsets_by_partition(file).get(PARTITION, 0) >= self._log_end(broker))
+        return offsets_by_partition(file).get(PARTITION, 0)
+
+    def fence(self, broker: int) -> None:
+        link = self._relay.links[broker]
+        if link.kept and broker in self._failed_disks:
+            link.heartbeats_pass = True
+            self._wait("the failure to be reported", lambda: len(self._cluster().brokers[broker].directories) == 1)
+        link.heartbeats_pass = link.kept = False
+        self._wait(f"the session of {name_of(broker)} to expire", lambda: self._is_fenced(broker))
+
+    def unfence(self, broker: int) -> None:
+        link = self._relay.links[broker]
+        link.heartbeats_pass = link.kept = True
+        self._wait(f"{name_of(broker)} to be unfenced", lambda: not self._is_fenced(broker) and self._serves(broker))
+
+    def deliver_metadata(self, broker: int, step: int | None = None) -> None:
+        """The broker applies the metadata log as it was after that step, or all of it. Then it gets the response to
+        its AlterPartition request, if one is held."""
+        self._send_metadata(broker, step)
+        if response := self._isr_responses.pop(broker, None):
+            response.deliver.set()
+
+    def _send_metadata(self, broker: int, step: int | None = None) -> None:
+        link = self._relay.links[broker]
+        end = self._metadata().end if step is None else self.marks[step]
+        link.metadata_limit = max(end, link.metadata_limit or 0)
+        self._wait(f"{name_of(broker)} to apply metadata", lambda: link.heartbeat and link.heartbeat.offset >= end - 1)
+
+    def _deliver_all_metadata(self) -> None:
+        """With held AlterPartition responses. A leader that has read the record logs nothing about its response, so
+        `_answer_isr_request` would wait for longer than the lag time."""
+        for broker in filter(self._nodes._is_running, self._brokers):
+            self.deliver_metadata(broker)
+
+    def _begin_shutdown(self, broker: int) -> None:
+        """SIGTERM. The controller hears of it, and the broker runs on while it waits for the response."""
+        link = self._relay.links[broker]
+        link.kept = False
+        self._nodes._terminate(broker)
+        self._wait(f"{name_of(broker)} to ask for a shutdown", lambda: link._asked_to_stop)
+        link.heartbeats_pass = False
+
+    def _stop(self, broker: int) -> None:
+        self._relay.links[broker]._may_stop = True
+        if broker not in self._nodes._stopping:
+            self._nodes._terminate(broker)
+        self._wait(f"{name_of(broker)} to stop", lambda: self._nodes._has_exited(broker))
+        self._nodes.kill(broker)
+
+    # Log directories
+
+    def _await_directory(self, broker: int) -> None:
+        """A broker with several directories tells the controller which of them has its replica."""
+
+        def is_known() -> bool:
+            partition = self.partition()
+            assigned = dict(zip(partition.replicas, partition.directories, strict=True))
+            return broker not in assigned or assigned[broker] in self._cluster().brokers[broker].directories
+
+        self._wait(f"{name_of(broker)} to report the directory of its replica", is_known)
+
+    def _fail_directory(self, broker: int) -> None:
+        """The broker notices at its next checkpoint, and the controller hears of it in `fence`."""
+        link, disk = self._relay.links[broker], self._disk(broker)
+        link._repeated, link.heartbeats_pass = link.heartbeat, False
+        disk.rename(disk.with_suffix(".failed"))
+        disk.touch()
+        self._failed_disks[broker] = disk
+        self._note("failed-disk", f"one of the two log directories of {name_of(broker)} was replaced by a file")
+        self._wait(f"{name_of(broker)} to notice", lambda: self.epoch_end(broker, -1, 0) == wire.STORAGE_ERROR)
+
+    def _remove_failed_directory(self, broker: int, is_replaced: bool) -> None:
+        self._stop(broker)
+        disk = self._failed_disks.pop(broker)
+        disk.unlink()
+        if not is_replaced:
+            self._nodes._disks[broker].remove(disk)
+        what = "replaced by a new, formatted one" if is_replaced else "removed from log.dirs"
+        self._note("edited-file", f"{name_of(broker)} was stopped cleanly, and its failed directory {what}")
+
+    # Replication
+
+    def fetch(self, follower: int, leader: int, answered: bool = True) -> None:
+        """Let one fetch through. Requests left over from earlier epochs fail, and do not count. Nor does a divergence
+        that removes no record: Kafka needs it to drop an empty epoch, which the model drops on following."""
+        self._fetch(follower, leader, answered)
+
+    def _fetch_diverging(self, follower: int, leader: int) -> None:
+        self._fetch(follower, leader, diverges=True)
+
+    def _restart_log(self, follower: int, leader: int) -> None:
+        """Let through the fetch that shows the follower that its log ends below the leader's log start."""
+        if self._log_start(leader) > self._log_end(follower):
+            self._fetch(follower, leader, error=_OFFSET_OUT_OF_RANGE)
+        else:
+            self._skip(f"the log of {name_of(follower)} did not end below the log start of {name_of(leader)}")
+
+    def _log_end(self, broker: int) -> int:
+        return max(self._stored(broker), default=self._log_start(broker) - 1) + 1
+
+    def _fetch(self, follower: int, leader: int, answered: bool = True, diverges: bool = False, error: int = 0) -> None:
+        self._serve_fetch(follower, leader, diverges, error)
+        self._answer_fetch(follower, leader, is_lost=not answered)
+
+    def _serve_fetch(self, follower: int, leader: int, diverges: bool = False, error: int = 0) -> None:
+        """The response stays held."""
+        self._answer_fetch(follower, leader)  # one of an earlier epoch, which the follower ignores
+        ours, theirs = self._view(follower), self._view(leader)
+        agree = ours and theirs and ours.leader == leader and ours.leader_epoch == theirs.leader_epoch
+        if not (agree and theirs and follower in theirs.replicas):
+            self._skip(f"{name_of(follower)} was not a follower of {name_of(leader)} in the same epoch")
+            return
+
+        def succeeds() -> bool:
+            exchange = self._forward(FETCH, follower, leader)
+            if exchange is None or exchange.response is None:
+                return False
+            code, divergence = wire.fetch_outcome(exchange.response, exchange.version)
+            if code in (0, error) and (diverges or divergence < self._log_end(follower)):
+                self._fetch_responses[follower, leader] = exchange
+                return True
+            exchange.deliver.set()
+            return False
+
+        self._wait(f"{name_of(follower)} to fetch from {name_of(leader)}", succeeds)
+
+    def _answer_fetch(self, follower: int, leader: int, is_lost: bool = False) -> None:
+        """The follower's next request shows that it has handled the response."""
+        exchange = self._fetch_responses.pop((follower, leader), None)
+        if exchange is None or exchange.ended:
+            return
+        exchange.dropped = is_lost
+        exchange.deliver.set()
+        if self._nodes.is_up(leader):
+            what = f"{name_of(follower)} to fetch from {name_of(leader)} again"
+            self._wait(what, lambda: self._relay.held(FETCH, follower, leader))
+        else:
+            self.poll(lambda: self._log_end(follower) >= wire.fetched_end(exchange.response or b"", exchange.version))
+        if is_lost:
+            self._note("lost-message", f"a fetch response from {name_of(leader)} to {name_of(follower)}")
+
+    def _delay_fetch(self, follower: int, leader: int) -> None:
+        """The first request may be left over from an earlier epoch, so the one after it is kept."""
+        self._late_fetches.pop(follower, None)
+        for _ in range(2):
+            if exchange := self.poll(lambda: self._relay.held(FETCH, follower, leader)):
+                exchange._abandon()
+                self._late_fetches[follower] = exchange
+        if follower not in self._late_fetches:
+            self._skip(f"{name_of(follower)} sent no fetch to {name_of(leader)}")
+            return
+        self._note("lost-message", f"the connection of {name_of(follower)} to {name_of(leader)} broke during a fetch")
+
+    def _deliver_late_fetch(self, follower: int) -> None:
+        self._deliver_late(self._late_fetches.pop(follower, None), "a fetch")
+
+    def _deliver_late(self, exchange: Exchange | None, what: str) -> None:
+        if exchange is None:
+            self._skip(f"{what} was to arrive late, but none had been kept")
+            return
+        self._pass_on(exchange)
+        exchange.deliver.set()
+        if exchange._abandoned:
+            self._note("late-request", f"{what} of {name_of(exchange.sender)} arrived after its connection had closed")
+
+    def _forward(self, key: int, sender: int, receiver: int) -> Exchange | None:
+        exchange = self._relay.held(key, sender, receiver)
+        if exchange is not None:
+            self._pass_on(exchange)
+        return exchange
+
+    def _pass_on(self, exchange: Exchange) -> None:
+        exchange.forward.set()
+        self._wait(f"a response to {name_of(exchange.sender)}", lambda: exchange.response or exchange.ended)
+
+    # ISR changes
+
+    def await_isr_request(self, leader: int) -> None:
+        """Wait until the leader asks for an ISR change; the request stays held."""
+        leads = self.partition().leader == leader
+        if leads and not self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER)):
+            self._skip(f"{name_of(leader)} asked for no ISR change")
+
+    def _prompt_expansion(self, follower: int, leader: int) -> None:
+        """Kafka asks to add a follower while it serves a fetch. Unless it has just done so, it gets another one."""
+        if not self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER), _ASKING_SECONDS):
+            self.fetch(follower, leader, answered=False)
+
+    def apply_isr_request(self, leader: int) -> None:
+        """Let the leader's requests through until one is applied. Its response is held until `deliver_metadata`."""
+        before = self.partition()
+
+        def applied() -> bool:
+            exchange = self._forward(ALTER_PARTITION, leader, CONTROLLER)
+            if exchange is None:
+                return False
+            if self.partition() == before:
+                exchange.deliver.set()
+                return False
+            self._isr_responses[leader] = exchange
+            return True
+
+        if before.leader == leader:
+            self.poll(applied)
+
+    def _refuse_isr_request(self, leader: int) -> None:
+        """Let one request through, and hold its response."""
+        if exchange := self.poll(lambda: self._forward(ALTER_PARTITION, leader, CONTROLLER)):
+            self._isr_responses[leader] = exchange
+        else:
+            self._skip(f"{name_of(leader)} had no AlterPartition request to refuse")
+
+    def _clear_isr_request(self, leader: int) -> None:
+        if exchange := self._forward(ALTER_PARTITION, leader, CONTROLLER):
+            exchange.deliver.set()
+
+    def _answer_isr_request(self, leader: int) -> None:
+        if response := self._isr_responses.pop(leader, None):
+            known = len(self._nodes._output(leader))
+            response.deliver.set()
+            self.poll(lambda: _HANDLED.search(self._nodes._output(leader), known))
+        else:
+            self._skip(f"no AlterPartition response to {name_of(leader)} was held")
+
+    def _keep_isr_request(self, leader: int, changed: frozenset[int]) -> None:
+        """Remember the held request, for which its leader is about to stop waiting."""
+        if exchange := self._relay.held(ALTER_PARTITION, leader, CONTROLLER):
+            self._late_isr_requests[changed] = exchange
+
+    def _interrupt_isr_request(self, leader: int, changed: frozenset[int]) -> None:
+        """The connection breaks, and the leader sends its request again."""
+        self._keep_isr_request(leader, changed)
+        if exchange := self._relay.held(ALTER_PARTITION, leader, CONTROLLER) or self._isr_responses.pop(leader, None):
+            exchange._abandon()
+            self._note("retry", f"the connection of {name_of(leader)} broke, and it sent AlterPartition again")
+            self.poll(lambda: self._relay.held(ALTER_PARTITION, leader, CONTROLLER))
+        else:
+            self._skip(f"{name_of(leader)} had no AlterPartition request to retry")
+
+    def _deliver_late_isr_request(self, changed: frozenset[int]) -> None:
+        self._deliver_late(self._late_isr_requests.pop(changed, None), "an AlterPartition request")
+
+    # The Java consumer
+
+    def _start_consumer(self) -> None:
+        ports = [self._relay.ports[broker] for broker in self._brokers]
+        self._consumer = JavaConsumer(self._nodes, ports, self._settings.values[RESET])
+        self._history.consumer = self._consumer.consumed
+        self._consumer.poll()  # returns once its JVM has started
+
+    def _consume(self, broker: int, offset: int | None = None) -> None:
+        """The consumer, which gets its metadata from this broker too, polls until it has read that offset. Without one,
+        it polls until it has a position from which it fetches."""
+        consumer, relay = self._consumer, self._relay
+        assert consumer is not None
+        relay._consumer_reaches, relay._consumer_fetched = broker, False
+        self._note("lost-message", f"the consumer's requests to any broker but {name_of(broker)}")
+
+        def is_done() -> bool:
+            consumed = consumer.poll()
+            return bool(consumed.error) or (relay._consumer_fetched if offset is None else offset in consumed.records)
+
+        self.poll(is_done)
+        relay._consumer_reaches = None
+
+    # After the trace
+
+    def recover(self) -> tuple[str, ...]:
+        self._relay.open()
+        for broker in list(self._failed_disks):
+            self._relay.links[broker].kept = False
+            self._remove_failed_directory(broker, is_replaced=True)
+        for broker in list(self._nodes._stopping):
+            self._stop(broker)
+        self._start_all()
+        values = self._read_back()
+        for broker in self._relay.links:
+            self.deliver_metadata(broker)
+        return values
+
+    def _finish(self) -> History:
+        if consumer := self._consumer:
+            marker = self._send(self.partition().leader, MARKER)
+            try:
+                self._wait("the consumer to resume", lambda: consumer.poll().error or consumer.has_resumed)
+            finally:
+                marker.close()
+        return super()._finish()

@@ -1,0 +1,84 @@
+"""The operations for an operator's work: clean stops, failed disks, changed settings and cancelled reassignments."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
+
+from tidegauge.checker._operations.lab import fitting
+from tidegauge.checker._operations.lab.driver import Driver
+from tidegauge.checker._operations.lab.position import CannotForce, Operations, Position
+from tidegauge.checker._operations.lab.predictions import ModelState
+from tidegauge.checker._operations.lab.settings import FAILED_DIRECTORY, NAMES, Settings, broker_id
+
+
+def equipped(settings: Settings, states: Sequence[ModelState], steps: Sequence[fitting.Step]) -> Settings:
+    """The settings, with what these steps require of the brokers."""
+    actions = {action for action, _ in steps}
+    stops = (
+        given["replica"] not in state["quorum"]["fenced"]
+        for state, (action, given) in zip(states, steps, strict=False)
+        if action == "stop_unannounced"
+    )
+    return replace(
+        settings,
+        _two_disks=frozenset(broker_id(given["replica"]) for action, given in steps if action == "fail_directory"),
+        _spare=len(states[0]["replicas"]) + 1 if "cancel_reassignment" in actions else None,
+        _announces_stops=not any(stops),
+    )
+
+
+def operations(at: Position, settings: Settings) -> Operations | None:
+    """None for any other step."""
+    match at.action:
+        case "begin_shutdown" | "begin_shutdown_of_last_leader" | "begin_shutdown_and_elect":
+            if not settings._announces_stops:
+                raise CannotForce("another step stops an unfenced broker, which needs controlled.shutdown.enable=false")
+            return [*preference(at), partial(Driver._begin_shutdown, broker=at.broker("replica"))]
+        case "stop":
+            return [partial(step, broker=at.broker("replica")) for step in (Driver.fence, Driver._stop)]
+        case "stop_unannounced":
+            _require_started(at)
+            return [partial(Driver._stop, broker=at.broker("replica"))]
+        case "fail_directory":
+            _require_started(at)
+            if (at.action, at.given) in at.earlier:
+                raise CannotForce("lab fails only one directory of a broker")
+            return [partial(Driver._fail_directory, broker=at.broker("replica"))]
+        case "drop_directory":
+            is_replaced = FAILED_DIRECTORY in at.controls
+            return [partial(Driver._remove_failed_directory, broker=at.broker("replica"), is_replaced=is_replaced)]
+        case "set_min_insync":
+            return [partial(Driver._set_min_isr, value=at.given["value"])]
+        case "cancel_reassignment":
+            return _cancellation(at)
+    return None
+
+
+def preference(at: Position) -> Operations:
+    """Kafka elects the first candidate of the assignment, and the model any."""
+    if "successor" in at.given and fitting.candidates(at.before) - {at.given["replica"], at.given["successor"]}:
+        return [partial(Driver.prefer, broker=at.broker("successor"))]
+    return []
+
+
+def _require_started(at: Position) -> None:
+    own = (action for action, given in at.earlier if given.get("replica") == at.given["replica"])
+    changes = [action for action in own if action.startswith(("register", "unfence"))]
+    if changes and changes[-1].startswith("register"):
+        raise CannotForce("a broker has not finished starting until it is unfenced")
+
+
+def is_cancelled(at: Position) -> bool:
+    """Whether the reassignment that the step begins ends in a cancellation."""
+    ends = (step for step in at.later if step[0] in ("remove_replica", "cancel_reassignment"))
+    return next(ends, None) == ("cancel_reassignment", at.given)
+
+
+def _cancellation(at: Position) -> Operations:
+    if len(at.before["replicas"]) == len(NAMES):
+        raise CannotForce("it needs a further broker to keep the reassignment from completing")
+    if at.before["quorum"]["adding"] != [at.given["replica"]]:
+        raise CannotForce("Kafka cancels the addition of all new replicas at once")
+    return [partial(Driver._cancel_reassignment)]

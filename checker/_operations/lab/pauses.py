@@ -1,0 +1,153 @@
+"""The re-election loss, forced by signals alone: no relay, and Kafka's default timeouts.
+
+Signals cannot order single messages, so this is one schedule for one trace, and not a translation of any steps.
+"""
+
+from __future__ import annotations
+
+import time
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+from tidegauge.checker._operations.lab import wire
+from tidegauge.checker._operations.lab.cluster import Pause, RunningCluster
+from tidegauge.checker._operations.lab.nodes import LabError, Nodes
+from tidegauge.checker._operations.lab.plan import Move, Plan
+from tidegauge.checker._operations.lab.settings import CONTROLLER, Settings, broker_id, name_of
+from tidegauge.model.errors import UsageError
+
+#: The leader `a` is re-elected, `b` truncates in between, and `c` leads in between.
+_STEPS: Final = (
+    "write({a})",
+    "fetch_record_if_matching({b}, {a})",
+    "fetch_nothing_if_matching({b}, {a})",
+    "elect_preferred({c})",
+    "become_leader({c}, 1)",
+    "follow({b}, {c}, 1)",
+    "fetch_diverging({b}, {c})",
+    "fence_leader_and_elect({c}, {a})",
+    "become_leader({a}, 2)",
+    "advance_high_watermark({a})",
+    "fence_leader_and_elect({a}, {b})",
+    "become_leader({b}, 3)",
+)
+_RECORD: Final = "m0"
+#: A fetch that a broker sent before it was paused waits 0.5 seconds for news, which the broker would get on resuming.
+_FETCH_EXPIRY_SECONDS: Final = 0.9
+
+
+def _roles(plan: Plan) -> dict[str, str] | None:
+    """Which replica has which part, if the plan is that of the re-election loss."""
+    leader = plan.start["quorum"]["leader"]
+    others = [name for name in plan.start["replicas"] if name != leader]
+    if len(others) != 2 or plan.start["replicas"][leader]["log"]:
+        return None
+    choices = (dict(zip("abc", (leader, *order), strict=True)) for order in (others, others[::-1]))
+    steps = [move.text for move in plan.moves]
+    return next((roles for roles in choices if steps == [each.format(**roles) for each in _STEPS]), None)
+
+
+def with_pauses(plan: Plan) -> Plan:
+    """Each move stands for several steps of the trace. Raises `UsageError` for any other trace, and a control run."""
+    roles = _roles(plan)
+    if roles is None:
+        raise UsageError("--pauses can only force the re-election loss", instead="Run kafka-4.3-NoAcknowledgedLoss")
+    if plan.settings.controls:
+        raise UsageError("--pauses cannot be combined with --control", instead="Leave out one of them")
+    a, b, c = map(broker_id, roles.values())
+    phases = (
+        ("SIGSTOP {c}; write to {a}, and {b} fetches", Pauser.write_without_c, 3),
+        ("SIGSTOP {a}; SIGCONT {c}; {c} is elected, and {b} truncates", Pauser.elect_c, 7),
+        ("SIGSTOP {b}; SIGTERM {c}", Pauser.shut_down_c, 8),
+        ("SIGCONT {a}", Pauser.resume_a, 10),
+        ("SIGKILL {a}; SIGCONT {b}", Pauser.kill_a, 12),
+    )
+    moves = (Move("signals", text.format(**roles), (act,), plan.moves[last - 1].state) for text, act, last in phases)
+    settings = replace(plan.settings, _has_relay=False)
+    return replace(plan, settings=settings, setup=(partial(Pauser.boot, a=a, b=b, c=c),), moves=tuple(moves))
+
+
+class Pauser(RunningCluster):
+    """A paused broker's session must not expire, so on an overloaded machine the run ends with `LabError`."""
+
+    def __init__(self, settings: Settings, nodes: Nodes) -> None:
+        super().__init__(settings, nodes)
+        self._a = self._b = self._c = 0
+        self._in_session: set[int] = set()
+        self._paused: dict[int, float] = {}
+
+    def boot(self, a: int, b: int, c: int) -> None:
+        self._a, self._b, self._c = a, b, c
+        self._nodes.start(CONTROLLER, self._nodes.ports)
+        self._start_all()
+        wire.create_topic(self._controller, [a, b, c], self._settings.topic)
+        self.prefer(c)
+        self._wait("the partition to be created", lambda: all(map(self._read, self._brokers)))
+        self._in_session = {a, b, c}
+
+    def _start_all(self) -> None:
+        for broker in self._brokers:
+            if not self._nodes.is_up(broker):
+                self._nodes.start(broker, self._nodes.ports)
+        self._wait("the brokers to start", lambda: all(map(self._serves, self._brokers)))
+
+    def write_without_c(self) -> None:
+        self._pause(self._c)
+        time.sleep(_FETCH_EXPIRY_SECONDS)
+        self.write(self._a, _RECORD)
+        self._wait(f"{name_of(self._b)} to fetch", lambda: self.log(self._b))
+        time.sleep(_FETCH_EXPIRY_SECONDS)  # no client can see the next fetch, which reports the new offset
+
+    def elect_c(self) -> None:
+        self._pause(self._a)
+        self._resume(self._c)
+        time.sleep(_FETCH_EXPIRY_SECONDS)
+        self.elect(unclean=False)
+        self._wait(f"{name_of(self._b)} to truncate", lambda: self.log(self._c) or not self.log(self._b))
+        if self.log(self._c):
+            raise LabError(f"{name_of(self._c)} got the record despite its pause", why="The machine is overloaded")
+
+    def shut_down_c(self) -> None:
+        self._pause(self._b)
+        self._in_session.remove(self._c)
+        self._nodes._terminate(self._c)
+        self._wait(f"{name_of(self._c)} to hand over", lambda: self.partition().leader != self._c)
+
+    def resume_a(self) -> None:
+        self._resume(self._a)
+        self._wait("a response to the producer", lambda: self._writes[_RECORD].acknowledged() is not None)
+
+    def kill_a(self) -> None:
+        self._in_session.remove(self._a)
+        self._nodes.kill(self._a)
+        self._resume(self._b)
+        self._wait(f"the session of {name_of(self._a)} to expire", lambda: self._is_fenced(self._a))
+        self._wait(f"{name_of(self._b)} to lead", lambda: not isinstance(self._own_epoch_end(self._b), str))
+
+    def _own_epoch_end(self, broker: int) -> tuple[int, int] | str:
+        return self.epoch_end(broker, self.partition().leader_epoch, 0)
+
+    def recover(self) -> tuple[str, ...]:
+        self._in_session.clear()
+        self._wait(f"{name_of(self._c)} to stop", lambda: self._nodes._has_exited(self._c))
+        self._nodes.kill(self._c)
+        self._start_all()
+        return self._read_back()
+
+    def mark(self) -> None:
+        super().mark()
+        self._require_working()
+
+    def _require_working(self) -> None:
+        super()._require_working()
+        for broker in filter(self._is_fenced, self._in_session):
+            raise LabError(f"the session of {name_of(broker)} expired out of turn", why="The machine may be overloaded")
+
+    def _pause(self, broker: int) -> None:
+        self._paused[broker] = time.monotonic()
+        self._nodes._pause(broker)
+
+    def _resume(self, broker: int) -> None:
+        self._nodes._resume(broker)
+        self._pauses.append(Pause(name_of(broker), round(time.monotonic() - self._paused.pop(broker), 1)))

@@ -1,0 +1,413 @@
+"""Translates a trace into operations on a cluster, or names the steps that cannot be forced. Starts nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any, Final, TypeAlias
+
+from tidegauge.checker._operations.lab import fitting, maintenance, messages, metadata
+from tidegauge.checker._operations.lab.driver import Driver
+from tidegauge.checker._operations.lab.position import CannotForce, Position
+from tidegauge.checker._operations.lab.predictions import ModelState, values_in, view_of
+from tidegauge.checker._operations.lab.schedule import SHRINKS, leaving, rescheduled
+from tidegauge.checker._operations.lab.settings import (
+    FAILED_DIRECTORY,
+    FLUSH,
+    LATE_REQUESTS,
+    METADATA,
+    MIN_ISR,
+    NAMES,
+    UNCLEAN,
+    Settings,
+    broker_id,
+    elects_in_own_step,
+    settings_for,
+)
+from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.trace.trace_file import StoredTrace, parameters_of
+from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka.releases import release
+from tidegauge.model.language.show import to_json
+
+#: It is called with the `Driver`, or with the `Pauser` if the plan has no relay.
+Operation: TypeAlias = Callable[[Any], None]
+
+_NO_OPERATION: Final = "the lab has no operation for this action"
+_SKIPPED_EPOCH: Final = "The predictions leave out a leaderless epoch that only the model has."
+_MOST_NAMED: Final = 5
+#: The controls that replace a step, and the actions that they apply to.
+_REPLACED_BY: Final = {
+    LATE_REQUESTS: ("controller_accepts_late_copy", "late_fetch_arrives"),
+    FAILED_DIRECTORY: ("drop_directory",),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Move:
+    """A step of the trace, the operations that force it, and the model's state after it."""
+
+    action: str
+    text: str
+    operations: tuple[Operation, ...]
+    state: ModelState
+
+
+@dataclass(frozen=True, slots=True)
+class Plan:
+    """`setup` starts the cluster and brings it to the state `start`. `_violates` names the property of a
+    counterexample, and `_notes` say where the predictions are not literally the trace's."""
+
+    name: str
+    settings: Settings
+    start: ModelState
+    setup: tuple[Operation, ...]
+    moves: tuple[Move, ...]
+    _violates: str | None = field(default=None, kw_only=True)
+    _notes: tuple[str, ...] = field(default=(), kw_only=True)
+
+    @property
+    def brokers(self) -> list[int]:
+        return [broker_id(name) for name in self.start["replicas"]]
+
+
+def plan_for(stored: StoredTrace, version: str, controls: Mapping[str, str]) -> Plan:
+    """Raises `UsageError` for a trace that cannot be run."""
+    notes = []
+    rules = _kraft_source(stored).rules
+    if rules.has_eligible_replicas and not release(version).supports_elr:
+        stored = fitting.without_elr(stored, rules, version)
+        notes.append("This Kafka has no ELR. The model without it has the same trace, and gives the predictions.")
+    trace, source = stored.trace, _kraft_source(stored)
+    violates = trace.predicate.name if trace.is_counterexample and not trace.is_of_witness else None
+    if violates and source.rules.isr_messages == "separate":
+        trace, note = rescheduled(trace)
+        notes += [note] if note else []
+    states: Sequence[ModelState] = [to_json(trace.protocol, state) for state in trace.states]
+    steps: Sequence[fitting.Step] = [(step.action, parameters_of(trace.protocol, step)) for step in trace.steps]
+    texts = [f"{action}({', '.join(map(_argument, given.values()))})" for action, given in steps]
+    shrinks = any(action in SHRINKS for action, _ in steps)
+    settings = settings_for(source.rules, source.size.min_insync, version, controls, shrinks)
+    settings = maintenance.equipped(settings, states, steps)
+    _require_effect(controls, steps)
+    if not settings._announces_stops:
+        notes.append("The brokers have controlled.shutdown.enable=false, because an unfenced one stops unannounced.")
+    early = None
+    if elects_in_own_step(source.rules):
+        states, steps, early = fitting.automatic_elections(states, steps, settings.values[UNCLEAN] == "true")
+    if early:
+        notes.append(f"elect_by_hand stands for {UNCLEAN}=true, with which Kafka elects at once. {_SKIPPED_EPOCH}")
+    replaced = _replaced(states[0], steps)
+    setup = tuple(_setup(states[0], replaced, source.size.min_insync))
+    flushes = source.rules.flush == "before-it-counts"
+    moves = _moves(_Trace(states, steps, texts, replaced, early, _retries(states, steps), flushes, settings))
+    return Plan(stored.spec.name, settings, states[0], setup, moves, _violates=violates, _notes=tuple(notes))
+
+
+def _require_effect(controls: Mapping[str, str], steps: Sequence[fitting.Step]) -> None:
+    for name, actions in _REPLACED_BY.items():
+        if name in controls and not any(action in actions for action, _ in steps):
+            what = f"--control {name}={controls[name]} would change nothing"
+            raise UsageError(what, why=f"The trace has no step {' or '.join(actions)}")
+    if MIN_ISR in controls and any(action == "set_min_insync" for action, _ in steps):
+        what = f"--control {MIN_ISR}={controls[MIN_ISR]} would not last"
+        raise UsageError(what, why="The trace changes that setting itself", instead="Use another control")
+
+
+def _argument(value: object) -> str:
+    return f"{{{', '.join(map(str, value))}}}" if isinstance(value, list) else str(value)
+
+
+@dataclass(frozen=True, slots=True)
+class _Trace:
+    """`early` is None if an operator forces unclean elections. See `_replaced` and `_retries` for those fields.
+    `flushes`: the trace has flush.messages=1."""
+
+    states: Sequence[ModelState]
+    steps: Sequence[fitting.Step]
+    texts: Sequence[str]
+    replaced: str | None
+    early: Mapping[int, str] | None
+    retries: Mapping[str, int]
+    flushes: bool
+    settings: Settings
+
+
+def _moves(trace: _Trace) -> tuple[Move, ...]:
+    moves, refused = [], []
+    for number, ((action, _), text) in enumerate(zip(trace.steps, trace.texts, strict=True), start=1):
+        try:
+            moves.append(Move(action, text, tuple(_in_context(trace, number)), trace.states[number]))
+        except CannotForce as reason:
+            refused.append(f"Step {number}, {text}: {reason}")
+    if refused:
+        more = f". {len(refused) - _MOST_NAMED} more follow" if len(refused) > _MOST_NAMED else ""
+        raise UsageError("this trace cannot be forced on a cluster", why=". ".join(refused[:_MOST_NAMED]) + more)
+    return tuple(moves)
+
+
+def _in_context(trace: _Trace, number: int) -> Iterator[Operation]:
+    """The operations of a step, with what other steps require of it."""
+    (action, given), history = trace.steps[number - 1], trace.states[:number]
+    if trace.flushes and action == "lose_power" and view_of(history[-1]).logs != view_of(trace.states[number]).logs:
+        raise CannotForce(f"with {FLUSH}=1, lab cannot stop a broker between an append and its flush")
+    if trace.early and number in trace.early and len(fitting.candidates(trace.states[number])) > 1:
+        yield partial(Driver.prefer, broker=broker_id(trace.early[number]))
+    at = Position(trace.states, trace.steps, number, trace.settings.controls)
+    yield from messages.preparations(at)
+    if trace.replaced and number == 1:
+        yield from _complete_replacement(history[0], trace.replaced)
+    elif action == "write" and (value := _next_value(history[-1])) in trace.retries:
+        yield partial(Driver._write_idempotently, leader=broker_id(given["leader"]), value=value)
+    elif action != "elect_by_hand" or trace.early is None:
+        yield from _operations(at, trace.settings)
+    yield from messages.consequences(at)
+    if METADATA in at.controls:
+        yield partial(Driver._deliver_all_metadata)
+    for value, step in trace.retries.items():
+        if step == number:
+            yield partial(Driver._retry, leader=broker_id(given["leader"]), value=value)
+
+
+def _retries(states: Sequence[ModelState], steps: Sequence[fitting.Step]) -> dict[str, int]:
+    """The model lets whichever leader commits a record acknowledge it. Kafka responds only at the broker that has the
+    request, while it leads. Any other acknowledgement takes a retry: this gives the step for each such record."""
+    waiting_at: dict[str, str | None] = {}
+    retries = {}
+    for number, (action, given) in enumerate(steps, start=1):
+        state = states[number]
+        if action == "write":
+            waiting_at[_next_value(states[number - 1])] = given["leader"]
+        for value, name in list(waiting_at.items()):
+            if name and (state["replicas"][name]["leader"] != name or not state["replicas"][name].get("up", True)):
+                waiting_at[value] = None
+            if value in view_of(state).acknowledged:
+                broker = waiting_at.pop(value)
+                if "leader" in given and broker != given["leader"]:
+                    retries[value] = number
+    return retries
+
+
+def _next_value(state: ModelState) -> str:
+    return f"m{state['next_record']}"
+
+
+def _kraft_source(stored: StoredTrace) -> KafkaSource:
+    source = stored.spec.protocol_source
+    if not isinstance(source, KafkaSource) or source.rules.controller != "kraft":
+        what = f"{stored.spec.name} does not model a KRaft cluster"
+        raise UsageError(what, instead="Use a trace of a spec under kraft/ or releases/, or one from assess")
+    if source.size.replicas > len(NAMES):
+        raise UsageError(f"the trace has {source.size.replicas} replicas, and lab starts at most {len(NAMES)} brokers")
+    if stored.trace.is_about_runs:
+        raise UsageError("a finite run cannot confirm a liveness violation", instead="Use a trace of an invariant")
+    fitting.require_configurable(source.rules)
+    return source
+
+
+# The initial state
+
+
+def _replaced(start: ModelState, steps: Sequence[tuple[str, Mapping[str, Any]]]) -> str | None:
+    """The replica that the first step removes in favour of one that is being added."""
+    quorum = start["quorum"]
+    if len(quorum.get("adding", ())) != 1 or not steps or steps[0][0] != "remove_replica":
+        return None
+    old: str = steps[0][1]["replica"]
+    return old if old not in quorum["adding"] and {old, *quorum["adding"]} <= set(quorum["isr"]) else None
+
+
+def _first_leader(start: ModelState, replaced: str | None) -> int:
+    quorum = start["quorum"]
+    return broker_id(replaced if replaced and quorum["leader"] in quorum["adding"] else quorum["leader"])
+
+
+def _is_constructible(start: ModelState, replaced: str | None, min_isr: int) -> bool:
+    quorum, replicas = start["quorum"], start["replicas"]
+    if quorum["leader"] is None or quorum["leader_epoch"] or quorum.get("removed") or quorum.get("eligible"):
+        return False
+    log = values_in(start, quorum["leader"])
+    return (
+        bool(replaced or not quorum.get("adding"))
+        and set(quorum["isr"]) == replicas.keys() - quorum["fenced"]
+        and (not quorum["fenced"] or len(quorum["isr"]) >= min_isr)
+        and all(values_in(start, name) == log and not own.get("clean") for name, own in replicas.items())
+        and not any(own.get("log_start") for own in replicas.values())
+        and all(start["acknowledged"][value] is not None for value in log)
+    )
+
+
+def _setup(start: ModelState, replaced: str | None, min_isr: int) -> Iterator[Operation]:
+    if not _is_constructible(start, replaced, min_isr):
+        raise UsageError(
+            "the initial state of this trace cannot be forced on a cluster",
+            why="It needs a leader in epoch 0, equal committed logs, every unfenced replica in the ISR, an empty ELR, "
+            "and no reassignment except a replacement that the first step completes",
+        )
+    quorum, leader = start["quorum"], _first_leader(start, replaced)
+    log = values_in(start, quorum["leader"])
+    assigned = [broker_id(name) for name in start["replicas"] if name not in quorum.get("adding", ())]
+    followers = [each for each in assigned if each != leader]
+
+    def catch_up(follower: int) -> list[Operation]:
+        return [partial(Driver.fetch, follower=follower, leader=leader)] * (len(log) + 1)
+
+    yield partial(Driver.boot, replicas=[leader, *followers])
+    yield from (partial(Driver.write, leader=leader, value=value) for value in log)
+    for follower in followers if log else ():
+        yield from catch_up(follower)
+    for name, own in start["replicas"].items():
+        if not own.get("up", True):
+            yield partial(Driver.crash, broker=broker_id(name))
+    yield from (partial(Driver.fence, broker=broker_id(name)) for name in quorum["fenced"])
+    if replaced:
+        new = broker_id(quorum["adding"][0])
+        yield partial(Driver.reassign, add=new, remove=broker_id(replaced))
+        yield partial(Driver.prefer, broker=broker_id(quorum["leader"]))
+        yield from (partial(Driver.deliver_metadata, broker=each) for each in (leader, new))
+        yield from catch_up(new)
+    if "consumer" in start:
+        yield partial(Driver._start_consumer)
+
+
+def _complete_replacement(start: ModelState, replaced: str) -> list[Operation]:
+    """Kafka admits the new replica to the ISR and removes the old one in a single change."""
+    return [partial(Driver.apply_isr_request, leader=_first_leader(start, replaced))]
+
+
+# Steps. `history` has the states from the initial one to the one before the step.
+
+
+def _operations(at: Position, settings: Settings) -> list[Operation]:
+    action, given, history = at.action, at.given, at.states[: at.number]
+    if (found := messages.operations(at)) is not None or (found := maintenance.operations(at, settings)) is not None:
+        return found
+    if action in SHRINKS:
+        others = _keep_in_sync(at.before, given["leader"], leaving(given))
+        proposed = partial(Driver.await_isr_request, leader=at.broker("leader"))
+        return [*others, *_refresh(at.before, given["leader"]), proposed]
+    if action.startswith("consumer_"):
+        return _of_consumer(action, given)
+    if "follower" in given and "leader" in given:
+        return _between_replicas(action, given, history)
+    if "leader" in given:
+        return _of_leader(action, given, history)
+    if action in ("remove_replica", "assign_replica", "assign_replica_and_elect", "delete_log"):
+        return _of_reassignment(at)
+    if "replica" in given:
+        return _of_broker(at)
+    raise CannotForce(_NO_OPERATION)
+
+
+def _of_consumer(action: str, given: Mapping[str, Any]) -> list[Operation]:
+    match action:
+        case "consumer_refreshes":  # it gets that metadata from the broker that it contacts next
+            return []
+        case "consumer_fetches":
+            return [partial(Driver._consume, broker=broker_id(given["replica"]), offset=given["offset"])]
+        case "consumer_validates_position" | "consumer_out_of_range" | "consumer_resets":
+            return [partial(Driver._consume, broker=broker_id(given["leader"]))]
+    raise CannotForce(_NO_OPERATION)
+
+
+def _of_broker(at: Position) -> list[Operation]:
+    action, given, state, broker = at.action, at.given, at.before, at.broker("replica")
+    match action:
+        case "crash" | "lose_power":
+            return [partial(Driver.crash, broker=broker, kept=given.get("kept"))]
+        case "flush":  # it only limits what a later power loss removes
+            return []
+        case "fence" | "fence_leader" | "fence_leader_and_elect":
+            return [*maintenance.preference(at), partial(Driver.fence, broker=broker)]
+        case "delete_records":
+            if state["replicas"][given["replica"]]["leader"] != given["replica"]:
+                raise CannotForce("only retention deletes at a follower, and lab sends DeleteRecords to leaders")
+            return [partial(Driver._delete_records, leader=broker, offset=given["offset"])]
+        case "unfence" | "unfence_and_elect":
+            return [partial(Driver.unfence, broker=broker)]
+        case "register" | "register_cleanly" | "register_uncleanly" | "register_uncleanly_and_elect":
+            return [partial(Driver.restart, broker=broker)]
+        case "elect_preferred" | "elect_by_hand":
+            return [partial(Driver.prefer, broker=broker), partial(Driver.elect, unclean=action == "elect_by_hand")]
+    raise CannotForce(_NO_OPERATION)
+
+
+def _of_leader(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
+    leader = broker_id(given["leader"])
+    match action:
+        case "write":
+            return [partial(Driver.write, leader=leader, value=_next_value(history[-1]))]
+        case "advance_high_watermark" | "acknowledge_by_offset":  # Kafka does so as soon as it can
+            return []
+        case "leader_reads_min_insync":  # see `messages.consequences`
+            return []
+        case "become_leader":
+            step = metadata.steps_in(given["epoch"], history)[0]
+            return [partial(Driver.deliver_metadata, broker=leader, step=step)]
+        case "leader_replays_partition":
+            return [partial(Driver.deliver_metadata, broker=leader)]
+        case "controller_alters_isr":
+            return [partial(Driver.apply_isr_request, leader=leader)]
+    raise CannotForce(_NO_OPERATION)
+
+
+def _between_replicas(action: str, given: Mapping[str, Any], history: Sequence[ModelState]) -> list[Operation]:
+    follower, leader, state = broker_id(given["follower"]), broker_id(given["leader"]), history[-1]
+    match action:
+        case "follow":
+            step = metadata.steps_in(given["epoch"], history)[-1]
+            if given["follower"] in history[step]["quorum"].get("removed", ()):
+                raise CannotForce("a broker that learns of this epoch also deletes its replica")
+            return [partial(Driver.deliver_metadata, broker=follower, step=step)]
+        case "fetch_record_if_matching" | "fetch_nothing_if_matching":
+            return [partial(Driver.fetch, follower=follower, leader=leader)]
+        case "fetch_diverging":
+            return [partial(Driver._fetch_diverging, follower=follower, leader=leader)]
+        case "restart_log":
+            replicas = state["replicas"]
+            if len(replicas[given["follower"]]["log"]) == replicas[given["leader"]]["log_start"]:
+                raise CannotForce("Kafka serves a fetch at the log start offset; only a proposed fix refuses it")
+            return [partial(Driver._restart_log, follower=follower, leader=leader)]
+        case "fetch_unanswered":
+            return [partial(Driver.fetch, follower=follower, leader=leader, answered=False)]
+        case "propose_expansion":
+            prompt = partial(Driver._prompt_expansion, follower=follower, leader=leader)
+            return [*_refresh(state, given["leader"]), prompt, partial(Driver.await_isr_request, leader=leader)]
+    raise CannotForce(_NO_OPERATION)
+
+
+def _of_reassignment(at: Position) -> list[Operation]:
+    action, name, state = at.action, at.given["replica"], at.before
+    broker, quorum = broker_id(name), state["quorum"]
+    if action == "delete_log":
+        if name not in quorum["removed"]:
+            raise CannotForce("the replica has been assigned again, and KRaft has no deletion request to delay")
+        return [partial(Driver.deliver_metadata, broker=broker)]
+    if action == "remove_replica":
+        if state["replicas"].keys() - {name, *quorum["removed"], *quorum["isr"]}:
+            raise CannotForce("Kafka completes a plain removal only when all remaining replicas are in sync")
+        return [partial(Driver.reassign, remove=broker)]
+    assign = Driver._begin_long_reassignment if maintenance.is_cancelled(at) else Driver.reassign
+    return [partial(assign, add=broker), *_refresh(state, quorum["leader"])]
+
+
+def _refresh(state: ModelState, leader: str | None) -> list[Operation]:
+    """In the model, a leader that knows the current epoch and ISR also knows the assignment and who is fenced."""
+    if leader is None or any(state["replicas"][leader][key] != state["quorum"][key] for key in ("leader_epoch", "isr")):
+        return []
+    if not metadata.has_messages(state):
+        return [partial(Driver.deliver_metadata, broker=broker_id(leader))]
+    return [partial(Driver._send_metadata, broker=broker_id(leader))] if metadata.is_current(state, leader) else []
+
+
+def _keep_in_sync(state: ModelState, leader: str, removed: Sequence[str]) -> Iterator[Operation]:
+    """A leader drops all lagging followers at once, so the others must be seen at its log end."""
+    own = state["replicas"][leader]
+    for name in own["isr"]:
+        other = state["replicas"][name]
+        if name in (leader, *removed) or own["positions"][name] == len(own["log"]):
+            continue
+        if other["log"] != own["log"] or other["leader_epoch"] != own["leader_epoch"]:
+            raise CannotForce(f"{name} lags too, and Kafka would remove both followers at once")
+        yield partial(Driver.fetch, follower=broker_id(name), leader=broker_id(leader))

@@ -1,0 +1,50 @@
+"""A step within its trace, as the parts of the planner see it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, TypeAlias
+
+from tidegauge.checker._operations.lab.fitting import Step
+from tidegauge.checker._operations.lab.predictions import ModelState
+from tidegauge.checker._operations.lab.settings import broker_id
+
+Operations: TypeAlias = list[Callable[[Any], None]]
+
+
+class CannotForce(Exception):
+    """The message says why."""
+
+
+@dataclass(frozen=True, slots=True)
+class Position:
+    """Step `number`, counted from 1. `controls` are those of a control run."""
+
+    states: Sequence[ModelState]
+    steps: Sequence[Step]
+    number: int
+    controls: Mapping[str, str]
+
+    @property
+    def action(self) -> str:
+        return self.steps[self.number - 1][0]
+
+    @property
+    def given(self) -> Mapping[str, Any]:
+        return self.steps[self.number - 1][1]
+
+    @property
+    def before(self) -> ModelState:
+        return self.states[self.number - 1]
+
+    @property
+    def earlier(self) -> Sequence[Step]:
+        return self.steps[: self.number - 1]
+
+    @property
+    def later(self) -> Sequence[Step]:
+        return self.steps[self.number :]
+
+    def broker(self, parameter: str) -> int:
+        return broker_id(self.given[parameter])

@@ -1,0 +1,99 @@
+"""What a state of the model says about a real cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from typing import Any, TypeAlias
+
+from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
+
+#: A state as trace files have it.
+ModelState: TypeAlias = Mapping[str, Any]
+#: A response to OffsetsForLeaderEpoch: an epoch and its end offset, or the name of an error.
+EpochAnswer: TypeAlias = tuple[int, int] | str
+
+
+@dataclass(frozen=True, slots=True)
+class View:
+    """The partition at the controller, the records that producers had acknowledged, each replica's log, and the
+    records before the position of the trace's consumer."""
+
+    leader: str | None
+    leader_epoch: int
+    isr: tuple[str, ...]
+    elr: tuple[str, ...]
+    acknowledged: tuple[str, ...]
+    logs: Mapping[str, tuple[str, ...]]
+    consumed: tuple[str, ...] = ()
+
+
+def values_in(state: ModelState, replica: str) -> tuple[str, ...]:
+    own = state["replicas"][replica]
+    return tuple(f"m{record['id']}" for record in own["log"][own.get("log_start", 0) :])
+
+
+def deleted_in(state: ModelState) -> tuple[str, ...]:
+    return tuple(f"m{record}" for record in state.get("deleted_records", ()))
+
+
+def _consumed_in(state: ModelState) -> tuple[str, ...]:
+    read = state["consumer"]["position"]["read"].values() if "consumer" in state else ()
+    return tuple(f"m{record['id']}" for record in read if record["id"] is not None)
+
+
+def view_of(state: ModelState) -> View:
+    quorum = state["quorum"]
+    return View(
+        quorum["leader"],
+        quorum["leader_epoch"],
+        tuple(quorum["isr"]),
+        tuple(quorum.get("eligible", ())),
+        tuple(value for value, offset in state.get("acknowledged", {}).items() if offset is not None),
+        {name: values_in(state, name) for name in state["replicas"]},
+        _consumed_in(state),
+    )
+
+
+def differences(predicted: View, observed: View, unknown_elr: frozenset[str] = frozenset()) -> tuple[str, ...]:
+    """The fields that differ. Kafka may acknowledge ahead of the model, which advances the high watermark in a step
+    of its own, and its consumer may read ahead. Whether the replicas `unknown_elr` are in the ELR is not compared."""
+    agrees = {
+        "leader": predicted.leader == observed.leader,
+        "leader_epoch": predicted.leader_epoch == observed.leader_epoch,
+        "isr": predicted.isr == observed.isr,
+        "elr": set(predicted.elr) ^ set(observed.elr) <= unknown_elr,
+        "acknowledged": set(predicted.acknowledged) <= set(observed.acknowledged),
+        "logs": predicted.logs == observed.logs,
+        "consumed": predicted.consumed == observed.consumed[: len(predicted.consumed)],
+    }
+    return tuple(name for name, same in agrees.items() if not same)
+
+
+def surviving_records(state: ModelState) -> tuple[str, ...] | None:
+    """A running leader stays in office when the faults end, and commits its log. Without one there is no prediction."""
+    leader = state["quorum"]["leader"]
+    return values_in(state, leader) if leader and state["replicas"][leader].get("up", True) else None
+
+
+def epoch_answers(state: ModelState) -> Iterator[tuple[str, int, int, EpochAnswer]]:
+    """OffsetsForLeaderEpoch requests as (replica, current leader epoch, requested epoch, response), once all replicas
+    have learned of the state's leader."""
+    quorum = state["quorum"]
+    leader, now = quorum["leader"], quorum["leader_epoch"]
+    own = state["replicas"][leader]
+    end = len(own["log"])
+    model = EpochCaches(epochs=now + 2, log_size=end + 1)
+    cache = [[int(epoch), start] for epoch, start in own["epoch_cache"].items() if start is not None]
+    if own["leader_epoch"] != now:
+        cache = model.answer({"cache": cache, "ask": "assign", "epoch": now, "offset": end})
+    for epoch in range(now + 2):
+        found, offset = model.answer({"cache": cache, "ask": "end_offset_for", "epoch": epoch, "offset": end})
+        yield leader, now, epoch, (found, offset)
+    # The model's guards refuse the remaining requests; KIP-320 names the errors.
+    if now:
+        yield leader, now - 1, now - 1, "FENCED_LEADER_EPOCH"
+    yield leader, now + 1, now, "UNKNOWN_LEADER_EPOCH"
+    for name in state["replicas"]:
+        if name != leader and name not in quorum.get("removed", ()):
+            yield name, now, now, "NOT_LEADER_OR_FOLLOWER"

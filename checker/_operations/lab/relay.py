@@ -1,0 +1,227 @@
+"""A TCP relay in front of every node, which holds messages until a step of the trace lets them through.
+
+Signals alone cannot order single fetches, or keep a running broker from reading the metadata log. The relay delays and
+drops messages, shortens metadata responses at a batch boundary and repeats heartbeats. It can close a connection and
+deliver its request later. It invents nothing.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import re
+import select
+import socket
+import threading
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from typing import Final
+
+from tidegauge.checker._operations.disk.encoding import Decoder, Malformed
+from tidegauge.checker._operations.lab import wire
+from tidegauge.checker._operations.lab.consumer import CLIENT_ID
+from tidegauge.checker._operations.lab.settings import CONTROLLER, HOST
+
+FETCH: Final = 1
+ALTER_PARTITION: Final = 56
+HEARTBEAT: Final = 63
+
+#: The client ids of a broker's controller channels, metadata fetcher and replica fetcher.
+_SENDER: Final = re.compile(rb"(?:raft-client-|broker-)?(\d)(?:-fetcher-\d+)?")
+_POLL_SECONDS: Final = 0.05
+_METADATA_SECONDS: Final = 0.3
+_REPEAT_SECONDS: Final = 1.0
+
+
+@dataclass(frozen=True, slots=True)
+class Heartbeat:
+    """`offset` is that of the last metadata record that the broker has applied. A starting broker `wants_fence`."""
+
+    frame: bytes
+    broker_epoch: int
+    offset: int
+    wants_fence: bool
+
+
+@dataclass(slots=True)
+class Link:
+    """A broker's connection to the controller. It receives the metadata log below `metadata_limit`, if that is set.
+    While the session is `kept`, the last heartbeat is repeated, so that only a step of the trace can end it.
+    Heartbeats up to `ended_epoch` come from a process that has been replaced. `_repeated` is repeated in place
+    of a later heartbeat that the controller must not see yet. A broker that `_asked_to_stop` gets no response until it
+    `_may_stop`."""
+
+    heartbeats_pass: bool = True
+    kept: bool = False
+    metadata_limit: int | None = None
+    heartbeat: Heartbeat | None = None
+    ended_epoch: int = -1
+    _repeated: Heartbeat | None = field(default=None, kw_only=True)
+    _asked_to_stop: bool = field(default=False, kw_only=True)
+    _may_stop: bool = field(default=False, kw_only=True)
+
+
+@dataclass(slots=True, eq=False)
+class Exchange:
+    """A held request. Setting `forward` sends it on; `deliver` then returns its response, unless that is `dropped`.
+    An `_abandoned` request has outlived its sender's connection."""
+
+    key: int
+    version: int
+    sender: int
+    receiver: int
+    client: socket.socket
+    response: bytes | None = None
+    dropped: bool = False
+    ended: bool = False
+    forward: threading.Event = field(default_factory=threading.Event)
+    deliver: threading.Event = field(default_factory=threading.Event)
+    _abandoned: bool = field(default=False, kw_only=True)
+
+    def _abandon(self) -> None:
+        """Close the sender's connection, as a proxy might, and keep the request."""
+        self._abandoned = True
+        with contextlib.suppress(OSError):
+            self.client.shutdown(socket.SHUT_RDWR)
+
+
+class Relay:
+    """`ports` has, for each node, the port at which the others reach it. Replica fetches and AlterPartition requests
+    are held as long as `holding` is true. So long, too, the Java consumer can reach only one broker."""
+
+    def __init__(self, targets: Mapping[int, int]) -> None:
+        self.links = {node: Link() for node in targets if node != CONTROLLER}
+        self.holding = True
+        self.failure = ""
+        self._consumer_reaches: int | None = None
+        self._consumer_fetched = False
+        self._targets = targets
+        self._exchanges: list[Exchange] = []
+        self._closed = threading.Event()
+        self._listeners = {socket.create_server((HOST, 0)): node for node in targets}
+        self.ports: dict[int, int] = {node: each.getsockname()[1] for each, node in self._listeners.items()}
+        self._acceptor = _spawn(self._accept)
+        for link in self.links.values():
+            _spawn(self._keep_session, link)
+
+    def held(self, key: int, sender: int, receiver: int) -> Exchange | None:
+        """A request that has not been forwarded, and whose sender is still waiting."""
+        found = (each for each in self._exchanges if (each.key, each.sender, each.receiver) == (key, sender, receiver))
+        return next((each for each in found if not each.forward.is_set() and not _has_hung_up(each.client)), None)
+
+    def open(self) -> None:
+        """Let all messages through from now on."""
+        self.holding = False
+        for link in self.links.values():
+            link.heartbeats_pass, link.metadata_limit, link._may_stop = True, None, True
+
+    def close(self) -> None:
+        self._closed.set()
+        self._acceptor.join()
+        for listener in self._listeners:
+            listener.close()
+
+    def _accept(self) -> None:
+        while not self._closed.is_set():
+            for listener in select.select(list(self._listeners), [], [], _POLL_SECONDS)[0]:
+                with contextlib.suppress(ConnectionError):
+                    _spawn(self._serve, listener.accept()[0], self._listeners[listener])
+
+    def _serve(self, client: socket.socket, receiver: int) -> None:
+        """Kafka handles the requests of a connection one at a time, and so does this."""
+        with client, contextlib.suppress(OSError, Malformed), wire.connect(self._targets[receiver]) as server:
+            while not self._closed.is_set():
+                try:
+                    response = self._respond(wire.receive_frame(client), client, server, receiver)
+                except ValueError as error:  # a message version that kafka-python does not know
+                    self.failure = str(error)
+                    return
+                if response is not None:
+                    wire.send_frame(client, response)
+
+    def _respond(self, frame: bytes, client: socket.socket, server: socket.socket, receiver: int) -> bytes | None:
+        request = Decoder(frame)
+        key, version, _ = map(request.number, "hhi")
+        client_id = request.take(max(request.number("h"), 0))
+        if client_id == CLIENT_ID.encode() and self.holding:
+            if receiver != self._consumer_reaches:
+                raise ConnectionAbortedError
+            self._consumer_fetched |= key == FETCH
+        named = _SENDER.fullmatch(client_id)
+        sender = int(named[1]) if named else CONTROLLER
+        link = self.links.get(sender)
+        if link is None:
+            return _round_trip(server, frame)
+        if key == HEARTBEAT:
+            return _heartbeat(link, request, frame, server)
+        if key == FETCH and receiver == CONTROLLER:
+            return self._metadata(link, frame, version, server)
+        if key in (FETCH, ALTER_PARTITION) and self.holding:
+            return self._hold(Exchange(key, version, sender, receiver, client), frame, server)
+        return _round_trip(server, frame)
+
+    def _metadata(self, link: Link, frame: bytes, version: int, server: socket.socket) -> bytes:
+        # A limit raised during the round trip must not apply: the response may have only some of the batches below it.
+        earlier = link.metadata_limit
+        response = _round_trip(server, frame)
+        limit = link.metadata_limit if earlier is None else earlier
+        shortened = response if limit is None else wire.shorten_fetch(response, version, limit)
+        if shortened != response:
+            self._closed.wait(_METADATA_SECONDS)  # the broker asks again at once
+        return shortened
+
+    def _hold(self, exchange: Exchange, frame: bytes, server: socket.socket) -> bytes:
+        self._exchanges.append(exchange)
+        try:
+            self._await(exchange.forward, exchange)
+            exchange.response = _round_trip(server, frame)
+            self._await(exchange.deliver, exchange)
+            if exchange.dropped:
+                raise ConnectionAbortedError
+            return exchange.response
+        finally:
+            exchange.ended = True
+
+    def _await(self, event: threading.Event, exchange: Exchange) -> None:
+        while (self.holding or exchange._abandoned) and not event.wait(_POLL_SECONDS):
+            if self._closed.is_set() or (_has_hung_up(exchange.client) and not exchange._abandoned):
+                raise ConnectionAbortedError
+
+    def _keep_session(self, link: Link) -> None:
+        while not self._closed.wait(_REPEAT_SECONDS):
+            heartbeat = link._repeated or link.heartbeat
+            if link.kept and heartbeat and not heartbeat.wants_fence:
+                with contextlib.suppress(OSError), wire.connect(self._targets[CONTROLLER]) as server:
+                    _round_trip(server, heartbeat.frame)
+
+
+def _heartbeat(link: Link, request: Decoder, frame: bytes, server: socket.socket) -> bytes | None:
+    request.tagged()
+    _, broker_epoch, offset, wants_fence, wants_shutdown = map(request.number, "iqqbb")
+    if broker_epoch <= link.ended_epoch:
+        return None
+    link.heartbeat = Heartbeat(frame, broker_epoch, offset, bool(wants_fence))
+    if not (link.heartbeats_pass or wants_fence or (wants_shutdown and link._may_stop)):
+        return None
+    response = _round_trip(server, frame)
+    link._asked_to_stop |= bool(wants_shutdown)
+    return response if link._may_stop or not wants_shutdown else None
+
+
+def _spawn(function: Callable[..., None], *arguments: object) -> threading.Thread:
+    thread = threading.Thread(target=function, args=arguments, daemon=True)
+    thread.start()
+    return thread
+
+
+def _round_trip(server: socket.socket, frame: bytes) -> bytes:
+    wire.send_frame(server, frame)
+    return wire.receive_frame(server)
+
+
+def _has_hung_up(client: socket.socket) -> bool:
+    try:
+        return not client.recv(1, socket.MSG_PEEK | socket.MSG_DONTWAIT)
+    except BlockingIOError:
+        return False
+    except OSError:
+        return True

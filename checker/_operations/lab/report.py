@@ -1,0 +1,186 @@
+"""The report of `tidegauge lab run`: predicted beside observed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._operations.lab.predictions import EpochAnswer, View
+from tidegauge.checker._operations.lab.run import LabResult, Records
+from tidegauge.checker.text import BLANK, Line, Piece, Style, count_text, faint, grid, line, listed, plain, wrapped
+from tidegauge.model.errors import ExitCode
+
+SCHEMA: Final = "tidegauge/lab/1"
+_STYLES: Final = {ExitCode.PASSED: Style.GOOD, ExitCode.FAILED: Style.BAD, ExitCode.INCONCLUSIVE: Style.WARNING}
+
+
+def lab_document(result: LabResult) -> dict[str, Any]:
+    return {
+        "schema": SCHEMA,
+        "spec": result.name,
+        "kafka": result.settings.version,
+        "brokers": result.brokers,
+        "settings": dict(result.settings.values),
+        "controls": dict(result.settings.controls),
+        "passed": result.passed,
+        "as_predicted": result.as_predicted,
+        "first_difference": result.first_difference,
+        "steps": [asdict(step) for step in result.steps],
+        "predicted": _records_document(result.predicted) if result.predicted else None,
+        "observed": _records_document(result.observed),
+        "offsets_for_leader_epoch": [asdict(query) for query in result.queries],
+        "follows_trace": result._follows_trace,
+        "violation": asdict(result.violation) if result.violation else None,
+        "forced_by": "relay" if result.settings._has_relay else "signals",
+        "interventions": [asdict(each) for each in result.interventions],
+        "pauses": [asdict(each) for each in result.pauses],
+        "reads": [asdict(each) for each in result._history.reads],
+        "acknowledged_at": dict(result._history.offsets),
+        "consumer": asdict(result._history.consumer) if result._history.consumer else None,
+        "notes": list(result._notes),
+    }
+
+
+def _records_document(records: Records) -> dict[str, Any]:
+    return {**asdict(records), "lost": records.lost}
+
+
+def lab_lines(result: LabResult, keep: Path | None, width: int) -> Iterator[Line]:
+    settings = result.settings
+    title = f"{result.name} on Kafka {settings.version}, {count_text(result.brokers, 'brokers')}"
+    yield from wrapped(title, width, Style.HEADING)
+    yield from wrapped(", ".join(map("=".join, settings.values.items())), width, Style.FAINT)
+    yield BLANK
+    entries = [[plain(""), faint("predicted"), faint("observed")], *_steps(result), *_ending(result)]
+    rows = iter(grid([entry for entry in entries if isinstance(entry, list)], margin="      "))
+    yield from (next(rows) if isinstance(entry, list) else entry for entry in entries)
+    yield BLANK
+    for note in (*result._notes, *_tolerances(result)):
+        yield from wrapped(note, width, Style.FAINT)
+    yield from _means(result, width)
+    yield BLANK
+    yield from wrapped(_verdict(result), width, _STYLES[result._exit_code])
+    if keep is not None:
+        yield line(f"The nodes' data and logs are in {keep}")
+
+
+def _row(label: str, predicted: str, observed: str, differs: bool) -> list[Piece]:
+    return [faint(label), plain(predicted), (f"{observed} !", Style.BAD) if differs else plain(observed)]
+
+
+def _steps(result: LabResult) -> Iterator[Line | list[Piece]]:
+    """Under each step, the values that it changed on either side."""
+    shown: dict[str, tuple[str, str]] = {}
+    for number, step in enumerate(result.steps, start=1):
+        yield line(f"{number:>3} {step.step}")
+        for (label, fields, ours), (_, _, theirs) in zip(_cells(step.predicted), _cells(step.observed), strict=True):
+            if shown.get(label, ("none", "none")) != (ours, theirs):
+                shown[label] = ours, theirs
+                yield _row(label, ours, theirs, ours != theirs and not fields.isdisjoint(step.differences))
+
+
+def _cells(view: View) -> Iterator[tuple[str, set[str], str]]:
+    yield "leader", {"leader", "leader_epoch"}, f"{view.leader or 'none'}, epoch {view.leader_epoch}"
+    yield "ISR", {"isr"}, _names(view.isr)
+    yield "ELR", {"elr"}, _names(view.elr)
+    for name, log in view.logs.items():
+        yield f"log of {name}", {"logs"}, _names(log)
+    yield "acknowledged", {"acknowledged"}, _names(view.acknowledged)
+    yield "consumer read", {"consumed"}, _names(view.consumed)
+
+
+def _ending(result: LabResult) -> Iterator[Line | list[Piece]]:
+    yield BLANK
+    yield line("After recovery, with every replica in sync")
+    deletes = result.observed.deleted or (result.predicted and result.predicted.deleted)
+    for field in ("acknowledged", *(["deleted"] if deletes else []), "read_back", "lost"):
+        ours = _names(getattr(result.predicted, field)) if result.predicted else "no prediction"
+        theirs = _names(getattr(result.observed, field))
+        is_compared = result.predicted is not None and field in ("read_back", "lost")
+        yield _row(field.replace("_", " "), ours, theirs, is_compared and ours != theirs)
+    if not result.queries:
+        yield line("OffsetsForLeaderEpoch not compared: the trace does not predict this state.")
+        return
+    yield line("OffsetsForLeaderEpoch (broker, current leader epoch, requested epoch)")
+    for query in result.queries:
+        label = f"{query.replica}, {query.current_leader_epoch}, {query.leader_epoch}"
+        yield _row(label, _answer(query.predicted), _answer(query.observed), query.predicted != query.observed)
+
+
+def _tolerances(result: LabResult) -> Iterator[str]:
+    """Explains the unequal values that do not count as differences."""
+    agreeing = [step for step in result.steps if not step.differences]
+    if any(step.predicted.acknowledged != step.observed.acknowledged for step in agreeing):
+        yield "Kafka acknowledges as soon as it can; the model takes a separate step."
+    if any(step.predicted.consumed != step.observed.consumed for step in agreeing):
+        yield "The Java consumer reads as soon as it can; the model takes a separate step."
+    if names := sorted({name for step in agreeing for name in set(step.predicted.elr) ^ set(step.observed.elr)}):
+        yield f"The ELR membership of {listed(names)} is not compared: it results from setting up the initial state."
+
+
+def _means(result: LabResult, width: int) -> Iterator[Line]:
+    """What it took to force the run."""
+    if result.settings._has_relay:
+        how = (
+            "A relay delayed messages, with request timeouts raised to an hour. It repeated or withheld heartbeats, "
+            "so that sessions expired only where the trace has it."
+        )
+    else:
+        pauses = listed([f"{each.broker} for {each.seconds} s" for each in result.pauses])
+        how = f"No relay, and Kafka's default timeouts. Paused: {pauses}."
+    if not result.interventions:
+        yield from wrapped(f"{how} The run needed nothing but delays, pauses and kills.", width)
+        return
+    yield from wrapped(f"{how} Beyond delays, pauses and kills, the run needed:", width)
+    for each in result.interventions:
+        when = f"step {each.step}" if each.step else "setup"
+        first, *rest = wrapped(f"{when}, {each.kind.replace('-', ' ')}: {each.what}", width, margin="    ")
+        yield line(first.text[2:])
+        yield from rest
+
+
+def _names(names: Sequence[str]) -> str:
+    return ", ".join(names) or "none"
+
+
+def _answer(answer: EpochAnswer) -> str:
+    if isinstance(answer, str):
+        return answer
+    return "undefined" if answer == (-1, -1) else f"epoch {answer[0]} ends at {answer[1]}"
+
+
+def _verdict(result: LabResult) -> str:
+    lost, violation = result.observed.lost, result.violation
+    noun = "record" if len(lost) == 1 else "records"
+    loss = f"Kafka lost the acknowledged {noun} {listed(lost)}" if lost else "no acknowledged record was lost"
+    sentences = [_finding(result, loss)]
+    is_about_loss = violation and violation.property in ("NoAcknowledgedLoss", "Durability")
+    if violation and not is_about_loss and (lost or result.settings.controls):
+        sentences.append(loss[0].upper() + loss[1:])
+    if result.settings.controls and not result.observed.acknowledged:
+        sentences.append("This run acknowledged no record at all")
+    if (consumer := result._history.consumer) and consumer.error:
+        sentences.append(f"The Java consumer threw {consumer.error}")
+    if not result._follows_trace:
+        where = f"at step {result.first_difference}" if result.first_difference else "after recovery"
+        sentences.append(f"The cluster first differs from the trace {where} (marked !)")
+    elif violation and violation.outcome != "observed":
+        sentences.append("The compared values agree with the trace at every step")
+    return ". ".join(sentences) + "."
+
+
+def _finding(result: LabResult, loss: str) -> str:
+    violation, controls = result.violation, result.settings.controls
+    control = f"Control run with {listed([*map('='.join, controls.items())])}" if controls else ""
+    if violation is None:
+        return f"{control or ('As predicted' if result.as_predicted else 'Not as predicted')}: {loss}"
+    name = violation.property
+    if violation.outcome == "not-checked":
+        start, claim = "Inconclusive" if result._follows_trace else "Not as predicted", f"{name} was not checked"
+    elif violation.outcome == "not-observed":
+        start, claim = "Not reproduced", f"a violation of {name} was not observed"
+    else:
+        start, claim = "Reproduced" if result.as_predicted else "Not as predicted", f"{name} is violated"
+    return f"{control or start}: {claim}. {violation.evidence[0].upper()}{violation.evidence[1:]}"

@@ -1,0 +1,223 @@
+"""Runs a plan on a new cluster, and records what was predicted beside what was observed."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from tidegauge.checker._operations.lab.cluster import Intervention, Pause, RunningCluster
+from tidegauge.checker._operations.lab.driver import Driver
+from tidegauge.checker._operations.lab.nodes import LabError, Nodes
+from tidegauge.checker._operations.lab.pauses import Pauser
+from tidegauge.checker._operations.lab.plan import Move, Plan
+from tidegauge.checker._operations.lab.predictions import (
+    EpochAnswer,
+    View,
+    deleted_in,
+    differences,
+    epoch_answers,
+    surviving_records,
+    view_of,
+)
+from tidegauge.checker._operations.lab.properties import History, Violation, judge
+from tidegauge.checker._operations.lab.relay import Relay
+from tidegauge.checker._operations.lab.settings import Settings, broker_id, name_of
+from tidegauge.checker._operations.lab.workspace import workspace
+from tidegauge.checker.files import require_folder
+from tidegauge.checker.observer import SILENT, Observer
+from tidegauge.model.errors import ExitCode, OutputError
+
+
+@dataclass(frozen=True, slots=True)
+class StepResult:
+    """`differences` names the fields of the two views that disagree."""
+
+    step: str
+    predicted: View
+    observed: View
+    differences: tuple[str, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class EpochQuery:
+    """An OffsetsForLeaderEpoch request and its response."""
+
+    replica: str
+    current_leader_epoch: int
+    leader_epoch: int
+    predicted: EpochAnswer
+    observed: EpochAnswer
+
+
+@dataclass(frozen=True, slots=True)
+class Records:
+    """What producers had acknowledged, what a consumer read once the cluster had recovered, and what was deleted on
+    purpose."""
+
+    acknowledged: tuple[str, ...]
+    read_back: tuple[str, ...]
+    deleted: tuple[str, ...] = ()
+
+    @property
+    def lost(self) -> tuple[str, ...]:
+        return tuple(value for value in self.acknowledged if value not in (*self.read_back, *self.deleted))
+
+
+@dataclass(frozen=True, slots=True)
+class LabResult:
+    """`predicted` is None if the trace ends without a running leader, and `violation` if it is no counterexample."""
+
+    name: str
+    settings: Settings
+    brokers: int
+    steps: tuple[StepResult, ...]
+    predicted: Records | None
+    observed: Records
+    queries: tuple[EpochQuery, ...]
+    violation: Violation | None = None
+    interventions: tuple[Intervention, ...] = ()
+    pauses: tuple[Pause, ...] = ()
+    _history: History = field(default_factory=History, kw_only=True)
+    _notes: tuple[str, ...] = field(default=(), kw_only=True)
+
+    @property
+    def first_difference(self) -> int | None:
+        """The number of the step at which Kafka departed from the trace."""
+        return next((number for number, step in enumerate(self.steps, start=1) if step.differences), None)
+
+    @property
+    def _follows_trace(self) -> bool:
+        predicted = self.predicted or self.observed
+        return (
+            self.first_difference is None
+            and (predicted.read_back, predicted.lost) == (self.observed.read_back, self.observed.lost)
+            and all(query.predicted == query.observed for query in self.queries)
+        )
+
+    @property
+    def as_predicted(self) -> bool:
+        """Kafka followed the trace, and clients saw the violation that it claims."""
+        return self._follows_trace and (self.violation is None or self.violation.outcome == "observed")
+
+    @property
+    def passed(self) -> bool:
+        """A control run passes if clients see neither a loss nor the violation, any other if it goes as predicted."""
+        return self._exit_code == ExitCode.PASSED
+
+    @property
+    def _exit_code(self) -> ExitCode:
+        outcome = self.violation.outcome if self.violation else None
+        if self.settings.controls:
+            failed = bool(self.observed.lost) or outcome == "observed"
+        else:
+            failed = not self._follows_trace or outcome == "not-observed"
+        return ExitCode.FAILED if failed else ExitCode.INCONCLUSIVE if outcome == "not-checked" else ExitCode.PASSED
+
+
+def run_plan(plan: Plan, keep: Path | None = None, observer: Observer = SILENT) -> LabResult:
+    """The nodes' files stay in `keep`, if given. Raises `MissingError`, `OutputError` and `LabError`."""
+    if keep is not None:
+        require_folder(keep)
+        if keep.exists() and any(keep.iterdir()):
+            raise OutputError(f"{keep} is not empty", instead="Give --keep a new or empty directory")
+    observer.phase(f"starting Kafka {plan.settings.version}")
+    with contextlib.ExitStack() as stack:
+        space = stack.enter_context(workspace())
+        brokers = [*plan.brokers, *filter(None, [plan.settings._spare])]
+        nodes = stack.enter_context(contextlib.closing(Nodes(plan.settings, brokers, space, keep or space.folder)))
+        nodes.folder.mkdir(parents=True, exist_ok=True)
+        driver: RunningCluster
+        if plan.settings._has_relay:
+            driver = Driver(plan.settings, nodes, stack.enter_context(contextlib.closing(Relay(nodes.ports))))
+        else:
+            driver = Pauser(plan.settings, nodes)
+        stack.callback(driver.close)
+        result = _drive(plan, driver, observer)
+        observer.phase("stopping Kafka")
+        nodes.save_class_archive()
+    return result
+
+
+def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
+    with _during("setup"):
+        for operation in plan.setup:
+            operation(driver)
+        driver.mark()
+        driver._read_everywhere()
+    observer.phase("replaying")
+    steps: list[StepResult] = []
+    on_trace = True
+    for number, move in enumerate(plan.moves, start=1):
+        with _during(f"step {number}, {move.text}"):
+            steps.append(_take(plan, move, driver, on_trace))
+        on_trace = on_trace and not steps[-1].differences
+        observer.done(number, len(plan.moves), "steps")
+    observer.phase("recovering")
+    last = plan.moves[-1].state if plan.moves else plan.start
+    surviving = surviving_records(last)
+    predicted = None if surviving is None else Records(view_of(last).acknowledged, surviving, deleted_in(last))
+    with _during("recovery"):
+        read_back = driver.recover()
+        queries = tuple(
+            EpochQuery(name, current, epoch, answer, driver.epoch_end(broker_id(name), current, epoch))
+            for name, current, epoch, answer in (epoch_answers(last) if predicted and on_trace else ())
+        )
+        history = driver._finish()
+    return LabResult(
+        plan.name,
+        plan.settings,
+        len(driver._brokers),
+        tuple(steps),
+        predicted,
+        Records(history.acknowledged, read_back, history.deleted),
+        queries,
+        judge(plan._violates, history) if plan._violates else None,
+        tuple(driver._interventions),
+        tuple(driver._pauses),
+        _history=history,
+        _notes=(*plan._notes, *driver._skipped),
+    )
+
+
+@contextlib.contextmanager
+def _during(phase: str) -> Iterator[None]:
+    try:
+        yield
+    except (LabError, ConnectionError, TimeoutError) as error:
+        raise LabError(f"{phase}: {error}", instead="--keep DIR saves the nodes' logs") from error
+
+
+def _take(plan: Plan, move: Move, driver: RunningCluster, on_trace: bool) -> StepResult:
+    predicted = view_of(move.state)
+    for operation in move.operations:
+        operation(driver)
+    if on_trace:  # responses to producers are the one effect that no operation waits for
+        driver.poll(lambda: set(predicted.acknowledged) <= set(driver.acknowledged()))
+    driver.mark()
+    driver._read_everywhere()
+    observed = _observe(plan, driver)
+    removed_too = set(predicted.isr) - set(observed.isr)
+    if on_trace and plan.settings.shrinks and move.action == "controller_alters_isr" and removed_too:
+        raise LabError("the leader's lag timer expired out of turn, and it requested a different ISR")
+    return StepResult(move.text, predicted, observed, differences(predicted, observed, _unknown_elr(plan)))
+
+
+def _unknown_elr(plan: Plan) -> frozenset[str]:
+    """Setting up a replacement leaves the brokers that start fenced in the ELR."""
+    quorum = plan.start["quorum"]
+    return frozenset(quorum["fenced"] if quorum.get("adding") else ())
+
+
+def _observe(plan: Plan, driver: RunningCluster) -> View:
+    partition = driver.partition()
+    return View(
+        name_of(partition.leader) if partition.leader >= 0 else None,
+        partition.leader_epoch,
+        tuple(sorted(map(name_of, partition.isr))),
+        tuple(sorted(map(name_of, partition.elr))),
+        driver.acknowledged(),
+        {name_of(broker): driver.log(broker) for broker in plan.brokers},
+        driver._consumed(),
+    )

@@ -1,1 +1,0 @@
-"""The only package that deals with real Kafka: its files, its classes and its clusters."""
