@@ -35,7 +35,8 @@ from tidegauge.checker.trace.lanes import tell_in_full
 from tidegauge.checker.trace.story import Telling
 from tidegauge.checker.trace.trace_file import StoredTrace, load, parameters_of, trace_path
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.errors import TidegaugeError, UsageError, _warned, nearest
+from tidegauge.model._internal.seen import warned_lines
+from tidegauge.model.errors import TidegaugeError, UsageError, nearest
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.show import to_json
 
@@ -260,7 +261,7 @@ def load_trace(path: str | Path, spec: str | Path | None = None) -> Trace:
 def _spec(given: Checkable) -> Spec:
     if isinstance(given, Protocol):
         return spec_of(given)
-    _warned.clear()
+    warned_lines.clear()
     return given if isinstance(given, Spec) else load_spec(given)
 
 

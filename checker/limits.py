@@ -92,7 +92,9 @@ class Lookout:
         if stopped is None or now - (self._reason_since or now) < PATIENCE_SECONDS or _is_delicate(frame):
             return
         self._reason_since = now + 1.0  # so that cleanup is not interrupted again at once
-        from tidegauge.model.language.source_location import in_user_code  # it brings the whole language along
+        from tidegauge.model.language._internal.source_location import (
+            in_user_code,  # it brings the whole language along
+        )
 
         raise LimitReached(stopped, self.doing, in_user_code(frame))
 

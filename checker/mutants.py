@@ -23,7 +23,7 @@ from typing import Final, TypeAlias
 
 from tidegauge.model.errors import SourceLocation, UsageError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._step_invariants import over_steps
+from tidegauge.model.language._internal.step_invariants import over_steps
 from tidegauge.model.language.domains import INT, Range
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.formula import Formula, Shape

@@ -20,7 +20,7 @@ from typing import Any, Final
 
 from tidegauge.checker._cgroup import limited_groups, usable_cores
 from tidegauge.checker.stopping import Stopping
-from tidegauge.model.errors import _warned
+from tidegauge.model._internal.seen import warned_lines
 
 MOST_PROCESSES: Final = 4
 LOOK_UP_SECONDS: Final = 0.1
@@ -111,7 +111,7 @@ class _Worker:
     def __init__(self, context: Any, stop: Any, work: Callable[..., Any]) -> None:
         self.number = -1
         self.connection, theirs = context.Pipe()
-        self.process = context.Process(target=_serve, args=(theirs, stop, os.getpid(), work, _warned), daemon=True)
+        self.process = context.Process(target=_serve, args=(theirs, stop, os.getpid(), work, warned_lines), daemon=True)
         with _signals_held_back():
             self.process.start()
         theirs.close()
@@ -200,7 +200,7 @@ def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., A
     """In the worker process: do one piece of work after the other, until no more are requested."""
     Stopping.begin(stop, parent)
     _TO_PARENT.append(connection)
-    _warned.update(warned)
+    warned_lines.update(warned)
     while (piece := _next_piece(connection)) is not None:
         try:
             result = WorkResult(work(*piece))

@@ -71,10 +71,6 @@ class SourceLocation:
         return lines[self.line - 1].strip() if 0 < self.line <= len(lines) else ""
 
 
-#: The lines that this command or call has warned of. One check stages the same code several times.
-_warned: set[SourceLocation] = set()
-
-
 class TidegaugeError(Exception):
     """The root of the tree. `str()` gives the place and the message."""
 

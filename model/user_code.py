@@ -11,15 +11,15 @@ import ast
 import builtins
 import importlib
 import inspect
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager, suppress
-from contextvars import ContextVar
+from collections.abc import Callable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
 from types import ModuleType, TracebackType
 from typing import Any, Final, NoReturn
 
+from tidegauge.model._internal.seen import READ
 from tidegauge.model.advice import advice_on, explained
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.lint import want_no_slip
@@ -55,7 +55,6 @@ class Kind:
 #: Rewrites a file's imports of earlier releases to today's names. The compatibility code supplies it.
 _current_imports: Callable[[Path], ast.NodeTransformer] = NotImplemented
 
-_READ: Final[ContextVar[set[tuple[Path, bytes]]]] = ContextVar("read")
 
 _LANGUAGE: Final = "tidegauge.model.language"
 _KAFKA: Final = "tidegauge.model.kafka"
@@ -85,18 +84,8 @@ def content(path: Path, kind: Kind) -> bytes:
     except OSError as error:
         what = f"the {kind.name} cannot be read: {error.strerror or error}"
         raise ModelError(what, where=SourceLocation(str(path), 0)) from error
-    _READ.get(set()).add((path, text))
+    READ.get(set()).add((path, text))
     return text
-
-
-@contextmanager
-def _files_read() -> Iterator[set[tuple[Path, bytes]]]:
-    """Collects the users' files that are read inside, each with what it held."""
-    token = _READ.set(set())
-    try:
-        yield _READ.get()
-    finally:
-        _READ.reset(token)
 
 
 def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:

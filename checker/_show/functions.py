@@ -19,8 +19,8 @@ from types import CodeType, FrameType
 from typing import Any, Final, TypeAlias
 
 from tidegauge.model.errors import SourceLocation, UsageError
+from tidegauge.model.language._internal.source_location import is_the_authors
 from tidegauge.model.language.marks import Role
-from tidegauge.model.language.source_location import _is_the_authors
 from tidegauge.model.text_files import decode_text, read_bytes
 
 #: Our modules that pass calls on to rules and handlers, and are no part of any protocol.
@@ -102,7 +102,7 @@ def _forget_results(frame: FrameType) -> None:
 
 def _is_protocol(file: str) -> bool:
     place = SourceLocation(file, 0)
-    return _is_the_authors(file) and not (place.is_ours and place.portable_file.startswith(_PLUMBING))
+    return is_the_authors(file) and not (place.is_ours and place.portable_file.startswith(_PLUMBING))
 
 
 def _function_of(code: CodeType) -> Function | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 
-from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language.domains import Domain, Enum, Map, Option, Range, Record, Scalarset, Sequence, Set
 from tidegauge.model.language.protocol import Protocol
 

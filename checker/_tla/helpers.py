@@ -16,12 +16,12 @@ from functools import cache
 from types import CellType, CodeType, FrameType, FunctionType
 from typing import Any, Final, cast
 
+from tidegauge.model.language._internal.draft import symbolic_draft
+from tidegauge.model.language._internal.source_location import LANGUAGE
 from tidegauge.model.language._symbolic import BINDERS, Op, Refused, Term, walk
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import Value
 from tidegauge.model.language.domains import INT, Scalar, Set
-from tidegauge.model.language.draft import _symbolic_draft
-from tidegauge.model.language.source_location import _LANGUAGE
 
 #: Operations that only the export has. CALL: the arguments; a `Helper`. EXCEPT: a container, then the keys and the
 #: value of each change; their paths, with None for a key. OLD is `@`. TYPED: a container that is in its domain.
@@ -130,7 +130,7 @@ class Helpers:
 
     def _event(self, frame: FrameType, event: str, result: object) -> None:
         code = frame.f_code
-        if event not in ("call", "return") or code.co_filename.startswith(_LANGUAGE) or code.co_name[0] == "<":
+        if event not in ("call", "return") or code.co_filename.startswith(LANGUAGE) or code.co_name[0] == "<":
             return
         if frame.f_globals.get("__name__") in sys.stdlib_module_names:  # their names would vary with Python's version
             return
@@ -198,7 +198,7 @@ def _varies(term: Term) -> bool:
 
 def _terms(name: str, value: Any) -> Iterator[tuple[str, Term]]:
     """A value's term, or those of its fields."""
-    if isinstance(value, Value) and (draft := _symbolic_draft()):
+    if isinstance(value, Value) and (draft := symbolic_draft()):
         refusal = draft.refusal
         try:
             yield name, value._term

@@ -14,10 +14,10 @@ from tidegauge.checker._tla.helpers import CALL, Helper, Helpers, remade, replac
 from tidegauge.checker._tla.rewriting import Rewriter
 from tidegauge.checker._tla.syntax import Box, applied, bullets, camel, comment, enclosed, hanging, row
 from tidegauge.model.language import domains as d
-from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language._symbolic import Action, Case, Form, Op, Predicate, Refused, Term, every, term_of, walk
 from tidegauge.model.language._symbolic import terms as t
-from tidegauge.model.language._symbolic.staging import _scalars, _variable
+from tidegauge.model.language._symbolic.staging import scalars_of, variable_of
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.signature import compares_states
 
@@ -85,8 +85,10 @@ class Module:
         actions = [self.start, *self.actions]
         roots = [term for each in actions for case in each.cases for term in (*case.guard, *case.updates.values())]
         found = [term.domain for term in walk([*roots, *(each.term for each in self.invariants)])]
-        found += [_variable(parameter).domain for each in actions for parameter in each.parameters]
-        scalars = (each.without_none for domain in (*self.form.variables.values(), *found) for each in _scalars(domain))
+        found += [variable_of(parameter).domain for each in actions for parameter in each.parameters]
+        scalars = (
+            each.without_none for domain in (*self.form.variables.values(), *found) for each in scalars_of(domain)
+        )
         return {each.sort: each for each in scalars if isinstance(each, d.Enum | d.Scalarset)}
 
     def _name_globals(self) -> None:
@@ -145,7 +147,7 @@ class Module:
     def _case(self, action: Action, case: Case) -> _Step:
         facts, rewriter, guard = self.facts, self.rewriter, []
         for parameter, argument in zip(action.parameters, case.arguments, strict=True):
-            variable, domain = remade(_variable(parameter)), parameter.domain
+            variable, domain = remade(variable_of(parameter)), parameter.domain
             if argument.op is not Op.VARIABLE:
                 guard.append(t.equal(variable, argument))
             elif not isinstance(domain, Subsets):
@@ -190,7 +192,7 @@ class Module:
 
     def _parameters(self, action: Action) -> tuple[Scope, dict[str, Box]]:
         """The scope in an action, and the set that each parameter ranges over."""
-        variables = {remade(_variable(each)): each for each in action.parameters}
+        variables = {remade(variable_of(each)): each for each in action.parameters}
         scope = self.scope.binding({term: each.name for term, each in variables.items()})
         return scope, {scope.named[term]: self._type(each.domain) for term, each in variables.items()}
 

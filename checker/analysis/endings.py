@@ -24,7 +24,7 @@ from tidegauge.checker.search import Prepared, compiled, symmetry_report
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.model.errors import UsageError
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.protocol import Permutation, Protocol, State, Step
 
 if TYPE_CHECKING:

@@ -24,7 +24,7 @@ from tidegauge.checker.spec._symbolic import lifted_bounds, staged_above, symbol
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelError, UsageError
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._symbolic import Form, Predicate
 from tidegauge.model.language.marks import Role
 from tidegauge.model.language.protocol import Predicate as Staged

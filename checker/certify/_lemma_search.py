@@ -23,7 +23,7 @@ from tidegauge.checker.prove.suggestion import Suggestion
 from tidegauge.checker.spec import Spec
 from tidegauge.model import language
 from tidegauge.model.errors import ModelError, ModelFault
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, evaluate
 from tidegauge.model.language.expr import Op, walk
 from tidegauge.model.language.protocol import Cell, Predicate, Protocol, State

@@ -18,7 +18,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import InternalError, ModelError, ModelFault, SpecError, UsageError
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Length
 from tidegauge.model.language.evaluate import apply, evaluate
 from tidegauge.model.language.expr import Expr, conjunction

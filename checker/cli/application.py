@@ -18,7 +18,8 @@ from click.exceptions import NoArgsIsHelpError
 
 from tidegauge.checker.limits import LimitReached, interrupt, room_for_depth
 from tidegauge.checker.text import one_line
-from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, UsageError, _warned, nearest
+from tidegauge.model._internal.seen import warned_lines
+from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, UsageError, nearest
 
 NAME = "tidegauge"
 ARGUMENTS = "tidegauge.arguments"  # the key of the command line in click's context
@@ -144,7 +145,7 @@ def application() -> None:
 def run(arguments: Sequence[str]) -> int:
     """Run one command and return the exit code. Any error is reported on standard error."""
     _prepare_streams()
-    _warned.clear()
+    warned_lines.clear()
     if question := os.environ.get(COMPLETION_VARIABLE):
         from tidegauge.checker.cli.completion import answer
 

@@ -25,7 +25,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from tidegauge.checker.trace import Trace
-from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language.domains import Domain, Map, Option, Range, Record, Scalar, Sequence, Set, leaves
 from tidegauge.model.language.protocol import Protocol, State, Step
 

@@ -22,7 +22,7 @@ from tidegauge.checker.prove.prover import symmetry_by_sat
 from tidegauge.checker.prove.sat import BUDGET, SatSolver
 from tidegauge.checker.prove.symbolic import arbitrary
 from tidegauge.model.errors import InternalError, ModelFault
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
 from tidegauge.model.language.expr import TRUE, Expr, conjunction
 from tidegauge.model.language.formula import Formula, Shape

@@ -11,7 +11,8 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.wording import within_and_source
 from tidegauge.checker.text import BLANK, Line, Style, line, wrapped
 from tidegauge.model.errors import UsageError, nearest
-from tidegauge.model.language.protocol import _INITIAL, NO_DEADLOCK, Protocol
+from tidegauge.model.language._internal.meanings import INITIAL
+from tidegauge.model.language.protocol import NO_DEADLOCK, Protocol
 
 _MARGIN = "    "
 
@@ -35,7 +36,7 @@ def protocol_report(spec: Spec, protocol: Protocol, width: int) -> Iterator[Line
             yield from wrapped(", ".join(names), width, margin="  ")
     yield from (*_rule("Variables", width), *_variables(protocol, variables, width))
     shown: set[Function] = set()
-    for name in chain([_INITIAL], *sections.values()):
+    for name in chain([INITIAL], *sections.values()):
         if name in protocol._stagers:  # NoDeadlock has no source, nor has the default initial state
             yield from (*_rule(_signature(protocol, name), width), *_sources(protocol, name, shown, width))
 

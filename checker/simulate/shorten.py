@@ -15,7 +15,7 @@ from tidegauge.checker.search import prepare
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.checker.trace._completion import completed
 from tidegauge.model.errors import ModelFault
-from tidegauge.model.language._step_invariants import over_steps
+from tidegauge.model.language._internal.step_invariants import over_steps
 from tidegauge.model.language.evaluate import apply, enabled, evaluate
 from tidegauge.model.language.protocol import Protocol, Step
 

@@ -30,6 +30,7 @@ from tidegauge.checker.spec.user_mechanisms import (
     user_mechanisms,
     user_mechanisms_of,
 )
+from tidegauge.model._internal.seen import files_read
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
 from tidegauge.model.kafka._custom_code import MERGED, Fallback, optional_messages, ruled_out
@@ -40,10 +41,9 @@ from tidegauge.model.kafka.core.initial import want_possible
 from tidegauge.model.kafka.protocol import _fitting, assemble
 from tidegauge.model.kafka.registry import _HIDEABLE
 from tidegauge.model.kafka.variant import _MESSAGES, _Inherited, named_variant
-from tidegauge.model.language import _in_place
+from tidegauge.model.language._internal import in_place
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
-from tidegauge.model.user_code import _files_read
 
 VARIANT: Final = "variant"
 FEATURES: Final = "features"
@@ -149,10 +149,10 @@ class KafkaSource:
             return kafka(*arguments)
         kept = _kept(self.variant, self.size, self.initial, self.mechanisms, self._stated.intersection(_MESSAGES))
         if not kept or not all(_still_holds(*each) for each in kept[0][1]):
-            with _files_read() as files:
+            with files_read() as files:
                 staged = _fitting(*arguments, keep=self._stated)
             kept[:] = [(staged, files)]
-        _in_place.warn(kept[0][0]._in_place)
+        in_place.warn(kept[0][0]._in_place)
         return kept[0][0]
 
     def _as_staged(self) -> KafkaSource:

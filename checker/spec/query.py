@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from tidegauge.checker.spec.expression import condition
 from tidegauge.model.errors import ModelError, TraceError
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Enum, Scalarset
 from tidegauge.model.language.expr import negate
 from tidegauge.model.language.formula import Formula, Shape

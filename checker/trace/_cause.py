@@ -13,7 +13,7 @@ from typing import Final
 from tidegauge.checker.trace.reason import _descend, _unit
 from tidegauge.checker.trace.trace import Trace
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Field, Part
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.expr import Expr, Op, walk

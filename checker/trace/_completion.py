@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from tidegauge.checker.trace._last_step import violating_step
 from tidegauge.checker.trace.trace import Trace, replay
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 
 
 def completed(trace: Trace) -> Trace:

@@ -8,10 +8,11 @@ from dataclasses import dataclass
 from tidegauge.checker.trace import Trace
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import telling
-from tidegauge.model.language._network import Dropped, InFlight
+from tidegauge.model.language._internal.arguments import arguments_of
+from tidegauge.model.language._internal.network import Dropped, InFlight
 from tidegauge.model.language.drawing import Lane
 from tidegauge.model.language.sequence_diagram import Message, Note
-from tidegauge.model.language.show import _arguments, drawn_step, snapshot
+from tidegauge.model.language.show import drawn_step, snapshot
 
 
 @dataclass(eq=False, slots=True)
@@ -111,7 +112,7 @@ def _end(trace: Trace, number: int, flying: dict[Flight, InFlight]) -> None:
     if not flying:
         return
     step = trace.steps[number - 1]
-    asked = (step.action, _arguments(trace.protocol, step), snapshot(trace.protocol, trace.states[number]))
+    asked = (step.action, arguments_of(trace.protocol, step), snapshot(trace.protocol, trace.states[number]))
     for flight, each in flying.items():
         if each.arrives(*asked) or each.replaces(*asked):
             flight.ended, flight.is_lost = number, not each.arrives(*asked)

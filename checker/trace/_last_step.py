@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 

@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Final, assert_never
 
 from tidegauge.model.errors import SourceLocation, UsageError
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Record, shown_outside
 from tidegauge.model.language.evaluate import evaluate, step_text
 from tidegauge.model.language.expr import Expr, Op, cells_read, constant

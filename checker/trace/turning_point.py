@@ -13,7 +13,7 @@ from typing import Final
 
 from tidegauge.checker.trace import Trace
 from tidegauge.model.errors import ModelFault
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import evaluate, successors
 from tidegauge.model.language.protocol import State
 from tidegauge.model.language.show import show_state

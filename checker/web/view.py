@@ -13,7 +13,7 @@ from tidegauge.checker.trace._last_step import holds_on_arrival
 from tidegauge.checker.trace.lasso import refutes
 from tidegauge.checker.trace.reason import Reason, obstacle, reason_for
 from tidegauge.model.errors import ModelFault
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, changes, enabled, evaluate, step_text
 from tidegauge.model.language.protocol import Action, LivenessProperty, Predicate, Protocol, State, Step
 from tidegauge.model.language.show import sentence

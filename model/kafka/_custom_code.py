@@ -13,9 +13,9 @@ from tidegauge.model.kafka._extension.handlers import OF_ACTIONS
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import _MESSAGES, Variant
 from tidegauge.model.language import Protocol
+from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Step
-from tidegauge.model.language.source_location import definition
 
 MERGED: Final = {"fetch_requests": "arrive", "isr_messages": "merged"}
 

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from tidegauge.model.kafka._extension.bundles import passed_on
 from tidegauge.model.kafka._extension.handlers import handle, run_handler
-from tidegauge.model.language.draft import draft_of
+from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language.marks import Function
 
 __all__ = ["HOOKS", "fire", "run_handler"]

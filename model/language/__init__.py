@@ -35,11 +35,12 @@ Read on in `domains` (what variables range over), `staging` (how functions becom
 means).
 """
 
+from tidegauge.model.language._internal.composites import record
+from tidegauge.model.language._internal.containers import MapValue, RecordValue, SequenceValue, copy_of, declares
+from tidegauge.model.language._internal.draft import require
+from tidegauge.model.language._internal.sets import SetValue, empty_set, full_set, subsets
 from tidegauge.model.language.asking import enabled, quiet
-from tidegauge.model.language.composites import record
-from tidegauge.model.language.containers import MapValue, RecordValue, SequenceValue, copy_of, declares
 from tidegauge.model.language.domains import Bool, Enum, Map, Option, Range, Record, Scalarset, Sequence, Set
-from tidegauge.model.language.draft import require
 from tidegauge.model.language.evaluate import apply, evaluate, step_text, successors
 from tidegauge.model.language.marks import (
     action,
@@ -57,7 +58,6 @@ from tidegauge.model.language.reductions import late, normaliser, renaming
 from tidegauge.model.language.rewriting import reset
 from tidegauge.model.language.runs import always_eventually, eventually_always, leads_to
 from tidegauge.model.language.scalars import Member, Number, Truth, none
-from tidegauge.model.language.sets import SetValue, empty_set, full_set, subsets
 from tidegauge.model.language.staging import protocol
 
 __all__ = [

@@ -16,14 +16,14 @@ from typing import Any, NoReturn
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._arguments import is_argument
-from tidegauge.model.language.draft import _or_symbolic, draft_of
+from tidegauge.model.language._internal.arguments import is_argument
+from tidegauge.model.language._internal.draft import draft_of, or_symbolic
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Action, Cell, Parameter, Step
 from tidegauge.model.language.scalars import Truth
-from tidegauge.model.language.source_location import here
 
 
 @dataclass(slots=True)
@@ -56,7 +56,7 @@ def moves(step: Step, cells: tuple[Cell, ...]) -> Expr:
     return ex.conjunction((step.enabled, step.fair_where, ex.disjunction(changes)))
 
 
-@_or_symbolic
+@or_symbolic
 def enabled(action: ActionFunction | str, /, *unnamed: object, **parameters: Any) -> Truth:
     """Whether an action, which may be given by its name, can be taken: with these parameters, and any others."""
     asked = _asked("enabled()")
@@ -87,7 +87,7 @@ def _enabled_with(step: Step, declared: tuple[Parameter, ...], given: Mapping[st
     return ex.conjunction((*same, step.enabled))
 
 
-@_or_symbolic
+@or_symbolic
 def quiet() -> Truth:
     """Whether nothing that the system does by itself would change anything: no action marked as fair."""
     asked = _asked("quiet()")

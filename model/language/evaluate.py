@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from typing import TypeAlias, assert_never
 
 from tidegauge.model.errors import ModelFault
-from tidegauge.model.language.clashes import _NO_CELL, _REPLACED, _STRAY, _error_text
+from tidegauge.model.language._internal.clashes import NO_CELL, REPLACED, STRAY, error_text
 from tidegauge.model.language.domains import shown_outside
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Protocol, State, Step, Update
@@ -103,11 +103,11 @@ def _fault(protocol: Protocol, step: Step, update: Update, state: State, memo: M
             number, place = each._sites[found[0]] if each._sites else (each.cell, each.place)
             what, value = each.errors[found[0]][1], evaluate(each.value, state, memo)
             break
-    assignment = f"{step_text(protocol, step)} {_error_text(what, number, protocol.cells)}"
-    cell = protocol.cells[update.cell if number == _NO_CELL else number]
-    message = assignment if what in (_REPLACED, _STRAY) else f"{assignment}, which ranges over {cell.domain}"
+    assignment = f"{step_text(protocol, step)} {error_text(what, number, protocol.cells)}"
+    cell = protocol.cells[update.cell if number == NO_CELL else number]
+    message = assignment if what in (REPLACED, STRAY) else f"{assignment}, which ranges over {cell.domain}"
     instead = "Widen the domain, or require the condition under which the value fits"
-    if what == _REPLACED:
+    if what == REPLACED:
         instead = "Look it up again after the assignment that replaces it"
     return ModelFault(message, assignment=assignment, cell=cell.path.names, value=value, where=place, instead=instead)
 

@@ -9,10 +9,10 @@ from dataclasses import dataclass
 from typing import Any, ClassVar, TypeAlias, overload
 
 from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.lacking import NoCondition
 from tidegauge.model.language.protocol import Describer, Fairness
 from tidegauge.model.language.sequence_diagram import StepDrawer
-from tidegauge.model.language.source_location import here
 
 Function: TypeAlias = Callable[..., Any]
 

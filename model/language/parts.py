@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import TypeAlias
 
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language.domains import (
     Key,
     Part,

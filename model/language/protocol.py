@@ -13,10 +13,10 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
-from tidegauge.model.language._network import Network
-from tidegauge.model.language._records import Whereabouts
-from tidegauge.model.language._step_invariants import StepInvariant
-from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._internal.network import Network
+from tidegauge.model.language._internal.records import Whereabouts
+from tidegauge.model.language._internal.step_invariants import StepInvariant
+from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language.domains import (
     Domain,
     Key,
@@ -78,8 +78,6 @@ PREDICATE_LIMIT = 64  # one bit of a machine word for each
 
 #: The invariant that every protocol has, and that is checked on request.
 NO_DEADLOCK = "NoDeadlock"
-
-_INITIAL = "initial states"
 
 
 @dataclass(frozen=True)

@@ -20,31 +20,31 @@ from typing import Any, cast
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.composites import Composite, Value, _Either, _strays, lift_composite, load
-from tidegauge.model.language.containers import copy_of, view
+from tidegauge.model.language._internal.composites import Composite, Either, Value, lift_composite, load, stray_members
+from tidegauge.model.language._internal.containers import copy_of, view
+from tidegauge.model.language._internal.draft import note_choice, or_symbolic
+from tidegauge.model.language._internal.sets import combined_sets
+from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.sources import Computed
 from tidegauge.model.language.domains import INT, Bool, Option, Range, Scalar, Set
-from tidegauge.model.language.draft import _or_symbolic, note_choice
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.runs import Claim
 from tidegauge.model.language.scalars import Choice, Number, Scalarlike, Truth, as_truth, lift, none, number, wrap
-from tidegauge.model.language.sets import _combined
-from tidegauge.model.language.source_location import here
-from tidegauge.model.language.sources import Computed
 
 
-@_or_symbolic
+@or_symbolic
 def all_of(*conditions: Any) -> Truth:
     """Whether every condition holds (true of none). Of temporal formulas, it gives their conjunction."""
     return _junction(Shape.ALL, conditions)
 
 
-@_or_symbolic
+@or_symbolic
 def any_of(*conditions: Any) -> Truth:
     """Whether some condition holds (false of none)."""
     return _junction(Shape.ANY, conditions)
 
 
-@_or_symbolic
+@or_symbolic
 def implies(condition: Any, consequence: Any) -> Truth:
     """Whether `consequence` holds wherever `condition` does."""
     left, right = as_truth(condition), as_truth(consequence)
@@ -52,7 +52,7 @@ def implies(condition: Any, consequence: Any) -> Truth:
     return Truth(Formula(Shape.IMPLIES, expr, (left.formula, right.formula), place=here()), left.fixed and right.fixed)
 
 
-@_or_symbolic
+@or_symbolic
 def count(*conditions: Any) -> Number:
     """How many of the conditions hold."""
     total = ex.constant(0)
@@ -61,7 +61,7 @@ def count(*conditions: Any) -> Number:
     return number(total)
 
 
-@_or_symbolic
+@or_symbolic
 def where(condition: Any, then: Value, otherwise: Value) -> Value:
     """`then` in the states where the condition holds, `otherwise` in the others."""
     note_choice(as_truth(condition).expr, 0)
@@ -72,13 +72,13 @@ def _either(condition: Any, then: Value, otherwise: Value) -> Value:
     test = as_truth(condition).expr
     for value, other in ((then, otherwise), (otherwise, then)):
         if isinstance(value, Composite):
-            if isinstance(value._domain, Set) and (_strays(then) or _strays(otherwise)):
-                made = _combined(value._domain, then, otherwise, lambda a, b: ex.choose(test, a, b))
+            if isinstance(value._domain, Set) and (stray_members(then) or stray_members(otherwise)):
+                made = combined_sets(value._domain, then, otherwise, lambda a, b: ex.choose(test, a, b))
             else:
                 is_other = ex.negate(test) if value is then else test
                 pairs = zip(load(value), lift_composite(other, value._domain, is_other), strict=True)
                 made = view(value._domain, Computed(tuple(_choose(test, value is then, a, b) for a, b in pairs)), 0)
-            return view(value._domain, _Either(made, test, then, otherwise), 0)
+            return view(value._domain, Either(made, test, then, otherwise), 0)
     if isinstance(then, dict) and isinstance(otherwise, dict) and then.keys() == otherwise.keys():
         return {name: _either(condition, then[name], otherwise[name]) for name in then}
     domain = _domain_of(then, otherwise)
@@ -92,7 +92,7 @@ def _choose(test: ex.Expr, in_order: bool, value: ex.Expr, other: ex.Expr) -> ex
     return ex.choose(test, value, other) if in_order else ex.choose(test, other, value)
 
 
-@_or_symbolic
+@or_symbolic
 def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
     """The value of the first case whose condition holds, else `otherwise`."""
     listed, none_before = list(cases), ex.TRUE
@@ -106,13 +106,13 @@ def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
     return result
 
 
-@_or_symbolic
+@or_symbolic
 def minimum(*values: Any) -> Number:
     """The smallest of the integers given, or of one iterable of them."""
     return _extreme(ex.minimum_of, values)
 
 
-@_or_symbolic
+@or_symbolic
 def maximum(*values: Any) -> Number:
     """The largest of the integers given, or of one iterable of them."""
     return _extreme(ex.maximum_of, values)

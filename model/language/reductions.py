@@ -12,8 +12,8 @@ from typing import Literal, TypeAlias, overload
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.source_location import definition, here
 from tidegauge.model.language.parts import Action, Cell, Predicate, Step
-from tidegauge.model.language.source_location import definition, here
 
 Body: TypeAlias = Callable[..., object]
 LateSteps: TypeAlias = Literal["skipped", "taken"]

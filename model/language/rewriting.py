@@ -6,17 +6,17 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.composites import load
-from tidegauge.model.language.containers import RecordValue
+from tidegauge.model.language._internal.composites import load
+from tidegauge.model.language._internal.containers import RecordValue
+from tidegauge.model.language._internal.draft import or_symbolic
 from tidegauge.model.language.domains import INT, Field, Key, Leaf, Length, Part, Path, Scalar, Slot
-from tidegauge.model.language.draft import _or_symbolic
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.gaps import lowest
 from tidegauge.model.language.scalars import Number, Truth, number
 from tidegauge.model.language.shapes import leaves_of
 
 
-@_or_symbolic
+@or_symbolic
 def reset(record: RecordValue, *fields: str) -> None:
     """Give these fields of a record, or these variables of the state, their lowest values: false, none, empty."""
     for name in fields:

@@ -19,11 +19,11 @@ from dataclasses import dataclass, replace
 from typing import Any, ClassVar
 
 from tidegauge.model.errors import ModelError
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.formula import Formula
 from tidegauge.model.language.lacking import NoCondition, lacks
 from tidegauge.model.language.protocol import Course
 from tidegauge.model.language.scalars import as_truth
-from tidegauge.model.language.source_location import here
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,12 +13,12 @@ from typing import Final
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.clashes import Clash, any_occurs
+from tidegauge.model.language._internal.clashes import Clash, any_occurs
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.domains import BOOL, INT, Bool, Enum, Json, Option, Range, Scalar, Scalarset
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.lacking import IN_PARENTHESES, lacks, no_condition
-from tidegauge.model.language.source_location import here
 
 
 class Nothing:

@@ -10,13 +10,12 @@ from typing import Any, TypeAlias, TypeVar, assert_never
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import telling
-from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._internal.arguments import arguments_of, plain_value
+from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language.domains import (
     Domain,
     Json,
     Map,
-    Option,
-    Range,
     Record,
     Scalar,
     Scalarset,
@@ -64,17 +63,8 @@ Snapshot: TypeAlias = SimpleNamespace
 def snapshot(protocol: Protocol, state: State) -> Snapshot:
     """A state for the functions that describe steps: attributes for fields, dictionaries for maps, lists for sequences
     and sets; integers, None, or the shown name for scalars."""
-    made: Snapshot = _as_namespace(_tree(Record(**protocol.variables), iter(state), _plain))
+    made: Snapshot = _as_namespace(_tree(Record(**protocol.variables), iter(state), plain_value))
     return made
-
-
-def _plain(domain: Scalar, code: int) -> Any:
-    if isinstance(domain, Option) and code == domain.none:
-        return None
-    if isinstance(domain, Subsets):
-        return [_plain(domain.element, each) for each in domain.members_of(code)]
-    inner = domain.without_none
-    return inner.show(code) if isinstance(inner, Range) and inner.label != "{}" else inner.to_json(code)
 
 
 class _Fields(dict[str, Any]):
@@ -232,14 +222,9 @@ def _said(
 ) -> Answer:
     """What the action's function of that role, `describe` or `draws`, says of a step."""
     action = protocol.action_named[step.action]
-    given = _arguments(protocol, step)
+    given = arguments_of(protocol, step)
     snapshots = (snapshot(protocol, before), snapshot(protocol, after))
     return telling.answer(f"{role} of {action.name}", getattr(action, role), form, snapshots, given)
-
-
-def _arguments(protocol: Protocol, step: Step) -> dict[str, Any]:
-    parameters = protocol.action_named[step.action].parameters
-    return {p.name: _plain(p.domain, code) for p, code in zip(parameters, step.arguments, strict=True)}
 
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:

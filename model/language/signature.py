@@ -14,12 +14,12 @@ from functools import lru_cache
 from typing import cast
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._internal.sets import MOST_SUBSETS
+from tidegauge.model.language._internal.source_location import definition
+from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language.domains import Map, Record, Scalar, Sequence, Set
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.protocol import Parameter
-from tidegauge.model.language.sets import MOST_SUBSETS
-from tidegauge.model.language.source_location import definition
 
 _NAME_A_DOMAIN = (
     "Annotate it with a scalar domain of its module or a Set of one, or name the domain in protocol(domains={...})"

@@ -11,22 +11,23 @@ from __future__ import annotations
 import inspect
 import math
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, partial
 from typing import Any, TypeVar
 
-from tidegauge.model.advice import explained
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._in_place import warn
-from tidegauge.model.language._meanings import checked_meanings
-from tidegauge.model.language._step_invariants import StepInvariant
+from tidegauge.model.language._internal.clashes import error_text
+from tidegauge.model.language._internal.containers import view
+from tidegauge.model.language._internal.draft import Draft, Impossible, being_staged, located
+from tidegauge.model.language._internal.in_place import warn
+from tidegauge.model.language._internal.meanings import INITIAL, checked_meanings
+from tidegauge.model.language._internal.source_location import definition, here, returned_at
+from tidegauge.model.language._internal.step_invariants import StepInvariant
+from tidegauge.model.language._internal.updates import check_reliances, possible_errors, step_of, want_no_gap
 from tidegauge.model.language.asking import Staged
-from tidegauge.model.language.clashes import _error_text
-from tidegauge.model.language.containers import view
 from tidegauge.model.language.domains import Domain, Record, Scalar, leaf_count
-from tidegauge.model.language.draft import Draft, Impossible, being_staged
 from tidegauge.model.language.drawing import Drawer
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula
@@ -34,7 +35,6 @@ from tidegauge.model.language.gaps import lowest
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role, SituationFunction
 from tidegauge.model.language.parts import Situation
 from tidegauge.model.language.protocol import (
-    _INITIAL,
     STEP_LIMIT,
     Action,
     Course,
@@ -60,8 +60,6 @@ from tidegauge.model.language.signature import (
     parameters_of,
     want_no_parameters,
 )
-from tidegauge.model.language.source_location import definition, here, raised_at, returned_at
-from tidegauge.model.language.updates import _errors, check_reliances, step_of, want_no_gap
 
 Marked = TypeVar("Marked")
 
@@ -199,7 +197,7 @@ def adding(
 def _stagers(
     stage: _Stage, parts: Iterable[ActionFunction | PredicateFunction], initial: Function | None = None
 ) -> dict[str, Callable[[], object]]:
-    found: dict[str, Callable[[], object]] = {_INITIAL: partial(_stage_initial, stage, initial)} if initial else {}
+    found: dict[str, Callable[[], object]] = {INITIAL: partial(_stage_initial, stage, initial)} if initial else {}
     for each in parts:
         if isinstance(each, ActionFunction):
             found[each.function.__name__] = partial(_stage_action, stage, each)
@@ -272,7 +270,7 @@ def _check_reads(
         guard = [condition.expr for condition in draft.guard]
         want_no_gap(draft, [ex.conjunction(guard)], {})
         relied = [reliance.value for reliance in draft.reliances]
-        relied += [clash.occurs for _, clash in _errors(draft, leaves_of(stage.record), facts(guard))]
+        relied += [clash.occurs for _, clash in possible_errors(draft, leaves_of(stage.record), facts(guard))]
         want_no_gap(draft, [*relied, *(draft.cells[number] for number in draft.assigned)], facts(guard))
 
 
@@ -300,29 +298,12 @@ def _call(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[obje
     if stage.has_after:
         chosen = [view(stage.record, draft, len(stage.cells))]
     try:
-        with _located(function), being_staged(draft):
+        with located(function), being_staged(draft):
             return function(state, *chosen, **mechanisms_for(function, stage.mechanisms))
     finally:
         custom = [place for place in draft._in_place if place and not place.is_ours]
         stage.in_place.update(dict.fromkeys(custom))
         warn(custom)
-
-
-@contextmanager
-def _located(function: Function) -> Iterator[None]:
-    """Turn whatever goes wrong in a protocol's function into one sentence with its line."""
-    try:
-        yield
-    except (Impossible, KeyboardInterrupt):
-        raise
-    except ModelError as error:
-        if error.where is None:
-            error.where = raised_at(error.__traceback__) or definition(function)
-        raise
-    except BaseException as error:
-        name = getattr(function, "__name__", "a function")
-        where = raised_at(error.__traceback__) or definition(function)
-        raise explained(error, name, " while it was staged", where) from error
 
 
 def _stage_predicates(stage: _Stage, functions: Iterable[PredicateFunction], mark: str) -> tuple[Predicate, ...]:
@@ -482,8 +463,8 @@ def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...
 def _initial_state(stage: _Stage, draft: Draft) -> State:
     check_reliances(draft, {})
     leaves = leaves_of(stage.record)
-    for number, clash in _errors(draft, leaves, {}):
-        raise ModelError(f"the initial state {_error_text(clash.what, number, leaves)}", where=clash._place)
+    for number, clash in possible_errors(draft, leaves, {}):
+        raise ModelError(f"the initial state {error_text(clash.what, number, leaves)}", where=clash._place)
     for number, leaf in enumerate(leaves):
         code = draft.cells[number].value
         if code not in leaf.domain.codes():

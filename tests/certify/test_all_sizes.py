@@ -28,7 +28,7 @@ from tidegauge.checker.suite.proofs import judge_proof
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
 from tidegauge.model.kafka import protocol as kafka
 from tidegauge.model.kafka.core import leader
-from tidegauge.model.language import draft
+from tidegauge.model.language._internal import draft
 from tidegauge.model.language._symbolic import Refused
 from tidegauge.model.language._symbolic import draft as symbolic_draft
 from tidegauge.model.language.marks import Role

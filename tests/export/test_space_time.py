@@ -26,7 +26,7 @@ from tidegauge.checker.web.document import view_document
 from tidegauge.checker.web.explorer import Explorer
 from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.language import Range, action, protocol
-from tidegauge.model.language._network import InFlight
+from tidegauge.model.language._internal.network import InFlight
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.sequence_diagram import Message
 from tidegauge.model.language.show import differences, snapshot, to_json

@@ -11,7 +11,7 @@ from tidegauge.checker.spec.load import load_shipped
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, kafka
 from tidegauge.model.kafka.core.initial import InitialReplica
 from tidegauge.model.kafka.protocol import _stage, assemble
-from tidegauge.model.language.draft import draft_of
+from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language.evaluate import apply, enabled, evaluate
 from tidegauge.model.language.marks import ActionFunction
 

@@ -17,8 +17,8 @@ from tidegauge.model.kafka._extension.loader import load_policy as load
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import Map, MapValue, Number, Option, Range
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.sources import Computed
 from tidegauge.model.language.scalars import member
-from tidegauge.model.language.sources import Computed
 
 DATA = Path(__file__).parents[1] / "data"
 EPOCHS = Range(0, 31)

@@ -9,7 +9,7 @@ from command_line import started, tidegauge
 
 import tidegauge as library
 from tidegauge.model import language as tg
-from tidegauge.model.errors import _warned
+from tidegauge.model._internal.seen import warned_lines
 from tidegauge.model.language import Map, Range, Record, Set
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -49,7 +49,7 @@ def install(model):
 
 @pytest.fixture(autouse=True)
 def _files(elsewhere):  # noqa: ARG001
-    _warned.clear()
+    warned_lines.clear()
     Path("group.py").write_text(GROUP)
     Path("mechanism.py").write_text(MECHANISM)
     Path("group.toml").write_text(

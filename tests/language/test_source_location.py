@@ -12,7 +12,7 @@ import pytest
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka.core import leader
 from tidegauge.model.language import Range, action, protocol
-from tidegauge.model.language.source_location import returned_at
+from tidegauge.model.language._internal.source_location import returned_at
 
 
 def test_a_file_of_ours_reads_the_same_on_every_machine() -> None:

@@ -19,7 +19,7 @@ from source_tree import ROOT, functions, imports, module_imports, modules, pytho
 # One layer per line, lowest first. A module may import from its own package and from lower layers.
 PICTURE = """
 model/errors
-model/advice  model/lint  model/text_files
+model/_internal  model/advice  model/lint  model/text_files
 model/user_code  model/language
 model/kafka
 checker/_cgroup  checker/changes  checker/files  checker/stopping  checker/text  checker/verdict

@@ -18,7 +18,7 @@ from tidegauge.checker import outcome, verdict
 from tidegauge.checker._operations.disk.inventory import Inventory
 from tidegauge.checker.explore.core.arrays import Bucket
 from tidegauge.checker.suite.judgement import Kind
-from tidegauge.compat._names import _ALIASES
+from tidegauge.compat._names import ALIASES
 from tidegauge.model.errors import ExitCode, ModelError
 from tidegauge.model.language import action
 
@@ -26,7 +26,7 @@ STOPPED = outcome.unfinished(["Safe"], verdict.Stopped.TIME_LIMIT)
 
 
 def test_every_alias_leads_to_something_that_exists():
-    for name, entries in _ALIASES.items():
+    for name, entries in ALIASES.items():
         module = import_module(f"tidegauge.{name}")
         for entry in entries.split():
             *path, old, new = entry.replace("=", ".").split(".")

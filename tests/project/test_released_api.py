@@ -78,3 +78,16 @@ def test_star_imports_and_attributes_of_4490167(imports, expression, tmp_path):
     code = f"{imports.format('tidegauge.model.kafka')}\nassert {expression}"
     done = subprocess.run([sys.executable, "-W", "error", "-c", code], cwd=tmp_path, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        "import tidegauge.model.language as language; assert language.sets.SetValue is language.SetValue",
+        "from tidegauge.model.language.draft import *; assert require and Draft",
+        "from tidegauge.checker.brokers.disk import findings; from tidegauge.checker.report.disk import disk_lines",
+    ],
+)
+def test_a_module_that_became_private_keeps_its_name_without_a_warning(code, tmp_path):
+    done = subprocess.run([sys.executable, "-W", "error", "-c", code], cwd=tmp_path, capture_output=True, text=True)
+    assert done.returncode == 0, done.stderr

@@ -3,7 +3,7 @@
 import operator
 from itertools import product
 
-from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language._symbolic import BINDERS, Op, term_of
 from tidegauge.model.language.domains import Map, Record, Sequence, Set
 

@@ -9,7 +9,7 @@ from tidegauge.checker._tla.helpers import CALL, EXCEPT, OLD, remade
 from tidegauge.checker._tla.module import Module
 from tidegauge.checker.spec._symbolic import symbolic_form
 from tidegauge.model.language._symbolic import Action, Case, Op
-from tidegauge.model.language._symbolic.staging import _variable
+from tidegauge.model.language._symbolic.staging import variable_of
 from tidegauge.model.language.marks import Role
 
 
@@ -59,7 +59,7 @@ def walk_together(spec, steps):
     start, actions, invariants, bodies = module.rewritten
 
     def lowered(action, cases):
-        variables = tuple(remade(_variable(each)) for each in action.parameters)
+        variables = tuple(remade(variable_of(each)) for each in action.parameters)
         return Action("", "", None, action.parameters, [Case(variables, *each, ()) for each in cases])
 
     starts = list(Meaning(bounds).successors(module.start))

@@ -21,17 +21,17 @@ from pathlib import Path
 from types import FunctionType, ModuleType
 from typing import Any, Final
 
+from tidegauge.compat._deprecation import is_documented, warning
 from tidegauge.compat._names import (
-    _ALIASES,
-    _DOCUMENTED,
-    _FIRST_MODULES,
-    _FIRST_PARAMETERS,
-    _FIRST_RELEASE,
-    _FIRST_RENAMED,
-    _PREFIXED,
-    _SUPPLIED,
+    ALIASES,
+    FIRST_MODULES,
+    FIRST_PARAMETERS,
+    FIRST_RELEASE,
+    FIRST_RENAMED,
     MOVED,
+    PREFIXED,
     RENAMED,
+    SUPPLIED,
 )
 
 _PREFIX: Final = "tidegauge."
@@ -52,13 +52,14 @@ def current_modules(module: str) -> list[str]:
 
 def current_name(module: str, name: str) -> tuple[str, str] | None:
     """The module and name that `from module import name` means today."""
-    prefix = _PREFIXED.get(module.removeprefix(_PREFIX), "")
+    prefix = PREFIXED.get(module.removeprefix(_PREFIX), "")
     if not name.startswith(prefix) and (found := current_name(module, prefix + name)):
         return found
-    if (submodule := f"{module.removeprefix(_PREFIX)}.{name}") in MOVED and submodule.startswith("model.kafka."):
-        import_module(_PREFIX + submodule)  # the package used to import these itself
+    old = f"{module.removeprefix(_PREFIX)}.{name}"
+    if old in MOVED and (old.startswith("model.kafka.") or _name_to_use(_PREFIX + old) == _PREFIX + old):
+        import_module(_PREFIX + old)  # the package used to import these itself
     for each in _successors(module.removeprefix(_PREFIX)):
-        renamed = _FIRST_RENAMED.get(f"{module}:{name}") or RENAMED.get(f"{each}:{name}")
+        renamed = FIRST_RENAMED.get(f"{module}:{name}") or RENAMED.get(f"{each}:{name}")
         if renamed:
             return current_name(*(_PREFIX + renamed).split(":"))
         if _source(each) and name in vars(import_module(_PREFIX + each)):
@@ -66,25 +67,21 @@ def current_name(module: str, name: str) -> tuple[str, str] | None:
     return None
 
 
-def _public(module: str) -> str:
-    return module.replace("compat._kafka", "model.kafka.deprecated")
-
-
-def _is_documented(module: str, name: str = "") -> bool:
-    short = f"{module}.{name}.".removeprefix(f"{_PREFIX}model.kafka.")
-    return any(short.startswith(f"{old}.") for old in _DOCUMENTED)
-
-
-def _is_only_public_name(module: str) -> bool:
-    """A module that moved to a private package is not deprecated: there is nothing to use instead."""
-    return module.startswith(f"{_PREFIX}checker.") and "._" in current_modules(module)[0]
+def _name_to_use(module: str) -> str:
+    """The newest name of a module that is not private."""
+    best = module
+    for each in _successors(module.removeprefix(_PREFIX)):
+        best = best if "._" in each else _PREFIX + each
+        if _source(each):
+            break
+    return best
 
 
 def _successors(module: str, seen: tuple[str, ...] = ()) -> Iterator[str]:
     if module in seen or module.partition(".")[0] not in (*_PACKAGES, "compat"):
         return
     yield module
-    targets = MOVED.get(module, "").split() + _FIRST_RELEASE.get(module, "").split()
+    targets = MOVED.get(module, "").split() + FIRST_RELEASE.get(module, "").split()
     package, _, leaf = module.rpartition(".")
     if not targets and not _source(package):
         targets = [f"{each}.{leaf}" for each in _successors(package)]
@@ -98,16 +95,15 @@ def _source(module: str) -> Path | None:
 
 
 def _attribute(module: str, name: str, *, warn: bool) -> Any:
-    if name == "__all__" and _is_documented(module):
+    if name == "__all__" and is_documented(module):
         return exported_names(module)
     found = None if name.startswith("__") else current_name(module, name)
     if found is None:
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
-    if warn and not _is_documented(module, name):
-        message = f"{module}.{name} is deprecated; use {_public('.'.join(found))}"
+    if warn and (message := warning(module, name, *found)):
         warnings.warn(message, DeprecationWarning, stacklevel=2)
     value = getattr(sys.modules[found[0]], found[1])
-    is_adapted = module in _FIRST_PARAMETERS and isinstance(value, FunctionType)
+    is_adapted = module in FIRST_PARAMETERS and isinstance(value, FunctionType)
     return _with_old_parameters(module, name, value) if is_adapted else value
 
 
@@ -117,7 +113,7 @@ def _with_old_parameters(module: str, name: str, function: Callable[..., Any]) -
 
     current = signature(function)
     taken = current.parameters
-    new_names = {old: new for old, new in _FIRST_PARAMETERS[module].items() if new in taken and old not in taken}
+    new_names = {old: new for old, new in FIRST_PARAMETERS[module].items() if new in taken and old not in taken}
     if not new_names:
         return function
     call = _accepting(function, new_names)
@@ -191,7 +187,7 @@ def exported_names(module: str) -> list[str]:
     if "__all__" in spaces[0]:
         return list(spaces[0]["__all__"])
     renamed = [old.partition(":")[2] for old in RENAMED if old.startswith(f"{module.removeprefix(_PREFIX)}:")]
-    renamed += [old.partition(":")[2] for old in _FIRST_RENAMED if old.startswith(f"{module}:")]
+    renamed += [old.partition(":")[2] for old in FIRST_RENAMED if old.startswith(f"{module}:")]
     return sorted({name for space in (*spaces, renamed) for name in space if not name.startswith("_")})
 
 
@@ -229,8 +225,8 @@ class _AliasLoader(SourceFileLoader):
         if not name.startswith(_PREFIX):
             vars(module).setdefault("__path__", [])  # Python then asks `Finder` for any name that an import misses
         # The two packages define nothing, and their import may yet turn out not to be ours.
-        if name not in _PACKAGES and not _is_documented(name) and not _is_only_public_name(name):
-            warnings.warn(f"{name} is deprecated; use {current_modules(name)[0]}", DeprecationWarning, stacklevel=2)
+        if name not in _PACKAGES and not is_documented(name) and (new := _name_to_use(name)) != name:
+            warnings.warn(f"{name} is deprecated; use {new}", DeprecationWarning, stacklevel=2)
 
 
 class _ForwardingLoader(SourceFileLoader):
@@ -239,9 +235,9 @@ class _ForwardingLoader(SourceFileLoader):
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
         vars(module).setdefault("__getattr__", partial(_attribute, module.__name__, warn=True))
-        for entry in _ALIASES.get(module.__name__.removeprefix(_PREFIX), "").split():
+        for entry in ALIASES.get(module.__name__.removeprefix(_PREFIX), "").split():
             _add_alias(module, entry)
-        if supplied := _SUPPLIED.get(module.__name__.removeprefix(_PREFIX)):
+        if supplied := SUPPLIED.get(module.__name__.removeprefix(_PREFIX)):
             setattr(module, supplied[0], partial(_call, *supplied[1:]))
 
 
@@ -267,8 +263,8 @@ class Finder:
                 _withdraw(top)
                 return None
         elif source := _source(short):
-            lost_names = short in MOVED or short in _SUPPLIED or any(old.startswith(f"{short}:") for old in RENAMED)
-            spec = PathFinder.find_spec(name, path) if lost_names or short in _ALIASES else None
+            lost_names = short in MOVED or short in SUPPLIED or any(old.startswith(f"{short}:") for old in RENAMED)
+            spec = PathFinder.find_spec(name, path) if lost_names or short in ALIASES else None
             if spec:
                 spec.loader = _ForwardingLoader(name, str(source))
             return spec
@@ -282,7 +278,7 @@ class Finder:
 
 def _was_in_first_release(module: str) -> bool:
     package, _, leaf = module.rpartition(".")
-    return module in _PACKAGES or leaf in _FIRST_MODULES.get(package, "").split()
+    return module in _PACKAGES or leaf in FIRST_MODULES.get(package, "").split()
 
 
 def _is_hidden_by_folder(module: str, path: Sequence[str] | None) -> bool:

@@ -1,6 +1,6 @@
 """Where the names of earlier releases are today.
 
-When you move or rename something that was released, add a line to `MOVED`, `RENAMED` or `_ALIASES`. Entries of the
+When you move or rename something that was released, add a line to `MOVED`, `RENAMED` or `ALIASES`. Entries of the
 first two chain, so they never need an update.
 """
 
@@ -51,6 +51,13 @@ MOVED: Final[dict[str, str]] = {
     "checker.explore.store": "checker.explore.core.visited",
     "checker.explore.walking": "checker.explore.core.random_walks",
     "checker.explore.written_loops": "checker.explore.core.loop_ir",
+    # model.language
+    "model.language": "",
+    **_each(
+        "model.language.*",
+        "model.language._internal.*",
+        "clashes composites containers draft sets source_location sources updates",
+    ),
     # model.kafka
     **_each("model.*", "", "kafka kafka.truncation"),
     "model.kafka.deprecated": "compat._kafka",
@@ -76,7 +83,7 @@ RENAMED: Final[dict[str, str]] = {
 
 #: By module, `old=new` for names that work side by side, without a warning: `name`, `Class.member` (also as a keyword
 #: of the constructor), `function.keyword` or `Class.method.keyword`. List a method's keywords before the method.
-_ALIASES: Final = {
+ALIASES: Final = {
     "checker._operations.conform.report": "MOST_TOLD=MAX_SHOWN",
     "checker._operations.disk.inventory": "Inventory.doubts=problems",
     "checker._operations.disk.judgements": "Weight.DOUBT=INCONCLUSIVE doubt=inconclusive",
@@ -121,7 +128,7 @@ _ALIASES: Final = {
 }
 
 #: As `MOVED`, for the moves between the first two releases.
-_FIRST_RELEASE: Final = {
+FIRST_RELEASE: Final = {
     **_each("checker.*", "checker.suite.*", "compare gate judgement result_cache row sweep"),
     "checker.compile.calls": "checker.compile.python_calls",
     **_each(
@@ -215,7 +222,7 @@ _KAFKA_MOVED: Final = {
     "variant": "features bounds",
 }
 #: The move into folders, as `_KAFKA_MOVED`. The manual let custom rules import these modules, so they give no warning.
-_DOCUMENTED: Final = {
+DOCUMENTED: Final = {
     **_each("*", "core.* core.state core.fetch", "initial invariants quiet runs state synchrony"),
     **_each("*", "core.* core.fetch core.state _display.replication _display.controller", "controller follower leader"),
     **_each("*", "core.state core.invariants", "fairness situations"),
@@ -237,21 +244,21 @@ _DOCUMENTED: Final = {
     "reduction_lemmas": "_proofs.lemmas.structure",
     "rules": "_extension.templates",
 }
-for _old, _homes in (*_KAFKA_MOVED.items(), *_DOCUMENTED.items()):
+for _old, _homes in (*_KAFKA_MOVED.items(), *DOCUMENTED.items()):
     _listed = MOVED.get(f"model.kafka.{_old}", "").split()
     MOVED[f"model.kafka.{_old}"] = " ".join([*(f"model.kafka.{home}" for home in _homes.split()), *_listed])
 
 #: Module -> an attribute that it leaves to this package, and what that calls. So the model imports nothing from here.
-_SUPPLIED: Final = {
+SUPPLIED: Final = {
     "model.kafka.hooks": ("_without_model", "_kafka", "handlers_for"),
     "model.user_code": ("_current_imports", "_user_files", "CurrentImports"),
 }
 
 #: Modules whose functions got a prefix when they moved next to the actions of the same names.
-_PREFIXED: Final = {"model.kafka.stories": "tell_", "model.kafka.arrows": "draw_"}
+PREFIXED: Final = {"model.kafka.stories": "tell_", "model.kafka.arrows": "draw_"}
 
 #: As `RENAMED`, for the first release only: under `tidegauge.`, the old name may mean something else.
-_FIRST_RENAMED: Final = {
+FIRST_RENAMED: Final = {
     "checker.coverage:Threats": "checker.coverage:VacuityReport",
     "checker.explore.store:HUGE_PAGE": "checker.explore.memory:HUGE_PAGE",
     "checker.export.frames:film": "checker.trace.frames:timeline_of",
@@ -283,7 +290,7 @@ _FIRST_RENAMED: Final = {
 
 _OBSERVED: Final = "compare diff gate mutation run shortest shrink sweep vacuity"
 #: By module of the first release, old -> new names of its functions' parameters.
-_FIRST_PARAMETERS: Final = {
+FIRST_PARAMETERS: Final = {
     **{f"checker.{each}": {"watch": "observer"} for each in _OBSERVED.split()},
     **{f"checker.{each}": {"shown": "timeline"} for each in ("export.page", "export.svg", "report.lanes")},
     **{f"checker.report.{each}": {"subject": "spec"} for each in ("proof", "subject", "summary")},
@@ -301,7 +308,7 @@ _FIRST_PARAMETERS: Final = {
 }
 
 #: The modules of the first release, by package. No other name resolves without `tidegauge.`.
-_FIRST_MODULES: Final = {
+FIRST_MODULES: Final = {
     "checker": (
         "cache changes cli compare compile coverage data diff equivalents estimate explore export fates files gate "
         "judgement kafka_origin mutants mutation origin outcome own_invariants own_origin processes product prove "

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tidegauge import compat
+from tidegauge.compat._deprecation import public, warning
 
 
 @dataclass
@@ -26,10 +27,9 @@ class CurrentImports(ast.NodeTransformer):
         imports = []
         for alias in aliases:
             home, name = compat.current_name(module, alias.name) or (modules[0], alias.name)
-            home = compat._public(home)
+            home = public(home)
             if (home, name) != (module, alias.name):
-                message = f"{module}.{alias.name} is deprecated; use {home}.{name}"
-                if not compat._is_documented(module, alias.name):
+                if message := warning(module, alias.name, home, name):
                     warnings.warn_explicit(message, DeprecationWarning, str(self.path), node.lineno)
                 alias = ast.alias(name, alias.asname or alias.name)
             imports.append(ast.copy_location(ast.ImportFrom(home, [alias], 0), node))

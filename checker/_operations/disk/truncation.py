@@ -22,8 +22,8 @@ from tidegauge.model.kafka.truncation import ON_EPOCH_CACHES, is_user_policy
 from tidegauge.model.kafka.truncation.policy import Cut, Policy
 from tidegauge.model.language import Map, MapValue, Option, Range
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.sources import Computed
 from tidegauge.model.language.scalars import member
-from tidegauge.model.language.sources import Computed
 from tidegauge.model.user_code import definition
 
 __all__ = ["DEFAULT", "Policy", "cut", "kept", "kept_by_leader", "policy_named"]

@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from itertools import permutations
 from typing import Any
 
+from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language.protocol import Action, Protocol
 from tidegauge.model.language.reductions import Late, late
-from tidegauge.model.language.source_location import definition
 
 
 @dataclass(frozen=True, slots=True)

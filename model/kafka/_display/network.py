@@ -9,7 +9,7 @@ from typing import Any, Final
 from tidegauge.model.kafka._display.messages import _change
 from tidegauge.model.kafka._display.phrases import CONTROLLER, set_text
 from tidegauge.model.kafka._display.replication import answer_text
-from tidegauge.model.language._network import InFlight, StepTest
+from tidegauge.model.language._internal.network import InFlight, StepTest
 from tidegauge.model.language.sequence_diagram import Message
 from tidegauge.model.language.show import Snapshot
 

@@ -12,7 +12,7 @@ from tidegauge.model.kafka._display.phrases import (
     truncation_note,
     watermark,
 )
-from tidegauge.model.language._network import Dropped
+from tidegauge.model.language._internal.network import Dropped
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 

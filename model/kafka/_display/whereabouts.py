@@ -7,10 +7,10 @@ from typing import Any
 
 from tidegauge.model.kafka.core.state import is_down
 from tidegauge.model.language import Number, Protocol, Record, Truth, any_of, declares
-from tidegauge.model.language._records import Whereabouts
-from tidegauge.model.language.containers import view
+from tidegauge.model.language._internal.containers import view
+from tidegauge.model.language._internal.draft import Draft, being_staged
+from tidegauge.model.language._internal.records import Whereabouts
 from tidegauge.model.language.domains import Scalar
-from tidegauge.model.language.draft import Draft, being_staged
 
 
 def whereabouts(protocol: Protocol, records: Scalar, is_stored: Callable[..., Truth] | None) -> dict[str, Whereabouts]:

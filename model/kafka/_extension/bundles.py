@@ -12,8 +12,8 @@ from contextlib import contextmanager
 from typing import Any, Final
 
 from tidegauge.model.kafka._extension.handlers import _with_rules, announce
-from tidegauge.model.language._conditional import as_they_were, snapshot
-from tidegauge.model.language.draft import draft_of
+from tidegauge.model.language._internal.conditional import as_they_were, snapshot
+from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language.marks import Function
 
 #: The rule that has the bundles of the action being staged, and the cells that it began with.

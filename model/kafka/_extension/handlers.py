@@ -11,9 +11,9 @@ from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._extension.loader import is_custom
-from tidegauge.model.language._conditional import only_if, unless_it_needs_its_guard
-from tidegauge.model.language._sizeless import is_false
-from tidegauge.model.language.draft import draft_of
+from tidegauge.model.language._internal.conditional import only_if, unless_it_needs_its_guard
+from tidegauge.model.language._internal.draft import draft_of
+from tidegauge.model.language._internal.sizeless import is_false
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.scalars import Truth, as_truth
 from tidegauge.model.language.signature import mechanisms_for

@@ -14,7 +14,7 @@ from tidegauge.model.kafka._extension.features import CRASHING, Feature, Feature
 from tidegauge.model.kafka._proofs.lemmas.terms import electable
 from tidegauge.model.kafka.core.state import Replica, State, _changes_min_insync
 from tidegauge.model.language import Set, Truth, all_of, any_of, copy_of, declares, lemma, minimum, require
-from tidegauge.model.language._sizeless import key_count
+from tidegauge.model.language._internal.sizeless import key_count
 from tidegauge.model.language.marks import ActionFunction
 
 #: The features that switch it on.

@@ -29,7 +29,7 @@ from tidegauge.model.language import (
     reset,
     where,
 )
-from tidegauge.model.language._sizeless import is_symbolic
+from tidegauge.model.language._internal.sizeless import is_symbolic
 from tidegauge.model.language.domains import Field, Leaf, leaves
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction
 from tidegauge.model.language.reductions import Reduction, Refund

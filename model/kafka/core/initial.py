@@ -22,9 +22,9 @@ from tidegauge.model.kafka.core.rules import Brokers, Positions
 from tidegauge.model.kafka.core.state import Replica, ReplicaState, State, enter_epoch
 from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.language import Record, Truth, declares, none, record
-from tidegauge.model.language._conditional import unguarded
+from tidegauge.model.language._internal.conditional import unguarded
+from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language.domains import individual_name
-from tidegauge.model.language.draft import draft_of
 from tidegauge.model.language.shapes import leaves_of
 
 

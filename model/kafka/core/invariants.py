@@ -32,7 +32,7 @@ from tidegauge.model.language import (
     situation,
 )
 from tidegauge.model.language import SequenceValue as Log
-from tidegauge.model.language._sizeless import all_pairs, listed, numbered
+from tidegauge.model.language._internal.sizeless import all_pairs, listed, numbered
 
 _Serves: TypeAlias = Callable[[ReplicaState], Truth]
 

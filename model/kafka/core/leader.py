@@ -30,7 +30,7 @@ from tidegauge.model.kafka.core.state import (
 )
 from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.language import Truth, action, full_set, record, require
-from tidegauge.model.language._sizeless import in_turn
+from tidegauge.model.language._internal.sizeless import in_turn
 
 
 @action(describe=text.tell_become_leader, draws=text.draw_become_leader, fair="weak")

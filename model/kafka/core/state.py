@@ -28,7 +28,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
-from tidegauge.model.language._sizeless import in_turn, key_count
+from tidegauge.model.language._internal.sizeless import in_turn, key_count
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.scalars import Nothing
 from tidegauge.model.language.typed_state import Field, Table

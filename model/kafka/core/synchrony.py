@@ -17,7 +17,7 @@ from tidegauge.model.kafka.core.fetch import in_epoch_of
 from tidegauge.model.kafka.core.rules import CaughtUp, Commitment, FetchFencing, IsrExpansion, TruncationFencing, always
 from tidegauge.model.kafka.core.state import Epoch, Replica, State, follows, is_enough_for, presumes_leadership
 from tidegauge.model.language import Number, SetValue, Truth, none, where
-from tidegauge.model.language._sizeless import by_parameters
+from tidegauge.model.language._internal.sizeless import by_parameters
 
 
 def by_leader(state: State, follower: Replica, leader: Replica, offset: Number | int) -> Truth:

@@ -16,7 +16,7 @@ from tidegauge.model.kafka.bounds import LARGEST_BOUND
 from tidegauge.model.kafka.core.state import ReplicaState
 from tidegauge.model.kafka.epoch_cache import NOT_KNOWN, UNDEFINED, EpochEnd, _compare
 from tidegauge.model.language import MapValue, Number, Truth, where
-from tidegauge.model.language._sizeless import is_symbolic, marked_unless
+from tidegauge.model.language._internal.sizeless import is_symbolic, marked_unless
 from tidegauge.model.user_code import definition, line_in
 
 

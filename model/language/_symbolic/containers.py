@@ -8,7 +8,9 @@ from functools import reduce
 from typing import Any
 
 from tidegauge.model.errors import ModelError, nearest
-from tidegauge.model.language import containers, sets
+from tidegauge.model.language._internal import containers, sets
+from tidegauge.model.language._internal.draft import symbolic_draft
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._symbolic import loops
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.loops import Members, Span
@@ -24,8 +26,6 @@ from tidegauge.model.language._symbolic.scalars import (
 )
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set
-from tidegauge.model.language.draft import _symbolic_draft
-from tidegauge.model.language.source_location import here
 
 
 class _Container(Value):
@@ -149,18 +149,18 @@ class SequenceValue(_Container, containers.SequenceValue[Any]):
         return t.node(op, self._domain, self._term, by)
 
     def append(self, element: object) -> None:
-        _symbolic_draft().check(term_of(self.length < self.capacity), "appends to a full sequence")
+        symbolic_draft().check(term_of(self.length < self.capacity), "appends to a full sequence")
         self._place.write(self._changed(Op.APPEND, term_of(element, self._domain.element)))
 
     def truncate(self, to: object) -> None:
         kept = term_of(to)
-        _symbolic_draft().check(t.compare(Op.AT_MOST, t.ZERO, kept), "truncates at a negative offset")
+        symbolic_draft().check(t.compare(Op.AT_MOST, t.ZERO, kept), "truncates at a negative offset")
         self._place.write(t.lowest(self._domain) if kept is t.ZERO else self._changed(Op.TAKE, kept))
 
     def pop(self, offset: object = None) -> Any:
         if not (offset is None or (isinstance(offset, int) and offset in (0, -1))):
             raise Refused("pop() at this offset has no symbolic form", "Pop the first or the last element")
-        _symbolic_draft().check(term_of(self.length > 0), "pops from an empty sequence")
+        symbolic_draft().check(term_of(self.length > 0), "pops from an empty sequence")
         taken, rest = (self[0], self.drop(1)._term) if offset == 0 else (self.last, None)
         self._place.write(rest or self._changed(Op.TAKE, term_of(self.length - 1)))
         return taken
@@ -247,7 +247,7 @@ class SetValue(_Container, sets.SetValue):
 
     def _bound(self, op: Op, holds: Callable[[Any], Any]) -> Any:
         over = self._term
-        if getattr(holds, "__code__", type(holds)) in _symbolic_draft().unrolled:
+        if getattr(holds, "__code__", type(holds)) in symbolic_draft().unrolled:
             cases = [(each, self.has(each), holds(each)) for each in list(self.members())]
             if op is Op.FILTER:
                 parts = (loops.where(there & held, self.just(each), set()) for each, there, held in cases)

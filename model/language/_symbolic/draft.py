@@ -10,14 +10,14 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language._internal.draft import Impossible
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._symbolic import loops
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.loops import Loop, Span
 from tidegauge.model.language._symbolic.scalars import Refused, every, is_fixed, term_of, unsupported, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import INT, Domain, Map, Record, Scalar, Set
-from tidegauge.model.language.draft import Impossible
-from tidegauge.model.language.source_location import here
 
 Path = tuple["str | Term", ...]  # names of fields, and keys
 Constant = tuple[int, "SourceLocation | None"]  # and where it is used

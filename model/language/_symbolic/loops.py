@@ -15,6 +15,8 @@ from functools import cache, partial, reduce
 from types import CodeType, FrameType, GeneratorType
 from typing import Any, Final
 
+from tidegauge.model.language._internal.containers import copy_of
+from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.memory import Memory, seen_by
 from tidegauge.model.language._symbolic.scalars import (
@@ -28,9 +30,7 @@ from tidegauge.model.language._symbolic.scalars import (
     wrap,
 )
 from tidegauge.model.language._symbolic.terms import Op, Term
-from tidegauge.model.language.containers import copy_of
 from tidegauge.model.language.domains import Scalar, Set
-from tidegauge.model.language.draft import _symbolic_draft
 from tidegauge.model.language.scalars import Scalarlike, none
 
 _GET_ITER: Final = dis.opmap["GET_ITER"]
@@ -66,7 +66,7 @@ def listed(over: Term) -> list[Term] | None:
 
 def _version(table: Any) -> Term:
     """Its value, only to notice a change. That is no look at the numbers in it."""
-    draft = _symbolic_draft()
+    draft = symbolic_draft()
     seen = draft and draft.has_seen_numbers
     term: Term = table._term
     if draft:
@@ -98,7 +98,7 @@ class Span:
         return self.iterated_by(sys._getframe(1))
 
     def iterated_by(self, frame: FrameType) -> Iterator[Any]:
-        if frame.f_code.co_code[frame.f_lasti] != _GET_ITER or not _symbolic_draft():
+        if frame.f_code.co_code[frame.f_lasti] != _GET_ITER or not symbolic_draft():
             return self._unrolled()
         return self._turns((frame.f_code, frame.f_lasti))
 
@@ -112,7 +112,7 @@ class Span:
         return (self.item(wrap(each)) for each in self._members())
 
     def _turns(self, site: object) -> Iterator[Any]:
-        draft = _symbolic_draft()
+        draft = symbolic_draft()
         frame, loops = draft.quantifying[-1] if draft.quantifying else (None, [])
         caller = sys._getframe(1)
         if frame is not caller or site in draft.unrolled or not _is_own_clause(caller.f_code, caller.f_lasti):
@@ -138,14 +138,14 @@ class Span:
         if at.stop is not None:
             stop = self._position(at.stop)
             variable, offset = t.split(stop)
-            is_inside = variable is not t.ZERO and offset <= 1 and _symbolic_draft().ranges[variable].args[1] is high
+            is_inside = variable is not t.ZERO and offset <= 1 and symbolic_draft().ranges[variable].args[1] is high
             stop = stop if is_inside else t.arithmetic(Op.MINIMUM, stop, high)
         return Span(t.node(Op.RANGE, self.over.domain, start, stop), self._stored)
 
     def _position(self, at: object) -> Term:
         """Python counts a negative position from the end."""
         rest, offset = t.split(term_of(at))
-        over = _symbolic_draft().ranges.get(rest)
+        over = symbolic_draft().ranges.get(rest)
         if offset < 0 or not (rest is t.ZERO or (over and over.op is Op.RANGE and over.args[0] is t.ZERO)):
             raise Refused("this position may be counted from an end that depends on the bounds", _QUANTIFY)
         return term_of(at)
@@ -169,7 +169,7 @@ class Members(Span):
 
 def through(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[tuple[Loop | None, Term, Any]]:
     """The function's result for a variable or, if `site` has asked for values, for each member of the range."""
-    draft, code = _symbolic_draft(), getattr(site, "__code__", type(site))
+    draft, code = symbolic_draft(), getattr(site, "__code__", type(site))
     if code in draft.unrolled:
         yield from ((None, each, function(wrap(each))) for each in Span(over)._members())
         return
@@ -212,7 +212,7 @@ def _keeps_nothing(code: CodeType) -> bool:
 
 
 def _generated(generator: GeneratorType[Any, Any, Any]) -> list[tuple[tuple[Loop, ...], Any]]:
-    draft, frame, found = _symbolic_draft(), generator.gi_frame, []
+    draft, frame, found = symbolic_draft(), generator.gi_frame, []
     loops: list[Loop] = []
     draft.quantifying.append((frame if _keeps_nothing(generator.gi_code) else None, loops))
     for item in generator:
@@ -265,7 +265,7 @@ def _begins_at_0(value: object) -> bool:
     term, origin = term_of(value, t.INTEGER), getattr(value, "_origin", None)
     if origin is COMPUTED:
         return False
-    domain = origin if isinstance(origin, Scalar) else _symbolic_draft().declared(term)
+    domain = origin if isinstance(origin, Scalar) else symbolic_draft().declared(term)
     return term_of(domain.without_none.low) is t.ZERO if domain else term.op is Op.LENGTH
 
 

@@ -7,13 +7,14 @@ from functools import partial
 from typing import Any, NoReturn
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language import composites, scalars
-from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language import scalars
+from tidegauge.model.language._internal import composites
+from tidegauge.model.language._internal.draft import symbolic_draft
+from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import BOOL, INT, Domain, Map, Option, Record, Scalar, Sequence, Set
-from tidegauge.model.language.draft import _symbolic_draft
-from tidegauge.model.language.source_location import here
 
 #: A result of arithmetic, and an `int` or `bool` such as a bound or one of `log.offsets`.
 COMPUTED, PYTHON = "computed", "python"
@@ -27,7 +28,7 @@ class Refused(ModelError):
         why = "Proofs for all sizes and the export to TLA+ run the model without values for its bounds"
         super().__init__(what, where=here(), why=why, instead=instead)
         self.variables = frozenset().union(*(each.free for each in needed))
-        if draft := _symbolic_draft():
+        if draft := symbolic_draft():
             draft.refusal = draft.refusal or self  # even if the function catches it
 
 
@@ -100,7 +101,7 @@ class _Scalar(Value):
 
     def __repr__(self) -> str:
         """Ordinary staging shows the value of whatever does not depend on the state."""
-        if not _symbolic_draft() or any(each.op in (Op.STATE, Op.NEXT) for each in t.walk([self._term])):
+        if not symbolic_draft() or any(each.op in (Op.STATE, Op.NEXT) for each in t.walk([self._term])):
             return super().__repr__()
         return str(self._code() if self._term.domain is t.INTEGER else self._term.domain.show(self._code()))
 
@@ -202,7 +203,7 @@ def is_fixed(domain: Any) -> bool:
 
 def _note(term: Term, *others: Term, meets_bound: bool = False) -> Term:
     """Simplification may drop a number, so it is noted when it is used."""
-    if term.domain is t.INTEGER and (draft := _symbolic_draft()):
+    if term.domain is t.INTEGER and (draft := symbolic_draft()):
         draft.note(term, *others, meets_bound=meets_bound)
     return term
 

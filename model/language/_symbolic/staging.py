@@ -10,7 +10,9 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from tidegauge.model.errors import ModelError, SourceLocation
-from tidegauge.model.language._subsets import Subsets
+from tidegauge.model.language._internal.draft import Impossible, being_staged, located
+from tidegauge.model.language._internal.source_location import definition
+from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.containers import RecordValue
 from tidegauge.model.language._symbolic.draft import Check, Constant, Draft, Place
@@ -19,12 +21,9 @@ from tidegauge.model.language._symbolic.loops import listed
 from tidegauge.model.language._symbolic.scalars import PYTHON, Refused, every, member, term_of, want_plain_none, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set
-from tidegauge.model.language.draft import Impossible, being_staged
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction
 from tidegauge.model.language.parts import Parameter
 from tidegauge.model.language.signature import compares_states, mechanisms_for, parameters_of
-from tidegauge.model.language.source_location import definition
-from tidegauge.model.language.staging import _located
 
 
 def bound(name: str, least: int) -> Any:
@@ -82,7 +81,7 @@ class Form:
     def __post_init__(self) -> None:
         self._record = Record(**self.variables)
         self._is_defined = Gaps(self._record).is_defined
-        for each in _scalars(self._record):
+        for each in scalars_of(self._record):
             want_plain_none(each)
 
     def initial(self) -> Action:
@@ -106,7 +105,7 @@ class Form:
         found = []
         for function in self.hint_functions:
             declared = list(inspect.signature(function).parameters.values())[2:]
-            variables = [_variable(Parameter(each.name, self.domains[each.annotation])) for each in declared]
+            variables = [variable_of(Parameter(each.name, self.domains[each.annotation])) for each in declared]
             draft = Draft(self._state(Op.STATE), self.mechanisms, set())
             found += [
                 (variables, term)
@@ -132,7 +131,9 @@ class Form:
         cases: list[Case] = []
         largest: Constant = (0, None)
         choices = [
-            [member(each.domain, code) for code in each.domain.codes()] if each.name in unrolled else [_variable(each)]
+            [member(each.domain, code) for code in each.domain.codes()]
+            if each.name in unrolled
+            else [variable_of(each)]
             for each in parameters
         ]
         for arguments in itertools.product(*choices):
@@ -163,7 +164,7 @@ class Form:
         """The result, or none after adding to what is unrolled."""
         result = t.TRUE
         try:
-            with _located(function), being_staged(draft), suppress(Impossible):
+            with located(function), being_staged(draft), suppress(Impossible):
                 rules = mechanisms_for(function, self.mechanisms)
                 given = function(RecordValue(Place(draft, self._record)), *arguments, **rules)
                 result = result if given is None else term_of(given, t.BOOLEAN)
@@ -187,19 +188,19 @@ def _lowest_state(_state: object) -> None:
     """Every variable has its lowest value."""
 
 
-def _variable(parameter: Parameter) -> Term:
+def variable_of(parameter: Parameter) -> Term:
     domain = Set(parameter.domain.element) if isinstance(parameter.domain, Subsets) else parameter.domain
     return t.node(Op.VARIABLE, domain, value=t.Name(parameter.name, 0))
 
 
-def _scalars(domain: Domain) -> Iterator[Scalar]:
+def scalars_of(domain: Domain) -> Iterator[Scalar]:
     match domain:
         case Record(fields=fields):
             for part in fields.values():
-                yield from _scalars(part)
+                yield from scalars_of(part)
         case Map(key, value):
-            yield from (key, *_scalars(value))
+            yield from (key, *scalars_of(value))
         case Set(element) | Sequence(element):
-            yield from _scalars(element)
+            yield from scalars_of(element)
         case _:
             yield domain

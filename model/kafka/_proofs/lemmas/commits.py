@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, View, each_broker, first_view
 from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State, is_true_leader
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
-from tidegauge.model.language._sizeless import is_symbolic, listed, numbered
+from tidegauge.model.language._internal.sizeless import is_symbolic, listed, numbered
 
 
 @lemma

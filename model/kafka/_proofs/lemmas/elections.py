@@ -7,7 +7,7 @@ from functools import partial
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker, first_view, pairs
 from tidegauge.model.kafka.core.state import State, is_enough, is_true_leader
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma
-from tidegauge.model.language._sizeless import listed
+from tidegauge.model.language._internal.sizeless import listed
 
 
 @lemma

@@ -6,7 +6,7 @@ from tidegauge.model.kafka._proofs.lemmas import structure
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker
 from tidegauge.model.kafka.core.state import State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma
-from tidegauge.model.language._sizeless import numbered
+from tidegauge.model.language._internal.sizeless import numbered
 
 
 @lemma

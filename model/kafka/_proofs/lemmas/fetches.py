@@ -5,7 +5,7 @@ from __future__ import annotations
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules, pairs
 from tidegauge.model.kafka.core.state import State
 from tidegauge.model.language import Truth, all_of, implies, lemma
-from tidegauge.model.language._sizeless import numbered
+from tidegauge.model.language._internal.sizeless import numbered
 
 
 @lemma

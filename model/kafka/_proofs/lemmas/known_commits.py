@@ -6,7 +6,7 @@ from tidegauge.model.kafka._proofs.lemmas.commits import _settled
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker
 from tidegauge.model.kafka.core.state import Epoch, State
 from tidegauge.model.language import Number, Truth, all_of, any_of, implies, lemma, where
-from tidegauge.model.language._sizeless import listed
+from tidegauge.model.language._internal.sizeless import listed
 
 
 def _committed_ends(broker: Broker) -> list[tuple[Number, Epoch]]:

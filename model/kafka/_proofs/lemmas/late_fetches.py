@@ -18,7 +18,7 @@ from tidegauge.model.kafka._proofs.lemmas.terms import (
 )
 from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State
 from tidegauge.model.language import Truth, all_of, any_of, declares, implies, lemma, where
-from tidegauge.model.language._sizeless import listed, numbered
+from tidegauge.model.language._internal.sizeless import listed, numbered
 
 
 @lemma

@@ -7,7 +7,7 @@ from typing import Final
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker, pairs
 from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.language import Truth, all_of, any_of, declares, implies, lemma, none, where
-from tidegauge.model.language._sizeless import numbered
+from tidegauge.model.language._internal.sizeless import numbered
 
 
 @lemma

@@ -10,7 +10,7 @@ from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker
 from tidegauge.model.kafka.core.state import Epoch, State
 from tidegauge.model.language import Number, Truth, all_of, any_of, first, implies, lemma, maximum, none, where
-from tidegauge.model.language._sizeless import listed, numbered
+from tidegauge.model.language._internal.sizeless import listed, numbered
 
 
 @lemma

@@ -34,7 +34,7 @@ from tidegauge.model.language import (
     minimum,
     where,
 )
-from tidegauge.model.language._sizeless import Listed, listed, numbered
+from tidegauge.model.language._internal.sizeless import Listed, listed, numbered
 
 
 @dataclass(frozen=True, slots=True)

@@ -55,7 +55,7 @@ from tidegauge.model.language import (
     situation,
     where,
 )
-from tidegauge.model.language._sizeless import in_turn
+from tidegauge.model.language._internal.sizeless import in_turn
 from tidegauge.model.language.runs import Claim
 
 Rule: TypeAlias = Callable[..., Any]

@@ -33,7 +33,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
-from tidegauge.model.language._sizeless import in_turn, numbered
+from tidegauge.model.language._internal.sizeless import in_turn, numbered
 
 
 def acknowledge(state: State, record: Number | int, offset: Number | int, when: Truth | bool = True) -> None:

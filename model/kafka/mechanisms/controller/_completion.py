@@ -23,7 +23,7 @@ from tidegauge.model.kafka.mechanisms.clients.consumers import note_reassignment
 from tidegauge.model.kafka.mechanisms.controller.kraft import _may_be_offline, elect, has_successor
 from tidegauge.model.kafka.mechanisms.failures.crashes import forget_view
 from tidegauge.model.language import Map, Option, Set, SetValue, Truth, action, all_of, any_of, none, require, where
-from tidegauge.model.language._conditional import only_if
+from tidegauge.model.language._internal.conditional import only_if
 
 #: A replica, or none.
 Successor: TypeAlias = Replica

@@ -27,7 +27,7 @@ from tidegauge.model.language import (
     lemma,
     require,
 )
-from tidegauge.model.language._sizeless import in_turn
+from tidegauge.model.language._internal.sizeless import in_turn
 
 
 @action(describe=text.tell_propose_isr, draws=text.draw_propose_isr, fair="weak")

@@ -22,7 +22,7 @@ from tidegauge.model.kafka.mechanisms.controller.kraft import elect, store_unles
 from tidegauge.model.kafka.mechanisms.controller.reassignment import assign_replica_and_elect
 from tidegauge.model.kafka.mechanisms.failures.restarts import register_uncleanly_and_elect
 from tidegauge.model.language import SetValue, action, none, protocol, require
-from tidegauge.model.language._sizeless import bounds_watch
+from tidegauge.model.language._internal.sizeless import bounds_watch
 from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.expr import Op, walk
 from tidegauge.model.language.marks import ActionFunction

@@ -25,7 +25,7 @@ from tidegauge.model.language import (
     none,
     where,
 )
-from tidegauge.model.language._sizeless import key_count, listed
+from tidegauge.model.language._internal.sizeless import key_count, listed
 
 
 def eligible_at(min_insync: int) -> Callable[[State, SetValue], None]:

@@ -10,7 +10,7 @@ from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka.core.state import Offset, Replica, State
 from tidegauge.model.language import Range, Truth, any_of, require, where
-from tidegauge.model.language._sizeless import is_same
+from tidegauge.model.language._internal.sizeless import is_same
 from tidegauge.model.language.marks import ActionFunction
 
 

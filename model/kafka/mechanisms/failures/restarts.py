@@ -33,7 +33,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
-from tidegauge.model.language._sizeless import in_turn
+from tidegauge.model.language._internal.sizeless import in_turn
 
 
 @action(describe=text.tell_restart, draws=text.draw_restart, fair="weak")

@@ -15,7 +15,7 @@ from tidegauge.model.kafka.core.state import Replica, State, is_active, is_true_
 from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.kafka.mechanisms.failures.crashes import go_down
 from tidegauge.model.language import Set, SetValue, Truth, action, implies, invariant, none, require, where
-from tidegauge.model.language._sizeless import in_turn
+from tidegauge.model.language._internal.sizeless import in_turn
 
 
 @action(describe=text.tell_begin_shutdown, draws=text.draw_begin_shutdown)

@@ -47,7 +47,7 @@ from tidegauge.model.language import (
     reset,
     where,
 )
-from tidegauge.model.language._sizeless import in_turn
+from tidegauge.model.language._internal.sizeless import in_turn
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.reductions import Late
 

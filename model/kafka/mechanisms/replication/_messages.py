@@ -50,7 +50,7 @@ from tidegauge.model.language import (
     reset,
     where,
 )
-from tidegauge.model.language._sizeless import in_turn
+from tidegauge.model.language._internal.sizeless import in_turn
 
 ReplicaSet: TypeAlias = SetValue
 RESPONSE: Final = Enum("Response", ("pending", "accepted", "ineligible"))

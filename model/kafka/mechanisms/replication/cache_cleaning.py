@@ -18,7 +18,7 @@ from tidegauge.model.kafka.core.follower import ask_and_truncate, follow
 from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.mechanisms.replication.late_answers import receive_divergence
 from tidegauge.model.language import copy_of, where
-from tidegauge.model.language._sizeless import in_turn
+from tidegauge.model.language._internal.sizeless import in_turn
 from tidegauge.model.language.marks import ActionFunction
 
 TRUNCATING: Final = (follow, ask_and_truncate, fetch_diverging, receive_divergence)

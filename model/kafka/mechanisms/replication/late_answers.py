@@ -58,7 +58,7 @@ from tidegauge.model.language import (
     reset,
     where,
 )
-from tidegauge.model.language._sizeless import in_turn
+from tidegauge.model.language._internal.sizeless import in_turn
 from tidegauge.model.language.domains import leaves
 
 

@@ -17,7 +17,7 @@ from tidegauge.model.kafka.core import invariants as core
 from tidegauge.model.kafka.core import quiet
 from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.language import Number, Set, Truth, all_of, any_of, declares, implies, lemma, reachable, where
-from tidegauge.model.language._sizeless import listed
+from tidegauge.model.language._internal.sizeless import listed
 from tidegauge.model.language.marks import PredicateFunction
 
 IsStored: TypeAlias = Callable[[State, Replica, Number | int], Truth]

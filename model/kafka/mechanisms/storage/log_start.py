@@ -49,7 +49,7 @@ from tidegauge.model.language import (
     require,
     where,
 )
-from tidegauge.model.language._sizeless import in_turn
+from tidegauge.model.language._internal.sizeless import in_turn
 from tidegauge.model.language.marks import Function
 
 AdvanceStart: TypeAlias = Callable[[ReplicaState, Number], None]

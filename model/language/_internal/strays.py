@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._faults import may_hold
+from tidegauge.model.language._internal.draft import drafts, known_so_far
+from tidegauge.model.language._internal.faults import may_hold
 from tidegauge.model.language.domains import INT, Option, Record, Scalar, Scalarset
-from tidegauge.model.language.draft import _drafts, known_so_far
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.ranges import span
 from tidegauge.model.language.scalars import Member, Number
@@ -38,7 +38,7 @@ def strays_of(item: Expr, element: Scalar) -> dict[int, Expr]:
         return {}
     known = known_so_far()
     low, high = span(item, known)
-    guard = [each.expr for each in _drafts[-1].guard] if _drafts else []
+    guard = [each.expr for each in drafts[-1].guard] if drafts else []
     found = {code: _has_code(item, code) for code in range(low, high + 1) if code not in element.codes()}
     return {code: flag for code, flag in found.items() if may_hold(ex.conjunction((*guard, flag)), known)}
 
@@ -47,7 +47,7 @@ def _has_code(item: Expr, code: int) -> Expr:
     """A sequence of scalarset members has none in its unused places and nowhere else. Neither ranges nor the provers
     know that, so the condition is stated in terms of its length."""
     plain = ex.equal(item, ex.constant(code, item.sort))
-    record = _drafts[-1]._record if _drafts else None
+    record = drafts[-1]._record if drafts else None
     if record is None or item.sort == INT:
         return plain
     made: dict[Expr, Expr] = {}

@@ -9,10 +9,28 @@ from typing import Any, Final, Generic, TypeVar, cast
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.clashes import Clash, _Effect
-from tidegauge.model.language.composites import Composite, Value, converted, lift_composite, load
+from tidegauge.model.language._internal.clashes import Clash, Effect
+from tidegauge.model.language._internal.composites import Composite, Value, converted, lift_composite, load
+from tidegauge.model.language._internal.draft import (
+    Reliance,
+    has_overflowed,
+    known_so_far,
+    popped,
+    read_nothing,
+    read_overflow,
+)
+from tidegauge.model.language._internal.sets import SetValue, full_set
+from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.sources import (
+    Candidate,
+    Chosen,
+    Computed,
+    Default,
+    Elements,
+    Source,
+    refuse_element,
+)
 from tidegauge.model.language.domains import Domain, Map, Option, Range, Record, Scalar, Sequence, Set
-from tidegauge.model.language.draft import Reliance, _has_overflowed, _read_overflow, known_so_far, popped, read_nothing
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.gaps import lowest
@@ -28,10 +46,7 @@ from tidegauge.model.language.scalars import (
     number,
     wrap,
 )
-from tidegauge.model.language.sets import SetValue, full_set
 from tidegauge.model.language.shapes import leaves_of, length_domain, width
-from tidegauge.model.language.source_location import here
-from tidegauge.model.language.sources import Candidate, Chosen, Computed, Elements, Source, _Default, refuse_element
 
 Element = TypeVar("Element")
 
@@ -105,7 +120,7 @@ class MapValue(Composite):
             return Choice(chosen, cast(Option, option), (present, found, default))
         leaves = lift_composite(default, self._domain.value)
         is_there = self._domain.key.covers(*span(lift_key(key, self._domain.key), known_so_far()))
-        return _part(entry, *self._entry(key, leaves.__getitem__ if is_there else _Default(leaves)))
+        return _part(entry, *self._entry(key, leaves.__getitem__ if is_there else Default(leaves)))
 
     def __setitem__(self, key: object, value: object) -> None:
         Composite(self._domain.value, *self._entry(key))._replace(self._domain.value, 0, value)
@@ -167,9 +182,9 @@ class SequenceValue(Composite, Generic[Element]):
             raise ModelError("a sequence cannot be sliced", where=here(), instead=instead)
         source, base = self._slot(offset)
         length = self.length.expr  # its errors are the elements' too
-        if _has_overflowed():
+        if has_overflowed():
             index = lift(offset, length_domain(self._domain))
-            _read_overflow(ex.conjunction((ex.at_most(ex.constant(self.capacity), index), ex.less(index, length))))
+            read_overflow(ex.conjunction((ex.at_most(ex.constant(self.capacity), index), ex.less(index, length))))
         slot = self._domain.slot
         element: Element = view(slot, source if isinstance(slot, Scalar) else Elements(source._frozen()), base)
         return element
@@ -205,7 +220,7 @@ class SequenceValue(Composite, Generic[Element]):
                 self._source.rely_on(expr, declared.domain, "the appended value")
         Composite(self._domain.element, source, base)._assign(self._domain.element, 0, element)
         self._source.store(self._base, (length + 1).expr)
-        self._source.forbid(self._base, Clash(length.expr, self.capacity, _OVERFLOW, _effect=_Effect.OVERFLOWS))
+        self._source.forbid(self._base, Clash(length.expr, self.capacity, _OVERFLOW, _effect=Effect.OVERFLOWS))
 
     def pop(self, offset: object = None) -> Element:
         """Remove the element at `offset`, by default the last, and return it. It is a model error if there is none."""
@@ -214,8 +229,8 @@ class SequenceValue(Composite, Generic[Element]):
         index = length - 1 if is_last else number(lift(offset, length.domain))
         taken: Element = copy_of(self[index])
         is_there, is_overfull = self.has(index).expr, (length > self.capacity).expr
-        self._source.forbid(self._base, Clash(is_there, 0, "pops an element that is not below", _effect=_Effect.STOPS))
-        self._source.forbid(self._base, Clash(is_overfull, 1, _OVERFLOW, _effect=_Effect.STOPS))
+        self._source.forbid(self._base, Clash(is_there, 0, "pops an element that is not below", _effect=Effect.STOPS))
+        self._source.forbid(self._base, Clash(is_overfull, 1, _OVERFLOW, _effect=Effect.STOPS))
         old, size = self._places(), width(self._domain.slot)
         for leaf in range(self.capacity * size):
             stays = ex.less(ex.constant(leaf // size), index.expr)
@@ -260,8 +275,8 @@ class SequenceValue(Composite, Generic[Element]):
 
     def _need_all(self, *conditions: Expr) -> None:
         """Where the conditions hold, the result depends on every element, even one that exceeded the capacity."""
-        if _has_overflowed():
-            _read_overflow(ex.conjunction(((self.length > self.capacity).expr, *conditions)))
+        if has_overflowed():
+            read_overflow(ex.conjunction(((self.length > self.capacity).expr, *conditions)))
 
     def _places(self) -> list[Expr]:
         """The leaves of every place, and of one unused place after them."""
@@ -293,7 +308,7 @@ class SequenceValue(Composite, Generic[Element]):
                 self._source.store(base + leaf, ex.choose(stays, self._source.load(base + leaf), nothing))
         self._source.store(self._base, ex.minimum_of(self.length.expr, kept))
         is_negative = ex.less(kept, ex.constant(0))
-        self._source.forbid(self._base, Clash(ex.TRUE, 1, "assigns a negative number to", is_negative, _Effect.LEAVES))
+        self._source.forbid(self._base, Clash(ex.TRUE, 1, "assigns a negative number to", is_negative, Effect.LEAVES))
 
     def _slot_base(self, offset: int) -> int:
         return self._base + 1 + offset * width(self._domain.slot)

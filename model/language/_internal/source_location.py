@@ -12,7 +12,7 @@ from typing import Any
 
 from tidegauge.model.errors import SourceLocation
 
-_LANGUAGE = str(Path(__file__).parent) + os.sep
+LANGUAGE = str(Path(__file__).parent.parent) + os.sep
 _STANDARD_LIBRARY = str(Path(os.__file__).parent) + os.sep
 _PACKAGES = frozenset({"site-packages", "dist-packages"})
 _INSTALLED = tuple(f"{_STANDARD_LIBRARY}{folder}{os.sep}" for folder in sorted(_PACKAGES))
@@ -26,7 +26,7 @@ def here() -> SourceLocation | None:
 def instruction() -> tuple[SourceLocation | None, int]:
     """That line, and how far into the function's code it has come: two calls on one line differ in that."""
     frame: FrameType | None = sys._getframe(1)
-    while frame is not None and frame.f_code.co_filename.startswith(_LANGUAGE):
+    while frame is not None and frame.f_code.co_filename.startswith(LANGUAGE):
         frame = frame.f_back
     return (None, 0) if frame is None else (_line(frame.f_code.co_filename, frame.f_lineno), frame.f_lasti)
 
@@ -37,7 +37,7 @@ _line = cache(SourceLocation)  # every condition asks for its own, and thousands
 def in_user_code(frame: FrameType | None) -> SourceLocation | None:
     """The line of the user's file that is being executed, or that has called the language; none if tidegauge itself or
     a library is running."""
-    while frame is not None and not _is_the_authors(frame.f_code.co_filename):
+    while frame is not None and not is_the_authors(frame.f_code.co_filename):
         frame = frame.f_back
     if frame is None or _PACKAGES.intersection(Path(frame.f_code.co_filename).parts):
         return None
@@ -58,7 +58,7 @@ def raised_at(traceback: TracebackType | None) -> SourceLocation | None:
     found = None
     while traceback is not None:
         filename = traceback.tb_frame.f_code.co_filename
-        if _is_the_authors(filename):
+        if is_the_authors(filename):
             found = SourceLocation(filename, traceback.tb_lineno)
         traceback = traceback.tb_next
     return found
@@ -84,8 +84,8 @@ def returned_at(function: Callable[..., object], call_again: Callable[[], object
     return place
 
 
-def _is_the_authors(filename: str) -> bool:
+def is_the_authors(filename: str) -> bool:
     """Whether the file belongs to a user of the language. Installed packages may lie below the standard library."""
-    if filename.startswith((_LANGUAGE, "<frozen")):
+    if filename.startswith((LANGUAGE, "<frozen")):
         return False
     return not filename.startswith(_STANDARD_LIBRARY) or filename.startswith(_INSTALLED)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.domains import Domain, Map, Record
-from tidegauge.model.language.source_location import here
 
 
 def checked_meanings(variables: Mapping[str, Domain], meanings: Mapping[str, str]) -> dict[str, str]:
@@ -29,3 +29,7 @@ def _names(fields: Mapping[str, Domain]) -> Iterator[str]:
             domain = domain.value
         if isinstance(domain, Record):
             yield from (f"{name}.{inner}" for inner in _names(domain.fields))
+
+
+#: The title of the initial states, among those of actions and properties.
+INITIAL = "initial states"

@@ -9,15 +9,15 @@ from typing import Any
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.draft import Draft, Impossible, _or_symbolic, draft_of, known_so_far
+from tidegauge.model.language._internal.draft import Draft, Impossible, draft_of, known_so_far, or_symbolic
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.parts import Condition
 from tidegauge.model.language.ranges import span
 from tidegauge.model.language.scalars import Truth
 from tidegauge.model.language.shapes import leaves_of
-from tidegauge.model.language.source_location import here
 
 
-@_or_symbolic
+@or_symbolic
 @contextmanager
 def only_if(condition: Truth) -> Iterator[None]:
     """What is assigned or required inside applies only in the states where the condition holds."""
@@ -49,7 +49,7 @@ def only_if(condition: Truth) -> Iterator[None]:
         draft._faults.unread[leaf] = list(dict.fromkeys((*found, *draft._faults.unread.get(leaf, ()))))
 
 
-@_or_symbolic
+@or_symbolic
 @contextmanager
 def unguarded(state: Any) -> Iterator[None]:
     """`require` has no effect inside. For an initial state, whose cells are constants."""
@@ -62,7 +62,7 @@ def unguarded(state: Any) -> Iterator[None]:
         draft.ignores_guards = was
 
 
-@_or_symbolic
+@or_symbolic
 @contextmanager
 def unless_it_needs_its_guard() -> Iterator[None]:
     """Inside `unguarded`: undoes a part that goes past a false guard, and reads or assigns out of range."""
@@ -85,13 +85,13 @@ def unless_it_needs_its_guard() -> Iterator[None]:
     vars(draft._faults).update(faults)
 
 
-@_or_symbolic
+@or_symbolic
 def snapshot() -> Any:
     """The state as it is, for `as_they_were`."""
     return list(draft_of("a snapshot").cells)
 
 
-@_or_symbolic
+@or_symbolic
 @contextmanager
 def as_they_were(before: Any, state: Any, variables: list[str]) -> Iterator[None]:
     """Inside, the variables and fields of these names are as in the snapshot."""

@@ -12,19 +12,21 @@ from dataclasses import dataclass
 from types import FrameType
 from typing import Any, TypeVar, cast
 
+from tidegauge.model.advice import explained
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._aliases import Alias, Followed, Replacement
-from tidegauge.model.language._faults import Faults
-from tidegauge.model.language.clashes import _MAY_STRAY, Clash
+from tidegauge.model.language._internal.aliases import Alias, Followed, Replacement
+from tidegauge.model.language._internal.clashes import MAY_STRAY, Clash
+from tidegauge.model.language._internal.faults import Faults
+from tidegauge.model.language._internal.source_location import definition, here, instruction, raised_at
+from tidegauge.model.language._internal.sources import Source
 from tidegauge.model.language.domains import Record, Scalar
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.gaps import gap, lowest
+from tidegauge.model.language.marks import Function
 from tidegauge.model.language.protocol import Choice, Condition
 from tidegauge.model.language.ranges import Known, facts, span
 from tidegauge.model.language.scalars import Truth, as_truth
-from tidegauge.model.language.source_location import here, instruction
-from tidegauge.model.language.sources import Source
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,7 +130,7 @@ class Draft(Source):
         if self.assigned.keys() - self._augmented or self.guard or self.is_ruled_out:
             return False
         for clash in (each for listed in self.clashes.values() for each in listed if each.is_possible({})):
-            raise ModelError(_MAY_STRAY, where=clash._place, instead="Rule that out first")
+            raise ModelError(MAY_STRAY, where=clash._place, instead="Rule that out first")
         return True
 
     def _part(self) -> Source:
@@ -171,30 +173,30 @@ class Impossible(Exception):  # not an error: this choice of parameters has no s
     """Raised by `require` when staging shows that the step can never be enabled."""
 
 
-_drafts: list[Draft] = []  # the draft being staged, innermost last; empty outside `protocol(...)`
+drafts: list[Draft] = []  # the draft being staged, innermost last; empty outside `protocol(...)`
 
 
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
-def _symbolic_draft() -> Any:
+def symbolic_draft() -> Any:
     """The draft being staged, if it is one of `_symbolic`."""
-    return _drafts[-1] if _drafts and _drafts[-1].is_symbolic else None
+    return drafts[-1] if drafts and drafts[-1].is_symbolic else None
 
 
-def _or_symbolic(function: _Function) -> _Function:
+def or_symbolic(function: _Function) -> _Function:
     """A symbolic draft has its own version of this function, under the same name."""
 
     @functools.wraps(function)
     def either(*arguments: Any, **keywords: Any) -> Any:
-        chosen = getattr(_drafts[-1], function.__name__) if _drafts and _drafts[-1].is_symbolic else function
+        chosen = getattr(drafts[-1], function.__name__) if drafts and drafts[-1].is_symbolic else function
         return chosen(*arguments, **keywords)
 
     return cast(_Function, either)
 
 
 def _members(domain: Scalar, frame: FrameType) -> Iterator[Any]:
-    draft = _symbolic_draft()
+    draft = symbolic_draft()
     members: Iterator[Any] = draft.members(domain, frame) if draft else map(domain._member, domain.codes())
     return members
 
@@ -204,56 +206,73 @@ Scalar._members = _members
 
 def require(*conditions: Any) -> None:
     """Every condition must hold for the step to be enabled."""
-    if not _drafts:
+    if not drafts:
         raise ModelError("require() works only inside an action that is being staged", where=here())
     for condition in conditions:
-        _drafts[-1].require(as_truth(condition))
+        drafts[-1].require(as_truth(condition))
 
 
 def draft_of(what: str) -> Draft:
     """The draft being staged, for `what` makes no sense without one."""
-    if not _drafts:
+    if not drafts:
         raise ModelError(f"{what} works only inside a function that is being staged", where=here())
-    return _drafts[-1]
+    return drafts[-1]
 
 
 def read_nothing(read: Reliance, domain: Scalar) -> Expr:
     """What a place of that domain gives where the read does not make sense."""
-    return _drafts[-1].read_nothing(read, domain) if _drafts else lowest(domain)
+    return drafts[-1].read_nothing(read, domain) if drafts else lowest(domain)
 
 
 def known_so_far() -> Known:
     """What the action being staged has required up to here."""
-    return facts(condition.expr for condition in _drafts[-1].guard) if _drafts else {}
+    return facts(condition.expr for condition in drafts[-1].guard) if drafts else {}
 
 
 def popped() -> list[Expr]:
     """The new length of each sequence that the action being staged has popped from."""
-    return _drafts[-1].popped if _drafts else []
+    return drafts[-1].popped if drafts else []
 
 
-def _has_overflowed() -> bool:
+def has_overflowed() -> bool:
     """Whether the action being staged may have appended to a full sequence."""
-    return bool(_drafts and _drafts[-1]._faults.overflows)
+    return bool(drafts and drafts[-1]._faults.overflows)
 
 
-def _read_overflow(condition: Expr) -> None:
-    _drafts[-1]._faults.read_overflow(condition)
+def read_overflow(condition: Expr) -> None:
+    drafts[-1]._faults.read_overflow(condition)
 
 
 def note_choice(condition: Expr, case: int) -> None:
     """The action being staged, if there is one, has a value that hangs on this condition."""
-    if _drafts and not condition.is_constant:
+    if drafts and not condition.is_constant:
         place, position = instruction()
-        _drafts[-1].choices.append(Choice(condition, place, (position, case)))
+        drafts[-1].choices.append(Choice(condition, place, (position, case)))
 
 
 @contextmanager
 def being_staged(draft: Draft) -> Iterator[None]:
     """`require` applies to this draft; afterwards the draft can no longer be changed."""
-    _drafts.append(draft)
+    drafts.append(draft)
     try:
         yield
     finally:
-        _drafts.pop()
+        drafts.pop()
         draft.close()
+
+
+@contextmanager
+def located(function: Function) -> Iterator[None]:
+    """Turn whatever goes wrong in a protocol's function into one sentence with its line."""
+    try:
+        yield
+    except (Impossible, KeyboardInterrupt):
+        raise
+    except ModelError as error:
+        if error.where is None:
+            error.where = raised_at(error.__traceback__) or definition(function)
+        raise
+    except BaseException as error:
+        name = getattr(function, "__name__", "a function")
+        where = raised_at(error.__traceback__) or definition(function)
+        raise explained(error, name, " while it was staged", where) from error

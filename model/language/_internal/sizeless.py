@@ -7,10 +7,10 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import combinations
 from typing import Any, Protocol, TypeVar, overload
 
+from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.loops import Span
 from tidegauge.model.language._symbolic.scalars import Value, every, term_of, wrap
-from tidegauge.model.language.draft import _symbolic_draft
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.quantifiers import all_of, implies, where
 from tidegauge.model.language.scalars import Number, Truth
@@ -47,13 +47,13 @@ def is_false(condition: Any) -> bool:
 def bounds_watch() -> Callable[[], bool]:
     """For after symbolic staging: whether this step has looked at a number of the state, or requires something of a
     bound."""
-    draft = _symbolic_draft()
+    draft = symbolic_draft()
     return lambda: draft.has_seen_numbers or any(each.op is t.Op.BOUND for each in t.walk(draft.guard))
 
 
 def marked_unless(condition: Any, number: Any, mark: Callable[[Any], Any]) -> Any:
     """`where(condition, number, mark(number))`. The mark stands for a fault, so its constants are no thresholds."""
-    if not (draft := _symbolic_draft()):
+    if not (draft := symbolic_draft()):
         return where(condition, number, mark(number))
     magnitude, largest = draft.magnitudes[term_of(number)], draft.largest
     made = where(condition, number, mark(number))
@@ -96,6 +96,6 @@ def all_pairs(table: Any, holds: Callable[[Any, Any], Any]) -> Truth:
 def in_turn(keys: Any) -> Iterable[Any]:
     """For a `for` statement over offsets or the keys of a map, whose body has no effect but on the state. It must not
     `break`, nor replace a container that is referred to from outside."""
-    draft, frame = _symbolic_draft(), sys._getframe(1)
+    draft, frame = symbolic_draft(), sys._getframe(1)
     turns: Iterable[Any] = draft.in_turn(keys, (frame.f_code, frame.f_lasti)) if draft else keys
     return turns

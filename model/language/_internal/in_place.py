@@ -8,7 +8,8 @@ from functools import lru_cache
 from types import CodeType
 from typing import Final
 
-from tidegauge.model.errors import SourceLocation, _warned
+from tidegauge.model._internal.seen import warned_lines
+from tidegauge.model.errors import SourceLocation
 
 _WARNING: Final = (
     "tidegauge: warning: %s: this changes a set of the state, through a local name for it. For a new set, write "
@@ -18,10 +19,10 @@ _WARNING: Final = (
 
 def warn(places: Iterable[SourceLocation]) -> None:
     for place in places:
-        if place not in _warned:
+        if place not in warned_lines:
             import logging  # slow to import; unlike `warnings`, no filter turns it into an exception
 
-            _warned.add(place)
+            warned_lines.add(place)
             logging.getLogger("tidegauge").warning(_WARNING, place)
 
 

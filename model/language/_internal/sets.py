@@ -9,18 +9,18 @@ from collections.abc import Callable, Iterator
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._in_place import next_store
-from tidegauge.model.language._strays import Stray, stray, strays_of
-from tidegauge.model.language.composites import Composite, Value, _strays, lift_composite, load
+from tidegauge.model.language._internal.composites import Composite, Value, lift_composite, load, stray_members
+from tidegauge.model.language._internal.draft import Reliance, draft_of, or_symbolic, read_nothing
+from tidegauge.model.language._internal.in_place import next_store
+from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.sources import Computed
+from tidegauge.model.language._internal.strays import Stray, stray, strays_of
 from tidegauge.model.language.domains import Bool, Scalar, Set, shown_outside
-from tidegauge.model.language.draft import Reliance, _or_symbolic, draft_of, read_nothing
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.lacking import lacks
 from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, member, number
 from tidegauge.model.language.shapes import describe
-from tidegauge.model.language.source_location import here
-from tidegauge.model.language.sources import Computed
 
 MOST_SUBSETS = 4_096
 
@@ -35,7 +35,7 @@ class SetValue(Composite):
 
     def members(self) -> Iterator[Value]:
         """Everything that could be a member."""
-        return map(self._member, (*self._domain.element.codes(), *_strays(self)))
+        return map(self._member, (*self._domain.element.codes(), *stray_members(self)))
 
     def __iter__(self) -> Iterator[Value]:
         raise ModelError(
@@ -55,7 +55,7 @@ class SetValue(Composite):
         one that is always outside is an error."""
         element = self._domain.element
         index = lift_key(item, element)
-        if _never_in(index, element) and not _strays(self) and not isinstance(item, Stray):
+        if _never_in(index, element) and not stray_members(self) and not isinstance(item, Stray):
             read = Reliance(index, element, "the argument of has()", here(), "Pass a value of the set's domain")
             return Truth(Formula(Shape.ATOM, read_nothing(read, Bool()), place=here()))
         hits = (ex.conjunction((self._is(index, code), flag)) for code, flag in self._flags())
@@ -64,7 +64,7 @@ class SetValue(Composite):
     def including(self, item: object) -> SetValue:
         """The set with one more member. That may be outside the domain, as long as the set is not assigned."""
         index = self._element_of(item)
-        flags = dict(self._including(index)._flags()) | _strays(self)
+        flags = dict(self._including(index)._flags()) | stray_members(self)
         for code, flag in strays_of(index, self._domain.element).items():
             flags[code] = ex.disjunction((flags.get(code, ex.FALSE), flag))
         return _computed(self._domain, flags)
@@ -78,14 +78,14 @@ class SetValue(Composite):
 
     def union(self, other: object) -> SetValue:
         """Everything in this set or the other."""
-        return _combined(self._domain, self, other, lambda a, b: ex.disjunction((a, b)))
+        return combined_sets(self._domain, self, other, lambda a, b: ex.disjunction((a, b)))
 
     def minus(self, other: object) -> SetValue:
         """Everything in this set but not in the other."""
-        return _combined(self._domain, self, other, lambda a, b: ex.conjunction((a, ex.negate(b))))
+        return combined_sets(self._domain, self, other, lambda a, b: ex.conjunction((a, ex.negate(b))))
 
     def intersection(self, other: object) -> SetValue:
-        return _combined(self._domain, self, other, lambda a, b: ex.conjunction((a, b)))
+        return combined_sets(self._domain, self, other, lambda a, b: ex.conjunction((a, b)))
 
     def filter(self, holds: Callable[[Value], Truth | bool]) -> SetValue:
         """The members that satisfy `holds`."""
@@ -159,7 +159,7 @@ class SetValue(Composite):
 
     def is_just(self, item: object) -> Truth:
         """Whether `item` is the one and only member."""
-        if _strays(self):
+        if stray_members(self):
             return self == self.just(item)
         index = self._element_of(item)
         same = self == empty_set(self._domain.element)._including(index)
@@ -196,7 +196,7 @@ class SetValue(Composite):
     def _flags(self) -> Iterator[tuple[int, Expr]]:
         for position, code in enumerate(self._domain.element.codes()):
             yield code, self._source.load(self._base + position)
-        yield from _strays(self).items()
+        yield from stray_members(self).items()
 
     def _member(self, code: int) -> Value:
         element = self._domain.element
@@ -215,12 +215,12 @@ def _computed(domain: Set, flags: dict[int, Expr]) -> SetValue:
     return SetValue(domain, Computed(inside, flags), 0)
 
 
-def _combined(domain: Set, left: object, right: object, combine: Callable[[Expr, Expr], Expr]) -> SetValue:
+def combined_sets(domain: Set, left: object, right: object, combine: Callable[[Expr, Expr], Expr]) -> SetValue:
     """Two sets, member by member."""
     sides = []
     for each in (left, right):
         flags = load(each) if isinstance(each, SetValue) and each._domain == domain else lift_composite(each, domain)
-        sides.append(dict(zip(domain.element.codes(), flags, strict=True)) | _strays(each))
+        sides.append(dict(zip(domain.element.codes(), flags, strict=True)) | stray_members(each))
     one, other = sides
     return _computed(
         domain, {code: combine(one.get(code, ex.FALSE), other.get(code, ex.FALSE)) for code in one | other}
@@ -231,17 +231,17 @@ def _never_in(value: Expr, domain: Scalar) -> bool:
     return value.high < domain.low or domain.high < value.low
 
 
-@_or_symbolic
+@or_symbolic
 def empty_set(element: Scalar) -> SetValue:
     return SetValue(Set(element), Computed((ex.FALSE,) * element.size), 0)
 
 
-@_or_symbolic
+@or_symbolic
 def full_set(element: Scalar) -> SetValue:
     return SetValue(Set(element), Computed((ex.TRUE,) * element.size), 0)
 
 
-@_or_symbolic
+@or_symbolic
 def subsets(element: Scalar) -> list[SetValue]:
     """Every subset of a domain, to quantify over."""
     if Set(element).element.size >= MOST_SUBSETS.bit_length():

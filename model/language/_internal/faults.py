@@ -10,15 +10,15 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.clashes import Clash, _Effect
+from tidegauge.model.language._internal.clashes import Clash, Effect
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.ranges import Known, assuming, span
-from tidegauge.model.language.source_location import here
 
 
 class Faults:
-    """Clashes by leaf, in the stages that `_Effect` describes."""
+    """Clashes by leaf, in the stages that `Effect` describes."""
 
     def __init__(self) -> None:
         self.reported: dict[int, list[Clash]] = {}
@@ -33,11 +33,11 @@ class Faults:
         if clash.occurs is ex.FALSE:
             return
         clash = replace(clash, _place=here())
-        if clash._effect in (_Effect.STOPS, _Effect.CHANGES):
+        if clash._effect in (Effect.STOPS, Effect.CHANGES):
             self.reported.setdefault(leaf, []).append(clash)
-        if clash._effect is _Effect.STOPS:
+        if clash._effect is Effect.STOPS:
             self._suspected.append(clash.occurs)
-        elif clash._effect is _Effect.OVERFLOWS:
+        elif clash._effect is Effect.OVERFLOWS:
             self.overflows.append((leaf, clash))
         else:
             self.unread.setdefault(leaf, []).append(clash)
@@ -53,7 +53,7 @@ class Faults:
 
     def _use(self, leaf: int, clash: Clash) -> None:
         self._suspected.append(clash.occurs)
-        if clash._effect is not _Effect.CHANGES:
+        if clash._effect is not Effect.CHANGES:
             self._outside.setdefault(leaf, []).append(clash)
 
     def failed(self, known: Callable[[], Known]) -> Expr:

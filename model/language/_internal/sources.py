@@ -10,10 +10,10 @@ from typing import NoReturn, Protocol, TypeAlias
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.clashes import Clash
+from tidegauge.model.language._internal.clashes import Clash
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.source_location import here
 
 #: The condition under which a place is the one meant, and the place's first leaf.
 Candidate: TypeAlias = "tuple[Expr, int]"
@@ -108,7 +108,7 @@ def refuse_element() -> NoReturn:
     )
 
 
-class _Default(list[Expr]):
+class Default(list[Expr]):
     """The leaves that `m.get(key, default)` gives for a missing key. Changing that result changes them."""
 
     def __call__(self, leaf: int) -> Expr:
@@ -143,7 +143,7 @@ class Chosen(Source):
         for condition, base in self._places:
             old = self._source.load(base + leaf)
             self._source.store(base + leaf, ex.choose(condition, value, old), (*when, condition))
-        if isinstance(self._otherwise, _Default):
+        if isinstance(self._otherwise, Default):
             self._otherwise[leaf] = value
 
     def rely_on(self, value: Expr, domain: Scalar, what: str) -> None:

@@ -17,13 +17,13 @@ from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.parts import Cell
 from tidegauge.model.language.ranges import Known, assuming, span
 
-_REPLACED = "changes a value that was replaced in"
-_STRAY = "assigns a member outside the domain to"
-_MAY_STRAY = "this set may have a member which is outside its domain"
-_NO_CELL = -1  # stands for the cell of a clash in a computed value
+REPLACED = "changes a value that was replaced in"
+STRAY = "assigns a member outside the domain to"
+MAY_STRAY = "this set may have a member which is outside its domain"
+NO_CELL = -1  # stands for the cell of a clash in a computed value
 
 
-class _Effect(enum.Enum):
+class Effect(enum.Enum):
     """What a clash does to the rest of its step."""
 
     STOPS = enum.auto()  # Python would raise here, so no later `require` counts
@@ -40,7 +40,7 @@ class Clash:
     code: int
     what: str
     condition: Expr = ex.TRUE
-    _effect: _Effect = _Effect.CHANGES
+    _effect: Effect = Effect.CHANGES
     _place: SourceLocation | None = None
 
     @property
@@ -59,12 +59,12 @@ class Clash:
         return low <= self.code <= high
 
 
-def _error_text(what: str, number: int, cells: Sequence[Leaf | Cell]) -> str:
+def error_text(what: str, number: int, cells: Sequence[Leaf | Cell]) -> str:
     """What a step does wrong to a cell. An error about a set is reported for its first cell."""
-    if number == _NO_CELL:
+    if number == NO_CELL:
         return f"{what} a set"
     path = cells[number].path
-    return f"{what} {Path(path.parts[:-1]) if what == _STRAY else path}"
+    return f"{what} {Path(path.parts[:-1]) if what == STRAY else path}"
 
 
 def any_occurs(clashes: Iterable[Clash]) -> Expr:

@@ -16,11 +16,11 @@ from typing import Protocol
 
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.clashes import _REPLACED, Clash, _Effect
+from tidegauge.model.language._internal.clashes import REPLACED, Clash, Effect
+from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.sources import Source
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.source_location import here
-from tidegauge.model.language.sources import Source
 
 
 @dataclass(frozen=True, slots=True)
@@ -118,7 +118,7 @@ class Alias:
                     why=f"It was replaced at {each.place}",
                     instead="Look it up again after that assignment",
                 )
-            draft.forbid(leaf, Clash(is_stale, 1, _REPLACED, _effect=_Effect.STOPS))
+            draft.forbid(leaf, Clash(is_stale, 1, REPLACED, _effect=Effect.STOPS))
             value = ex.choose(each.condition, draft.cells[leaf], value)
         draft.store(leaf, value)
 

@@ -13,7 +13,10 @@ from typing import Any, TypeAlias
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language.clashes import _NO_CELL, _STRAY, Clash, _Effect, any_occurs
+from tidegauge.model.language._internal.clashes import NO_CELL, STRAY, Clash, Effect, any_occurs
+from tidegauge.model.language._internal.draft import draft_of, has_overflowed, known_so_far, read_overflow
+from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.sources import Computed, Source
 from tidegauge.model.language.domains import (
     INT,
     Domain,
@@ -27,14 +30,11 @@ from tidegauge.model.language.domains import (
     Set,
     shown_outside,
 )
-from tidegauge.model.language.draft import _has_overflowed, _read_overflow, draft_of, known_so_far
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.gaps import lowest
 from tidegauge.model.language.scalars import Truth, clashes_of, lift, lift_key, looks_like_none, want_same_none, wrap
 from tidegauge.model.language.shapes import describe, leaves_of, shape_of, slots_of, width
-from tidegauge.model.language.source_location import here
-from tidegauge.model.language.sources import Computed, Source
 
 Value: TypeAlias = Any  # a symbolic scalar or composite; which one depends on the domain
 Leaves: TypeAlias = list[tuple[Expr, list[Clash]]]  # each with the clashes of its conversion
@@ -57,14 +57,14 @@ class Composite:
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic
         pairs = list(zip(load(self), converted(other, self._domain), strict=True))
-        if _has_overflowed():
+        if has_overflowed():
             for (ours, (theirs, _)), leaf in zip(pairs, leaves_of(self._domain), strict=True):
                 if isinstance(leaf.path.parts[-1], Length):
-                    _read_overflow(ex.conjunction(ex.less(ex.constant(leaf.domain.high), n) for n in (ours, theirs)))
+                    read_overflow(ex.conjunction(ex.less(ex.constant(leaf.domain.high), n) for n in (ours, theirs)))
         same = [ex.equal(ours, theirs) for ours, (theirs, _) in pairs]
         clash = any_occurs(clash for _, (_, clashes) in pairs for clash in clashes)
-        if strays := _strays(self):
-            others, clash = _strays(other), ex.FALSE
+        if strays := stray_members(self):
+            others, clash = stray_members(other), ex.FALSE
             same += [ex.equal(strays.get(code, ex.FALSE), others.get(code, ex.FALSE)) for code in strays | others]
         return Truth(Formula(Shape.ATOM, ex.conjunction((*same, ex.negate(clash))), place=here()))
 
@@ -82,7 +82,7 @@ class Composite:
         return describe(self._domain)
 
     def __copy__(self) -> Any:
-        return type(self)(self._domain, Computed(load(self), _strays(self)), 0)
+        return type(self)(self._domain, Computed(load(self), stray_members(self)), 0)
 
     def __deepcopy__(self, memo: object) -> Any:
         return self.__copy__()
@@ -122,14 +122,14 @@ class Composite:
                 if clash.code >= leaves_of(domain)[leaf].domain.low:
                     self._source.forbid(self._base + offset + leaf, clash)
                 elif expr.sort == INT:  # a member's none stays none, wherever it is copied to
-                    self._source.forbid(self._base + offset + leaf, replace(clash, _effect=_Effect.LEAVES))
+                    self._source.forbid(self._base + offset + leaf, replace(clash, _effect=Effect.LEAVES))
 
 
-class _Either(Computed):
+class Either(Computed):
     """What `where` makes of containers. It remembers each, with its condition and the leaves that it had."""
 
     def __init__(self, value: Composite, test: Expr, then: object, otherwise: object) -> None:
-        super().__init__(load(value), _strays(value))
+        super().__init__(load(value), stray_members(value))
         self.origins = [
             (ex.conjunction((taken, condition)), origin, load(origin))
             for taken, branch in ((test, then), (ex.negate(test), otherwise))
@@ -141,7 +141,7 @@ def _origins(value: object) -> list[tuple[Expr, Composite]]:
     """The containers of the state that a value may be, each with its condition."""
     if not isinstance(value, Composite):
         return []
-    if not isinstance(value._source, _Either):
+    if not isinstance(value._source, Either):
         return [] if isinstance(value._source, Computed) else [(ex.TRUE, value)]
     return [
         (condition, origin)
@@ -154,7 +154,7 @@ def _addresses(value: object) -> dict[int, Expr]:
     return value._source._addresses(value._base) if isinstance(value, Composite) else {}
 
 
-def _strays(value: object) -> dict[int, Expr]:
+def stray_members(value: object) -> dict[int, Expr]:
     """The members of a computed set that are outside its domain, by code, each with its condition."""
     return value._source._strays if isinstance(value, Composite) and isinstance(value._source, Computed) else {}
 
@@ -172,8 +172,8 @@ def lift_composite(value: object, domain: Domain, condition: Expr = ex.TRUE) -> 
         for clash in clashes:
             if not clash.under(condition).is_possible(known_so_far()):
                 continue
-            if clash.what == _STRAY:
-                draft_of("a set").forbid(_NO_CELL, replace(clash.under(condition), _effect=_Effect.STOPS))
+            if clash.what == STRAY:
+                draft_of("a set").forbid(NO_CELL, replace(clash.under(condition), _effect=Effect.STOPS))
             else:
                 what = f"none and {clash.code} cannot be told apart in this value of {leaf.domain}"
                 raise ModelError(what, where=here(), instead="Rule that out first, or use one domain for both")
@@ -184,8 +184,8 @@ def converted(value: object, domain: Domain) -> Leaves:
     """The leaves of anything that can stand for a value of `domain`: a symbolic value, `record(...)`, a set, a list."""
     if isinstance(domain, Scalar):
         return [(lift(value, domain), clashes_of(value, domain))]
-    if isinstance(value, Composite) and value._domain == domain and _strays(value):
-        clashes = [Clash(ex.TRUE, 1, _STRAY, flag) for flag in _strays(value).values()]
+    if isinstance(value, Composite) and value._domain == domain and stray_members(value):
+        clashes = [Clash(ex.TRUE, 1, STRAY, flag) for flag in stray_members(value).values()]
         return [(expr, [] if leaf else clashes) for leaf, expr in enumerate(load(value))]
     if isinstance(value, Composite):
         return [(expr, []) for expr in load(value)] if value._domain == domain else list(_recoded(value, domain))

@@ -7,10 +7,10 @@ from dataclasses import replace
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._faults import may_hold
-from tidegauge.model.language.clashes import _NO_CELL, Clash, _error_text
+from tidegauge.model.language._internal.clashes import NO_CELL, Clash, error_text
+from tidegauge.model.language._internal.draft import Draft, Reliance
+from tidegauge.model.language._internal.faults import may_hold
 from tidegauge.model.language.domains import BOOL, INT, Leaf, Record, shown_outside
-from tidegauge.model.language.draft import Draft, Reliance
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.gaps import gap_below
 from tidegauge.model.language.protocol import (
@@ -25,7 +25,7 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
     known = facts(condition.expr for condition in draft.guard)
     check_reliances(draft, known)
     leaves = leaves_of(record)
-    errors = _by_carrier(_errors(draft, leaves, known), leaves)
+    errors = _by_carrier(possible_errors(draft, leaves, known), leaves)
     changed = sorted({*errors, *(n for n in draft.assigned if not _unchanged(draft.cells[n], n))})
     known = draft._faults.trusted(known)
     updates = tuple(
@@ -41,9 +41,9 @@ def step_of(record: Record, draft: Draft, name: str, arguments: tuple[int, ...])
     return Step(0, name, arguments, guard, updates, choices=tuple(dict.fromkeys(draft.choices)))
 
 
-def _errors(draft: Draft, leaves: tuple[Leaf, ...], known: Known) -> list[tuple[int, Clash]]:
+def possible_errors(draft: Draft, leaves: tuple[Leaf, ...], known: Known) -> list[tuple[int, Clash]]:
     """The clashes that ranges do not rule out, each with its cell."""
-    found = [(_NO_CELL, each) for each in draft.clashes.get(_NO_CELL, ()) if draft._faults.is_possible(each, known)]
+    found = [(NO_CELL, each) for each in draft.clashes.get(NO_CELL, ()) if draft._faults.is_possible(each, known)]
     for number in draft.assigned:
         found += [
             (number, each) for each in draft._faults.of(number, draft.cells[number], leaves[number].domain, known)
@@ -57,11 +57,11 @@ def _by_carrier(errors: list[tuple[int, Clash]], leaves: tuple[Leaf, ...]) -> di
     found: dict[int, list[tuple[int, Clash]]] = {}
     for number, clash in errors:
         carriers = [number]
-        if number == _NO_CELL or leaves[number].domain.sort == BOOL:
+        if number == NO_CELL or leaves[number].domain.sort == BOOL:
             able = [n for n, leaf in enumerate(leaves) if leaf.domain.sort != BOOL]
             carriers = sorted(set(able).intersection(ex.cells_read(clash.occurs))) or able
         if not carriers:
-            what = f"there may be a state in which this {_error_text(clash.what, number, leaves)}"
+            what = f"there may be a state in which this {error_text(clash.what, number, leaves)}"
             raise ModelError(what, where=clash._place, instead="Rule that out first")
         for carrier in carriers:
             found.setdefault(carrier, []).append((number, clash))

@@ -1,16 +1,18 @@
-"""A set as the argument of a step."""
+"""The arguments of a step: a set as staging sees it, and all of them as plain values."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from typing import Any
 
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._subsets import Subsets
-from tidegauge.model.language.composites import Value
-from tidegauge.model.language.domains import Scalar, Set
+from tidegauge.model.language._internal.composites import Value
+from tidegauge.model.language._internal.sets import SetValue
+from tidegauge.model.language._internal.sources import Computed
+from tidegauge.model.language._internal.subsets import Subsets
+from tidegauge.model.language.domains import Option, Range, Scalar, Set
+from tidegauge.model.language.protocol import Protocol, Step
 from tidegauge.model.language.scalars import as_truth, lift, member
-from tidegauge.model.language.sets import SetValue
-from tidegauge.model.language.sources import Computed
 
 
 class _FixedSet(SetValue):
@@ -46,3 +48,17 @@ def is_argument(value: object, domain: Scalar, code: int) -> ex.Expr:
     if isinstance(domain, Subsets):
         return as_truth(_subset(domain, code) == value).expr
     return ex.equal(lift(value, domain), ex.constant(code, domain.sort))
+
+
+def plain_value(domain: Scalar, code: int) -> Any:
+    if isinstance(domain, Option) and code == domain.none:
+        return None
+    if isinstance(domain, Subsets):
+        return [plain_value(domain.element, each) for each in domain.members_of(code)]
+    inner = domain.without_none
+    return inner.show(code) if isinstance(inner, Range) and inner.label != "{}" else inner.to_json(code)
+
+
+def arguments_of(protocol: Protocol, step: Step) -> dict[str, Any]:
+    parameters = protocol.action_named[step.action].parameters
+    return {p.name: plain_value(p.domain, code) for p, code in zip(parameters, step.arguments, strict=True)}

@@ -1,0 +1,1 @@
+"""What the modules of `model` share with the checker, and with nobody else."""
