@@ -18,6 +18,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from tidegauge.checker._kafka.overview.entries import DIVERGENCE, LOSS
+from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import SEARCH, Options
@@ -25,9 +27,7 @@ from tidegauge.checker.outcome import PROOF, InvariantOutcome
 from tidegauge.checker.prove._rounds import certificates
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.spec.shipped import shipped_specs
-from tidegauge.checker.suite._overview import DIVERGENCE, LOSS
 from tidegauge.checker.suite._stretch import Stretch, raised
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError

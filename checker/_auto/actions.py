@@ -17,8 +17,7 @@ from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.search import by_action, compiled
 from tidegauge.checker.simulate.simulation import _ground
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._restricted import restricted
-from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.language.expr import disjunction, negate
@@ -72,7 +71,7 @@ def survey(protocol: Protocol, spec: Spec, may_prove: bool, options: Options, cl
     taken, is_complete = _taken(protocol, with_steps, options, clock) if with_steps else (set(), True)
     shipped = {each.name for each in protocol.actions if each.place and each.place.is_ours}
     excused = {name for name in with_steps | shipped.intersection(names) if not protocol.action_named[name].possible}
-    optional = excused - {*claimed, *taken, *restricted(spec.protocol_source)}
+    optional = excused - {*claimed, *taken, *traits_of(spec.protocol_source).restricted_actions()}
     missing = [name for name in names if name not in taken | optional]
     return Survey(
         seen=tuple(name for name in names if name in taken),
@@ -83,7 +82,7 @@ def survey(protocol: Protocol, spec: Spec, may_prove: bool, options: Options, cl
 
 
 def _touched(protocol: Protocol, spec: Spec, clock: Clock) -> list[str]:
-    if isinstance(spec.protocol_source, KafkaSource) and not spec.protocol_source.code:
+    if traits_of(spec.protocol_source).is_shipped and not spec.protocol_source.code:
         return []
     names = [each.name for each in protocol.actions if each.name not in spec.never_enabled]
     with clock.phase("staging"), prints_aside():

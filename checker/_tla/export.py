@@ -10,9 +10,9 @@ from tidegauge.checker.prove._all_sizes.audit import LARGEST_CONSTANT, Audit
 from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._meaning import assuming
-from tidegauge.checker.spec._messages import merged_steps
-from tidegauge.checker.spec._symbolic import lifted_bounds, staged_above, symbolic_form
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.meaning import assuming
+from tidegauge.checker.spec._internal.symbolic import lifted_bounds, staged_above, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.checker.text import listed
@@ -41,7 +41,10 @@ def exported(spec: Spec) -> tuple[Files, list[str]]:
     if spec.code and not _audited(spec, module):
         left_out += ["the check that custom code means the same here as in a search"]
     if weakened_text(spec):
-        left_out += [f"separate steps for {each}, which can hide a loss" for each in merged_steps(spec.protocol_source)]
+        left_out += [
+            f"separate steps for {each}, which can hide a loss"
+            for each in traits_of(spec.protocol_source).merged_steps()
+        ]
     features = listed([f"{name}={rule}" for name, rule in spec.changed_features.items()])
     origin = f"Exported by tidegauge from the spec {spec.name}{f' with {features}' * bool(features)}."
     introduction = [spec.title, f"{origin} {_READING}{_REPLICAS * is_fixed}", assuming(spec)]

@@ -20,7 +20,7 @@ from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.prove._rounds import certificates
 from tidegauge.checker.prove.induction import IN_DOMAINS, InductionCertificate
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._symbolic import lifted_bounds, staged_above, symbolic_form
+from tidegauge.checker.spec._internal.symbolic import lifted_bounds, staged_above, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelError, UsageError

@@ -61,7 +61,8 @@ GROUPS = {
 }
 COMMANDS = {name: summary for group in GROUPS.values() for name, summary in group.items()}
 #: The commands whose module is not in `cli/`.
-_ELSEWHERE = {name: f"_operations.{name}.cli" for name in GROUPS["Work with real Kafka"]}
+_ELSEWHERE = {name: f"_kafka.{name}.cli" for name in ("overview", "new")}
+_ELSEWHERE |= {name: f"_operations.{name}.cli" for name in GROUPS["Work with real Kafka"]}
 
 #: What decides results, beside tidegauge itself; named without being loaded.
 ENGINE = ("llvmlite", "numba", "numpy", "z3-solver")

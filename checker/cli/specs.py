@@ -9,13 +9,13 @@ from typing import Final
 
 import click
 
+from tidegauge.checker._kafka.spec.missing_features import missing_features
 from tidegauge.checker.cli.application import ARGUMENTS, NAME
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.report.console import warn
 from tidegauge.checker.spec import Spec, load_shipped, load_spec
-from tidegauge.checker.spec.missing_features import missing_features
 from tidegauge.checker.spec.protocol_source import require_use_for
 from tidegauge.checker.spec.query import Query
 from tidegauge.checker.spec.wording import one_size

@@ -19,7 +19,7 @@ from tidegauge.checker.reduced.probe import interruption_of, probe, settled_by
 from tidegauge.checker.reduced.search import PROVING, ReducedSearch, may_reduce, search_reduced
 from tidegauge.checker.search import symmetry_report
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.unbounded import proof_window
 from tidegauge.checker.trace import Trace, replay
@@ -144,8 +144,8 @@ def _advised(spec: Spec, outcome: Outcome) -> Outcome:
 
 def _advice(spec: Spec, invariants: Sequence[str]) -> str:
     """Empty where `certify --all-sizes` would refuse the spec, or there is nothing to prove."""
-    source = spec.protocol_source
-    if not invariants or not isinstance(source, KafkaSource) or source.initial is not None:
+    traits = traits_of(spec.protocol_source)
+    if not invariants or not traits.is_shipped or traits.has_initial():
         return ""
     first = "write the query as an invariant and " if any(each.name in invariants for each in spec.queries) else ""
     return f"For a proof, {first}try `tidegauge certify --all-sizes`."

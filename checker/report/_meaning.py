@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from tidegauge.checker.spec._meaning import assumption_of, skipped
+from tidegauge.checker.spec._internal.meaning import assumption_of, skipped
 from tidegauge.checker.suite.judgement import SpecResult
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.text import listed

@@ -11,7 +11,7 @@ from typing import Any, Final
 from tidegauge.checker.certify.result import Certification, Claim, InductionCounterexample, Status
 from tidegauge.checker.prove.suggestion import _custom_place
 from tidegauge.checker.report._suggestion import suggestion_lines
-from tidegauge.checker.spec._meaning import assuming, assumption_of, skipped
+from tidegauge.checker.spec._internal.meaning import assuming, assumption_of, skipped
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL

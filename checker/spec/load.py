@@ -8,10 +8,9 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker.options import AUTO, METHODS, SEARCH
-from tidegauge.checker.spec._messages import fitted, merged_name
+from tidegauge.checker.spec._internal.choice import shipped_source, shipped_source_of, traits_of
+from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, VARIANT
 from tidegauge.checker.spec.expectations import expectations, expected_counts, wants_exact_counts
-from tidegauge.checker.spec.initial import INITIAL
-from tidegauge.checker.spec.kafka_source import FEATURES, VARIANT, kafka_source, kafka_source_of
 from tidegauge.checker.spec.proof import proof_request
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside
 from tidegauge.checker.spec.query import queries_of
@@ -31,7 +30,6 @@ from tidegauge.checker.spec.toml_file import (
     load_document,
 )
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
-from tidegauge.checker.spec.user_mechanisms import MECHANISMS
 from tidegauge.checker.spec.user_protocol import PROTOCOL, named_source, user_source, user_source_of
 from tidegauge.model.errors import TraceError, UsageError
 from tidegauge.model.language.protocol import NO_DEADLOCK
@@ -158,10 +156,10 @@ def _expected_beyond_base(top: Table, vocabulary: Vocabulary) -> list[str]:
 
 
 def _protocol_source(top: Table) -> ProtocolSource:
-    source: ProtocolSource = user_source(top) if PROTOCOL in top.values else kafka_source(top)
+    source: ProtocolSource = user_source(top) if PROTOCOL in top.values else shipped_source(top)
     bounds = top.table("bounds")
     begun = _begun(source if bounds is None else source.with_bounds_table(bounds), top)
-    return fitted(begun, stated=top.values.get(FEATURES, ()))
+    return traits_of(begun).fitted(top.values.get(FEATURES, ()))
 
 
 def _begun(source: ProtocolSource, top: Table) -> ProtocolSource:
@@ -253,7 +251,11 @@ def _is_older(traced: Spec, spec: Spec, document: Mapping[str, Any]) -> bool:
 def _want_same_variant(document: Mapping[str, Any], spec: Spec) -> None:
     """A spec may have been renamed or changed since the trace was stored, but one of another variant does not apply."""
     variant, known = document.get(VARIANT), spec.model_document().get(VARIANT)
-    if variant is not None and known is not None and variant not in (known, merged_name(known)):
+    if (
+        variant is not None
+        and known is not None
+        and variant not in (known, traits_of(spec.protocol_source).earlier_name())
+    ):
         what = f"the trace uses the variant {variant}, but the spec uses {known}"
         raise TraceError(what, instead="Pass the spec that produced the trace")
 
@@ -276,4 +278,4 @@ def _protocol_source_of(document: Mapping[str, Any], spec: Spec | None, known: K
     if spec is not None and PROTOCOL in spec.model_document():
         what = f"the trace uses the Kafka protocol, but {spec.name} uses a custom one"
         raise TraceError(what, instead="Pass the spec that produced the trace")
-    return kafka_source_of(document, spec.protocol_source.code if spec else (), known.policy)
+    return shipped_source_of(document, spec.protocol_source.code if spec else (), known.policy)

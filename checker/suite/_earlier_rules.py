@@ -6,10 +6,10 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker.spec import LEAST_COUNT, Spec
-from tidegauge.checker.spec.kafka_source import FEATURES, VARIANT
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.keys import FEATURES, VARIANT
 from tidegauge.checker.spec.shipped import shipped_name
 from tidegauge.checker.suite.judgement import About, Finding, Kind, SpecResult
-from tidegauge.model.kafka.registry import _HIDEABLE
 
 _KINDS: Final = (Kind.COUNTS, Kind.IDLE, Kind.NOT_IDLE)
 #: How the names begin of the specs of 0.2.0 whose rules have changed.
@@ -23,7 +23,8 @@ def on_earlier_rules(judged: SpecResult) -> Spec | None:
     if spec is None or judged.outcome is None or not differences or not set(judged.surprises) <= set(differences):
         return None
     document, earlier = spec.document, spec._before_messages()
-    keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in _HIDEABLE)]
+    later = traits_of(spec.protocol_source).later_features
+    keys = [(VARIANT,), *((FEATURES, name) for name in document.data.get(FEATURES, ()) if name in later)]
     base = next(filter(None, map(shipped_name, document.files)), "")
     if earlier is spec or spec.section or not base.startswith(_CHANGED):
         return None

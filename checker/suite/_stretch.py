@@ -12,7 +12,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.sweep import point_name
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
@@ -25,9 +25,6 @@ PROVED: Final = "proved"
 SEARCHED: Final = "searched"
 UNKNOWN: Final = "unknown"
 
-#: The bounds of the Kafka model that are raised, each with one that rises too if the two are equal. Otherwise the
-#: further record would fit no log, and the further crash could lose nothing.
-_KAFKA: Final = {"epochs": "", "records": "log_size", "crashes": "losses", "replicas": "", "log_size": "", "losses": ""}
 _ENDS_ALL: Final = (Stopped.INTERRUPTED, Stopped.TIME_LIMIT)
 
 
@@ -68,18 +65,14 @@ def worst_verdict(outcome: Outcome, stretches: Sequence[Stretch]) -> Verdict:
 
 def stretchable(spec: Spec) -> list[str]:
     """The bounds that are raised: all those of a custom protocol."""
-    used = spec.used_bounds()
-    names = list(_KAFKA if isinstance(spec.protocol_source, KafkaSource) else used)
-    if isinstance(spec.protocol_source, KafkaSource) and used.get("losses", 0) >= used.get("crashes", 0):
-        names.remove("losses")  # every crash may lose records already
-    return [name for name in names if name in used and name not in spec.unbounded]
+    return [name for name in traits_of(spec.protocol_source).stretched_bounds() if name not in spec.unbounded]
 
 
 def raised(spec: Spec) -> Iterator[tuple[str, dict[str, int]]]:
     """Each bound that is raised, with the changes of `Stretch`."""
-    used, partners = spec.used_bounds(), _KAFKA if isinstance(spec.protocol_source, KafkaSource) else {}
+    used, partners = spec.used_bounds(), traits_of(spec.protocol_source).stretched_bounds()
     for bound in stretchable(spec):
-        names = (bound, partners.get(bound, ""))
+        names = (bound, partners[bound])
         yield bound, {name: used[bound] + 1 for name in names if used.get(name) == used[bound]}
 
 

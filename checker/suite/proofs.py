@@ -9,7 +9,7 @@ from tidegauge.checker.files import readable
 from tidegauge.checker.observer import Stoppable
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._symbolic import lifted_bounds
+from tidegauge.checker.spec._internal.symbolic import lifted_bounds
 from tidegauge.checker.spec.toml_file import CERTIFY
 from tidegauge.checker.spec.wording import _sizes_text, bounds_text
 from tidegauge.checker.suite.judgement import About, Finding, Kind

@@ -10,11 +10,11 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._kafka.spec.source import SAFE
 from tidegauge.checker.analysis.shrink import Change, Shrunk, shrink
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec, load_spec
-from tidegauge.checker.spec.kafka_source import SAFE
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.model.errors import ModelError, UsageError
 

@@ -22,7 +22,7 @@ from tidegauge.checker.prove._all_sizes.solver import Context
 from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.report.certify import certify_report
 from tidegauge.checker.run import check
-from tidegauge.checker.spec._symbolic import symbolic_form
+from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.load import load_shipped, load_spec
 from tidegauge.checker.suite.proofs import judge_proof
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError

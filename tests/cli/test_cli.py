@@ -270,7 +270,7 @@ def test_prove(snapshot: SnapshotAssertion) -> None:
 
 def test_list(monkeypatch: pytest.MonkeyPatch) -> None:
     """Without staging a hundred models for the names of their properties."""
-    monkeypatch.delattr("tidegauge.checker.spec.kafka_vocabulary.kafka")
+    monkeypatch.delattr("tidegauge.checker._kafka.spec.vocabulary.kafka")
     ended = tidegauge("list")
     assert ended.code == 0
     for name in ("published/kip-101", "published/kip-320", "published/truncate-to-high-watermark"):

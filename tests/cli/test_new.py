@@ -13,8 +13,8 @@ import yaml
 from command_line import tidegauge
 from syrupy.assertion import SnapshotAssertion
 
+from tidegauge.checker._kafka.new.start import installed_from
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.start import installed_from
 
 SPECS = ("our-rule.toml", "our-rule-older.toml")
 

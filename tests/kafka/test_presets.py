@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
+from tidegauge.checker._kafka.overview.entries import Entry, pinned_entries
+from tidegauge.checker._kafka.overview.report import Overview
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import unfinished
-from tidegauge.checker.report._overview import Overview
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_shipped, load_spec
-from tidegauge.checker.suite._overview import Entry, pinned_entries
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.text import text_of
 from tidegauge.checker.verdict import Stopped

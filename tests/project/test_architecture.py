@@ -26,8 +26,8 @@ checker/_cgroup  checker/changes  checker/files  checker/stopping  checker/text 
 checker/cache  checker/limits  checker/processes
 checker/observer
 checker/options
-checker/_show  checker/mutants  checker/prove  checker/skeleton
-checker/coverage  checker/spec  checker/start
+checker/_show  checker/mutants  checker/prove
+checker/coverage  checker/spec
 checker/_tla  checker/compile  checker/trace
 checker/outcome  checker/explore  checker/export
 checker/exercise  checker/search
@@ -39,6 +39,7 @@ checker/suite
 checker/analysis  checker/pytest_plugin
 checker/report  checker/web
 checker/cli  checker/library
+checker/_kafka
 checker/_operations
 """
 LAYERS = [line.split() for line in PICTURE.strip().splitlines()]
@@ -46,7 +47,7 @@ LAYER_OF = {room: number for number, layer in enumerate(LAYERS) for room in laye
 
 # One door a foreign library, so that replacing one means rewriting one place.
 DOORS: dict[str, tuple[str, ...]] = {
-    "click": ("checker.cli.*", "checker._operations.*.cli"),
+    "click": ("checker.cli.*", "checker._kafka.*.cli", "checker._operations.*.cli"),
     "javaproperties": ("checker._operations.configuration",),
     "kafka": ("checker._operations.lab.wire",),
     "jinja2": ("checker.export.template",),
@@ -70,6 +71,20 @@ DOORS: dict[str, tuple[str, ...]] = {
 # What `import tidegauge` gives, once it is asked for.
 FACE = "tidegauge.checker.library"
 KAFKA = "tidegauge.model.kafka"
+
+KAFKA_ROOMS = ("model/kafka", "checker/_kafka", "checker/_operations")
+# All that the rest imports from them. The table of commands in `cli/application.py` also names their `cli` modules.
+COMPOSITION = {
+    # Where a spec's source is chosen.
+    ("checker.spec._internal.choice", "checker._kafka.spec.source"),
+    ("checker.spec._internal.choice", "checker._kafka.spec.traits"),
+    # `--set`: its completion, and the command that works after a refusal.
+    ("checker.cli.completion", "model.kafka"),
+    ("checker.cli.specs", "checker._kafka.spec.missing_features"),
+    # Released: the types of `Spec.variant` and `Spec.bounds`, and how a custom protocol called `kafka()` in 0.3.0.
+    ("checker.spec.spec", "model.kafka"),
+    ("checker.spec.user_protocol", "model.kafka._custom_code"),
+}
 
 
 LONGEST_FILE = 500
@@ -99,7 +114,11 @@ def may_import(importer: str, target: str) -> bool:
     if not has_layer(importer):
         return (importer, target) == ("tidegauge", FACE) or importer.startswith("tidegauge.compat")
     above, below = room(importer), room(target)
-    return above == below or LAYER_OF[below] < LAYER_OF[above]
+    return above == below or LAYER_OF[below] < LAYER_OF[above] or arrow(importer, target) in COMPOSITION
+
+
+def arrow(importer: str, target: str) -> tuple[str, str]:
+    return importer.removeprefix("tidegauge."), target.removeprefix("tidegauge.")
 
 
 def tracked_files() -> list[Path]:
@@ -146,6 +165,11 @@ def test_arrows_go_down_so_that_rooms_have_no_circle() -> None:
     ours = [found for found in imports() if found.target in modules() and has_layer(found.target)]
     upward = [str(found) for found in ours if not may_import(found.importer, found.target)]
     assert not upward, "an import must point to a lower layer (see PICTURE):\n" + "\n".join(upward)
+
+
+def test_the_generic_checker_imports_kafka_only_where_the_two_are_composed() -> None:
+    generic = (found for found in imports() if has_layer(found.importer) and room(found.importer) not in KAFKA_ROOMS)
+    assert {arrow(each.importer, each.target) for each in generic if room(each.target) in KAFKA_ROOMS} == COMPOSITION
 
 
 def test_model_knows_the_standard_library_and_itself_only() -> None:

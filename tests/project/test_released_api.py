@@ -85,6 +85,7 @@ def test_star_imports_and_attributes_of_4490167(imports, expression, tmp_path):
     [
         "import tidegauge.model.language as language; assert language.sets.SetValue is language.SetValue",
         "from tidegauge.model.language.draft import *; assert require and Draft",
+        "from tidegauge.checker import spec; assert spec.kafka_source.KafkaSource and spec.initial.INITIAL",
         "from tidegauge.checker.brokers.disk import findings; from tidegauge.checker.report.disk import disk_lines",
     ],
 )

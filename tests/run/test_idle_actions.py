@@ -12,7 +12,7 @@ from tidegauge.checker._auto import actions
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._restricted import restricted
+from tidegauge.checker.spec._internal.choice import traits_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -135,7 +135,10 @@ def with_handler(action, statement, more=""):
     ],
 )
 def test_an_action_may_stay_idle_unless_a_mechanism_restricts_it(action, statement, is_restricted):
-    assert restricted(load_spec(with_handler(action, statement)).protocol_source) == [action] * is_restricted
+    assert (
+        traits_of(load_spec(with_handler(action, statement)).protocol_source).restricted_actions()
+        == [action] * is_restricted
+    )
 
 
 @pytest.mark.slow

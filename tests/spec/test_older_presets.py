@@ -11,7 +11,7 @@ from source_tree import ROOT
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, options_for
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._messages import merged_steps
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.spec import _OLDER_RULES
 from tidegauge.checker.spec.wording import weakened_text
@@ -79,7 +79,7 @@ UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: la
 def test_a_mechanism_keeps_the_messages_that_do_not_bypass_it(mechanism, kept):
     spec = extending(mechanism=mechanism)
     assert messages_of(spec) == kept
-    assert len(list(merged_steps(spec.protocol_source))) == 2 - len(kept)
+    assert len(traits_of(spec.protocol_source).merged_steps()) == 2 - len(kept)
 
 
 def test_messages_that_a_spec_states_stay():

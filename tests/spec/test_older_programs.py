@@ -10,8 +10,10 @@ from command_line import tidegauge
 
 from tidegauge.checker import library
 from tidegauge.checker._tla.export import exported
+from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.spec._messages import merged_steps
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.staged import spec_of
 from tidegauge.checker.spec.wording import _warnings, merges_text, weakened_text
 from tidegauge.model.errors import ModelError, UsageError
@@ -74,7 +76,7 @@ def test_a_mechanism_gets_the_merged_steps_that_it_needs_and_the_report_says_so(
     staged = kafka(RELEASED, SMALL, mechanisms=written(code))
     assert staged.content_hash == kafka(RELEASED.changed(off), SMALL, mechanisms=["mine.py"]).content_hash
     spec = spec_of(staged)
-    assert (bool(weakened_text(spec)), len(list(merged_steps(spec.protocol_source)))) == (True, 1)
+    assert (bool(weakened_text(spec)), len(traits_of(spec.protocol_source).merged_steps())) == (True, 1)
 
 
 def test_the_leader_hears_of_an_isr_that_a_mechanism_assigns():
@@ -114,7 +116,7 @@ def test_a_source_that_a_program_changed_reports_the_rules_of_its_protocol():
     files, left_out = exported(changed)
     assert "LateFetchArrives" not in files.module
     assert "ControllerAcceptsLateCopy" in files.module
-    assert next(merged_steps(source)) in left_out[-1]
+    assert traits_of(source).merged_steps()[0] in left_out[-1]
 
 
 TYPO = """
@@ -213,3 +215,16 @@ def test_what_a_shipped_spec_has_gained_yields_to_replace(name):
 def test_messages_that_are_asked_for_do_not_yield():
     with pytest.raises(UsageError, match="fetch_requests"):
         replace(RELEASED, fetch_fencing="none", fetch_requests="may-be-late")
+
+
+def test_a_source_needs_only_the_members_of_the_released_interface():
+    class Forwarding:
+        def __getattr__(self, name):
+            if name.startswith("_") or name not in vars(ProtocolSource):
+                raise AttributeError(name)
+            return getattr(spec.protocol_source, name)
+
+    spec = load_spec("examples/two-phase-commit")
+    ours = replace(spec, protocol_source=Forwarding())
+    assert check(ours).explored.distinct == check(spec).explored.distinct
+    assert ours.changed(bounds={"managers": 2}).all_bounds()["managers"] == 2

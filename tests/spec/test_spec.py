@@ -10,9 +10,9 @@ from typing import Any
 import pytest
 from spec_files import BASE, assert_names, bounds_of, message, variant_of, written
 
+from tidegauge.checker._kafka.spec.size import estimate
 from tidegauge.checker.spec import Expectation, ExpectedCounts, Spec, load_shipped, load_spec, spec_for_trace
 from tidegauge.checker.spec import shipped as data
-from tidegauge.checker.spec.kafka_size import estimate
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import SourceLocation, SpecError, TidegaugeError, TraceError, UsageError
@@ -384,7 +384,7 @@ def test_five_replicas_are_not_too_many(replicas: int) -> None:
 
 
 def test_huge_bounds_are_refused_before_anything_is_made(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("tidegauge.checker.spec.kafka_source.kafka", lambda *_: pytest.fail("the protocol was staged"))
+    monkeypatch.setattr("tidegauge.checker._kafka.spec.source.kafka", lambda *_: pytest.fail("the protocol was staged"))
     spec = load_spec("kip-320").changed(bounds={"replicas": 50, "epochs": 900})
     with pytest.raises(UsageError) as caught:
         spec.protocol()

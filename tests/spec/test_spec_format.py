@@ -12,9 +12,9 @@ import pytest
 from source_tree import ROOT
 from spec_files import BEGUN, MISTAKES, bounds_of, broken, written
 
+from tidegauge.checker._kafka.spec.schema import render
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.checker.spec import shipped as data
-from tidegauge.checker.spec.schema import render
 from tidegauge.model.kafka import Bounds
 
 SCHEMA_FILE = ROOT / "docs" / "spec.schema.json"
@@ -31,7 +31,7 @@ def folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 @pytest.mark.slow  # it takes the names of every variant
 def test_the_schema_in_the_documentation_is_todays() -> None:
     assert SCHEMA_FILE.read_text(encoding="utf-8") == render(), (
-        "python -m tidegauge.checker.spec.schema > docs/spec.schema.json"
+        "python -m tidegauge.checker._kafka.spec.schema > docs/spec.schema.json"
     )
 
 

@@ -13,7 +13,7 @@ from tidegauge.checker import library
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_shipped, load_spec
-from tidegauge.checker.spec._messages import fallback_of
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import TraceError
 
 pytest_plugins = ["pytester"]
@@ -54,7 +54,7 @@ expect.NoAcknowledgedLoss = "holds"
 
 
 def reasons(spec):
-    return dict(fallback_of(spec.protocol_source))
+    return traits_of(spec.protocol_source).fallback()
 
 
 def says_why(text):

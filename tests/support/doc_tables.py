@@ -10,10 +10,10 @@ from command_line import tidegauge
 from pages import with_sources
 from source_tree import ROOT
 
+from tidegauge.checker._kafka.spec.vocabulary import SMALLEST
 from tidegauge.checker._show.variables import variables_of
 from tidegauge.checker.cli.application import COMMANDS
 from tidegauge.checker.spec import load_examples, load_shipped
-from tidegauge.checker.spec.kafka_vocabulary import SMALLEST
 from tidegauge.checker.spec.sources import NAME as SOURCE
 from tidegauge.checker.trace._cause import cause_of
 from tidegauge.checker.trace.trace_file import load

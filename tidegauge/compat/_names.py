@@ -21,6 +21,16 @@ def _mechanisms(topic: str, names: str) -> dict[str, str]:
 #: Old module -> the modules that have its names now, separated by spaces. The old module may still exist, if only some
 #: of its names moved. An entry for a package covers its submodules. `tidegauge.` is left out on both sides.
 MOVED: Final[dict[str, str]] = {
+    # checker._kafka
+    "checker.spec": "",
+    **_each("checker.spec.kafka_*", "checker._kafka.spec.*", "settings size source vocabulary"),
+    **_each("checker.spec.*", "checker._kafka.spec.*", "missing_features schema"),
+    "checker.spec.initial": "checker._kafka.spec.initial checker.spec._internal.keys",
+    "checker.spec.user_mechanisms": "checker._kafka.spec.mechanisms",
+    **_each("checker.cli.*", "checker._kafka.*.cli", "new overview"),
+    **_each("checker.report.*", "checker._kafka.*.report", "new overview"),
+    **_each("checker.*", "checker._kafka.new.*", "skeleton start"),
+    "checker.suite.overview": "checker._kafka.overview.tables",
     # checker._operations
     "checker.brokers": "checker._operations",
     **_each("checker.cli.*", "checker._operations.*.cli", "assess conform disk lab"),

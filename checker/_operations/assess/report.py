@@ -7,6 +7,7 @@ from itertools import groupby
 from pathlib import Path, PurePath
 from typing import Any, Final
 
+from tidegauge.checker._kafka.unmodelled import evidence_text, unmodelled_document
 from tidegauge.checker._operations.assess.assessment import Assessment, Cell, GroupResult, warnings_of
 from tidegauge.checker._operations.assess.bugs import TRIGGERS, bugs_of, not_assessed
 from tidegauge.checker._operations.assess.decide import Answer
@@ -27,7 +28,6 @@ from tidegauge.checker._operations.assess.settings import EPOCHS, RECORDS
 from tidegauge.checker.export.page import page
 from tidegauge.checker.export.template import filled
 from tidegauge.checker.files import SIGN
-from tidegauge.checker.report._unmodelled import evidence_text, unmodelled_document
 from tidegauge.checker.report.check import STYLE_OF
 from tidegauge.checker.spec.wording import bounds_text, explaining
 from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, listed, wrapped

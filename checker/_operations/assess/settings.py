@@ -7,11 +7,11 @@ from dataclasses import dataclass, field, replace
 from itertools import product
 from typing import Final
 
+from tidegauge.checker._kafka.spec.settings import split_settings
+from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker._operations.assess.bugs import TRIGGERS
 from tidegauge.checker._operations.configuration import CLEANUP_POLICY, MIN_ISR, REMOTE_STORAGE, UNCLEAN_ELECTION
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.kafka_settings import split_settings
-from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka.releases import REPLACED_REPLICA, KnownBug, Release
 

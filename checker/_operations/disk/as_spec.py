@@ -12,6 +12,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from tidegauge.checker._kafka.spec.settings import split_settings
+from tidegauge.checker._kafka.spec.source import KafkaSource
+from tidegauge.checker._kafka.spec.traits import merged_name
 from tidegauge.checker._operations.configuration import UNCLEAN_ELECTION
 from tidegauge.checker._operations.disk.cluster import Registration
 from tidegauge.checker._operations.disk.elections import Rules, restart_variant
@@ -22,9 +25,6 @@ from tidegauge.checker._operations.disk.partitions import Block, Partition, Rank
 from tidegauge.checker._operations.disk.replicas import Epochs, loaded_epochs
 from tidegauge.checker._operations.disk.wording import settings_text
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._messages import merged_name
-from tidegauge.checker.spec.kafka_settings import split_settings
-from tidegauge.checker.spec.kafka_source import KafkaSource
 from tidegauge.checker.spec.render import spec_text
 from tidegauge.checker.text import listed
 from tidegauge.model.errors import UsageError

@@ -1,7 +1,7 @@
 """The JSON Schema of spec files, for editors that complete and check TOML.
 
 It is made from the code, so that the two cannot differ:
-`python -m tidegauge.checker.spec.schema > docs/spec.schema.json`.
+`python -m tidegauge.checker._kafka.spec.schema > docs/spec.schema.json`.
 """
 
 from __future__ import annotations
@@ -15,17 +15,16 @@ from collections.abc import Iterator
 from dataclasses import Field, asdict, fields, replace
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._kafka.spec.initial import EPOCH, IN_LOG, RECORD
+from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.options import METHODS
 from tidegauge.checker.spec import EXACT, HOLDS, KEYS, LEAST_COUNT, SWEEP, VIOLATED
-from tidegauge.checker.spec.initial import EPOCH, IN_LOG, INITIAL, RECORD
-from tidegauge.checker.spec.kafka_source import FEATURES, VARIANT
-from tidegauge.checker.spec.kafka_vocabulary import kafka_vocabulary
+from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, VARIANT
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, Vocabulary
 from tidegauge.checker.spec.shipped import EXAMPLES, shipped_specs
 from tidegauge.checker.spec.shipped import SUFFIX as SPEC_SUFFIX
 from tidegauge.checker.spec.toml_file import COUNTS, DEADLOCK, EXPECT, EXTENDS, INVARIANTS, PROGRESS
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS
-from tidegauge.checker.spec.user_mechanisms import MECHANISMS
 from tidegauge.checker.spec.user_protocol import LARGEST, PROTOCOL, REFERENCE
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant

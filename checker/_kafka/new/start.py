@@ -15,7 +15,7 @@ from pathlib import Path
 from string import Template
 from typing import Final
 
-from tidegauge.checker import skeleton
+from tidegauge.checker._kafka.new import skeleton
 from tidegauge.checker.files import work_tree, write_folder, write_text
 from tidegauge.model.errors import OutputError, UsageError, nearest
 from tidegauge.model.kafka._extension.templates import MECHANISMS, rule_text

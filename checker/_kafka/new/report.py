@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Iterator
 from pathlib import Path
 
-from tidegauge.checker.start import Started
+from tidegauge.checker._kafka.new.start import Started
 from tidegauge.checker.text import BLANK, Line, Style, faint, grid, plain, wrapped
 
 _WHAT = {

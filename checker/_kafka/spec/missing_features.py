@@ -8,8 +8,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import fields
 from typing import Final, TypeAlias
 
-from tidegauge.checker.spec.kafka_settings import split_settings
-from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker._kafka.spec.settings import split_settings
+from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import Variant

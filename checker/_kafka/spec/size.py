@@ -12,8 +12,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from math import prod
 
+from tidegauge.checker._kafka.spec.mechanisms import UserMechanisms
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, beyond_limits, most_bits
-from tidegauge.checker.spec.user_mechanisms import UserMechanisms
 from tidegauge.model.kafka import Bounds, Variant
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set

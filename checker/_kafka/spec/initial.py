@@ -22,8 +22,6 @@ from tidegauge.model.errors import nearest
 from tidegauge.model.kafka import Initial, InitialReplica
 from tidegauge.model.language.domains import individual_name
 
-INITIAL: Final = "initial"
-
 #: What is said of the partition, and of each replica.
 ONE: Final = ("leader", "last_leader")
 SEVERAL: Final = ("isr", "eligible", "fenced", "removed", "adding")

@@ -5,13 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.user_invariants import _properties
-from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka._symbolic import symbolic_kafka, unknown_bounds
 from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.protocol import Protocol
 
@@ -33,16 +31,7 @@ def staged_above(spec: Spec, bounds: Collection[str], size: int) -> tuple[Protoc
 def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[str, int]]:
     """The form, and the least value of each bound that is unknown in it. The others, which include `fixed` and the
     number of replicas, have the spec's values. Raises `UsageError` for a spec that has no such form."""
-    source = spec.window().protocol_source
-    if not isinstance(source, KafkaSource):
-        what = "a custom protocol has no symbolic form, because its bounds are plain numbers"
-        raise UsageError(what, where=spec.place("protocol"), instead="Use the Kafka model with custom mechanisms")
-    if source.initial is not None:
-        what = "a spec with [initial] has no symbolic form"
-        raise UsageError(what, where=spec.place("initial"), instead="Remove the table")
-    source = source._as_staged()
-    unknown = unknown_bounds(source.variant, source.size, fixed)
     own = [] if spec.user_invariants is None else _properties(spec.user_invariants.path, ())
-    mechanisms, requested = source.mechanisms, {*spec._requested} - {each.name for each in own}
-    form = symbolic_kafka(source.variant, source.size, unknown, mechanisms.paths, mechanisms.chosen, requested)
+    requested = {*spec._requested} - {each.name for each in own}
+    form, unknown = traits_of(spec.protocol_source).symbolic_form(fixed, requested, spec.place)
     return replace(form, functions=[*form.functions, *own]), unknown

@@ -5,20 +5,17 @@ from __future__ import annotations
 from collections.abc import Iterable
 from contextlib import suppress
 
-from tidegauge.checker.spec.kafka_source import KafkaSource
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.model.errors import TidegaugeError
-from tidegauge.model.kafka._proofs.assumption import assumption
-from tidegauge.model.kafka.core.invariants import _STRONGER
 from tidegauge.model.language.protocol import Protocol
 
 
 def assumption_of(spec: Spec) -> str:
     """Completes "assuming that …"; empty if the spec assumes nothing."""
-    source = spec.protocol_source
-    if isinstance(source, KafkaSource):
-        return assumption(source.rules, source.size.min_insync)
+    if (assumed := traits_of(spec.protocol_source).assumption()) is not None:
+        return assumed
     staged = _staged(spec)  # a custom protocol may come from `kafka()`
     return staged._assumes if staged else ""
 
@@ -31,13 +28,14 @@ def assuming(spec: Spec) -> str:
 
 def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:
     """What to say of each of the invariants that has a stronger form, unless custom code has taken either name."""
-    names = [name for name in holding if name in _STRONGER]
-    if names and (spec.code or not isinstance(spec.protocol_source, KafkaSource)):
+    traits = traits_of(spec.protocol_source)
+    names = [name for name in holding if name in traits.stronger]
+    if names and (spec.code or not traits.is_shipped):
         staged = _staged(spec)
         ours = {each.name for each in staged.invariants if each.place and each.place.is_ours} if staged else set()
         ours.update(staged._unrequested if staged else ())
-        names = [name for name in names if {name, _STRONGER[name][1]} <= ours]
-    return {name: "skips {}; {} does not".format(*_STRONGER[name]) for name in names}
+        names = [name for name in names if {name, traits.stronger[name][1]} <= ours]
+    return {name: "skips {}; {} does not".format(*traits.stronger[name]) for name in names}
 
 
 def _staged(spec: Spec) -> Protocol | None:

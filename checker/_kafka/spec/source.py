@@ -9,10 +9,12 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, Final
 
-from tidegauge.checker.spec.initial import INITIAL, initial_document, initial_from
-from tidegauge.checker.spec.kafka_settings import canonical_rule
-from tidegauge.checker.spec.kafka_size import estimate
-from tidegauge.checker.spec.kafka_vocabulary import HELPERS, kafka_vocabulary
+from tidegauge.checker._kafka.spec.initial import initial_document, initial_from
+from tidegauge.checker._kafka.spec.mechanisms import UserMechanisms, file_among, user_mechanisms, user_mechanisms_of
+from tidegauge.checker._kafka.spec.settings import canonical_rule
+from tidegauge.checker._kafka.spec.size import estimate
+from tidegauge.checker._kafka.spec.vocabulary import HELPERS, kafka_vocabulary
+from tidegauge.checker.spec._internal.keys import FALLBACK, FEATURES, INITIAL, MECHANISMS, VARIANT
 from tidegauge.checker.spec.protocol_source import (
     Vocabulary,
     option_of,
@@ -23,13 +25,6 @@ from tidegauge.checker.spec.protocol_source import (
     vocabulary_of,
 )
 from tidegauge.checker.spec.table import Table, blaming, shown
-from tidegauge.checker.spec.user_mechanisms import (
-    MECHANISMS,
-    UserMechanisms,
-    file_among,
-    user_mechanisms,
-    user_mechanisms_of,
-)
 from tidegauge.model._internal.seen import files_read
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
@@ -45,10 +40,7 @@ from tidegauge.model.language._internal import in_place
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
 
-VARIANT: Final = "variant"
-FEATURES: Final = "features"
 TRUNCATION: Final = "truncation"  # the feature whose rule may be a file of the user's own
-_FALLBACK: Final = "fallback"  # in a trace
 _VARIABLES: Final = {"fetch_requests": "'late_fetch'", "isr_messages": "'late_copies'"}  # as a printed state has them
 
 #: Named variants in which every property holds (a test checks their specs).
@@ -71,7 +63,7 @@ class KafkaSource:
     mechanisms: UserMechanisms = field(default_factory=UserMechanisms)
     _states_losses: bool = field(default=False, compare=False, repr=False, kw_only=True)
     _states_crashes: bool = field(default=False, compare=False, repr=False, kw_only=True)  # unused, but released
-    # For `_messages.fitted`: the features that the user chose, and the choices that it switched off.
+    # For `Traits.fitted`: the features that the user chose, and the choices that it switched off.
     _stated: frozenset[str] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
     _left_out: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     # Also the source that it returned, and why messages are off although nobody asked for that.
@@ -156,7 +148,7 @@ class KafkaSource:
         return kept[0][0]
 
     def _as_staged(self) -> KafkaSource:
-        """With the rules of its protocol. They differ only if a program made the source, without `_messages.fitted`."""
+        """With the rules of its protocol. They differ only if a program made the source, without `Traits.fitted`."""
         if self == self._fitted or not (self.code and optional_messages(self.rules, self._stated)):
             return self
         with sized_for_proofs(), prints_aside():
@@ -379,9 +371,9 @@ def kafka_source_of(document: Mapping[str, Any], code: Sequence[Path], policy: P
     features = document.get(FEATURES)
     if not isinstance(features, dict):
         raise TraceError("features must be a JSON object")
-    reasons = document.get(_FALLBACK, {})
+    reasons = document.get(FALLBACK, {})
     if not isinstance(reasons, dict) or not all(key in MERGED and isinstance(reasons[key], str) for key in reasons):
-        raise TraceError(f"{_FALLBACK} must give a text for {' or '.join(MERGED)}")
+        raise TraceError(f"{FALLBACK} must give a text for {' or '.join(MERGED)}")
     # Messages that its states have were kept then, whatever today's fallback would decide.
     kept = frozenset(name for name, variable in _VARIABLES.items() if variable in str(document.get("states")))
     blank = KafkaSource(name, named_variant(name), mechanisms=user_mechanisms_of(document, code), _stated=kept)

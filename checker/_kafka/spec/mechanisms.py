@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any, Final
+from typing import Any
 
+from tidegauge.checker.spec._internal.keys import MECHANISMS
 from tidegauge.checker.spec.protocol_source import unknown_code
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.model.errors import TraceError
@@ -14,8 +15,6 @@ from tidegauge.model.kafka import Variant
 from tidegauge.model.kafka._extension.custom_mechanism import choices_of, load_mechanisms
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.user_code import SUFFIX
-
-MECHANISMS: Final = "mechanisms"
 
 
 @dataclass(frozen=True, slots=True)

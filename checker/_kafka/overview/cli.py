@@ -8,14 +8,7 @@ from pathlib import Path
 
 import click
 
-from tidegauge.checker.cli.emit import STANDARD_OUTPUT, TraceFolder, emit, require_writable
-from tidegauge.checker.cli.options import ModelChoice, method_option, model_options, output_options, search_options
-from tidegauge.checker.cli.specs import LOADING, chosen_specs
-from tidegauge.checker.observer import SILENT
-from tidegauge.checker.options import AUTO, Options
-from tidegauge.checker.report._overview import Overview
-from tidegauge.checker.report.console import Console, live_progress
-from tidegauge.checker.suite._overview import (
+from tidegauge.checker._kafka.overview.entries import (
     DIVERGENCE,
     LOSS,
     PINNED_PROBE,
@@ -25,8 +18,15 @@ from tidegauge.checker.suite._overview import (
     pinned_entries,
     uniform_entries,
 )
+from tidegauge.checker._kafka.overview.report import Overview
+from tidegauge.checker._kafka.overview.tables import TABLES
+from tidegauge.checker.cli.emit import STANDARD_OUTPUT, TraceFolder, emit, require_writable
+from tidegauge.checker.cli.options import ModelChoice, method_option, model_options, output_options, search_options
+from tidegauge.checker.cli.specs import LOADING, chosen_specs
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import AUTO, Options
+from tidegauge.checker.report.console import Console, live_progress
 from tidegauge.checker.suite.compare import compare
-from tidegauge.checker.suite.overview import TABLES
 from tidegauge.checker.suite.row import Row
 from tidegauge.model.errors import ExitCode, UsageError
 

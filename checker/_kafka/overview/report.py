@@ -7,14 +7,22 @@ from itertools import islice
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
-from tidegauge.checker.report._unmodelled import unmodelled_document
+from tidegauge.checker._kafka.overview.entries import (
+    DIVERGENCE,
+    LOSS,
+    PROOF_BOUNDS,
+    STRONG,
+    Entry,
+    merged,
+    uniform_entries,
+)
+from tidegauge.checker._kafka.unmodelled import unmodelled_document
 from tidegauge.checker.report.compare import remarks, totals
 from tidegauge.checker.report.compare_table import CRASH, worded_cell
 from tidegauge.checker.report.result import comparison_document
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.checker.spec._meaning import assumption_of, skipped
+from tidegauge.checker.spec._internal.meaning import assumption_of, skipped
 from tidegauge.checker.spec.wording import bounds_text, checking, exporting, in_words
-from tidegauge.checker.suite._overview import DIVERGENCE, LOSS, PROOF_BOUNDS, STRONG, Entry, merged
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.text import BLANK, Line, Piece, Style, grid, line, listed, plain, wrapped
 from tidegauge.model.kafka.releases import CURRENT
@@ -139,3 +147,13 @@ def _next_election(rows: Sequence[Row], width: int) -> Iterator[Line]:
             yield from wrapped("Where logs diverge, one more election can lose a record:", width, Style.WARNING)
             yield line(f"  {checking(spec)} {more}")
             return
+
+
+def overview_report(
+    rows: Sequence[Row], stored: Mapping[str, Mapping[str, Path]], width: int, seconds: float | None = None
+) -> Iterator[Line]:
+    """The tables and notes for one row of each spec in `TABLES`."""
+    overview, by_name = Overview(uniform_entries([row.spec for row in rows])), {row.spec.name: row for row in rows}
+    for position, spec in enumerate(overview.specs):
+        yield from overview.add(position, by_name[spec.name], width)
+    yield from overview.notes(stored, width, seconds)

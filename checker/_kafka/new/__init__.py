@@ -1,0 +1,1 @@
+"""`tidegauge new`: starter projects for the Kafka model."""

@@ -1,0 +1,1 @@
+"""`tidegauge overview`: the truncation policies and the current Kafka release, on one screen."""

@@ -1,0 +1,199 @@
+"""The `Traits` of Kafka specs, and of custom protocols, which may call `kafka()`."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from dataclasses import asdict, replace
+from typing import TYPE_CHECKING, Final
+
+from tidegauge.checker._kafka.spec.initial import initial_text
+from tidegauge.checker._kafka.spec.mechanisms import UserMechanisms
+from tidegauge.checker._kafka.spec.settings import split_settings
+from tidegauge.checker._kafka.spec.size import estimate
+from tidegauge.checker._kafka.spec.source import KafkaSource, differences
+from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
+from tidegauge.checker.spec._internal.keys import INITIAL
+from tidegauge.checker.spec._internal.traits import Change, Place, Traits
+from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside, sized_for_proofs
+from tidegauge.model.errors import TidegaugeError, UsageError
+from tidegauge.model.kafka._custom_code import MERGED, Misfit, _extended, fallback_text, first_fitting
+from tidegauge.model.kafka._extension.features import is_user_rule
+from tidegauge.model.kafka._proofs.assumption import assumption
+from tidegauge.model.kafka.core.invariants import _STRONGER
+from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.kafka.registry import _HIDEABLE, SHIPPED_FEATURES
+from tidegauge.model.kafka.variant import Variant, named_variant
+
+if TYPE_CHECKING:
+    from tidegauge.model.language._symbolic import Form
+
+_SUFFIX: Final = "-messages"
+_STEPS: Final = {
+    "isr_messages": "AlterPartition responses and metadata records",
+    "fetch_requests": "fetch requests and their arrival",
+}
+#: Without its partner, a further record would fit no log, and a further crash could lose nothing.
+_RAISED: Final = {
+    "epochs": "",
+    "records": "log_size",
+    "crashes": "losses",
+    "replicas": "",
+    "log_size": "",
+    "losses": "",
+}
+_FORMER_MOST_BITS: Final = 512
+
+
+def merged_name(variant: str) -> str:
+    """The variant that the presets had in place of this one."""
+    return variant.removesuffix(_SUFFIX)
+
+
+class CustomTraits(Traits):
+    """A protocol that calls `kafka()` has its invariants, and may have fallen back to merged steps."""
+
+    stronger = _STRONGER
+
+    def fallback(self) -> dict[str, str]:
+        with suppress(TidegaugeError), sized_for_proofs(), prints_aside():  # its file may have changed since
+            return dict(self.source.protocol()._conflict)
+        return {}
+
+    def fallback_warnings(self) -> dict[str, str]:
+        return {name: fallback_text(name, reason) for name, reason in self.fallback().items()}
+
+    def merged_steps(self) -> list[str]:
+        return [steps for name, steps in _STEPS.items() if name in self.fallback()]
+
+
+class KafkaTraits(CustomTraits):
+    """`Traits` documents the methods."""
+
+    source: KafkaSource
+    is_shipped = True
+    later_features = _HIDEABLE
+
+    def split(self, settings: Mapping[str, str], bounds: Mapping[str, int]) -> tuple[dict[str, str], dict[str, int]]:
+        return split_settings(settings, bounds, self.source.rules)
+
+    def stating(self, bounds: Collection[str]) -> KafkaSource:
+        return self.source._honouring_losses(is_stated=True) if "losses" in bounds else self.source
+
+    def fitted(self, stated: Collection[str] = (), change: Change = lambda same: same) -> ProtocolSource:
+        """Without the messages of its variant that would bypass its custom code or make its states too large. Each
+        call decides that anew, except for features that are `stated` now or were before."""
+        source = self.source
+        if not source.name.endswith(_SUFFIX):
+            return change(source)
+        left_out, stated = dict(source._left_out), source._stated.union(stated)
+        whole = replace(source, rules=source.rules.changed(left_out), _stated=stated, _fitted=None)
+        whole = replace(whole, _conflict=tuple(each for each in source._conflict if each[0] not in left_out))
+
+        def changed(rules: Variant) -> KafkaSource:
+            found = change(replace(whole, rules=rules, _left_out=tuple(differences(whole.rules, rules).items())))
+            assert isinstance(found, KafkaSource)
+            return found
+
+        def attempt(rules: Variant) -> KafkaSource:
+            found = changed(rules)
+            found._require_size()
+            for name, reason in found.protocol()._conflict if found.code else ():
+                raise Misfit(f"{name} does not fit", why=reason)
+            return replace(found, _fitted=found)
+
+        found, fallback = first_fitting(whole.rules, stated, attempt, otherwise=changed)  # staging reports the error
+        return replace(found, _conflict=(*found._conflict, *fallback))
+
+    def stretched_bounds(self) -> dict[str, str]:
+        used = self.source.used_bounds()
+        if used.get("losses", 0) >= used.get("crashes", 0):
+            used.pop("losses", None)  # every crash may lose records already
+        return {name: partner for name, partner in _RAISED.items() if name in used}
+
+    def has_custom_crashes(self) -> bool:
+        return is_user_rule(self.source.features.get("crash", ""))
+
+    def vocabulary_with(self, requested: tuple[str, ...]) -> Vocabulary:
+        if self.source.mechanisms.paths:
+            return super().vocabulary_with(requested)
+        # Its own bounds may be too large to stage.
+        return kafka_vocabulary(self.source.variant, _keep=self.source._stated, _requested=requested)
+
+    def symbolic_form(
+        self, fixed: Collection[str], requested: Collection[str], place: Place
+    ) -> tuple[Form, dict[str, int]]:
+        from tidegauge.model.kafka._symbolic import symbolic_kafka, unknown_bounds  # most commands need neither
+
+        if self.has_initial():
+            what = "a spec with [initial] has no symbolic form"
+            raise UsageError(what, where=place(INITIAL), instead="Remove the table")
+        source = self.source._as_staged()
+        unknown, mine = unknown_bounds(source.variant, source.size, fixed), source.mechanisms
+        return symbolic_kafka(source.variant, source.size, unknown, mine.paths, mine.chosen, requested), unknown
+
+    @prints_aside()
+    def restricted_actions(self) -> list[str]:
+        """Of those that are not `possible`, the ones that a mechanism leaves no step, or names and adds a guard to."""
+        if not self.source.mechanisms.paths:
+            return []
+        with suppress(TidegaugeError):  # a file has changed, or a custom rule needs the mechanism
+            source = self.source._as_staged()
+            staged, mine = source.protocol(), source.mechanisms
+            model = assemble(source.variant, source.size, source.initial, mine.paths, mine.chosen)
+            places = ((step.action, each.place) for step in staged.steps for each in step.guard)
+            guarded = {action for action, place in places if place and not place.is_ours}
+            usual = {step.action for step in replace(source, mechanisms=UserMechanisms()).protocol().steps}
+            emptied = usual - {step.action for step in staged.steps}
+            excused = (each.name for each in staged.actions if not each.possible)
+            return [name for name in excused if name in emptied or (name in guarded and _extended(model, [name]))]
+        return []
+
+    def has_initial(self) -> bool:
+        return self.source.initial is not None
+
+    def epochs_per_broker(self) -> int:
+        """Its view and its registration. Under KRaft it has only one of the two at a time."""
+        return 1 if self.source.rules.controller == "kraft" else 2
+
+    def assumption(self) -> str:
+        return assumption(self.source.rules, self.source.size.min_insync)
+
+    def initial_text(self) -> str:
+        return initial_text(self.source.document().get(INITIAL, {}))
+
+    def ignored_bounds(self) -> list[str]:
+        return self.source._ignored_bounds()
+
+    def fallback(self) -> dict[str, str]:
+        return dict(self.source._as_staged()._conflict)
+
+    def merged_steps(self) -> list[str]:
+        rules = self.source._as_staged().rules
+        merged = [steps for name, steps in _STEPS.items() if getattr(rules, name) == MERGED[name]]
+        if rules.shutdown == "controlled" and rules.clean_stops != "any":
+            merged.append("a leader's clean stop and its handover")
+        return merged if rules.controller == "kraft" else []
+
+    def lacks_messages(self, written: ProtocolSource | None) -> bool:
+        source = self.source._as_staged()
+        expected = [named_variant(source.name), *([written.rules] if isinstance(written, KafkaSource) else [])]
+        merged = [(name, rule) for name, rule in MERGED.items() if getattr(source.rules, name) == rule]
+        return bool(source._conflict) or any(getattr(each, name) != rule for name, rule in merged for each in expected)
+
+    def before_messages(self) -> KafkaSource:
+        off = {name: SHIPPED_FEATURES[name].choices[0] for name in _HIDEABLE}
+        return replace(self.source, name=self.earlier_name(), rules=self.source.rules.changed(off))
+
+    def earlier_name(self) -> str:
+        return merged_name(self.source.name)
+
+    def narrowed_features(self, chosen: Collection[str]) -> dict[str, str]:
+        source = self.source
+        absent = MERGED.keys() - {*chosen, *source._stated}
+        merged = {name: rule for name, rule in MERGED.items() if name in absent and getattr(source.rules, name) != rule}
+        is_wide = merged and estimate(source.variant, source.size, source.mechanisms).bits > _FORMER_MOST_BITS
+        return merged if is_wide else {}
+
+    def default_features(self) -> dict[str, str]:
+        return asdict(Variant())

@@ -1,0 +1,1 @@
+"""What the checker asks of a spec beyond the released interface."""

@@ -1,0 +1,11 @@
+"""Keys of specs and traces that only the Kafka model fills, and that the generic checker passes on."""
+
+from __future__ import annotations
+
+from typing import Final
+
+VARIANT: Final = "variant"
+FEATURES: Final = "features"
+FALLBACK: Final = "fallback"  # in a trace
+INITIAL: Final = "initial"
+MECHANISMS: Final = "mechanisms"

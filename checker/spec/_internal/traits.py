@@ -1,0 +1,122 @@
+"""What the checker asks of a source beyond `ProtocolSource`, which is released and so cannot gain members."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from typing import TYPE_CHECKING, ClassVar, TypeAlias
+
+from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, vocabulary_of
+from tidegauge.model.errors import SourceLocation, UsageError
+
+if TYPE_CHECKING:
+    from tidegauge.model.language._symbolic import Form
+
+Change: TypeAlias = Callable[[ProtocolSource], ProtocolSource]
+#: The line of a key in the spec.
+Place: TypeAlias = Callable[[str], SourceLocation | None]
+
+
+class Traits:
+    """These are the answers for a protocol of which the checker knows nothing more."""
+
+    #: Whether the protocol is tidegauge's own, apart from the source's `code`.
+    is_shipped: ClassVar[bool] = False
+    #: By invariant: what it skips, and the stronger one that does not.
+    stronger: ClassVar[Mapping[str, tuple[str, str]]] = {}
+    #: The features that 0.2.0 lacks.
+    later_features: ClassVar[Collection[str]] = ()
+
+    def __init__(self, source: ProtocolSource) -> None:
+        self.source = source
+
+    # Changes
+
+    def split(self, settings: Mapping[str, str], bounds: Mapping[str, int]) -> tuple[dict[str, str], dict[str, int]]:
+        """The settings for `with_settings`, and the bounds with those that the other settings give."""
+        return dict(settings), dict(bounds)
+
+    def stating(self, _bounds: Collection[str]) -> ProtocolSource:
+        """With these bounds asked for, even where they have their defaults. Raises `UsageError`."""
+        return self.source
+
+    def fitted(self, _stated: Collection[str] = (), change: Change = lambda same: same) -> ProtocolSource:
+        """After a change, with the features that are not stated chosen to fit the custom code and the bounds."""
+        return change(self.source)
+
+    def stretched_bounds(self) -> dict[str, str]:
+        """The bounds that `--stretch` raises, each with one that rises too if the two are equal."""
+        return dict.fromkeys(self.source.used_bounds(), "")
+
+    def has_custom_crashes(self) -> bool:
+        return False
+
+    # Staging
+
+    def vocabulary_with(self, requested: tuple[str, ...]) -> Vocabulary:
+        """With invariants that are staged only on request."""
+        return vocabulary_of(self.source.protocol()._including(requested))
+
+    def symbolic_form(
+        self, _fixed: Collection[str], _requested: Collection[str], place: Place
+    ) -> tuple[Form, dict[str, int]]:
+        """The form, and the least value of each bound that is unknown in it. Raises `UsageError` if there is none."""
+        what = "a custom protocol has no symbolic form, because its bounds are plain numbers"
+        raise UsageError(what, where=place("protocol"), instead="Use the Kafka model with custom mechanisms")
+
+    def restricted_actions(self) -> list[str]:
+        """Actions that may stay idle in the shipped protocol, where custom code could be the reason."""
+        return []
+
+    def has_initial(self) -> bool:
+        """Whether the spec gives the initial state."""
+        return False
+
+    def epochs_per_broker(self) -> int:
+        """How many epochs of its own a broker may hold at a time, which normalisers reset."""
+        return 2
+
+    # What a report says
+
+    def assumption(self) -> str | None:
+        """Completes "assuming that …". None if only the staged protocol can say."""
+        return None
+
+    def initial_text(self) -> str:
+        return ""
+
+    def ignored_bounds(self) -> list[str]:
+        """Those that are 0 and do not limit a custom crash rule."""
+        return []
+
+    def fallback(self) -> dict[str, str]:
+        """The features that have merged steps although nobody asked for that, each with the reason."""
+        return {}
+
+    def fallback_warnings(self) -> dict[str, str]:
+        """The same features, each with a sentence."""
+        return {}
+
+    def merged_steps(self) -> list[str]:
+        """The real system's steps that the rules merge, although that can hide a loss."""
+        return []
+
+    def lacks_messages(self, _written: ProtocolSource | None) -> bool:
+        """Whether messages are switched off that its variant has, or its spec as written."""
+        return bool(self.fallback())
+
+    # What earlier releases stored
+
+    def before_messages(self) -> ProtocolSource:
+        """Without the `later_features`."""
+        return self.source
+
+    def earlier_name(self) -> str:
+        """The name that it had then."""
+        return self.source.name
+
+    def narrowed_features(self, _chosen: Collection[str]) -> dict[str, str]:
+        """What 0.3.0 changed, besides the chosen features, to fit its limit on the size of a state."""
+        return {}
+
+    def default_features(self) -> dict[str, str]:
+        return {}
