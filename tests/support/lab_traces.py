@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+import json
+
+from command_line import schema, tidegauge
+
 from tidegauge.checker.trace import WALK, replay
 from tidegauge.checker.trace.trace_file import StoredTrace, load, trace_path
 from tidegauge.model.language.evaluate import step_text
@@ -53,6 +57,15 @@ RE_ELECTION_BY_MESSAGES = (
     "fence_leader_and_elect(replica=A, successor=B)",
     "become_leader(leader=B, epoch=3)",
 )
+
+
+def report(*arguments):
+    """The exit code and the document of `lab run`."""
+    ended = tidegauge("lab", "run", *arguments, "--json", "-")
+    print(ended.out, ended.err)  # noqa: T201  # pytest shows it on failure
+    document = json.loads(ended.out)
+    schema("result").validate(document)
+    return ended.code, document
 
 
 def shipped(name):

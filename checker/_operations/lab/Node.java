@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 
-/** Runs an unmodified Kafka node. Arguments: its properties file, then those of kafka-storage if it is to be formatted. */
+/** Runs a Kafka node. Arguments: its properties file, then those of kafka-storage if it is to be formatted. */
 public final class Node {
     private Node() { }
 

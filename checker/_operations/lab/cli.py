@@ -2,23 +2,27 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import click
 
 from tidegauge.checker._operations.conform.jars import DEFAULT
+from tidegauge.checker._operations.lab.patch import read_patch
 from tidegauge.checker._operations.lab.pauses import with_pauses
-from tidegauge.checker._operations.lab.plan import plan_for
+from tidegauge.checker._operations.lab.plan import Plan, plan_for
 from tidegauge.checker._operations.lab.properties import OBSERVERS
 from tidegauge.checker._operations.lab.report import lab_document, lab_lines
 from tidegauge.checker._operations.lab.run import run_plan
-from tidegauge.checker._operations.lab.settings import parse_controls
+from tidegauge.checker._operations.lab.scenarios import SCENARIOS, scenario_plan
+from tidegauge.checker._operations.lab.settings import CONTROLLER, name_of, parse_controls
+from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.emit import emit, require_writable
-from tidegauge.checker.cli.options import PATH, document_options, trace_argument
+from tidegauge.checker.cli.options import PATH, beside_trace, document_options
 from tidegauge.checker.report.console import live_progress, warn
-from tidegauge.checker.spec import Known
-from tidegauge.checker.trace.trace_file import load
-from tidegauge.model.errors import ExitCode
+from tidegauge.checker.spec import NOTHING_KNOWN, Known
+from tidegauge.checker.trace.trace_file import load, trace_path
+from tidegauge.model.errors import ExitCode, UsageError, is_slip, nearest
 
 
 @click.group()
@@ -27,7 +31,8 @@ def command() -> None:
 
 
 @command.command("run")
-@trace_argument
+@click.argument("trace", shell_complete=completion.traces)
+@beside_trace
 @click.option("--kafka", "version", default=DEFAULT, show_default=True, metavar="VERSION", help="The release to run.")
 @click.option(
     "--control",
@@ -40,10 +45,22 @@ def command() -> None:
 @click.option(
     "--pauses", is_flag=True, help="Force the re-election loss with signals and no relay, at default timeouts."
 )
+@click.option(
+    "--classes",
+    type=PATH,
+    metavar="DIR",
+    help="Run these compiled classes, as from conform fixes, in place of Kafka's.",
+)
+@click.option(
+    "--patched",
+    multiple=True,
+    metavar="NODES",
+    help="The nodes that get --classes, separated by commas, such as controller,A.  [default: all]",
+)
 @click.option("--keep", type=PATH, metavar="DIR", help="Keep the nodes' data and logs in this new or empty directory.")
 @document_options
 def run(
-    trace: Path,
+    trace: Path | str,
     known: Known,
     version: str,
     controls: tuple[str, ...],
@@ -51,30 +68,52 @@ def run(
     json_file: str | None,
     quiet: bool,
     pauses: bool = False,
+    classes: Path | None = None,
+    patched: tuple[str, ...] = (),
 ) -> ExitCode:
     """Force TRACE step by step on a real KRaft controller and one broker per replica, and print what the model
-    predicts beside what Kafka does. TRACE is a file, or the name of a shipped counterexample.
+    predicts beside what Kafka does. TRACE is a file, the name of a shipped counterexample, or a loss that the model
+    cannot express: disabled-elr or abandoned-future-log.
 
     \b
     Example: tidegauge lab run unclean-leader-NoAcknowledgedLoss
 
     Needs JDK 17 or later, and Maven to download Kafka once. Everything listens on loopback.
 
-    Exit codes: 0 clients saw the violation as predicted (with --control: neither it nor a loss), 1 otherwise, 2 the
-    trace cannot be forced, 3 lab cannot observe the property, Java, Maven or Kafka is missing, or the run did not
-    finish.
+    Exit codes: 0 clients saw the violation as predicted (with --control or --classes: neither it nor a loss, and
+    patched brokers accept writes), 1 otherwise, 2 the trace cannot be forced or the classes do not fit, 3 lab cannot
+    observe the property, Java, Maven or Kafka is missing, or the run did not finish.
     """
     require_writable(None, json_file)
-    changed = parse_controls(controls)
-    stored = load(trace, known)
-    if stored.warning:
-        warn(stored.warning)
-    plan = plan_for(stored, version, changed)
+    plan = _plan(str(trace), known, version, parse_controls(controls))
     if pauses:
         plan = with_pauses(plan)
+    if classes is not None:
+        brokers = filter(None, [*plan.brokers, plan.settings._spare])
+        patch = read_patch(classes, patched, {"controller": CONTROLLER} | {name_of(each): each for each in brokers})
+        plan = replace(plan, settings=replace(plan.settings, _patch=patch))
+    elif patched:
+        raise UsageError("--patched needs --classes", instead="Add --classes DIR")
     if plan._violates and plan._violates not in OBSERVERS:
         warn(f"lab cannot observe {plan._violates}, and will only compare the steps.")
     with live_progress(quiet) as observer:
         result = run_plan(plan, keep, observer)
     emit(lambda width: lab_lines(result, keep, width), lab_document(result), json_file, quiet)
     return result._exit_code
+
+
+def _plan(name: str, known: Known, version: str, controls: dict[str, str]) -> Plan:
+    if name in SCENARIOS and not Path(name).is_file():
+        if known != NOTHING_KNOWN:
+            raise UsageError(f"{name} has no model", instead="Leave out --spec, --policy, --protocol and --invariants")
+        return scenario_plan(name, version, controls)
+    try:
+        path = trace_path(name)
+    except UsageError as error:
+        if is_slip(name, SCENARIOS):
+            error.instead = nearest(name, SCENARIOS)
+        raise
+    stored = load(path, known)
+    if stored.warning:
+        warn(stored.warning)
+    return plan_for(stored, version, controls)

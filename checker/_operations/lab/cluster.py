@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import contextlib
+import os
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -9,12 +11,22 @@ from pathlib import Path
 from typing import Final, Literal, TypeAlias, TypeVar
 
 from tidegauge.checker._operations.disk import metadata_log
-from tidegauge.checker._operations.disk.batches import records, with_records
+from tidegauge.checker._operations.disk.batches import batches, records, with_records
 from tidegauge.checker._operations.disk.cluster import Cluster, Registration, replayed
+from tidegauge.checker._operations.disk.text_files import offsets_by_partition
 from tidegauge.checker._operations.lab import wire
 from tidegauge.checker._operations.lab.nodes import LabError, Nodes
 from tidegauge.checker._operations.lab.properties import History, Read
-from tidegauge.checker._operations.lab.settings import ACKS, CLEANUP, CONTROLLER, MIN_ISR, TOPIC, Settings, name_of
+from tidegauge.checker._operations.lab.settings import (
+    ACKS,
+    CLEANUP,
+    CONTROLLER,
+    FLUSH,
+    MIN_ISR,
+    TOPIC,
+    Settings,
+    name_of,
+)
 
 Found = TypeVar("Found")
 Kind: TypeAlias = Literal["edited-file", "lost-message", "admin-request", "retry", "late-request", "failed-disk"]
@@ -25,6 +37,7 @@ PATIENCE: Final = 300
 GRACE: Final = 45
 PARTITION: Final = f"{TOPIC}-0"
 _POLL_SECONDS: Final = 0.1
+_PROBE: Final = "probe"
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,6 +141,9 @@ class RunningCluster:
         stored = (each for batch, data in found for each in records(batch, data))
         return {each.offset: (each.value or b"").decode() for each in stored if each.offset >= start}
 
+    def _log_end(self, broker: int) -> int:
+        return max(self._stored(broker), default=self._log_start(broker) - 1) + 1
+
     def _segments(self, broker: int) -> list[Path]:
         return sorted((self._disk(broker) / PARTITION).glob("*.log"))
 
@@ -144,6 +160,22 @@ class RunningCluster:
 
     def _is_fenced(self, broker: int) -> bool:
         return self._cluster().brokers[broker].is_fenced
+
+    def crash(self, broker: int, kept: int | None = None) -> None:
+        """SIGKILL. With `kept`, a power loss: unflushed records from that offset on are removed from the segment."""
+        flushed = self._recovery_point(broker) if FLUSH in self._settings.values else 0
+        self._nodes.kill(broker)
+        for segment in self._segments(broker) if kept is not None else ():
+            size = sum(each.size for each in batches(segment) if each.base_offset < max(kept or 0, flushed))
+            if size < segment.stat().st_size:
+                os.truncate(segment, size)
+                self._note("edited-file", f"the segment of {name_of(broker)} was truncated to imitate a power loss")
+
+    def _recovery_point(self, broker: int) -> int:
+        """The offset up to which the broker reports having flushed."""
+        file = self._disk(broker) / "recovery-point-offset-checkpoint"
+        self.poll(lambda: offsets_by_partition(file).get(PARTITION, 0) >= self._log_end(broker))
+        return offsets_by_partition(file).get(PARTITION, 0)
 
     # Consumers
 
@@ -219,6 +251,23 @@ class RunningCluster:
         values, producer_id = self._settings.values, self._producer_ids.get(value, -1)
         port = self._nodes.ports[leader]
         return wire.Write(port, value, values[ACKS], _producer_id=producer_id, _has_key=CLEANUP in values)
+
+    def _accepts_writes(self) -> bool:
+        """Whether the leader acknowledges one more record, and a consumer then reads it."""
+
+        def is_written() -> bool:
+            leader = self.partition().leader
+            if leader < 0:
+                return False
+            with contextlib.closing(self._send(leader, _PROBE)) as write:
+                self.poll(lambda: write.acknowledged() is not None)
+                return bool(write.acknowledged() and self.poll(lambda: is_read(leader)))
+
+        def is_read(leader: int) -> bool:
+            read = self._read(leader)
+            return read is not None and _PROBE in read.records.values()
+
+        return bool(self.poll(is_written))
 
     def _write_idempotently(self, leader: int, value: str) -> None:
         self._producer_ids[value] = self._wait(

@@ -6,22 +6,19 @@ broker that does not lead, is skipped. A run can therefore continue after Kafka 
 
 from __future__ import annotations
 
-import os
 import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker._operations.disk.batches import batches
 from tidegauge.checker._operations.disk.cluster import Registration
-from tidegauge.checker._operations.disk.text_files import offsets_by_partition
 from tidegauge.checker._operations.lab import wire
-from tidegauge.checker._operations.lab.cluster import GRACE, PARTITION, PATIENCE, Found, RunningCluster
+from tidegauge.checker._operations.lab.cluster import GRACE, PATIENCE, Found, RunningCluster
 from tidegauge.checker._operations.lab.consumer import MARKER, JavaConsumer
 from tidegauge.checker._operations.lab.nodes import LabError, Nodes
 from tidegauge.checker._operations.lab.properties import History
 from tidegauge.checker._operations.lab.relay import ALTER_PARTITION, FETCH, Exchange, Relay
-from tidegauge.checker._operations.lab.settings import CONTROLLER, FLUSH, RESET, TOPIC, Settings, name_of
+from tidegauge.checker._operations.lab.settings import CONTROLLER, RESET, TOPIC, Settings, name_of
 
 __all__ = ["GRACE", "PATIENCE", "Driver", "Found"]
 
@@ -110,22 +107,6 @@ class Driver(RunningCluster):
             self._await_directory(broker)
         self.deliver_metadata(broker)
 
-    def crash(self, broker: int, kept: int | None = None) -> None:
-        """SIGKILL. With `kept`, a power loss: unflushed records from that offset on are removed from the segment."""
-        flushed = self._recovery_point(broker) if FLUSH in self._settings.values else 0
-        self._nodes.kill(broker)
-        for segment in self._segments(broker) if kept is not None else ():
-            size = sum(each.size for each in batches(segment) if each.base_offset < max(kept or 0, flushed))
-            if size < segment.stat().st_size:
-                os.truncate(segment, size)
-                self._note("edited-file", f"the segment of {name_of(broker)} was truncated to imitate a power loss")
-
-    def _recovery_point(self, broker: int) -> int:
-        """The offset up to which the broker reports having flushed."""
-        file = self._disk(broker) / "recovery-point-offset-checkpoint"
-        self.poll(lambda: offsets_by_partition(file).get(PARTITION, 0) >= self._log_end(broker))
-        return offsets_by_partition(file).get(PARTITION, 0)
-
     def fence(self, broker: int) -> None:
         link = self._relay.links[broker]
         if link.kept and broker in self._failed_disks:
@@ -185,6 +166,16 @@ class Driver(RunningCluster):
 
         self._wait(f"{name_of(broker)} to report the directory of its replica", is_known)
 
+    def _begin_move(self, broker: int) -> None:
+        """Returns once the future log has caught up and the controller has its directory."""
+        wire.throttle_moves(self._controller, broker)
+        self._deliver_all_metadata()
+        before = self.partition().directories
+        (target,) = set(self._nodes._disks[broker]) - {self._disk(broker)}
+        wire.move_replica(self._nodes.ports[broker], str(target.resolve()))
+        self._note("admin-request", f"the replica of {name_of(broker)} is moved at one byte per second")
+        self._wait("the controller to accept the new directory", lambda: self.partition().directories != before)
+
     def _fail_directory(self, broker: int) -> None:
         """The broker notices at its next checkpoint, and the controller hears of it in `fence`."""
         link, disk = self._relay.links[broker], self._disk(broker)
@@ -211,6 +202,14 @@ class Driver(RunningCluster):
         that removes no record: Kafka needs it to drop an empty epoch, which the model drops on following."""
         self._fetch(follower, leader, answered)
 
+    def _replicate(self, leader: int, follower: int, value: str) -> None:
+        def is_answered() -> bool:
+            self.fetch(follower, leader)
+            return self._writes[value].acknowledged() is not None
+
+        self.write(leader, value)
+        self._wait(f"a response to the producer of {value}", is_answered)
+
     def _fetch_diverging(self, follower: int, leader: int) -> None:
         self._fetch(follower, leader, diverges=True)
 
@@ -220,9 +219,6 @@ class Driver(RunningCluster):
             self._fetch(follower, leader, error=_OFFSET_OUT_OF_RANGE)
         else:
             self._skip(f"the log of {name_of(follower)} did not end below the log start of {name_of(leader)}")
-
-    def _log_end(self, broker: int) -> int:
-        return max(self._stored(broker), default=self._log_start(broker) - 1) + 1
 
     def _fetch(self, follower: int, leader: int, answered: bool = True, diverges: bool = False, error: int = 0) -> None:
         self._serve_fetch(follower, leader, diverges, error)

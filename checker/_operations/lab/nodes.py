@@ -58,6 +58,9 @@ class Nodes:
         launcher = _launcher(javac, jars, space)
         self._classpath = os.pathsep.join(map(str, (launcher, *sorted(jars.glob("*.jar")))))
         self._archive = launcher.with_suffix(".jsa")
+        self._patched = list(settings._patch.nodes.values()) if settings._patch else []
+        if settings._patch:
+            settings._patch.install(jars, space.folder / "patch")
         self._processes: dict[int, subprocess.Popen[bytes]] = {}
         self._pausers: dict[int, subprocess.Popen[bytes]] = {}
         self._stopping: set[int] = set()
@@ -84,6 +87,10 @@ class Nodes:
         if not self._archive.exists() and node == 1 and _has_base_archive(self._java):
             sharing = f"-XX:ArchiveClassesAtExit={self._space.folder / self._archive.name}"
         command = self._command(sharing, "Node", properties.name)
+        if node in self._patched:  # the archive is of the released classes
+            command = self._command("-Xshare:auto", "Node", properties.name)
+            at = command.index(self._classpath)
+            command[at] = os.pathsep.join([str(self._space.folder / "patch"), self._classpath])
         if not all(disk.exists() for disk in self._disks[node]):
             command += ["format", "-t", _CLUSTER_ID, "-c", properties.name, *self._settings.format_arguments]
             command += ["--ignore-formatted"]
@@ -152,6 +159,12 @@ class Nodes:
                 errors = (line for line in reversed(log.splitlines()) if "Exception" in line or "Error" in line)
                 reason = failure_reason(log) if failed_to_start(log) else next(errors, "")
                 raise LabError(f"{node_name(node)} exited with status {process.returncode}", why=reason[:300])
+
+    def _require_linked(self) -> None:
+        """Raise `UsageError` if a patched node has logged that its classes do not fit together."""
+        for node in self._patched:
+            if self._settings._patch and self.directory(node).with_suffix(".log").exists():
+                self._settings._patch.require_linked(self._output(node))
 
     def save_class_archive(self) -> None:
         """Stop the cluster, and cache the classes that broker 1 has loaded so that later JVMs start faster."""

@@ -1,11 +1,12 @@
-"""The re-election loss, forced by signals alone: no relay, and Kafka's default timeouts.
+"""A cluster driven by signals alone, with no relay and Kafka's default timeouts, and the re-election loss on it.
 
-Signals cannot order single messages, so this is one schedule for one trace, and not a translation of any steps.
+Signals cannot order single messages, so that loss is one schedule for one trace, and not a translation of steps.
 """
 
 from __future__ import annotations
 
 import time
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Final
@@ -14,7 +15,7 @@ from tidegauge.checker._operations.lab import wire
 from tidegauge.checker._operations.lab.cluster import Pause, RunningCluster
 from tidegauge.checker._operations.lab.nodes import LabError, Nodes
 from tidegauge.checker._operations.lab.plan import Move, Plan
-from tidegauge.checker._operations.lab.settings import CONTROLLER, Settings, broker_id, name_of
+from tidegauge.checker._operations.lab.settings import CONTROLLER, ELR, Settings, broker_id, name_of
 from tidegauge.model.errors import UsageError
 
 #: The leader `a` is re-elected, `b` truncates in between, and `c` leads in between.
@@ -39,6 +40,8 @@ _FETCH_EXPIRY_SECONDS: Final = 0.9
 
 def _roles(plan: Plan) -> dict[str, str] | None:
     """Which replica has which part, if the plan is that of the re-election loss."""
+    if plan._is_scenario:
+        return None
     leader = plan.start["quorum"]["leader"]
     others = [name for name in plan.start["replicas"] if name != leader]
     if len(others) != 2 or plan.start["replicas"][leader]["log"]:
@@ -79,18 +82,43 @@ class Pauser(RunningCluster):
 
     def boot(self, a: int, b: int, c: int) -> None:
         self._a, self._b, self._c = a, b, c
+        self.create([a, b, c])
+        self.prefer(c)
+        self._in_session = {a, b, c}
+
+    def create(self, replicas: Sequence[int]) -> None:
+        """Start all nodes and create the partition, led by the first replica."""
         self._nodes.start(CONTROLLER, self._nodes.ports)
         self._start_all()
-        wire.create_topic(self._controller, [a, b, c], self._settings.topic)
-        self.prefer(c)
+        wire.create_topic(self._controller, replicas, self._settings.topic)
         self._wait("the partition to be created", lambda: all(map(self._read, self._brokers)))
-        self._in_session = {a, b, c}
 
     def _start_all(self) -> None:
         for broker in self._brokers:
             if not self._nodes.is_up(broker):
                 self._nodes.start(broker, self._nodes.ports)
         self._wait("the brokers to start", lambda: all(map(self._serves, self._brokers)))
+
+    def start(self, broker: int) -> None:
+        self._nodes.start(broker, self._nodes.ports)
+        self._wait(f"{name_of(broker)} to start", lambda: self._serves(broker) and not self._is_fenced(broker))
+
+    def stop_cleanly(self, broker: int) -> None:
+        if broker not in self._nodes._stopping:
+            self._nodes._terminate(broker)
+        self._wait(f"{name_of(broker)} to stop", lambda: self._nodes._has_exited(broker) and self._is_fenced(broker))
+        self._nodes.kill(broker)
+
+    def await_fencing(self, broker: int) -> None:
+        self._wait(f"the session of {name_of(broker)} to expire", lambda: self._is_fenced(broker))
+
+    def commit(self, leader: int, value: str) -> None:
+        self.write(leader, value)
+        self._wait(f"a response to the producer of {value}", lambda: self._writes[value].acknowledged() is not None)
+
+    def disable_elr(self) -> None:
+        wire.disable_elr(self._controller)
+        self._note("admin-request", f"{ELR}=0")
 
     def write_without_c(self) -> None:
         self._pause(self._c)
@@ -122,7 +150,7 @@ class Pauser(RunningCluster):
         self._in_session.remove(self._a)
         self._nodes.kill(self._a)
         self._resume(self._b)
-        self._wait(f"the session of {name_of(self._a)} to expire", lambda: self._is_fenced(self._a))
+        self.await_fencing(self._a)
         self._wait(f"{name_of(self._b)} to lead", lambda: not isinstance(self._own_epoch_end(self._b), str))
 
     def _own_epoch_end(self, broker: int) -> tuple[int, int] | str:
@@ -130,8 +158,8 @@ class Pauser(RunningCluster):
 
     def recover(self) -> tuple[str, ...]:
         self._in_session.clear()
-        self._wait(f"{name_of(self._c)} to stop", lambda: self._nodes._has_exited(self._c))
-        self._nodes.kill(self._c)
+        for broker in list(self._nodes._stopping):
+            self.stop_cleanly(broker)
         self._start_all()
         return self._read_back()
 

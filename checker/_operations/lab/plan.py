@@ -57,7 +57,8 @@ class Move:
 @dataclass(frozen=True, slots=True)
 class Plan:
     """`setup` starts the cluster and brings it to the state `start`. `_violates` names the property of a
-    counterexample, and `_notes` say where the predictions are not literally the trace's."""
+    counterexample, and `_notes` say where the predictions are not literally the trace's. A scenario has no trace, so
+    its states are empty, except that `start` names the replicas."""
 
     name: str
     settings: Settings
@@ -66,6 +67,7 @@ class Plan:
     moves: tuple[Move, ...]
     _violates: str | None = field(default=None, kw_only=True)
     _notes: tuple[str, ...] = field(default=(), kw_only=True)
+    _is_scenario: bool = field(default=False, kw_only=True)
 
     @property
     def brokers(self) -> list[int]:

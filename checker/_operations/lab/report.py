@@ -7,6 +7,7 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._operations.lab.patch import Patch
 from tidegauge.checker._operations.lab.predictions import EpochAnswer, View
 from tidegauge.checker._operations.lab.run import LabResult, Records
 from tidegauge.checker.text import BLANK, Line, Piece, Style, count_text, faint, grid, line, listed, plain, wrapped
@@ -17,6 +18,7 @@ _STYLES: Final = {ExitCode.PASSED: Style.GOOD, ExitCode.FAILED: Style.BAD, ExitC
 
 
 def lab_document(result: LabResult) -> dict[str, Any]:
+    scenario = [{"step": step.step, "observed": asdict(step.observed)} for step in result.steps]
     return {
         "schema": SCHEMA,
         "spec": result.name,
@@ -27,7 +29,7 @@ def lab_document(result: LabResult) -> dict[str, Any]:
         "passed": result.passed,
         "as_predicted": result.as_predicted,
         "first_difference": result.first_difference,
-        "steps": [asdict(step) for step in result.steps],
+        "steps": [] if result._is_scenario else [asdict(step) for step in result.steps],
         "predicted": _records_document(result.predicted) if result.predicted else None,
         "observed": _records_document(result.observed),
         "offsets_for_leader_epoch": [asdict(query) for query in result.queries],
@@ -40,6 +42,18 @@ def lab_document(result: LabResult) -> dict[str, Any]:
         "acknowledged_at": dict(result._history.offsets),
         "consumer": asdict(result._history.consumer) if result._history.consumer else None,
         "notes": list(result._notes),
+        "scenario": scenario if result._is_scenario else None,
+        "patch": _patch_document(result.settings._patch) if result.settings._patch else None,
+        "accepts_writes": result._accepts_writes,
+    }
+
+
+def _patch_document(patch: Patch) -> dict[str, Any]:
+    return {
+        "nodes": list(patch.nodes),
+        "directory": str(patch.folder),
+        "classes": patch.classes,
+        "sha256": patch.digest,
     }
 
 
@@ -52,8 +66,13 @@ def lab_lines(result: LabResult, keep: Path | None, width: int) -> Iterator[Line
     title = f"{result.name} on Kafka {settings.version}, {count_text(result.brokers, 'brokers')}"
     yield from wrapped(title, width, Style.HEADING)
     yield from wrapped(", ".join(map("=".join, settings.values.items())), width, Style.FAINT)
+    if patch := settings._patch:
+        classes = listed([name.rpartition(".")[2] for name in patch.classes])
+        yield from wrapped(f"Patched nodes: {', '.join(patch.nodes)}. They run {classes} from {patch.folder}", width)
     yield BLANK
     entries = [[plain(""), faint("predicted"), faint("observed")], *_steps(result), *_ending(result)]
+    if result._is_scenario:  # nothing is predicted
+        entries = [entry[::2] if isinstance(entry, list) else entry for entry in entries]
     rows = iter(grid([entry for entry in entries if isinstance(entry, list)], margin="      "))
     yield from (next(rows) if isinstance(entry, list) else entry for entry in entries)
     yield BLANK
@@ -100,6 +119,8 @@ def _ending(result: LabResult) -> Iterator[Line | list[Piece]]:
         theirs = _names(getattr(result.observed, field))
         is_compared = result.predicted is not None and field in ("read_back", "lost")
         yield _row(field.replace("_", " "), ours, theirs, is_compared and ours != theirs)
+    if result._is_scenario:
+        return
     if not result.queries:
         yield line("OffsetsForLeaderEpoch not compared: the trace does not predict this state.")
         return
@@ -125,11 +146,11 @@ def _means(result: LabResult, width: int) -> Iterator[Line]:
     if result.settings._has_relay:
         how = (
             "A relay delayed messages, with request timeouts raised to an hour. It repeated or withheld heartbeats, "
-            "so that sessions expired only where the trace has it."
+            "so that sessions expired only where a step has it."
         )
     else:
         pauses = listed([f"{each.broker} for {each.seconds} s" for each in result.pauses])
-        how = f"No relay, and Kafka's default timeouts. Paused: {pauses}."
+        how = "No relay, and Kafka's default timeouts." + (pauses and f" Paused: {pauses}.")
     if not result.interventions:
         yield from wrapped(f"{how} The run needed nothing but delays, pauses and kills.", width)
         return
@@ -157,16 +178,20 @@ def _verdict(result: LabResult) -> str:
     loss = f"Kafka lost the acknowledged {noun} {listed(lost)}" if lost else "no acknowledged record was lost"
     sentences = [_finding(result, loss)]
     is_about_loss = violation and violation.property in ("NoAcknowledgedLoss", "Durability")
-    if violation and not is_about_loss and (lost or result.settings.controls):
+    is_changed = result.settings.controls or result.settings._patch
+    if violation and not is_about_loss and (lost or is_changed):
         sentences.append(loss[0].upper() + loss[1:])
-    if result.settings.controls and not result.observed.acknowledged:
+    if is_changed and not result.observed.acknowledged:
         sentences.append("This run acknowledged no record at all")
     if (consumer := result._history.consumer) and consumer.error:
         sentences.append(f"The Java consumer threw {consumer.error}")
+    if result._accepts_writes is not None:
+        sentences.append(f"After recovery, the partition {'accepts' if result._accepts_writes else 'refuses'} writes")
     if not result._follows_trace:
         where = f"at step {result.first_difference}" if result.first_difference else "after recovery"
-        sentences.append(f"The cluster first differs from the trace {where} (marked !)")
-    elif violation and violation.outcome != "observed":
+        trace = "the trace of unpatched Kafka" if result.settings._patch else "the trace"
+        sentences.append(f"The cluster first differs from {trace} {where} (marked !)")
+    elif violation and violation.outcome != "observed" and not result._is_scenario:
         sentences.append("The compared values agree with the trace at every step")
     return ". ".join(sentences) + "."
 
@@ -174,6 +199,8 @@ def _verdict(result: LabResult) -> str:
 def _finding(result: LabResult, loss: str) -> str:
     violation, controls = result.violation, result.settings.controls
     control = f"Control run with {listed([*map('='.join, controls.items())])}" if controls else ""
+    if result.settings._patch:
+        control = f"Patched {control[0].lower()}{control[1:]}" if control else "Patched run"
     if violation is None:
         return f"{control or ('As predicted' if result.as_predicted else 'Not as predicted')}: {loss}"
     name = violation.property

@@ -67,7 +67,8 @@ class Records:
 
 @dataclass(frozen=True, slots=True)
 class LabResult:
-    """`predicted` is None if the trace ends without a running leader, and `violation` if it is no counterexample."""
+    """`predicted` is None if the trace ends without a running leader, and `violation` if it is no counterexample.
+    The steps of a scenario have the observed view on both sides. Only a patched run has `_accepts_writes`."""
 
     name: str
     settings: Settings
@@ -81,6 +82,8 @@ class LabResult:
     pauses: tuple[Pause, ...] = ()
     _history: History = field(default_factory=History, kw_only=True)
     _notes: tuple[str, ...] = field(default=(), kw_only=True)
+    _is_scenario: bool = field(default=False, kw_only=True)
+    _accepts_writes: bool | None = field(default=None, kw_only=True)
 
     @property
     def first_difference(self) -> int | None:
@@ -103,14 +106,15 @@ class LabResult:
 
     @property
     def passed(self) -> bool:
-        """A control run passes if clients see neither a loss nor the violation, any other if it goes as predicted."""
+        """A control run or a patched one passes if clients see neither a loss nor the violation, and a patched
+        partition goes on accepting writes. Any other run passes if it goes as predicted."""
         return self._exit_code == ExitCode.PASSED
 
     @property
     def _exit_code(self) -> ExitCode:
         outcome = self.violation.outcome if self.violation else None
-        if self.settings.controls:
-            failed = bool(self.observed.lost) or outcome == "observed"
+        if self.settings.controls or self.settings._patch:
+            failed = bool(self.observed.lost) or outcome == "observed" or self._accepts_writes is False
         else:
             failed = not self._follows_trace or outcome == "not-observed"
         return ExitCode.FAILED if failed else ExitCode.INCONCLUSIVE if outcome == "not-checked" else ExitCode.PASSED
@@ -123,21 +127,29 @@ def run_plan(plan: Plan, keep: Path | None = None, observer: Observer = SILENT) 
         if keep.exists() and any(keep.iterdir()):
             raise OutputError(f"{keep} is not empty", instead="Give --keep a new or empty directory")
     observer.phase(f"starting Kafka {plan.settings.version}")
+    with running(plan, keep) as driver:
+        result = _drive(plan, driver, observer)
+        observer.phase("stopping Kafka")
+        driver._nodes.save_class_archive()
+    return result
+
+
+@contextlib.contextmanager
+def running(plan: Plan, keep: Path | None) -> Iterator[RunningCluster]:
+    """The plan's cluster, with no node started yet. Leaving the block kills them all."""
     with contextlib.ExitStack() as stack:
         space = stack.enter_context(workspace())
         brokers = [*plan.brokers, *filter(None, [plan.settings._spare])]
         nodes = stack.enter_context(contextlib.closing(Nodes(plan.settings, brokers, space, keep or space.folder)))
         nodes.folder.mkdir(parents=True, exist_ok=True)
+        stack.callback(nodes._require_linked)
         driver: RunningCluster
         if plan.settings._has_relay:
             driver = Driver(plan.settings, nodes, stack.enter_context(contextlib.closing(Relay(nodes.ports))))
         else:
             driver = Pauser(plan.settings, nodes)
         stack.callback(driver.close)
-        result = _drive(plan, driver, observer)
-        observer.phase("stopping Kafka")
-        nodes.save_class_archive()
-    return result
+        yield driver
 
 
 def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
@@ -156,7 +168,7 @@ def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
         observer.done(number, len(plan.moves), "steps")
     observer.phase("recovering")
     last = plan.moves[-1].state if plan.moves else plan.start
-    surviving = surviving_records(last)
+    surviving = None if plan._is_scenario else surviving_records(last)
     predicted = None if surviving is None else Records(view_of(last).acknowledged, surviving, deleted_in(last))
     with _during("recovery"):
         read_back = driver.recover()
@@ -165,6 +177,7 @@ def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
             for name, current, epoch, answer in (epoch_answers(last) if predicted and on_trace else ())
         )
         history = driver._finish()
+        accepts_writes = driver._accepts_writes() if plan.settings._patch else None
     return LabResult(
         plan.name,
         plan.settings,
@@ -178,6 +191,8 @@ def _drive(plan: Plan, driver: RunningCluster, observer: Observer) -> LabResult:
         tuple(driver._pauses),
         _history=history,
         _notes=(*plan._notes, *driver._skipped),
+        _is_scenario=plan._is_scenario,
+        _accepts_writes=accepts_writes,
     )
 
 
@@ -190,14 +205,16 @@ def _during(phase: str) -> Iterator[None]:
 
 
 def _take(plan: Plan, move: Move, driver: RunningCluster, on_trace: bool) -> StepResult:
-    predicted = view_of(move.state)
+    predicted = None if plan._is_scenario else view_of(move.state)
     for operation in move.operations:
         operation(driver)
-    if on_trace:  # responses to producers are the one effect that no operation waits for
+    if predicted and on_trace:  # responses to producers are the one effect that no operation waits for
         driver.poll(lambda: set(predicted.acknowledged) <= set(driver.acknowledged()))
     driver.mark()
     driver._read_everywhere()
     observed = _observe(plan, driver)
+    if predicted is None:
+        return StepResult(move.text, observed, observed, ())
     removed_too = set(predicted.isr) - set(observed.isr)
     if on_trace and plan.settings.shrinks and move.action == "controller_alters_isr" and removed_too:
         raise LabError("the leader's lag timer expired out of turn, and it requested a different ISR")

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from tidegauge.checker._operations.conform.jars import TESTED
+from tidegauge.checker._operations.lab.patch import Patch
 from tidegauge.model.errors import UsageError, nearest
 from tidegauge.model.kafka.releases import release
 from tidegauge.model.kafka.variant import Variant
@@ -114,6 +115,7 @@ class Settings:
     _two_disks: frozenset[int] = field(default=frozenset(), kw_only=True)
     _spare: int | None = field(default=None, kw_only=True)
     _announces_stops: bool = field(default=True, kw_only=True)
+    _patch: Patch | None = field(default=None, kw_only=True)
 
     @property
     def topic(self) -> dict[str, str]:

@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any, Final
 
 from tidegauge.checker._operations.lab.nodes import LabError
-from tidegauge.checker._operations.lab.settings import HOST, NEVER, TOPIC
+from tidegauge.checker._operations.lab.settings import ELR, HOST, NEVER, TOPIC
 
 with warnings.catch_warnings():  # it loads its schemas with functions that Python 3.11 and 3.12 deprecate
     warnings.filterwarnings("ignore", "(read|open)_text is deprecated", DeprecationWarning)
@@ -25,7 +25,7 @@ with warnings.catch_warnings():  # it loads its schemas with functions that Pyth
 _SECONDS: Final = 120
 _MEGABYTE: Final = 2**20
 EARLIEST, LATEST = -2, -1
-_TOPIC_RESOURCE, _SET = 2, 0
+_TOPIC_RESOURCE, _BROKER_RESOURCE, _SET, _SAFE_DOWNGRADE = 2, 4, 0, 2
 _ANY_REPLICA: Final = -2  # as the replica id of ListOffsets, it lets followers respond
 #: The responses to a DeleteRecords request that has moved the leader's log start.
 DELETED: Final = ("accepted", "REQUEST_TIMED_OUT")
@@ -98,8 +98,29 @@ def _alter_reassignment(port: int, replicas: list[int] | None, what: str) -> Non
 
 
 def configure_topic(port: int, name: str, value: str) -> None:
-    request = admin.IncrementalAlterConfigsRequest[1](resources=[(_TOPIC_RESOURCE, TOPIC, [(name, _SET, value)])])
+    _configure(port, (_TOPIC_RESOURCE, TOPIC), name, value)
+
+
+def throttle_moves(port: int, broker: int) -> None:
+    _configure(port, (_BROKER_RESOURCE, str(broker)), "replica.alter.log.dirs.io.max.bytes.per.second", "1")
+
+
+def _configure(port: int, resource: tuple[int, str], name: str, value: str) -> None:
+    request = admin.IncrementalAlterConfigsRequest[1](resources=[(*resource, [(name, _SET, value)])])
     _require_success(_call(port, request, admin.IncrementalAlterConfigsResponse).responses[0], f"set {name}")
+
+
+def move_replica(port: int, directory: str) -> None:
+    request = admin.AlterReplicaLogDirsRequest[1](dirs=[(directory, [(TOPIC, [0])])])
+    if code := _call(port, request, admin.AlterReplicaLogDirsResponse).results[0].partitions[0].error_code:
+        raise LabError(f"Kafka refused to move the replica: {_error_name(code)}")
+
+
+def disable_elr(port: int) -> None:
+    request = admin.UpdateFeaturesRequest[1](timeout_ms=NEVER, feature_updates=[(ELR, 0, _SAFE_DOWNGRADE)])
+    response = _call(port, request, admin.UpdateFeaturesResponse)
+    for result in (response, *response.results):
+        _require_success(result, "switch ELR off")
 
 
 def elect(port: int, *, unclean: bool) -> None:

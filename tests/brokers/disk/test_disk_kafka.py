@@ -19,7 +19,7 @@ from command_line import tidegauge
 from disk_cases import printed_commands
 from forced_losses import LOSSES, capture, require_kept_throughout
 from kafka_sources import fetched, jars
-from stopped_losses import STAGES, cluster, lose_tail, stop_cleanly
+from stopped_losses import STAGES, cluster, lead_into_loss, lose_tail
 
 from tidegauge.checker._operations.disk.batches import batches
 from tidegauge.checker._operations.disk.text_files import offsets_by_partition
@@ -210,8 +210,8 @@ def staged(tmp_path_factory):
 
     @cache
     def stage(name):
-        folder, (lead_into_loss, version) = tmp_path_factory.mktemp(name), STAGES[name]
-        return folder, lead_into_loss(folder, version)
+        folder = tmp_path_factory.mktemp(name)
+        return folder, lead_into_loss(name, folder)
 
     return stage
 
@@ -224,7 +224,7 @@ def stopped(request, staged, tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", f"{tmp_path / 'bin'}{os.pathsep}{os.environ['PATH']}")
     install_scripts()
     shutil.copytree(folder, "data")
-    with cluster(tmp_path / "data", STAGES[request.param][1], two_disks="future" in request.param) as run:
+    with cluster(request.param, tmp_path / "data") as run:
         yield run, acknowledged
 
 
@@ -255,9 +255,8 @@ def follow_in_lab(run):
 
 
 def start_first(run, broker):
-    for node in (CONTROLLER, broker):
-        run._nodes.start(node, run._nodes.ports)
-    run._wait("the broker to be unfenced", lambda: run._serves(broker) and not run._is_fenced(broker))
+    run._nodes.start(CONTROLLER, run._nodes.ports)
+    run.start(broker)
 
 
 @pytest.mark.parametrize("stopped", STAGES, indirect=True)
@@ -293,5 +292,5 @@ def test_another_broker_clears_a_leftover_elr(stopped):
     run, acknowledged = stopped
     start_first(run, 3)
     assert (run.partition().leader, run.partition().elr) == (-1, ())
-    stop_cleanly(run, 3)
+    run.stop_cleanly(3)
     assert follow_in_lab(run) == acknowledged

@@ -28,6 +28,7 @@ from lab_traces import (
 )
 
 from tidegauge.checker._operations.lab.cluster import Intervention, Pause
+from tidegauge.checker._operations.lab.patch import Patch
 from tidegauge.checker._operations.lab.pauses import with_pauses
 from tidegauge.checker._operations.lab.plan import plan_for
 from tidegauge.checker._operations.lab.predictions import differences, epoch_answers, surviving_records, view_of
@@ -170,6 +171,18 @@ def test_pauses_leave_every_timeout_of_a_running_cluster_at_its_default():
         ([ACKS_1, "--kafka", "3.9", "--control", "eligible.leader.replicas.version=1"], "4.0"),
         ([ACKS_1, "--keep", "."], "not empty"),
         ([ACKS_1, "--keep", "notes"], "notes"),
+        (["disabled-erl"], "'disabled-elr'"),
+        (["disabled-elr", "--kafka", "3.9"], "4.0"),
+        (["disabled-elr", "--pauses"], "re-election"),
+        (["disabled-elr", "--control", "metadata=on-time"], "eligible.leader.replicas.version=1"),
+        (["disabled-elr", "--spec", "releases/kafka-4.3"], "no model"),
+        (["abandoned-future-log", "--kafka", "2.8"], "2.8"),
+        (["abandoned-future-log", "--kafka", "3.9", "--control", "eligible.leader.replicas.version=0"], "4.0"),
+        ([ACKS_1, "--patched", "A"], "--classes"),
+        ([ACKS_1, "--classes", "."], "no compiled classes"),
+        ([ACKS_1, "--classes", "notes"], "not a directory"),
+        ([ACKS_1, "--classes", "absent"], "not a directory"),
+        ([ACKS_1, "--classes", ".", "--patched", "A,C"], "'C'"),
     ],
 )
 def test_refusals_come_before_java_is_needed(arguments, named, monkeypatch):
@@ -307,6 +320,33 @@ def test_a_control_run_says_when_it_had_nothing_to_lose():
     control = replace(result, settings=replace(result.settings, controls={"acks": "all"}))
     runs = (replace(control, observed=Records(records, records)) for records in ((), ("m0",)))
     assert ["no record at all" in text_of(lab_lines(each, None, 300)) for each in runs] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("read_back", "accepts_writes", "code"), [(("m0",), True, 0), (("m0",), False, 1), ((), True, 1)]
+)
+def test_a_patched_run_may_leave_the_trace_but_must_keep_records_and_accept_writes(read_back, accepts_writes, code):
+    patch = Patch(Path("fixed"), {"controller": 100, "B": 2}, {"kafka/cluster/Partition$1.class": b""})
+    result = replace(result_with(leader=None), observed=Records(("m0",), read_back), _accepts_writes=accepts_writes)
+    result = replace(result, settings=replace(result.settings, _patch=patch))
+    document = json.loads(json.dumps(lab_document(result)))
+    schema("result").validate(document)
+    assert (result._exit_code, document["accepts_writes"]) == (code, accepts_writes)
+    assert (document["patch"]["nodes"], document["patch"]["classes"]) == (
+        ["controller", "B"],
+        ["kafka.cluster.Partition"],
+    )
+    text = text_of(lab_lines(result, None, 300))
+    assert all(each in text for each in ("controller, B", "Partition", "fixed"))
+    assert "as predicted" not in text.lower()
+
+
+def test_a_scenario_reports_no_predictions():
+    result = replace(result_with(), predicted=None, _is_scenario=True)
+    document = json.loads(json.dumps(lab_document(result)))
+    schema("result").validate(document)
+    assert (document["steps"], [list(each) for each in document["scenario"]]) == ([], [["step", "observed"]])
+    assert "no prediction" not in text_of(lab_lines(result, None, 80))
 
 
 def test_a_control_run_passes_only_without_loss():

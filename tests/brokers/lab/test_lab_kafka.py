@@ -34,6 +34,7 @@ from lab_traces import (
     UNCLEAN,
     UNCOMMITTED_READ,
     loss,
+    report,
     shipped,
     walk,
 )
@@ -157,6 +158,29 @@ def test_a_known_loss_happens_and_the_report_says_what_it_needed(name, needed):
     result = run(name)
     assert (result.as_predicted, result.violation.outcome, result.observed.lost) == (True, "observed", ("m0",))
     assert {each.kind for each in result.interventions} == needed
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("version", ["4.3.1", "4.4.0"])
+@pytest.mark.parametrize(("name", "last"), [("disabled-elr", "m1"), ("abandoned-future-log", "m12")])
+def test_a_scenario_loses_its_last_record(name, last, version):
+    code, document = report(name, "--kafka", version)
+    assert (code, document["observed"]["lost"][-1:], document["scenario"][-1]["observed"]["leader"]) == (0, [last], "B")
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    ("name", "control", "records"),
+    [
+        ("disabled-elr", "eligible.leader.replicas.version=0", 2),
+        ("disabled-elr", "eligible.leader.replicas.version=1", 2),
+        ("abandoned-future-log", "metadata=on-time", 13),
+    ],
+)
+def test_the_control_of_a_scenario_acknowledges_and_keeps_every_record(name, control, records):
+    code, document = report(name, "--control", control)
+    written = [f"m{number}" for number in range(records)]
+    assert (code, document["observed"]["acknowledged"], document["observed"]["read_back"]) == (0, written, written)
 
 
 @pytest.mark.thorough

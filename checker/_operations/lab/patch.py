@@ -1,0 +1,80 @@
+"""Compiled classes that some or all nodes load in place of Kafka's own."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+import zipfile
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Final
+
+from tidegauge.model.errors import UsageError, nearest
+
+_PACKAGES: Final = ("kafka", "org/apache/kafka")
+#: A top-level class of Kafka in a constant pool: a constant of its own, or part of a descriptor.
+_REFERENCE: Final = re.compile(rb"(?:\x01..|L)((?:org/apache/)?kafka/[a-z0-9/]*[A-Z]\w*)", re.DOTALL)
+_LINKAGE_ERROR: Final = re.compile(
+    r"java\.lang\.(NoSuchMethod|NoSuchField|AbstractMethod|IllegalAccess|IncompatibleClassChange|ClassFormat|Verify"
+    r"|UnsupportedClassVersion)Error.*"
+)
+_REBUILD: Final = "Give --kafka the version that they were compiled for, or compile them again"
+
+
+@dataclass(frozen=True, slots=True)
+class Patch:
+    """`nodes` has the ids of the patched nodes by name, and `files` the class files by their path in `folder`."""
+
+    folder: Path
+    nodes: Mapping[str, int]
+    files: Mapping[str, bytes] = field(repr=False)
+
+    @property
+    def classes(self) -> list[str]:
+        """Without nested ones."""
+        return sorted({name.removesuffix(".class").partition("$")[0].replace("/", ".") for name in self.files})
+
+    @property
+    def digest(self) -> str:
+        each = (f"{hashlib.sha256(data).hexdigest()}  {name}\n" for name, data in sorted(self.files.items()))
+        return hashlib.sha256("".join(each).encode(errors="surrogateescape")).hexdigest()
+
+    def install(self, jars: Path, target: Path) -> None:
+        """Nodes run from a copy, which a rebuild cannot change. Raises `UsageError` if the classes do not fit."""
+        released: set[str] = set()
+        for jar in jars.glob("kafka*.jar"):
+            with zipfile.ZipFile(jar) as archive:
+                released.update(archive.namelist())
+        used = {f"{name.decode()}.class" for data in self.files.values() for name in _REFERENCE.findall(data)}
+        if missing := used - released - self.files.keys():
+            why = f"They use {min(missing).removesuffix('.class').replace('/', '.')}, which it does not have"
+            raise UsageError(f"the classes in {self.folder} are not for Kafka {jars.name}", why=why, instead=_REBUILD)
+        if released.isdisjoint(self.files):
+            raise UsageError(f"no class in {self.folder} replaces one of Kafka {jars.name}", instead=_REBUILD)
+        for name, data in self.files.items():
+            (target / name).parent.mkdir(parents=True, exist_ok=True)
+            (target / name).write_bytes(data)
+
+    def require_linked(self, log: str) -> None:
+        """Java resolves methods on first use, and Kafka may only log that one is missing."""
+        if error := _LINKAGE_ERROR.search(log):
+            raise UsageError(f"the classes in {self.folder} cannot be run", why=error[0][:300], instead=_REBUILD)
+
+
+def read_patch(given: Path, chosen: Sequence[str], nodes: Mapping[str, int]) -> Patch:
+    """`chosen` are the values of `--patched`, and `nodes` those of the cluster. Raises `UsageError`."""
+    names = [name.strip() for each in chosen for name in each.split(",")] or list(nodes)
+    for name in names:
+        if name not in nodes:
+            raise UsageError(f"--patched: this cluster has no node {name!r}", instead=nearest(name, nodes))
+    try:
+        for folder in (given / "classes", given):
+            if any(any((folder / package).rglob("*.class")) for package in _PACKAGES):
+                files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*.class")}
+                return Patch(folder, {name: node for name, node in nodes.items() if name in names}, files)
+    except OSError as error:
+        raise UsageError(f"cannot read {error.filename}", why=error.strerror or "") from error
+    what = f"{given} has no compiled classes of Kafka" if given.is_dir() else f"{given} is not a directory"
+    instead = "Give --classes the output of conform fixes, or a directory that contains kafka/ or org/apache/kafka/"
+    raise UsageError(what, instead=instead)

@@ -1,0 +1,75 @@
+"""Losses that the model cannot express, each as a fixed sequence of operations. Nothing is predicted for them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Final
+
+from tidegauge.checker._operations.lab.driver import Driver
+from tidegauge.checker._operations.lab.pauses import Pauser
+from tidegauge.checker._operations.lab.plan import Move, Operation, Plan
+from tidegauge.checker._operations.lab.settings import ACKS, ELR, METADATA, MIN_ISR, UNCLEAN, Settings, full_version
+from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka.releases import release
+
+DISABLED_ELR, ABANDONED_FUTURE_LOG = "disabled-elr", "abandoned-future-log"
+#: The controls of each scenario.
+SCENARIOS: Final = {DISABLED_ELR: (f"{ELR}=0", f"{ELR}=1"), ABANDONED_FUTURE_LOG: (f"{METADATA}=on-time", f"{ELR}=0")}
+A, B, C = BROKERS = (1, 2, 3)
+
+
+def scenario_plan(name: str, version: str, controls: Mapping[str, str]) -> Plan:
+    """Raises `UsageError` for a version or a control that the scenario cannot have."""
+    for control in map("=".join, controls.items()):
+        if control not in SCENARIOS[name]:
+            raise UsageError(f"{name} has no control {control}", instead=f"Use {' or '.join(SCENARIOS[name])}")
+    values = {ACKS: "all", MIN_ISR: "2", UNCLEAN: "false"}
+    if release(version).supports_elr:
+        values[ELR] = controls.get(ELR, "1")
+    elif name == DISABLED_ELR or ELR in controls:
+        raise UsageError(f"Kafka {version} has no eligible leader replicas", instead="They need 4.0 or later")
+    settings = Settings(full_version(version), values, controls, shrinks=False)
+    if name == DISABLED_ELR:
+        settings, boot = replace(settings, _has_relay=False), partial(Pauser.create, replicas=BROKERS)
+        moves = _disabled_elr(is_switched=ELR not in controls)
+    else:
+        settings, boot = replace(settings, _two_disks=frozenset([B])), partial(Driver.boot, replicas=BROKERS)
+        moves = _abandoned_future_log(is_late=METADATA not in controls)
+    start = {"replicas": list("ABC")}
+    return Plan(name, settings, start, (boot,), tuple(moves), _violates="NoAcknowledgedLoss", _is_scenario=True)
+
+
+def _step(text: str, *operations: Operation) -> Move:
+    return Move("scenario", text, operations, {})
+
+
+def _disabled_elr(is_switched: bool) -> Iterator[Move]:
+    yield _step("m0 is written to A", partial(Pauser.commit, leader=A, value="m0"))
+    yield _step("C stops cleanly", partial(Pauser.stop_cleanly, broker=C))
+    yield _step("m1 is written to A", partial(Pauser.commit, leader=A, value="m1"))
+    yield _step("B loses power", partial(Pauser.crash, broker=B, kept=1), partial(Pauser.await_fencing, broker=B))
+    yield _step("A stops cleanly", partial(Pauser.stop_cleanly, broker=A))
+    if is_switched:
+        yield _step("ELR is switched off", partial(Pauser.disable_elr))
+    yield _step("B starts", partial(Pauser.start, broker=B))
+
+
+def _abandoned_future_log(is_late: bool) -> Iterator[Move]:
+    def stop(broker: int) -> list[Operation]:
+        return [partial(each, broker=broker) for each in (Driver._begin_shutdown, Driver.fence, Driver._stop)]
+
+    def write(*numbers: int) -> list[Operation]:
+        return [partial(Driver._replicate, leader=A, follower=B, value=f"m{number}") for number in numbers]
+
+    metadata = partial(Driver._deliver_all_metadata)
+    on_time = [] if is_late else [metadata]
+    yield _step("C stops cleanly", *stop(C), metadata)
+    yield _step("m0 is written to A", *write(0))
+    yield _step("B starts a throttled move to its other directory", partial(Driver._begin_move, broker=B), *on_time)
+    # The future log copies one record in about 11 seconds, and must still be behind when B stops.
+    yield _step("m1 to m12 are written to A", *write(*range(1, 13)), *on_time)
+    yield _step("A stops cleanly", *stop(A), *on_time)
+    yield _step("B stops cleanly", *stop(B))
+    yield _step("B starts", *(partial(each, broker=B) for each in (Driver.restart, Driver.unfence)), metadata)
