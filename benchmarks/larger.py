@@ -66,7 +66,7 @@ class Measured:
 
 def measure(bounds: Sequence[int], symmetry: str, options: Mapping[str, Any]) -> Measured:
     """Search in this process."""
-    from tidegauge.checker.compile._tiers import optimiser_of
+    from tidegauge.checker.compile._internal.tiers import optimiser_of
     from tidegauge.checker.observer import Observer, Progress
     from tidegauge.checker.options import Options
     from tidegauge.checker.search import prepare

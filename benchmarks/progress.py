@@ -22,7 +22,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests" / "support"
 
 from liveness_queues import readers_writers
 
-from tidegauge.checker.compile._tiers import optimiser_of
+from tidegauge.checker.compile._internal.tiers import optimiser_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.progress.findings import Findings
 from tidegauge.checker.search import Search, prepare

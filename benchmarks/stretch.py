@@ -24,11 +24,11 @@ from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.outcome import PROOF, InvariantOutcome
-from tidegauge.checker.prove._rounds import certificates
+from tidegauge.checker.prove._internal.rounds import certificates
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
-from tidegauge.checker.suite._stretch import Stretch, raised
+from tidegauge.checker.suite._internal.stretch import Stretch, raised
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
 

@@ -117,21 +117,6 @@ def write_folder(path: Path, texts: Mapping[str, str], sign: str | None = None) 
         raise OutputError(f"{path} cannot be written: {error.strerror or error}") from error
 
 
-def _write_together(folder: Path, texts: Mapping[str, str]) -> None:
-    """Files that belong together, among others. None is replaced until all are written. Raises `OutputError`."""
-    for name in (name for name in texts if (folder / name).is_dir()):
-        raise OutputError(f"{folder / name} is a directory", instead="Remove it, or name another folder")
-    try:
-        folder.mkdir(parents=True, exist_ok=True)
-        with tempfile.TemporaryDirectory(prefix=".", dir=folder) as new:
-            for name, text in texts.items():
-                Path(new, name).write_text(text, encoding="utf-8")
-            for name in texts:
-                Path(new, name).replace(folder / name)
-    except OSError as error:
-        raise OutputError(f"{folder} cannot be written: {error.strerror or error}") from error
-
-
 def _put_in_place(new: Path, target: Path, old: Path) -> None:
     if not target.exists():
         new.rename(target)

@@ -26,10 +26,10 @@ from tidegauge.checker.report.check import check_report, headline
 from tidegauge.checker.report.console import live_progress
 from tidegauge.checker.run import check as run_check
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, load_spec
+from tidegauge.checker.spec._internal.meaning import spec_warnings
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.query import NEVER, REACH, Query
 from tidegauge.checker.spec.staged import spec_of
-from tidegauge.checker.spec.wording import _warnings
 from tidegauge.checker.text import text_of
 from tidegauge.checker.trace.lanes import tell_in_full
 from tidegauge.checker.trace.story import Telling
@@ -76,7 +76,7 @@ class Trace:
     def __str__(self) -> str:
         """The trace, as `tidegauge explain` prints it."""
         trace, spec = self.stored.trace, self.stored.spec
-        return text_of(tell_in_full([trace], spec.name, " ".join(_warnings(spec)), telling=Telling(WIDTH)))
+        return text_of(tell_in_full([trace], spec.name, " ".join(spec_warnings(spec)), telling=Telling(WIDTH)))
 
     def to(self, form: str) -> str:
         """The trace in another format: `svg`, `html`, `json`, `mermaid`, `dot`, `graphml` or `itf`."""
@@ -230,7 +230,7 @@ def certify(
     defaults; `max_states` limits the small search after a failed proof. `workers` are processes, so a script that wants
     several needs `if __name__ == "__main__"`. `all_sizes` is `--all-sizes`. Raises `TidegaugeError` for whatever is
     wrong in what was given."""
-    from tidegauge.checker.certify._request import requested
+    from tidegauge.checker.certify._internal.request import requested
 
     with sized_for_proofs():
         subject, run_certify = requested(_spec(spec), all_sizes, {**(features or {}), **(bounds or {})})
@@ -267,7 +267,7 @@ def _spec(given: Checkable) -> Spec:
 
 def _warn(spec: Spec) -> None:
     """Through the logger, since a filter could turn `warnings.warn` into an exception in a program that works today."""
-    for text in _warnings(spec):
+    for text in spec_warnings(spec):
         logging.getLogger("tidegauge").warning("%s: %s", spec.name, text)
 
 

@@ -20,7 +20,7 @@ from pathlib import Path
 from types import FrameType
 from typing import ClassVar, Final
 
-from tidegauge.checker._cgroup import limited_groups, spare_memory
+from tidegauge.checker._internal.cgroup import limited_groups, spare_memory
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import SourceLocation
 

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field
 from typing import Final
 
-from tidegauge.checker._cgroup import limited_groups
+from tidegauge.checker._internal.cgroup import limited_groups
 from tidegauge.checker.limits import Lookout, limited, room_for_depth
 from tidegauge.checker.stopping import Stopping
 
@@ -67,11 +67,6 @@ class Observer:
 
 
 SILENT: Final = Observer()
-
-
-def _warn_cannot_hold(observer: Observer, message: str) -> None:
-    """A program's observer may have the released methods alone, without being an `Observer`."""
-    getattr(observer, "_cannot_hold", SILENT._cannot_hold)(message)
 
 
 class Stoppable(Observer):

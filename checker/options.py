@@ -13,6 +13,8 @@ from tidegauge.checker.observer import Clock, Observer
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import UsageError
 
+__all__ = ["Options"]
+
 SEARCH: Final = "search"
 AUTO: Final = "auto"
 METHODS: Final = (SEARCH, AUTO)

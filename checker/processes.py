@@ -18,7 +18,8 @@ from multiprocessing import resource_tracker
 from multiprocessing.connection import Connection, wait
 from typing import Any, Final
 
-from tidegauge.checker._cgroup import limited_groups, usable_cores
+from tidegauge.checker._internal.cgroup import limited_groups, usable_cores
+from tidegauge.checker._internal.notes import TO_PARENT, Note
 from tidegauge.checker.stopping import Stopping
 from tidegauge.model._internal.seen import warned_lines
 
@@ -41,23 +42,6 @@ class WorkResult:
 
     value: Any = None
     exit: int | None = None
-
-
-@dataclass(frozen=True, slots=True)
-class _Note:
-    """A `value` that reaches `done` ahead of the piece's result."""
-
-    text: str
-
-
-#: In a worker process, its connection.
-_TO_PARENT: Final[list[Connection]] = []
-
-
-def _send_note(text: str) -> None:
-    for connection in _TO_PARENT:
-        with contextlib.suppress(OSError):  # the parent no longer waits
-            connection.send(WorkResult(_Note(text)))
 
 
 def available_cores() -> int:
@@ -125,8 +109,8 @@ class _Worker:
         """The result of the piece; waits for a process that sent none to exit."""
         with contextlib.suppress(EOFError, OSError):  # it died before or while sending
             if self.connection.poll():
-                result: WorkResult = self.connection.recv()
-                return result
+                sent: WorkResult | Note = self.connection.recv()
+                return WorkResult(sent) if isinstance(sent, Note) else sent
         self.process.join()
         return WorkResult(exit=self.process.exitcode)
 
@@ -161,7 +145,7 @@ class Team:
             by_handle |= {worker.connection: worker, worker.process.sentinel: worker}
         for worker in dict.fromkeys(by_handle[handle] for handle in wait(list(by_handle), LOOK_UP_SECONDS)):
             result = worker.result()
-            if not isinstance(result.value, _Note):
+            if not isinstance(result.value, Note):
                 self.busy.remove(worker)
                 self._idle.append(worker)
             was_stopped = self._stop.value != 0 or time.monotonic() > self._deadline
@@ -199,7 +183,7 @@ def _signals_held_back() -> Iterator[None]:
 def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., Any], warned: set[Any]) -> None:
     """In the worker process: do one piece of work after the other, until no more are requested."""
     Stopping.begin(stop, parent)
-    _TO_PARENT.append(connection)
+    TO_PARENT.append(connection)
     warned_lines.update(warned)
     while (piece := _next_piece(connection)) is not None:
         try:

@@ -12,14 +12,14 @@ from dataclasses import astuple, dataclass
 from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeAlias
 
 from tidegauge.checker.cache import key_of, source_hash
-from tidegauge.checker.explore.disk._origin import recorded
+from tidegauge.checker.explore._origin.origin import recorded
 from tidegauge.checker.limits import LimitReached, most_memory
 from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.prove.reductions.certificate import ReductionCertificate
 from tidegauge.checker.text import steps_text
 from tidegauge.checker.trace import Trace, replay, unpermuted
-from tidegauge.checker.trace._completion import completed
+from tidegauge.checker.trace._internal.completion import completed
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import InternalError, MissingError, ModelFault, UsageError
 from tidegauge.model.language.evaluate import apply, enabled, step_text
@@ -160,7 +160,7 @@ class Prepared:
         ends with the level on which one of the invariants in `stop_mask` is violated: bit i is invariant i; or all
         predicates in `enough` are met, invariants first. States are kept in `storage`, else where `options` have their
         scratch; or by the members of a cluster, once they are needed."""
-        from tidegauge.checker.compile.python_calls import representative_of
+        from tidegauge.checker.compile._internal.python_calls import representative_of
         from tidegauge.checker.explore.breadth_first import explore
 
         if storage is None and cluster is None and options.scratch is not None:

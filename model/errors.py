@@ -14,6 +14,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import ClassVar, Final
 
+__all__ = ["ExitCode", "ModelError", "ModelFault", "SpecError", "TraceError", "UsageError"]
+
 _TIDEGAUGE: Final = Path(__file__).parent.parent
 
 #: Names that are listed in a sentence; of more, those are that are nearest to what was written.

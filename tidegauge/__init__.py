@@ -17,8 +17,7 @@ from typing import TYPE_CHECKING
 
 from tidegauge import compat
 
-_install_import_hook = compat.install
-_install_import_hook()
+compat.install()
 
 if TYPE_CHECKING:
     from tidegauge.checker.library import (

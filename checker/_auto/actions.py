@@ -15,7 +15,7 @@ from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.search import by_action, compiled
-from tidegauge.checker.simulate.simulation import _ground
+from tidegauge.checker.simulate._internal.walks import ground_of
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
@@ -99,7 +99,7 @@ def _taken(protocol: Protocol, wanted: set[str], options: Options, clock: Clock)
 
     prepared = compiled(replace(protocol, invariants=(), witnesses=(), progress=()), None, options, clock)
     with clock.phase("walking", to_the_end=True):
-        ground = _ground(prepared, STEPS + 1, 1, options)
+        ground = ground_of(prepared, STEPS + 1, 1, options)
         walked = ground.walk(WALKS, deadline=options.deadline, interrupted=clock.observer.interrupted)
     if wanted <= (taken := actions(walked.steps_taken, walked.stopped)):
         return taken, False

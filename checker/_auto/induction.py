@@ -12,7 +12,7 @@ from typing import Final
 from tidegauge.checker.cache import code_hash, key_of, version_of
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove._rounds import certificates
+from tidegauge.checker.prove._internal.rounds import certificates
 from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelFault

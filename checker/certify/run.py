@@ -4,21 +4,15 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tidegauge.checker.certify._lemma_search import LemmaSearch
-from tidegauge.checker.certify.diagnosis import counterexample, root_cause, tested
+from tidegauge.checker.certify._internal.steps import diagnosed, updated, want_no_audit
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import SILENT, Clock, Observer
+from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.prove._rounds import certificates
-from tidegauge.checker.prove.induction import InductionCertificate, Reason
+from tidegauge.checker.prove._internal.rounds import certificates
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.protocol_source import MOST_BITS, prints_aside, sized_for_proofs
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import UsageError
-from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
-
-_STATUS = {Reason.INITIAL: Status.FALSE, Reason.NOT_INDUCTIVE: Status.NOT_INDUCTIVE, Reason.UNKNOWN: Status.UNKNOWN}
 
 
 def certify(
@@ -26,7 +20,7 @@ def certify(
 ) -> Certification:
     """Try to prove the spec's invariants at its bounds. A limit or Ctrl-C gives what was established until then.
     Raises `ModelError` for a lemma that is not well formed and for a number with too many values to encode."""
-    _want_no_audit(options)
+    want_no_audit(options)
     if spec.unbounded:
         what = f"an inductive proof needs a number for {' and '.join(spec.unbounded)}"
         raise UsageError(what, instead="Give one, or use --all-sizes")
@@ -37,68 +31,9 @@ def certify(
             protocol = spec.full_protocol()
             _, goals = protocol.lemmas, protocol.selecting(spec.invariants).invariants
         for certificate in certificates(protocol, goals, options, clock):
-            found = _updated(found, protocol, certificate)
+            found = updated(found, protocol, certificate)
         if diagnose and not found.is_proved:
-            found = _diagnosed(found, protocol, certificate, options, clock)
+            found = diagnosed(found, protocol, certificate, options, clock)
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
     return found
-
-
-def _want_no_audit(options: Options) -> None:
-    if options.symmetry == "audit":
-        raise UsageError("--symmetry=audit compares two searches", instead="Use --no-symmetry to check every step")
-
-
-def _diagnosed(
-    found: Certification, protocol: Protocol, certificate: InductionCertificate, options: Options, clock: Clock
-) -> Certification:
-    """With the cause of a failed proof, as far as the limits allow."""
-    spec = found.spec
-    goals = protocol.selecting(spec.invariants).invariants
-    try:
-        if cause := root_cause(certificate, protocol.lemmas, goals):
-            with clock.phase("minimising"):
-                found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause))
-            with clock.phase("small search", to_the_end=True):  # which keeps to the limits by itself
-                found = tested(found, options, clock.observer)
-            if spec.code and _may_lack_a_lemma(found):
-                with clock.phase("guessing lemmas"):
-                    search = LemmaSearch(protocol, goals, certificate, options)
-                    found = replace(found, suggestion=search.suggestion(spec, cause))
-    except KeyboardInterrupt as interruption:
-        return replace(found, stopped=reason_of(interruption))
-    return found
-
-
-def _may_lack_a_lemma(found: Certification) -> bool:
-    """No lemma helps if the search has found an invariant or the cause false, or has reached a model error."""
-    claims = (*found.invariants, *(each for each in found.lemmas if each.name == found.cause))
-    is_false = any(each.status is Status.FALSE for each in claims) or bool(found.search and found.search.fault)
-    return found.counterexample is not None and not is_false and found.stopped is None
-
-
-def _updated(found: Certification, protocol: Protocol, certificate: InductionCertificate) -> Certification:
-    dropped = {each.name: each for each in certificate.dropped}
-    by_name = {each.name: each for each in protocol.properties}
-
-    def claim(predicate: Predicate) -> Claim:
-        name, summary = predicate.name, " ".join(predicate.summary.split())
-        if isinstance(predicate, LivenessProperty):
-            return Claim(name, Status.LIVENESS, summary)
-        if name not in dropped:
-            return Claim(name, Status.PROVED if name in certificate.names else Status.UNKNOWN, summary)
-        number = dropped[name].step
-        step = "" if number is None else step_text(protocol, protocol.steps[number])
-        return Claim(name, _STATUS[dropped[name].reason], summary, step)
-
-    return replace(
-        found,
-        invariants=tuple(claim(by_name[name]) for name in found.spec.invariants),
-        lemmas=tuple(map(claim, protocol.lemmas)),
-        in_domains=certificate.in_domains,
-        searchable=sum(cell.domain.bits for cell in protocol.cells) <= MOST_BITS,
-        steps=len(protocol.steps),
-        steps_checked=certificate.steps_checked,
-        group=certificate.group.name,
-    )

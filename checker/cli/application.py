@@ -237,9 +237,9 @@ def _report(message: str, code: int) -> int:
 
 
 def _fitted(text: str) -> str:
-    from tidegauge.checker.report.console import _for_error_stream  # not needed for --help
+    from tidegauge.checker.report._internal.error_stream import for_error_stream  # not needed for --help
 
-    return _for_error_stream(text)
+    return for_error_stream(text)
 
 
 def _shown(text: str, code: int) -> int:

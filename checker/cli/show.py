@@ -7,12 +7,13 @@ from pathlib import Path
 
 import click
 
+from tidegauge.checker._internal.writing import write_together
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.emit import STANDARD_OUTPUT
 from tidegauge.checker.cli.options import ModelChoice, model_options
 from tidegauge.checker.cli.specs import spec_of_one_size
-from tidegauge.checker.files import _write_together, require_folder
-from tidegauge.checker.report._show import part_report, protocol_report
+from tidegauge.checker.files import require_folder
+from tidegauge.checker.report._internal.show import part_report, protocol_report
 from tidegauge.checker.report.console import Console
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
@@ -61,7 +62,7 @@ def _export(spec: Spec, folder: Path, width: int) -> list[Line]:
     require_folder(folder)
     files, left_out = exported(spec)
     module, configuration = (folder / f"{files.name}.{each}" for each in ("tla", "cfg"))
-    _write_together(folder, {module.name: files.module, configuration.name: files.configuration})
+    write_together(folder, {module.name: files.module, configuration.name: files.configuration})
     return [
         line(f"Wrote {module} and {configuration.name}."),
         *wrapped(f"Left out: {'; '.join(left_out)}.", width),

@@ -12,7 +12,7 @@ from typing import assert_never
 
 from llvmlite import ir
 
-from tidegauge.checker.compile._builder import constant as constant  # a released name
+from tidegauge.checker.compile._internal.builder import constant as constant  # a released name
 from tidegauge.checker.compile.comparisons import Bits, Conjunction, Copies, conjunction_of, test_of
 from tidegauge.checker.compile.packing import WORD_BITS, Packing
 from tidegauge.model.errors import ModelError

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from llvmlite import ir
 
-from tidegauge.checker.compile._builder import Builder
+from tidegauge.checker.compile._internal.builder import Builder
 from tidegauge.checker.compile.expressions import WORD, word
 
 

@@ -14,8 +14,8 @@ from typing import Final
 
 from llvmlite import ir
 
-from tidegauge.checker.compile._builder import Builder
-from tidegauge.checker.compile._lanes import load_lanes
+from tidegauge.checker.compile._internal.builder import Builder
+from tidegauge.checker.compile._internal.lanes import load_lanes
 from tidegauge.checker.compile.expressions import WORD, Emitter, load_words, number_type, store_words, word
 from tidegauge.checker.compile.packing import Packing
 from tidegauge.model.language.expr import Expr, negate

@@ -15,12 +15,12 @@ from typing import Final
 from llvmlite import ir
 
 from tidegauge.checker.cache import Cache, code_hash
-from tidegauge.checker.compile._tiers import object_for_scan
+from tidegauge.checker.compile._internal.tiers import object_for_scan
+from tidegauge.checker.compile._internal.toolchain import LoadedObject, load_object
 from tidegauge.checker.compile.expressions import WORD, Emitter, number_type, word
 from tidegauge.checker.compile.loops import loop, state_at
 from tidegauge.checker.compile.packing import Packing
 from tidegauge.checker.compile.predicates import LANES, words_of_many
-from tidegauge.checker.compile.toolchain import LoadedObject, load_object
 from tidegauge.model.language.expr import Expr
 
 CACHE_KIND: Final = "truths"

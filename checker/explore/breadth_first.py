@@ -22,9 +22,9 @@ from functools import partial
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any, Final
 
-from tidegauge.checker._cgroup import spare_memory
+from tidegauge.checker._internal.cgroup import spare_memory
 from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.compile._tiers import Optimiser, optimiser_of
+from tidegauge.checker.compile._internal.tiers import Optimiser, optimiser_of
 from tidegauge.checker.explore.core.forecast import forecast
 from tidegauge.checker.explore.core.store import SharedStore, Store
 from tidegauge.checker.explore.core.visited import MOST_STATES, NativeFunctions, VisitedStore, Yielded

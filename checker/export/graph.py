@@ -15,7 +15,7 @@ import networkx
 from tidegauge.checker.export.labels import edge_label, edge_sentence, node_label, parameters
 from tidegauge.checker.export.state_graph import Edge, Node, StateGraph
 from tidegauge.checker.text import printable, wrap
-from tidegauge.checker.trace._diagram import Flight
+from tidegauge.checker.trace._internal.diagram import Flight
 from tidegauge.model.language.show import to_json
 
 NAME: Final = "tidegauge"

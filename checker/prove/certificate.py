@@ -11,8 +11,9 @@ import enum
 from collections.abc import Iterable, Mapping
 from dataclasses import InitVar, dataclass, field
 from functools import cached_property
-from typing import Any, Final
+from typing import Any
 
+from tidegauge.checker.prove._internal.seals import SYMMETRY_SEAL
 from tidegauge.checker.prove.group import Group, components
 from tidegauge.model.errors import InternalError
 from tidegauge.model.language.domains import Scalarset
@@ -71,10 +72,6 @@ class Attempt:
         return sum(each.count for each in self.obligations if each.kind is kind and each.finding is finding)
 
 
-#: The key to making certificates. Only `tidegauge.checker.prove.prover` uses it, and a test sees to that.
-_SEAL: Final = object()
-
-
 @dataclass(frozen=True)
 class SymmetryCertificate:
     """The permutations tried for the protocol with this content hash. `normal_form` says that the proofs assume, and
@@ -87,7 +84,7 @@ class SymmetryCertificate:
     seal: InitVar[object]
 
     def __post_init__(self, seal: object) -> None:
-        if seal is not _SEAL:
+        if seal is not SYMMETRY_SEAL:
             raise InternalError("a symmetry certificate was made by something other than the prover")
 
     @cached_property

@@ -10,13 +10,14 @@ import time
 from contextlib import suppress
 from typing import Final
 
-from tidegauge.checker.prove._symmetry_obligations import Trial
+from tidegauge.checker.prove._internal.in_order import InOrderEncoding
+from tidegauge.checker.prove._internal.symmetry_obligations import Trial
 from tidegauge.checker.prove.answers import Answer
 from tidegauge.checker.prove.certificate import Attempt, Finding, Obligation
 from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.prove.refutation import Renaming, Test, plainest
 from tidegauge.checker.prove.smt import Term
-from tidegauge.checker.prove.type_correct import TypeCorrect, _InOrderEncoding
+from tidegauge.checker.prove.type_correct import TypeCorrect
 from tidegauge.model.language.expr import Op, walk
 from tidegauge.model.language.protocol import Permutation, Protocol, State
 
@@ -29,13 +30,13 @@ class Equivariance:
 
     def __init__(self, protocol: Protocol, budget: int) -> None:
         self.protocol = protocol
-        self.states = (_InOrderEncoding if _is_narrow(protocol) else TypeCorrect)(protocol, budget)
+        self.states = (InOrderEncoding if _is_narrow(protocol) else TypeCorrect)(protocol, budget)
         self._budget = budget
 
     def attempt(self, permutation: Permutation) -> Attempt:
         """What comes out for each part of the protocol."""
         start = time.perf_counter()
-        if isinstance(self.states, _InOrderEncoding):
+        if isinstance(self.states, InOrderEncoding):
             with suppress(TooWide):  # the circuit can give a number more values than staging does
                 made = Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
                 if made.finding is not Finding.UNKNOWN:

@@ -24,8 +24,8 @@ from itertools import combinations
 from typing import TypeAlias
 
 from tidegauge.checker.cache import NO_CACHE, Cache, code_hash, key_of, version_of
+from tidegauge.checker.prove._internal.seals import SYMMETRY_SEAL
 from tidegauge.checker.prove.certificate import (
-    _SEAL,
     Attempt,
     Finding,
     Kind,
@@ -148,7 +148,7 @@ def _tied(scalarset: Scalarset, tried: dict[Permutation, Finding], pair: tuple[i
 
 
 def _issued(protocol: Protocol, normal_form: bool, attempts: tuple[Attempt, ...]) -> SymmetryCertificate:
-    return SymmetryCertificate(protocol.content_hash, protocol.scalarsets, normal_form, attempts, _SEAL)
+    return SymmetryCertificate(protocol.content_hash, protocol.scalarsets, normal_form, attempts, SYMMETRY_SEAL)
 
 
 # Certificates kept between runs. Anything odd about a stored one, and it is proved afresh.

@@ -9,7 +9,7 @@ import pysolvers
 from pysat.solvers import Cadical195
 
 from tidegauge.checker.limits import want_time
-from tidegauge.checker.prove._clauses import Clauses
+from tidegauge.checker.prove._internal.clauses import Clauses
 from tidegauge.checker.prove.answers import BUDGET_SPENT, Answer, Proved, Refuted, Unknown
 from tidegauge.checker.prove.circuit import TRUE, Literal
 from tidegauge.checker.prove.symbolic import Symbolic

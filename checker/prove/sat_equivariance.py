@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from tidegauge.checker.prove._order_terms import OrderTerms
-from tidegauge.checker.prove._symmetry_obligations import Trial
+from tidegauge.checker.prove._internal.order_terms import OrderTerms
+from tidegauge.checker.prove._internal.symmetry_obligations import Trial
 from tidegauge.checker.prove.answers import Answer, Proved
 from tidegauge.checker.prove.certificate import Attempt, Finding
 from tidegauge.checker.prove.circuit import Literal

@@ -11,8 +11,7 @@ from collections.abc import Iterable
 from functools import cached_property
 from typing import Any
 
-from tidegauge.checker.prove._order_terms import OrderTerms
-from tidegauge.checker.prove.smt import Proved, Solver, Term, Terms, _ClauseSolver
+from tidegauge.checker.prove.smt import Proved, Solver, Term, Terms
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Protocol, State, Step
 
@@ -77,13 +76,3 @@ class TypeCorrect:
             place.index < state[place.length] or state[place.cell] == cells[place.cell].domain.low
             for place in self.terms.places
         )
-
-
-class _InOrderEncoding(TypeCorrect):
-    """The same states in the order encoding. Raises `TooWide`."""
-
-    def _arbitrary(self, _further: Iterable[Expr], /) -> Any:
-        return OrderTerms(self.protocol).arbitrary()
-
-    def _solver(self, assuming: Term, budget: int) -> Solver:
-        return _ClauseSolver(self.state.symbolic, assuming, budget)

@@ -8,23 +8,23 @@ from functools import partial
 from itertools import product
 from typing import TYPE_CHECKING, Final
 
+from tidegauge.checker._internal.notes import warn_cannot_hold
 from tidegauge.checker.exercise import with_situations
 from tidegauge.checker.limits import LimitReached, reason_of
-from tidegauge.checker.observer import Clock, _warn_cannot_hold
+from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.prove.certificate import SymmetryCertificate
 from tidegauge.checker.prove.reductions.stage import Reduced, reduce_protocol
+from tidegauge.checker.reduced._internal.advice import proof_advice
 from tidegauge.checker.reduced.probe import interruption_of, probe, settled_by
 from tidegauge.checker.reduced.search import PROVING, ReducedSearch, may_reduce, search_reduced
 from tidegauge.checker.search import symmetry_report
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.unbounded import proof_window
 from tidegauge.checker.trace import Trace, replay
-from tidegauge.checker.trace._completion import completed
-from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.checker.trace._internal.completion import completed
+from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import InternalError, UsageError
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
@@ -130,25 +130,8 @@ def _is_proved_beyond_window(
 def _announced(obstacle: Stopped, spec: Spec, clock: Clock) -> Stopped:
     lack = "end in `holds`" if spec.invariants else "show that a state is unreachable"
     message = f"{spec.name}: this search can find a trace but cannot {lack}: {obstacle.text}."
-    _warn_cannot_hold(clock.observer, f"{message} {_advice(spec, spec.invariants)}".rstrip())
+    warn_cannot_hold(clock.observer, f"{message} {proof_advice(spec, spec.invariants)}".rstrip())
     return obstacle
-
-
-def _advised(spec: Spec, outcome: Outcome) -> Outcome:
-    """With a pointer to the proof for all sizes, if no larger limit would let an unbounded search settle the rest."""
-    if outcome.explored.stopped not in (Stopped.CUSTOM_CODE, Stopped.UNPROVED, Stopped.WINDOW_FULL):
-        return outcome
-    left = [each.name for each in outcome.invariants if each.verdict is Verdict.INCONCLUSIVE]
-    return replace(outcome, _advice=_advice(spec, left))
-
-
-def _advice(spec: Spec, invariants: Sequence[str]) -> str:
-    """Empty where `certify --all-sizes` would refuse the spec, or there is nothing to prove."""
-    traits = traits_of(spec.protocol_source)
-    if not invariants or not traits.is_shipped or traits.has_initial():
-        return ""
-    first = "write the query as an invariant and " if any(each.name in invariants for each in spec.queries) else ""
-    return f"For a proof, {first}try `tidegauge certify --all-sizes`."
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,21 +9,13 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker.certify.result import Certification, Claim, InductionCounterexample, Status
-from tidegauge.checker.prove.suggestion import _custom_place
-from tidegauge.checker.report._suggestion import suggestion_lines
-from tidegauge.checker.spec._internal.meaning import assuming, assumption_of, skipped
+from tidegauge.checker.prove._internal.places import custom_place
+from tidegauge.checker.report._internal.suggestion import suggestion_lines
+from tidegauge.checker.spec._internal.meaning import assuming, assumption_of, sizes_text, skipped, spec_warnings
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
-from tidegauge.checker.spec.wording import (
-    _sizes_text,
-    _warnings,
-    bounds_text,
-    in_words,
-    merges_text,
-    rules_text,
-    weakened_text,
-)
+from tidegauge.checker.spec.wording import bounds_text, in_words, merges_text, rules_text, weakened_text
 from tidegauge.checker.text import (
     BLANK,
     Line,
@@ -110,8 +102,8 @@ def _summary(found: Certification, width: int) -> Iterator[Line]:
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
     yield from labelled("merges", merges_text(spec), width)
     yield from labelled("assumes", assumption_of(spec), width)
-    yield from labelled("bounds", _sizes_text(spec, found.any_size), width)
-    yield from labelled("warning", " ".join(_warnings(spec)), width, Style.WARNING)
+    yield from labelled("bounds", sizes_text(spec, found.any_size), width)
+    yield from labelled("warning", " ".join(spec_warnings(spec)), width, Style.WARNING)
     if found.steps:
         proved = sum(each.is_proved for each in found.lemmas)
         spare = "; the others are not needed" if found.is_proved and proved < len(found.lemmas) else ""
@@ -166,7 +158,7 @@ def _status(claim: Claim) -> str:
 def _counterexample(found: InductionCounterexample, width: int) -> Iterator[Line]:
     protocol, margin = found.protocol, "    "
     yield from (BLANK, line("Counterexample to induction (possibly unreachable)", Style.HEADING))
-    place = _custom_place(protocol, found.step.action)
+    place = custom_place(protocol, found.step.action)
     step = step_text(protocol, found.step) + (f" at {place}" if place else "")
     broken = f"{step} does not preserve {found.predicate.name}" if found.predicate else found.fault
     yield from (*wrapped(f"{broken}.", width), BLANK)
@@ -238,7 +230,7 @@ def certification_document(found: Certification) -> dict[str, Any]:
         "bounds": spec.all_bounds(),
         **({"all_sizes": list(found.any_size)} if found.any_size else {}),
         **({"assumes": assumed} if (assumed := assumption_of(spec)) else {}),
-        "warnings": _warnings(spec),
+        "warnings": spec_warnings(spec),
         "proved": found.is_proved,
         "in_domains": found.in_domains,
         "invariants": [_claim_document(each) for each in found.invariants],

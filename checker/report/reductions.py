@@ -7,7 +7,7 @@ from typing import Any
 
 from tidegauge.checker.prove.certificate import Finding
 from tidegauge.checker.prove.reductions.certificate import ReductionResult
-from tidegauge.checker.report._suggestion import suggestion_lines
+from tidegauge.checker.report._internal.suggestion import reduction_suggestions
 from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, listed, wrapped
 
 
@@ -38,13 +38,7 @@ def reduction_report(results: Sequence[ReductionResult], threshold: int, width: 
         names = "skipped" if kind == "late steps" else ", ".join(each.name for each in proved if each.kind == kind)
         yield from labelled(f"{kind.removesuffix('s')}s", names, width)
     yield from _dropped(results, width)
-    yield from _suggestions(results, width)
-
-
-def _suggestions(results: Sequence[ReductionResult], width: int) -> Iterator[Line]:
-    for each in results:
-        if each.suggestion:
-            yield from (BLANK, *suggestion_lines(each.suggestion, width))
+    yield from reduction_suggestions(results, width)
 
 
 def _dropped(results: Sequence[ReductionResult], width: int) -> Iterator[Line]:

@@ -6,18 +6,16 @@ counterexample: that takes a search among all steps, which is what a walk was to
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker.options import Options
 from tidegauge.checker.search import prepare
+from tidegauge.checker.simulate._internal.walks import without_idle
 from tidegauge.checker.trace import Trace, replay
-from tidegauge.checker.trace._completion import completed
-from tidegauge.model.errors import ModelFault
+from tidegauge.checker.trace._internal.completion import completed
 from tidegauge.model.language._internal.step_invariants import over_steps
-from tidegauge.model.language.evaluate import apply, enabled, evaluate
-from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.protocol import Protocol
 
 MOST_STATES: Final = 2**20
 """The most states that are searched for a shorter trace: a moment's work."""
@@ -25,39 +23,8 @@ MOST_STATES: Final = 2**20
 
 def shortened(trace: Trace, options: Options) -> Trace:
     """A trace from the same initial state to where the same predicate is met, with as many steps or fewer."""
-    needed = _without_idle(trace, trace.steps)
+    needed = without_idle(trace, trace.steps)
     return _shortest_with(completed(replay(trace.protocol, trace.predicate, trace.states[0], needed)), options)
-
-
-def _without_idle(trace: Trace, steps: Sequence[Step]) -> Sequence[Step]:
-    """Leave out runs of steps, shorter and shorter ones, as long as the rest can still be taken and leads there."""
-    size = max(1, len(steps) // 2)
-    while True:
-        first, before = 0, len(steps)
-        while first < len(steps):
-            kept = _up_to_the_end(trace, [*steps[:first], *steps[first + size :]])
-            if kept is None:
-                first += size
-            else:
-                steps = kept
-        if size == 1 and len(steps) == before:
-            return steps
-        size = max(1, size // 2)
-
-
-def _up_to_the_end(trace: Trace, steps: Sequence[Step]) -> Sequence[Step] | None:
-    """The steps up to where the predicate is met; none if one of them cannot be taken, or it is met nowhere."""
-    state, expr, wanted = trace.states[0], trace.predicate.expr, trace.is_of_witness
-    for number, step in enumerate(steps):
-        if bool(evaluate(expr, state)) is wanted:
-            return steps[:number]
-        if not enabled(step, state):
-            return None
-        try:
-            state = apply(trace.protocol, step, state)
-        except ModelFault:
-            return None
-    return steps if bool(evaluate(expr, state)) is wanted else None
 
 
 def _shortest_with(trace: Trace, options: Options) -> Trace:

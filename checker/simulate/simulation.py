@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, Final
 from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
-from tidegauge.checker.search import ANYWHERE, Prepared, by_action, compiled, confirmed, fault_after
+from tidegauge.checker.search import ANYWHERE, by_action, compiled, confirmed, fault_after
+from tidegauge.checker.simulate._internal.walks import ground_of
 from tidegauge.checker.simulate.shorten import shortened
 from tidegauge.checker.simulate.stops import as_run, with_stops
 from tidegauge.checker.trace import Trace, replay
@@ -51,7 +52,7 @@ def simulate(
             whole = spec.protocol()
             protocol = with_stops(whole)
         prepared = compiled(protocol, None, options, clock)
-        ground = _ground(prepared, depth, seed, options)
+        ground = ground_of(prepared, depth, seed, options)
         with clock.phase("walking", to_the_end=True):
             found = ground.walk(
                 walks,
@@ -66,22 +67,6 @@ def simulate(
     except ModelFault as fault:
         raise spec.rephrase(fault) from fault
     return Simulation(outcome, found.walks, depth, seed, found.ended, found.stopped)
-
-
-def _ground(prepared: Prepared, depth: int, seed: int, options: Options) -> Ground:
-    from tidegauge.checker.explore.core.random_walks import Ground
-
-    protocol = prepared.protocol
-    numbers = {action.name: number for number, action in enumerate(protocol.actions)}
-    return Ground(
-        prepared.functions,
-        initial=[prepared.packing.pack(state) for state in protocol.initial],
-        actions=[numbers[step.action] for step in protocol.steps],
-        predicates=len(protocol.invariants) + len(protocol.witnesses),
-        depth=depth - 1,
-        seed=seed,
-        cache=options.kept(),
-    )
 
 
 @dataclass(slots=True)

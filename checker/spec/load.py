@@ -10,12 +10,13 @@ from typing import Any, Final
 from tidegauge.checker.options import AUTO, METHODS, SEARCH
 from tidegauge.checker.spec._internal.choice import shipped_source, shipped_source_of, traits_of
 from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, VARIANT
+from tidegauge.checker.spec._internal.traits import OLDER_RULES
 from tidegauge.checker.spec.expectations import expectations, expected_counts, wants_exact_counts
 from tidegauge.checker.spec.proof import proof_request
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside
 from tidegauge.checker.spec.query import queries_of
 from tidegauge.checker.spec.shipped import EXAMPLES, reading_order, shipped_name, shipped_specs
-from tidegauge.checker.spec.spec import _OLDER_RULES, Spec
+from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.sweep import SWEEP, swept_bounds
 from tidegauge.checker.spec.table import Table, blaming, shown
 from tidegauge.checker.spec.toml_file import (
@@ -235,7 +236,7 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     if spec is not None:
         notes = spec.notes if spec.all_bounds() == blank.all_bounds() else spec._general_notes
         notes = notes if spec.all_features() == blank.all_features() else ""  # they describe its own rules
-        notes = _OLDER_RULES if _is_older(blank, spec, document) else notes
+        notes = OLDER_RULES if _is_older(blank, spec, document) else notes
         blank = replace(blank, title=spec.title, source=spec.source, notes=notes)
     vocabulary = blank.vocabulary()
     own = [name for name in (*vocabulary._on_request, NO_DEADLOCK) if name == document.get("invariant")]

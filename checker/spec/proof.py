@@ -52,13 +52,3 @@ def proof_request(top: Table, source: ProtocolSource, provable: Sequence[str]) -
         instead = f"Remove it, or list invariants in {ALL_SIZES} to ask for both proofs"
         raise table.error(f"a proof for all sizes takes no number for {name}", "bounds", name, instead=instead)
     return replace(request, all_sizes=request.invariants, kept=kept, is_bounded=False) if wanted else request
-
-
-def _selecting(request: ProofRequest | None, chosen: Sequence[str]) -> ProofRequest | None:
-    """The request for the chosen invariants only; none if no invariant is left of it."""
-    if request is None:
-        return None
-    invariants, all_sizes = (
-        tuple(name for name in each if name in chosen) for each in (request.invariants, request.all_sizes)
-    )
-    return replace(request, invariants=invariants, all_sizes=all_sizes) if invariants else None

@@ -9,10 +9,11 @@ from tidegauge.checker.files import readable
 from tidegauge.checker.observer import Stoppable
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import sizes_text
 from tidegauge.checker.spec._internal.symbolic import lifted_bounds
 from tidegauge.checker.spec.toml_file import CERTIFY
-from tidegauge.checker.spec.wording import _sizes_text, bounds_text
-from tidegauge.checker.suite.judgement import About, Finding, Kind
+from tidegauge.checker.spec.wording import bounds_text
+from tidegauge.checker.suite._internal.judgement import About, Finding, Kind
 from tidegauge.checker.suite.result_cache import cheap_key, content_of
 from tidegauge.checker.text import listed
 from tidegauge.checker.verdict import Stopped
@@ -34,7 +35,7 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
 
 
 def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
-    from tidegauge.checker.certify._request import requested
+    from tidegauge.checker.certify._internal.request import requested
 
     (subject, certify), store = requested(spec, all_sizes, {}), options.kept()
     lifted = lifted_bounds(subject, spec.proof.kept) if all_sizes and spec.proof else ()
@@ -53,10 +54,10 @@ def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, Exi
         if not found.is_proved:
             missing = listed([each.name for each in found.unproved] or ["the range of every value"])
             why = f"run `tidegauge certify{' --all-sizes' * all_sizes}` to see why {missing} could not be proved"
-            return unproved(spec, found.stopped.text if found.stopped else why, _sizes_text(subject, lifted))
+            return unproved(spec, found.stopped.text if found.stopped else why, sizes_text(subject, lifted))
         if content and key is not None and key == cheap_key(subject, mode):
             store.store(_PROVED, key, content)
-    fact = f"proved by induction ({_sizes_text(subject, lifted)}): {listed(subject.invariants)}"
+    fact = f"proved by induction ({sizes_text(subject, lifted)}): {listed(subject.invariants)}"
     return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED
 
 

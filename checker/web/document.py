@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from tidegauge.checker.export._space_time import diagram_document
+from tidegauge.checker.export._internal.space_time import diagram_document
 from tidegauge.checker.export.page import frame_document
 from tidegauge.checker.export.template import visible
 from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace.frames import timeline_of
-from tidegauge.checker.trace.reason import Reason
+from tidegauge.checker.trace._internal.frames import timeline_of
+from tidegauge.checker.trace._internal.reason import Reason
 from tidegauge.checker.trace.story import heading
 from tidegauge.checker.web.explorer import Explorer, Walk
 from tidegauge.checker.web.view import ActionHere, Choice, Standing, as_before, broken_here

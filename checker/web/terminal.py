@@ -23,9 +23,9 @@ from tidegauge.checker.text import (
     wrap,
     wrapped,
 )
-from tidegauge.checker.trace.frames import DrawnLane, Timeline, _without_diagram
+from tidegauge.checker.trace._internal.frames import DrawnLane, Timeline, without_diagram
+from tidegauge.checker.trace._internal.reason import Reason
 from tidegauge.checker.trace.lanes import Lanes
-from tidegauge.checker.trace.reason import Reason
 from tidegauge.checker.trace.story import heading
 from tidegauge.checker.trace.trace_file import render
 from tidegauge.checker.web.explorer import Explorer, Walk
@@ -121,7 +121,7 @@ class Terminal:
 
     @property
     def _timeline(self) -> Timeline:
-        return _without_diagram(self._view.trace, self.explorer.spec.name)
+        return without_diagram(self._view.trace, self.explorer.spec.name)
 
     def _here(self) -> Iterator[Line]:
         timeline = self._timeline

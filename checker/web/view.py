@@ -8,10 +8,10 @@ from typing import Final
 
 from tidegauge.checker.text import agreeing, listed
 from tidegauge.checker.trace import Trace, replay
-from tidegauge.checker.trace._cause import Cause, cause_of
-from tidegauge.checker.trace._last_step import holds_on_arrival
+from tidegauge.checker.trace._internal.cause import Cause, cause_of
+from tidegauge.checker.trace._internal.last_step import holds_on_arrival
+from tidegauge.checker.trace._internal.reason import Reason, obstacle, reason_for
 from tidegauge.checker.trace.lasso import refutes
-from tidegauge.checker.trace.reason import Reason, obstacle, reason_for
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, changes, enabled, evaluate, step_text

@@ -16,6 +16,8 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import TypeAlias
 
+__all__ = ["Message"]
+
 
 @dataclass(frozen=True, slots=True)
 class Message:

@@ -23,11 +23,15 @@ from tidegauge.model.language.domains import (
     Set,
     leaves,
 )
+from tidegauge.model.language.domains import Option as Option  # released, through `import *`
+from tidegauge.model.language.domains import Range as Range
 from tidegauge.model.language.drawing import Lane
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.sequence_diagram import Drawn, Note
+
+__all__ = ["from_json", "sentence", "show_state", "to_json"]
 
 ScalarForm: TypeAlias = Callable[[Scalar, int], Any]
 Answer = TypeVar("Answer")

@@ -174,7 +174,7 @@ def test_nothing_outlives_sigkill(slow, call):
 
 
 def test_the_compiler_process_ends_when_its_parent_is_gone():
-    command = [sys.executable, "-m", "tidegauge.checker.compile.toolchain", "", str(os.getppid())]
+    command = [sys.executable, "-m", "tidegauge.checker.compile._internal.toolchain", "", str(os.getppid())]
     with subprocess.Popen(command, stdin=subprocess.PIPE) as compiler:
         assert compiler.wait(60) == 1
 

@@ -10,8 +10,8 @@ import pytest
 from click.testing import CliRunner
 
 import tidegauge
-from tidegauge.checker.certify._all_sizes import SMALL, certify_all_sizes
-from tidegauge.checker.certify._request import requested
+from tidegauge.checker.certify._internal.all_sizes import SMALL, certify_all_sizes
+from tidegauge.checker.certify._internal.request import requested
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.cli.certify import command
 from tidegauge.checker.observer import SILENT

@@ -13,10 +13,10 @@ from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
 from tidegauge.checker.processes import WorkResult
-from tidegauge.checker.prove import _rounds
+from tidegauge.checker.prove._internal import rounds
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.suite import gate as suite
-from tidegauge.checker.suite.judgement import Kind, SpecResult
+from tidegauge.checker.suite._internal.judgement import Kind, SpecResult
 from tidegauge.checker.suite.proofs import judge_proof
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import UsageError
@@ -94,7 +94,7 @@ def test_the_small_search_calls_false_only_what_it_violates():
 
 @pytest.mark.parametrize("calls", [0, 1])
 def test_what_a_limit_cuts_short_is_unknown(calls, monkeypatch):
-    answers = [_rounds.prove_inductive] * calls
+    answers = [rounds.prove_inductive] * calls
 
     def limited(*arguments, **named):
         if not answers:
@@ -102,7 +102,7 @@ def test_what_a_limit_cuts_short_is_unknown(calls, monkeypatch):
         return answers.pop()(*arguments, **named)
 
     spec = spec_of(SOUND + "action a: s.x = True", "[certify]\n")
-    monkeypatch.setattr(_rounds, "prove_inductive", limited)
+    monkeypatch.setattr(rounds, "prove_inductive", limited)
     found = certify(spec)
     assert ({each.status for each in found.invariants}, found.is_proved) == ({Status.UNKNOWN}, False)
     assert found.stopped is Stopped.TIME_LIMIT
@@ -225,6 +225,6 @@ def test_ctrl_c_in_a_proof_ends_the_gate(monkeypatch):
     def interrupted(*_, **__):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr(_rounds, "prove_inductive", interrupted)
+    monkeypatch.setattr(rounds, "prove_inductive", interrupted)
     with pytest.raises(KeyboardInterrupt):
         gate(SOUND + "invariant interrupted: ~s.z", "")

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 from tiny_protocols import cases, source
 
-from tidegauge.checker.certify import run
+from tidegauge.checker.certify._internal import steps
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.report.certify import certification_document, certify_report
 from tidegauge.checker.spec import load_spec
@@ -47,7 +47,7 @@ PROVABLE = {
 @pytest.fixture
 def without_search(monkeypatch):
     """The small search only costs time here: compiling it takes longer than all the proofs."""
-    monkeypatch.setattr(run, "tested", lambda found, *_: found)
+    monkeypatch.setattr(steps, "tested", lambda found, *_: found)
 
 
 def certified(text, lemmas=""):

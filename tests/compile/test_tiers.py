@@ -12,8 +12,9 @@ from local_cluster import LocalCluster
 from strategies import protocols, states
 
 from tidegauge.checker.cache import NO_CACHE, Cache, user_cache
-from tidegauge.checker.compile import native, toolchain
-from tidegauge.checker.compile._tiers import optimiser_of
+from tidegauge.checker.compile import native
+from tidegauge.checker.compile._internal import toolchain
+from tidegauge.checker.compile._internal.tiers import optimiser_of
 from tidegauge.checker.compile.packing import Packing
 from tidegauge.checker.compile.truths import compile_truths
 from tidegauge.checker.explore import breadth_first

@@ -9,8 +9,9 @@ from checkpoint_identities import blamed, identity_of, write_released
 from command_line import SMALL, tidegauge
 
 from tidegauge.checker.exercise import was_begun_as, with_situations
-from tidegauge.checker.explore.disk import _origin, _spec_origin, checkpoint
-from tidegauge.checker.explore.disk._corrections import CORRECTIONS, Correction
+from tidegauge.checker.explore._origin import origin, spec_origin
+from tidegauge.checker.explore._origin.corrections import CORRECTIONS, Correction
+from tidegauge.checker.explore.disk import checkpoint
 from tidegauge.checker.explore.disk.checkpoint import Checkpoint
 from tidegauge.checker.spec import load_spec
 
@@ -32,7 +33,7 @@ def corrected(identity):
 @pytest.fixture
 def upgrade(monkeypatch):
     def add(*added):
-        for module in (_origin, _spec_origin):
+        for module in (origin, spec_origin):
             monkeypatch.setattr(module, "CORRECTIONS", (*CORRECTIONS, *added))
 
     return add

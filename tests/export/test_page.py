@@ -15,7 +15,7 @@ from pictures import HOSTILE, climbing, hostile, truncated
 from tidegauge.checker.export.page import page, page_of
 from tidegauge.checker.spec.sources import address
 from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace.frames import timeline_of
+from tidegauge.checker.trace._internal.frames import timeline_of
 from tidegauge.checker.trace.trace_file import load, trace_path
 from tidegauge.model.language.show import show_state
 

@@ -19,8 +19,8 @@ from tidegauge.checker.export.page import intro, page_of
 from tidegauge.checker.export.state_graph import of_trace
 from tidegauge.checker.export.svg import svg, svg_of
 from tidegauge.checker.trace import WALK, replay
-from tidegauge.checker.trace._diagram import follow
-from tidegauge.checker.trace.frames import timeline_of
+from tidegauge.checker.trace._internal.diagram import follow
+from tidegauge.checker.trace._internal.frames import timeline_of
 from tidegauge.checker.trace.trace_file import load, trace_path
 from tidegauge.checker.web.document import view_document
 from tidegauge.checker.web.explorer import Explorer

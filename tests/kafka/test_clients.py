@@ -8,7 +8,7 @@ import pytest
 
 import tidegauge
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace.frames import timeline_of
+from tidegauge.checker.trace._internal.frames import timeline_of
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS
 from tidegauge.model.language.evaluate import step_text, successors

@@ -9,8 +9,8 @@ from command_line import tidegauge
 from tidegauge import check
 from tidegauge.checker import library
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.meaning import spec_warnings
 from tidegauge.checker.spec.render import spec_text
-from tidegauge.checker.spec.wording import _warnings
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.kafka._extension.templates import MECHANISMS
@@ -108,13 +108,13 @@ def test_a_stated_bound_of_no_losses_is_refused_where_it_sets_no_limit():
 def test_a_custom_crash_that_ignores_a_stated_bound_of_no_losses_has_a_warning(base):
     crash = rule(f"from {MODULES}.crashes import lose_power as ours")
     unlimited = spec_with(base, f'crash = "{crash}"', "")
-    assert ("losses" in unlimited.used_bounds(), _warnings(unlimited)) == (False, [])
+    assert ("losses" in unlimited.used_bounds(), spec_warnings(unlimited)) == (False, [])
     for stated in (
         spec_with(base, f'crash = "{crash}"', "losses = 0"),
         spec_with(base, 'crash = "process"', "losses = 0").changed(features={"crash": crash}),
         unlimited.changed(bounds={"losses": 0}),
     ):
-        assert ["losses = 0" in each for each in _warnings(stated)] == [True]
+        assert ["losses = 0" in each for each in spec_warnings(stated)] == [True]
 
 
 def test_a_bound_that_limits_the_losses_of_a_custom_crash_cannot_be_lowered_to_none():
@@ -188,8 +188,8 @@ def ours(state, replica: "Replica"):
     assert load_spec("again.toml").used_bounds() == unlimited.used_bounds()
     for bound in ("crashes", "losses"):
         for stated in (spec(f"{bound} = 0"), unlimited.changed(bounds={bound: 0})):
-            assert [f"{bound} = 0" in each for each in _warnings(stated)] == [True]
-    assert _warnings(spec("crashes = 1")) == []
+            assert [f"{bound} = 0" in each for each in spec_warnings(stated)] == [True]
+    assert spec_warnings(spec("crashes = 1")) == []
 
 
 @pytest.mark.slow

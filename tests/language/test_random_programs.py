@@ -10,12 +10,13 @@ from random_programs import BOOL, Program
 
 from tidegauge.model import language as tg
 from tidegauge.model.errors import ModelError, ModelFault
+from tidegauge.model.language._internal.draft import draft_of
 
 FILE = "<program>"
 NODE = tg.Scalarset("Node", 2)
 NAMES = vars(tg) | {
     "neg": lambda truth: ~truth,
-    "allow_overwriting": lambda: tg.draft.draft_of("the test").allow_overwriting(),
+    "allow_overwriting": lambda: draft_of("the test").allow_overwriting(),
 }
 #: Why docs/language.md lets staging refuse a program without looking at a state.
 REFUSALS = (
@@ -100,7 +101,7 @@ def stepped(program, protocol, state, p):
 
 def started(program, run, variables, values):
     def initial(s):
-        draft = tg.draft.draft_of("the test")
+        draft = draft_of("the test")
         given = zip(draft.cells, cells(program.whole, values), strict=True)
         draft.cells[:] = [tg.expr.constant(code, old.sort) for old, code in given]
         run(s)

@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 from loaded_modules import HEAVY, newly_loaded
-from source_tree import ROOT, functions, imports, module_imports, modules, python_files
+from source_tree import ROOT, functions, imports, is_private, module_imports, modules, private_names_used, python_files
 
 # One layer per line, lowest first. A module may import from its own package and from lower layers.
 PICTURE = """
@@ -22,7 +22,7 @@ model/errors
 model/_internal  model/advice  model/lint  model/text_files
 model/user_code  model/language
 model/kafka
-checker/_cgroup  checker/changes  checker/files  checker/stopping  checker/text  checker/verdict
+checker/_internal  checker/changes  checker/files  checker/stopping  checker/text  checker/verdict
 checker/cache  checker/limits  checker/processes
 checker/observer
 checker/options
@@ -52,9 +52,9 @@ DOORS: dict[str, tuple[str, ...]] = {
     "kafka": ("checker._operations.lab.wire",),
     "jinja2": ("checker.export.template",),
     "crc32c": ("checker._operations.disk.checksums",),
-    "llvmlite": ("checker.compile.*", "checker.explore.core.numba_frontend", "checker.explore.core.intrinsics"),
+    "llvmlite": ("checker.compile.*", "checker.explore.core.numba_frontend", "checker.explore._kernels.intrinsics"),
     "networkx": ("checker.export.graph",),
-    "numba": ("checker.explore.core.numba_frontend", "checker.explore.core.intrinsics"),
+    "numba": ("checker.explore.core.numba_frontend", "checker.explore._kernels.intrinsics"),
     "numpy": ("checker.compile.*", "checker.explore.*", "checker.progress.*"),
     "psutil": ("checker.limits",),
     "pydot": ("checker.export.graph",),
@@ -65,12 +65,14 @@ DOORS: dict[str, tuple[str, ...]] = {
     "rich": ("checker.report.console",),
     "scipy": ("checker.progress.components",),
     "yaml": ("checker._operations.assess.yaml_tree",),
-    "z3": ("checker.prove.smt", "checker.prove._all_sizes.solver"),
+    "z3": ("checker.prove.smt", "checker.prove._all_sizes.solver", "checker.prove._internal.in_order"),
 }
 
 # What `import tidegauge` gives, once it is asked for.
 FACE = "tidegauge.checker.library"
 KAFKA = "tidegauge.model.kafka"
+
+NOT_YET_PLAIN = (KAFKA,)  # exempt from the rule on underscores
 
 KAFKA_ROOMS = ("model/kafka", "checker/_kafka", "checker/_operations")
 # All that the rest imports from them. The table of commands in `cli/application.py` also names their `cli` modules.
@@ -156,6 +158,17 @@ def late():
     assert targets == {"typing", "z3", *known}
 
 
+def test_underscore_names_are_seen_however_they_are_imported(tmp_path: Path) -> None:
+    source = """
+from tidegauge.checker import _tla, cache as kept
+def late():
+    from tidegauge.checker.text import _hidden, wrap
+    return kept._ROOT, kept.__name__, wrap._own
+"""
+    (path := tmp_path / "user.py").write_text(source, encoding="utf-8")
+    assert set(private_names_used(path)) == {"tidegauge.checker.text._hidden", "tidegauge.checker.cache._ROOT"}
+
+
 def test_the_picture_has_every_room_once_and_no_other() -> None:
     drawn = [each for layer in LAYERS for each in layer]
     assert sorted(drawn) == sorted({room(module) for module in modules() if has_layer(module)})
@@ -170,6 +183,15 @@ def test_arrows_go_down_so_that_rooms_have_no_circle() -> None:
 def test_the_generic_checker_imports_kafka_only_where_the_two_are_composed() -> None:
     generic = (found for found in imports() if has_layer(found.importer) and room(found.importer) not in KAFKA_ROOMS)
     assert {arrow(each.importer, each.target) for each in generic if room(each.target) in KAFKA_ROOMS} == COMPOSITION
+
+
+def test_an_underscore_marks_a_package_and_nothing_that_another_module_imports() -> None:
+    """So a name with an underscore is used in its own file alone, and a private package has plain names inside."""
+    checked = {name: path for name, path in modules().items() if not name.startswith(NOT_YET_PLAIN)}
+    # `compat` is released, and all its modules are private.
+    assert [name for name, path in checked.items() if is_private(path.stem) and has_layer(name)] == []
+    used = (f"{name}: {each}" for name, path in checked.items() for each in private_names_used(path))
+    assert [each for each in used if not any(f": {exempt}" in each for exempt in NOT_YET_PLAIN)] == []
 
 
 def test_model_knows_the_standard_library_and_itself_only() -> None:
@@ -221,9 +243,10 @@ def test_the_kafka_core_imports_no_mechanism() -> None:
     assert [name for name in reached if name.startswith(f"{KAFKA}.mechanisms")] == []
 
 
-def test_only_the_top_package_imports_compatibility_code() -> None:
+def test_compatibility_code_is_imported_only_to_install_its_import_hook() -> None:
     importers = {found.importer for found in imports() if found.target.startswith("tidegauge.compat")}
-    assert {name for name in importers if not name.startswith("tidegauge.compat")} == {"tidegauge"}
+    outside = {name for name in importers if not name.startswith("tidegauge.compat")}
+    assert outside == {"tidegauge", "tidegauge.checker.pytest_plugin"}
 
 
 def test_importing_model_loads_no_third_party_package() -> None:

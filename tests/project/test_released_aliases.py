@@ -17,7 +17,7 @@ import tidegauge
 from tidegauge.checker import outcome, verdict
 from tidegauge.checker._operations.disk.inventory import Inventory
 from tidegauge.checker.explore.core.arrays import Bucket
-from tidegauge.checker.suite.judgement import Kind
+from tidegauge.checker.suite._internal.judgement import Kind
 from tidegauge.compat._names import ALIASES
 from tidegauge.model.errors import ExitCode, ModelError
 from tidegauge.model.language import action

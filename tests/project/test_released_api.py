@@ -1,12 +1,13 @@
 """Programs written against a release keep working. To fix a failure, add a line to `tidegauge/compat/`."""
 
+import ast
 import re
 import subprocess
 import sys
 
 import pytest
 from released_api import breaks, flags
-from source_tree import ROOT
+from source_tree import ROOT, modules
 
 from tidegauge.checker.cli.application import application
 
@@ -43,6 +44,9 @@ def test_the_documented_api_exists_and_is_not_deprecated():
     rows = [re.findall(r"`([\w.]+)`", line) for line in lines if re.match(r"\| `tidegauge[.`]", line)]
     assert rows
     assert [each for module, *names in rows for each in breaks(module, names)] == []
+    for module, *names in (row for row in rows if not row[0].startswith("tidegauge.model.kafka")):
+        (listed,) = re.findall(r"(?ms)^__all__ = (\[.*?\])", modules()[module].read_text(encoding="utf-8"))
+        assert set(names) - {"__all__"} <= set(ast.literal_eval(listed)), module
 
 
 def test_the_kafka_modules_of_4490167_import_without_a_warning(tmp_path):
@@ -85,10 +89,11 @@ def test_star_imports_and_attributes_of_4490167(imports, expression, tmp_path):
     [
         "import tidegauge.model.language as language; assert language.sets.SetValue is language.SetValue",
         "from tidegauge.model.language.draft import *; assert require and Draft",
+        "from tidegauge.checker.run import *; from tidegauge.model.errors import *; assert Options and nearest",
         "from tidegauge.checker import spec; assert spec.kafka_source.KafkaSource and spec.initial.INITIAL",
         "from tidegauge.checker.brokers.disk import findings; from tidegauge.checker.report.disk import disk_lines",
     ],
 )
-def test_a_module_that_became_private_keeps_its_name_without_a_warning(code, tmp_path):
+def test_names_that_are_no_longer_advertised_import_without_a_warning(code, tmp_path):
     done = subprocess.run([sys.executable, "-W", "error", "-c", code], cwd=tmp_path, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr

@@ -1,6 +1,6 @@
 """Checkpoints of earlier releases resume, unless a wrong result was corrected: then the error names the correction.
 
-If a shipped spec fails here, restore its hash, or add the correction to `checker/explore/disk/_corrections.py`.
+If a shipped spec fails here, restore its hash, or add the correction to `checker/explore/_origin/corrections.py`.
 """
 
 import json

@@ -19,7 +19,7 @@ from tidegauge.checker.outcome import unfinished
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.suite import compare
-from tidegauge.checker.suite.judgement import require_expectations
+from tidegauge.checker.suite._internal.judgement import require_expectations
 from tidegauge.checker.trace.trace_file import load, read_document, render, trace_path
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import TidegaugeError

@@ -7,7 +7,7 @@ import pytest
 from sized_protocols import ERROR, audited, certified, searched, staged
 from tiny_protocols import cases
 
-from tidegauge.checker.certify import _all_sizes
+from tidegauge.checker.certify._internal import all_sizes
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.prove._all_sizes import audit, solver
 from tidegauge.checker.prove._all_sizes.proof import Induction
@@ -141,7 +141,7 @@ def test_nothing_is_asked_of_sizes_below_the_least():
 def test_the_least_bounds_are_those_of_a_search():
     assert Bounds(**LEAST)
     for name, least in LEAST.items():
-        with pytest.raises(_all_sizes.UsageError):
+        with pytest.raises(all_sizes.UsageError):
             Bounds(**{name: least - 1})
 
 
@@ -187,7 +187,7 @@ def failures(text, symmetry=True):
 
 def test_a_false_hint_is_not_used(monkeypatch):
     text = MARKS + "action trip: size == 3 -> s.x = True\n" + SAFE
-    monkeypatch.setattr(_all_sizes.System, "hints", lambda *_: [solver.f.FALSE])
+    monkeypatch.setattr(all_sizes.System, "hints", lambda *_: [solver.f.FALSE])
     assert failures(text)[0] == {("Safe", "trip()")}
 
 

@@ -9,7 +9,8 @@ from tiny_protocols import cases, distances, source, tiny
 
 from tidegauge.checker import cache as caching
 from tidegauge.checker.cache import Cache
-from tidegauge.checker.compile import native, toolchain
+from tidegauge.checker.compile import native
+from tidegauge.checker.compile._internal import toolchain
 from tidegauge.checker.compile.packing import Packing
 from tidegauge.checker.explore.core import search_loop
 from tidegauge.checker.observer import SILENT

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import dataclasses
 import json
-import re
 import subprocess
 import sys
 from collections.abc import Callable
@@ -38,8 +37,9 @@ def test_only_the_prover_makes_certificates() -> None:
         SymmetryCertificate(model.content_hash, model.scalarsets, True, (), object())
     with pytest.raises(ValueError, match="seal"):
         dataclasses.replace(prove_symmetry(model).certificate, attempts=())  # type: ignore[call-arg]  # what is tested
-    users = [name for name, path in modules().items() if re.search(r"\b_SEAL\b", path.read_text(encoding="utf-8"))]
-    assert users == ["tidegauge.checker.prove.certificate", "tidegauge.checker.prove.prover"]
+    for seal, expected in (("SYMMETRY_SEAL", "certificate prover"), ("REDUCTION_SEAL", "certificate stage")):
+        users = [path.stem for path in modules().values() if seal in path.read_text(encoding="utf-8")]
+        assert users == ["seals", *expected.split()]
 
 
 def test_a_certificate_speaks_of_one_protocol() -> None:

@@ -10,13 +10,14 @@ from tiny_protocols import HOPELESS, cases, never_refute, rotations, tiny
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
+from tidegauge.checker.prove._internal.in_order import InOrderEncoding
 from tidegauge.checker.prove.answers import Refuted
 from tidegauge.checker.prove.certificate import Attempt, Finding, Kind, Obligation
 from tidegauge.checker.prove.group import swap
 from tidegauge.checker.prove.induction import prove_inductive
 from tidegauge.checker.prove.prover import prove_symmetry, symmetry_by_sat
 from tidegauge.checker.prove.sat import SatSolver
-from tidegauge.checker.prove.type_correct import TypeCorrect, _InOrderEncoding
+from tidegauge.checker.prove.type_correct import TypeCorrect
 from tidegauge.checker.search import symmetry_report
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import InternalError
@@ -197,7 +198,7 @@ def test_normal_form(text, is_kept, monkeypatch):
             give_up(monkeypatch)
         for model in rotations(text)[:2]:
             assert TypeCorrect(model, 10**6).normal_form is prove_inductive(model, ()).normal_form is is_kept
-            assert _InOrderEncoding(model, 10**6).normal_form is is_kept
+            assert InOrderEncoding(model, 10**6).normal_form is is_kept
 
 
 @pytest.mark.parametrize(("high", "number"), [(10**9, "s.c + s.d"), (5, "s.c * s.d")])

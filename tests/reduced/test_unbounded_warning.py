@@ -13,7 +13,8 @@ from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import unfinished
-from tidegauge.checker.reduced.unbounded import _advised, _is_proved_beyond_window
+from tidegauge.checker.reduced._internal.advice import advised
+from tidegauge.checker.reduced.unbounded import _is_proved_beyond_window
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.query import Query
 from tidegauge.checker.suite.compare import compare
@@ -90,7 +91,7 @@ def test_other_bounds_keep_the_rules_of_the_window(monkeypatch):
 
 def test_the_verdict_points_to_the_proof_only_where_it_can_help():
     def points(spec, stopped):
-        return POINTER in _advised(spec, unfinished(spec.invariants, stopped)).reasons[0].text
+        return POINTER in advised(spec, unfinished(spec.invariants, stopped)).reasons[0].text
 
     spec = load_spec("published/kip-320").changed(SMALL)
     helped = {each for each in Stopped if each is not Stopped.SETTLED and points(spec, each)}

@@ -13,7 +13,7 @@ from toy_traces import falling
 from tidegauge.checker.report import console as console_module
 from tidegauge.checker.text import Line, Style, text_of
 from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace.frames import followed, timeline_of
+from tidegauge.checker.trace._internal.frames import followed, timeline_of
 from tidegauge.checker.trace.lanes import Lanes
 from tidegauge.checker.trace.story import Telling, tell
 from tidegauge.model.language.drawing import Badge, CellText, Lane, Mark, Role

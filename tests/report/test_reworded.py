@@ -24,10 +24,10 @@ from tidegauge.checker.processes import WorkResult
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.checker.spec.search import find_specs
+from tidegauge.checker.suite._internal.judgement import Finding
+from tidegauge.checker.suite._internal.update import rewritten
 from tidegauge.checker.suite.gate import load_all, run_gate
-from tidegauge.checker.suite.judgement import Finding
 from tidegauge.checker.suite.row import Row
-from tidegauge.checker.suite.update import rewritten
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 

@@ -13,10 +13,10 @@ from tidegauge.checker._auto import induction
 from tidegauge.checker.analysis.shrink import shrink
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove import _rounds
+from tidegauge.checker.prove._internal import rounds as _rounds
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite._stretch import raised
+from tidegauge.checker.suite._internal.stretch import raised
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelFault, SpecError, UsageError
 from tidegauge.model.language.protocol import NO_DEADLOCK

@@ -6,7 +6,7 @@ import time
 import pytest
 from small_systems import endless
 
-from tidegauge.checker import _cgroup
+from tidegauge.checker._internal import cgroup
 from tidegauge.checker.cli.options import workers
 from tidegauge.checker.explore.breadth_first import Limits
 from tidegauge.checker.limits import LimitReached, most_memory, resident_memory
@@ -22,7 +22,7 @@ V1 = "31 24 0:27 {0} /cg/memory rw - cgroup cgroup rw,memory\n32 24 0:28 {0} /cg
 
 @pytest.fixture
 def container(tmp_path, monkeypatch):
-    monkeypatch.setattr(_cgroup, "_ROOT", tmp_path)
+    monkeypatch.setattr(cgroup, "_ROOT", tmp_path)
     monkeypatch.setattr("os.sched_getaffinity", lambda _: set(range(64)), raising=False)
 
     def write(files, membership="0::/", mounts=V2):
@@ -70,7 +70,7 @@ def test_the_default_memory_limit_is_what_the_container_has_free(container, monk
     container(*layout)
     monkeypatch.setattr("tidegauge.checker.limits.resident_memory", lambda: 50 * MIB)
     assert most_memory() == (50 + 255) * MIB
-    assert _cgroup.spare_memory() == 200 * MIB
+    assert cgroup.spare_memory() == 200 * MIB
 
 
 def test_mapped_files_are_not_counted_as_both_resident_and_free(container, monkeypatch):
@@ -96,7 +96,7 @@ def test_files_that_other_processes_have_mapped_are_free(container, monkeypatch)
 )
 def test_without_limits_the_host_counts(container, layout):
     container(*layout)
-    assert (_cgroup.spare_memory(), workers(None, None, None), processes_for(9)) == (None, 64, 4)
+    assert (cgroup.spare_memory(), workers(None, None, None), processes_for(9)) == (None, 64, 4)
 
 
 @pytest.mark.parametrize(

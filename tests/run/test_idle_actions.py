@@ -135,10 +135,8 @@ def with_handler(action, statement, more=""):
     ],
 )
 def test_an_action_may_stay_idle_unless_a_mechanism_restricts_it(action, statement, is_restricted):
-    assert (
-        traits_of(load_spec(with_handler(action, statement)).protocol_source).restricted_actions()
-        == [action] * is_restricted
-    )
+    source = load_spec(with_handler(action, statement)).protocol_source
+    assert traits_of(source).restricted_actions() == [action] * is_restricted
 
 
 @pytest.mark.slow

@@ -12,8 +12,8 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, options_for
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.traits import OLDER_RULES
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
-from tidegauge.checker.spec.spec import _OLDER_RULES
 from tidegauge.checker.spec.wording import weakened_text
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.model.errors import TidegaugeError
@@ -214,7 +214,7 @@ def test_a_stored_trace_opens_on_its_rules_and_says_so():
     with tarfile.open(ROOT / "tests/data/releases/4490167/files.tar.xz") as archive:
         Path(name).write_bytes(archive.extractfile(f"counterexamples/{name}").read())
     older, today = load(Path(name)).spec, load(ROOT / "counterexamples" / name).spec
-    assert (messages_of(older), older.notes) == (set(), _OLDER_RULES)
+    assert (messages_of(older), older.notes) == (set(), OLDER_RULES)
     assert (messages_of(today), today.notes) == ({SEPARATE, LATE}, load_spec(PRESET).notes)
     assert tidegauge("replay", name, "--spec", PRESET).code == 0
 
@@ -232,7 +232,7 @@ def test_a_checkpoint_resumes_on_its_rules_and_says_so():
     schema("result").validate(result)
     assert (result["variant"], len(result["merged_steps"])) == ("kraft/kafka-4", 2)
     assert result["explored"]["complete"]
-    assert _OLDER_RULES in " ".join(ended.out.split())
+    assert OLDER_RULES in " ".join(ended.out.split())
 
 
 @pytest.mark.slow

@@ -13,9 +13,10 @@ from tidegauge.checker._tla.export import exported
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.meaning import spec_warnings
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.staged import spec_of
-from tidegauge.checker.spec.wording import _warnings, merges_text, weakened_text
+from tidegauge.checker.spec.wording import merges_text, weakened_text
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.kafka.releases import release
@@ -139,9 +140,9 @@ def on_preset(more):
 
 def test_an_error_that_code_has_only_with_messages_is_shown(caplog):
     written(TYPO)
-    assert "mine.py:5" in _warnings(on_preset('mechanisms = ["mine.py"]').changed({"epochs": 1}))[0]
+    assert "mine.py:5" in spec_warnings(on_preset('mechanisms = ["mine.py"]').changed({"epochs": 1}))[0]
     assert not caplog.records
-    assert "mine.py:5" in _warnings(spec_of(kafka(RELEASED, SMALL, mechanisms=["mine.py"])))[0]
+    assert "mine.py:5" in spec_warnings(spec_of(kafka(RELEASED, SMALL, mechanisms=["mine.py"])))[0]
     assert ["isr_messages=merged" in each and "mine.py:5" in each for each in caplog.messages] == [True]
 
 

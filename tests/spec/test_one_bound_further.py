@@ -11,7 +11,7 @@ from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_shipped, load_spec
 from tidegauge.checker.spec.load import spec_for_trace
 from tidegauge.checker.spec.wording import in_words
-from tidegauge.checker.suite._stretch import raised
+from tidegauge.checker.suite._internal.stretch import raised
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -10,8 +10,8 @@ from command_line import schema, tidegauge
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite._earlier_rules import excused, on_earlier_rules
-from tidegauge.checker.suite.judgement import About, Finding, Kind, SpecResult
+from tidegauge.checker.suite._internal.earlier_rules import excused, on_earlier_rules
+from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult
 
 pytest_plugins = ["pytester"]
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

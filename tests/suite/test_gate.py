@@ -38,8 +38,8 @@ from tidegauge.checker.report.sarif import sarif
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.search import find_specs
 from tidegauge.checker.suite import gate as gate_module
+from tidegauge.checker.suite._internal.judgement import About, Finding, Gate, Kind, SpecResult, judge
 from tidegauge.checker.suite.gate import CheckResult, check_one, load_all, run_gate
-from tidegauge.checker.suite.judgement import About, Finding, Gate, Kind, SpecResult, judge
 from tidegauge.checker.text import text_of
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation

@@ -185,7 +185,7 @@ def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_becom
     uses = {spec.name for spec in specs if spec.all_features()["truncation"] == "kip-279"}
     assert uses
     assert {name for name, kept in checked().items() if not kept} == uses
-    _as_if_changed(monkeypatch, "checker/explore/core/kernels.py")
+    _as_if_changed(monkeypatch, "checker/explore/_kernels/kernels.py")
     assert set(checked().values()) == {False}
 
 

@@ -31,8 +31,8 @@ from gate_specs import (
 
 import tidegauge.checker.suite.gate
 from tidegauge.checker.spec.search import find_specs
+from tidegauge.checker.suite._internal.update import rewritten
 from tidegauge.checker.suite.gate import load_all, run_gate
-from tidegauge.checker.suite.update import rewritten
 from tidegauge.model.errors import SpecError
 
 

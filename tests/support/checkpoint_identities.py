@@ -5,8 +5,9 @@ import json
 import pytest
 
 from tidegauge.checker.exercise import with_situations
-from tidegauge.checker.explore.disk import _origin, checkpoint
-from tidegauge.checker.explore.disk._spec_origin import origin_of
+from tidegauge.checker.explore._origin import origin
+from tidegauge.checker.explore._origin.spec_origin import origin_of
+from tidegauge.checker.explore.disk import checkpoint
 from tidegauge.checker.explore.disk.marks import Mark
 from tidegauge.checker.search import _identity
 from tidegauge.model.errors import UsageError
@@ -16,7 +17,7 @@ def identity_of(spec):
     """That of an unreduced search without symmetry."""
     protocol = spec.window().protocol()
     watched = with_situations(protocol)
-    return {**_identity(watched, None), **_origin.recorded(origin_of(spec, protocol, watched), watched, None)}
+    return {**_identity(watched, None), **origin.recorded(origin_of(spec, protocol, watched), watched, None)}
 
 
 def write_released(folder, identity, steps):
@@ -34,4 +35,4 @@ def blamed(folder, identity):
 
 
 def named_in(error):
-    return [each.name for each in _origin.CORRECTIONS if f" {each.name} " in error.why]
+    return [each.name for each in origin.CORRECTIONS if f" {each.name} " in error.why]

@@ -15,7 +15,7 @@ from tidegauge.checker._show.variables import variables_of
 from tidegauge.checker.cli.application import COMMANDS
 from tidegauge.checker.spec import load_examples, load_shipped
 from tidegauge.checker.spec.sources import NAME as SOURCE
-from tidegauge.checker.trace._cause import cause_of
+from tidegauge.checker.trace._internal.cause import cause_of
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Variant, kafka

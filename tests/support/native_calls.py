@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import Any
 
 from tidegauge.checker.cache import NO_CACHE
-from tidegauge.checker.compile._tiers import optimiser_of
+from tidegauge.checker.compile._internal.tiers import optimiser_of
 from tidegauge.checker.compile.native import NativeProtocol, compile_native, portable
 from tidegauge.checker.compile.packing import Packing
 from tidegauge.checker.prove.group import Group

@@ -5,7 +5,7 @@ from unittest import mock
 
 from tiny_protocols import distances, source
 
-from tidegauge.checker.certify import _all_sizes
+from tidegauge.checker.certify._internal import all_sizes
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.system import System
@@ -72,5 +72,5 @@ def certified(text, symbolic=None, **options):
     names = [each.name for each in form.functions if each.role.value == "@invariant" and each.name != "Unselected"]
     spec = file.with_suffix(".toml")
     spec.write_text(f'title = "t"\nprotocol = "{file}:tiny"\ninvariants = {names}\n', encoding="utf-8")
-    with mock.patch.object(_all_sizes, "symbolic_form", return_value=(form, {})):
-        return _all_sizes.certify_all_sizes(load_spec(spec), Options(workers=1, **options), diagnose=False)
+    with mock.patch.object(all_sizes, "symbolic_form", return_value=(form, {})):
+        return all_sizes.certify_all_sizes(load_spec(spec), Options(workers=1, **options), diagnose=False)

@@ -14,8 +14,8 @@ import numba
 import numpy as np
 
 from tidegauge.checker.cache import user_cache
+from tidegauge.checker.explore._kernels import kernels
 from tidegauge.checker.explore.breadth_first import Exploration, FirstHit, NativeFunctions, explore
-from tidegauge.checker.explore.core import kernels
 
 # Signed words, where the numbers are small: numba makes a float of an unsigned number plus a literal one.
 EXPAND = "int64(CPointer(int64), CPointer(int64), CPointer(uint16))"

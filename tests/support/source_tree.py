@@ -99,6 +99,22 @@ def resolved(dotted: str, known: Mapping[str, Path]) -> str:
     return dotted
 
 
+def is_private(name: str) -> bool:
+    return name.startswith("_") and not name.endswith("__")
+
+
+def private_names_used(path: Path) -> Iterator[str]:
+    """The underscore names of the project's modules that a file imports, or reads as `module._name`."""
+    nodes = list(ast.walk(syntax_tree(path)))
+    ours = (node for node in nodes if isinstance(node, ast.ImportFrom) and (node.module or "").startswith("tidegauge"))
+    bound = {alias.asname or alias.name: f"{node.module}.{alias.name}" for node in ours for alias in node.names}
+    yield from (each for each in bound.values() if each not in modules() and is_private(each.rpartition(".")[2]))
+    for node in nodes:
+        match node:
+            case ast.Attribute(value=ast.Name(id=name), attr=attr) if bound.get(name) in modules() and is_private(attr):
+                yield f"{bound[name]}.{attr}"
+
+
 def functions(path: Path) -> Iterator[tuple[str, int]]:
     """Name and number of lines of every function of a file, methods and inner functions included."""
     for node in ast.walk(syntax_tree(path)):

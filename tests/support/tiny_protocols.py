@@ -19,6 +19,7 @@ import pytest
 
 from tidegauge.model import language
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.composites import load
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors
 from tidegauge.model.language.reductions import Refund
 from tidegauge.model.language.shapes import leaves_of
@@ -51,7 +52,7 @@ def scribble(state, path, value):
 def peek(state, path, value):
     """Whether a cell has the value, even if it is an unused place of a sequence."""
     at = [str(leaf.path) for leaf in leaves_of(state._domain)].index(path)
-    return language.scalars.number(language.composites.load(state)[at]) == value
+    return language.scalars.number(load(state)[at]) == value
 
 
 def _definition(kind, name, parameters, body):

@@ -10,8 +10,8 @@ from source_tree import ROOT
 from tidegauge.checker.export.mermaid import mermaid
 from tidegauge.checker.export.state_graph import of_trace
 from tidegauge.checker.trace import WALK, replay
-from tidegauge.checker.trace._cause import cause_of
-from tidegauge.checker.trace.frames import lost_records, timeline_of_stored
+from tidegauge.checker.trace._internal.cause import cause_of
+from tidegauge.checker.trace._internal.frames import lost_records, timeline_of_stored
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.checker.web.view import view_of
 from tidegauge.model.language import Bool, Range, action, invariant, lemma, protocol, require

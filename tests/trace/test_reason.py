@@ -11,7 +11,7 @@ from slow import every
 from toy_traces import shortest
 
 from tidegauge.checker.spec.shipped import counterexamples_folder
-from tidegauge.checker.trace.reason import Reason
+from tidegauge.checker.trace._internal.reason import Reason
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.model.language import (
     Bool,

@@ -10,8 +10,8 @@ from toy_traces import falling, shortest
 
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.trace import Trace, replay
-from tidegauge.checker.trace.frames import key_step, lost_records, timeline_of
-from tidegauge.checker.trace.record_history import Copy, record_history
+from tidegauge.checker.trace._internal.frames import key_step, lost_records, timeline_of
+from tidegauge.checker.trace._internal.record_history import Copy, record_history
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.checker.trace.turning_point import TurningPoint, turning_point
 from tidegauge.model.language import Range, action, invariant, protocol, require

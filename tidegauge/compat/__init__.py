@@ -32,11 +32,14 @@ from tidegauge.compat._names import (
     PREFIXED,
     RENAMED,
     SUPPLIED,
+    WIDE_STAR,
 )
 
 _PREFIX: Final = "tidegauge."
 _PACKAGES: Final = ("model", "checker")
 _USED: Final = "__tidegauge_used__"
+#: Also the packages that a module has left.
+_ADAPTED: Final = {*ALIASES, *WIDE_STAR, *(old.rpartition(".")[0] for old in MOVED)}
 _ROOT: Final = Path(__file__).parent.parent
 
 
@@ -184,7 +187,7 @@ def _add_member_alias(owner: Any, old: str, new: str) -> None:
 def exported_names(module: str) -> list[str]:
     """The names that `from module import *` binds."""
     spaces = [vars(import_module(each)) for each in current_modules(module)]
-    if "__all__" in spaces[0]:
+    if "__all__" in spaces[0] and module.removeprefix(_PREFIX) not in WIDE_STAR:
         return list(spaces[0]["__all__"])
     renamed = [old.partition(":")[2] for old in RENAMED if old.startswith(f"{module.removeprefix(_PREFIX)}:")]
     renamed += [old.partition(":")[2] for old in FIRST_RENAMED if old.startswith(f"{module}:")]
@@ -235,6 +238,8 @@ class _ForwardingLoader(SourceFileLoader):
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
         vars(module).setdefault("__getattr__", partial(_attribute, module.__name__, warn=True))
+        if module.__name__.removeprefix(_PREFIX) in WIDE_STAR:
+            vars(module)["__all__"] = [name for name in vars(module) if not name.startswith("_")]
         for entry in ALIASES.get(module.__name__.removeprefix(_PREFIX), "").split():
             _add_alias(module, entry)
         if supplied := SUPPLIED.get(module.__name__.removeprefix(_PREFIX)):
@@ -264,7 +269,7 @@ class Finder:
                 return None
         elif source := _source(short):
             lost_names = short in MOVED or short in SUPPLIED or any(old.startswith(f"{short}:") for old in RENAMED)
-            spec = PathFinder.find_spec(name, path) if lost_names or short in ALIASES else None
+            spec = PathFinder.find_spec(name, path) if lost_names or short in _ADAPTED else None
             if spec:
                 spec.loader = _ForwardingLoader(name, str(source))
             return spec

@@ -22,7 +22,6 @@ def _mechanisms(topic: str, names: str) -> dict[str, str]:
 #: of its names moved. An entry for a package covers its submodules. `tidegauge.` is left out on both sides.
 MOVED: Final[dict[str, str]] = {
     # checker._kafka
-    "checker.spec": "",
     **_each("checker.spec.kafka_*", "checker._kafka.spec.*", "settings size source vocabulary"),
     **_each("checker.spec.*", "checker._kafka.spec.*", "missing_features schema"),
     "checker.spec.initial": "checker._kafka.spec.initial checker.spec._internal.keys",
@@ -39,6 +38,12 @@ MOVED: Final[dict[str, str]] = {
     **_each("checker.report.disk_*", "checker._operations.disk.report_*", "document pages summary"),
     "checker._operations.disk.diagnosis": "checker._operations.disk.findings",
     "checker._operations.disk.replicas": "checker._operations.disk.divergence",
+    # Into the private package of the same room
+    **_each("checker.compile.*", "checker.compile._internal.*", "canonical python_calls toolchain"),
+    **_each("checker.explore.core.*", "checker.explore._kernels.*", "edge_kernels intrinsics kernels walk_kernels"),
+    **_each("checker.explore.threads.*", "checker.explore._kernels.*", "round_kernels shard_kernels"),
+    **_each("checker.suite.*", "checker.suite._internal.*", "judgement update"),
+    **_each("checker.trace.*", "checker.trace._internal.*", "frames reason record_history"),
     # checker.explore
     **_each(
         "checker.explore.*",
@@ -62,7 +67,6 @@ MOVED: Final[dict[str, str]] = {
     "checker.explore.walking": "checker.explore.core.random_walks",
     "checker.explore.written_loops": "checker.explore.core.loop_ir",
     # model.language
-    "model.language": "",
     **_each(
         "model.language.*",
         "model.language._internal.*",
@@ -119,9 +123,9 @@ ALIASES: Final = {
     "checker.simulate.stops": "as_run.promise=liveness",
     "checker.spec.expression": "condition.told=label",
     "checker.spec.protocol_source": "Vocabulary.promises=properties",
-    "checker.suite.judgement": "Finding.is_wished=passed Kind.AS_WISHED=PASSED",
+    "checker.suite._internal.judgement": "Finding.is_wished=passed Kind.AS_WISHED=PASSED",
     "checker.text": "Style.DOUBT=WARNING",
-    "checker.trace.frames": (
+    "checker.trace._internal.frames": (
         "Timeline.promise=summary Film=Timeline film_of=timeline_of film_of_stored=timeline_of_stored "
         "followed.film=timeline key_step.film=timeline lost_records.film=timeline"
     ),
@@ -263,6 +267,16 @@ SUPPLIED: Final = {
     "model.kafka.hooks": ("_without_model", "_kafka", "handlers_for"),
     "model.user_code": ("_current_imports", "_user_files", "CurrentImports"),
 }
+
+#: Modules that were released without `__all__`. It lists their documented names, and is widened as they load, since
+#: `import *` gave every name.
+WIDE_STAR: Final = (
+    "checker.options",
+    "checker.run",
+    "model.errors",
+    "model.language.sequence_diagram",
+    "model.language.show",
+)
 
 #: Modules whose functions got a prefix when they moved next to the actions of the same names.
 PREFIXED: Final = {"model.kafka.stories": "tell_", "model.kafka.arrows": "draw_"}

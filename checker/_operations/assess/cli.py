@@ -22,7 +22,8 @@ from tidegauge.checker.cli.emit import TraceFolder, emit, require_reportable, re
 from tidegauge.checker.cli.options import PATH, output_options, search_options
 from tidegauge.checker.files import write_text
 from tidegauge.checker.options import AUTO, Options
-from tidegauge.checker.report.console import _note, live_progress, warn
+from tidegauge.checker.report._internal.error_stream import print_note
+from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.checker.spec.render import spec_text
 from tidegauge.checker.text import line
 from tidegauge.checker.trace.trace_file import render
@@ -104,7 +105,7 @@ def command(
         def show(finding: Finding) -> None:
             if not quiet:
                 with observer._hidden():
-                    _note(finding_text(finding))
+                    print_note(finding_text(finding))
 
         found = assess(groups, kafka, require, options, observer, quick, show, _as_released=as_released)
     found = replace(found, not_modelled=tuple(sorted(inputs.not_modelled)))

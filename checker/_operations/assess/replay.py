@@ -17,7 +17,7 @@ from typing import Final, TypeAlias
 
 from tidegauge.checker._operations.assess.settings import LOSS
 from tidegauge.checker.limits import want_time
-from tidegauge.checker.simulate.shorten import _without_idle
+from tidegauge.checker.simulate._internal.walks import without_idle
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
@@ -68,7 +68,7 @@ def replayed(protocol: Protocol, replicas: int, runs: Iterable[Run]) -> Trace | 
 
 def _shortened(protocol: Protocol, invariant: Predicate, taken: list[Step]) -> Trace:
     follow = partial(replay, protocol, invariant, protocol.initial[0])
-    return follow(_without_idle(follow(taken), taken))
+    return follow(without_idle(follow(taken), taken))
 
 
 def _casts(run: Run, replicas: int) -> Iterator[_Cast]:

@@ -18,9 +18,9 @@ from tidegauge.checker._operations.conform.mapping import CONSTANTS, Observation
 from tidegauge.checker._operations.conform.moves import ACTIONS, Move
 from tidegauge.checker._operations.conform.run_files import BROKERS, Event
 from tidegauge.checker.cache import user_cache
+from tidegauge.checker.compile._internal.python_calls import EXPAND
 from tidegauge.checker.compile.native import NativeProtocol, compile_native
 from tidegauge.checker.compile.packing import WORD_BITS, Packing
-from tidegauge.checker.compile.python_calls import _EXPAND
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.evaluate import apply
 from tidegauge.model.language.protocol import Protocol, Step
@@ -88,7 +88,7 @@ class _Actions:
         if action not in self._compiled:
             part = replace(self._protocol, steps=tuple(self.steps[action]))
             native = compile_native(part, self._packing, None, user_cache())
-            self._compiled[action] = _EXPAND(native.expand), native
+            self._compiled[action] = EXPAND(native.expand), native
         count = self._compiled[action][0](state.to_bytes(self._size, "little"), self._after, self._numbers)
         if count < 0:  # the evaluator raises the model's error
             words = [state >> at * WORD_BITS & (1 << WORD_BITS) - 1 for at in range(self._packing.words)]

@@ -20,7 +20,7 @@ from tidegauge.checker._operations.lab.metadata import SERVED_FETCHES
 from tidegauge.checker._operations.lab.predictions import ModelState
 from tidegauge.checker.text import listed
 from tidegauge.checker.trace import Trace, replay
-from tidegauge.checker.trace._last_step import holds_on_arrival
+from tidegauge.checker.trace._internal.last_step import holds_on_arrival
 from tidegauge.checker.trace.trace_file import parameters_of
 from tidegauge.model.language.evaluate import apply, enabled, step_text
 from tidegauge.model.language.protocol import State

@@ -7,14 +7,14 @@ from functools import cache
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker.compile.toolchain import simplified
+from tidegauge.checker.compile._internal.toolchain import simplified
 
 #: The module that defines each loop.
 MODULES: Final = {
-    "kernels": "tidegauge.checker.explore.core.kernels",
-    "link_kernels": "tidegauge.checker.explore.core.edge_kernels",
-    "round_kernels": "tidegauge.checker.explore.threads.round_kernels",
-    "walk_kernels": "tidegauge.checker.explore.core.walk_kernels",
+    "kernels": "tidegauge.checker.explore._kernels.kernels",
+    "link_kernels": "tidegauge.checker.explore._kernels.edge_kernels",
+    "round_kernels": "tidegauge.checker.explore._kernels.round_kernels",
+    "walk_kernels": "tidegauge.checker.explore._kernels.walk_kernels",
 }
 
 

@@ -15,7 +15,7 @@ from typing import Final
 import numpy as np
 
 from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.compile._tiers import optimiser_of
+from tidegauge.checker.compile._internal.tiers import optimiser_of
 from tidegauge.checker.explore.core import arrays
 from tidegauge.checker.explore.core.arrays import AT_FAULT, BEFORE, ENDED, GONE, START, Track, Walks, addresses
 from tidegauge.checker.explore.core.search_loop import walk_loop

@@ -11,7 +11,7 @@ from functools import cache
 from typing import TypeVar
 
 from tidegauge.checker.cache import Cache, code_hash, key_of, version_of
-from tidegauge.checker.compile.toolchain import LoadedObject, compile_object, load_object, machine
+from tidegauge.checker.compile._internal.toolchain import LoadedObject, compile_object, load_object, machine
 from tidegauge.checker.explore.core.arrays import leaves
 from tidegauge.checker.explore.core.loop_ir import MODULES, loop_ir
 

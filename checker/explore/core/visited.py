@@ -28,7 +28,7 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Final, TypeAlias, TypeVar
 
 from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.compile._tiers import VECTOR_LANES, canonical_many_of
+from tidegauge.checker.compile._internal.tiers import VECTOR_LANES, canonical_many_of
 from tidegauge.checker.explore.core import arrays
 from tidegauge.checker.explore.core.arrays import INDEX, STEP, WORD, Batch, Counters, Functions, Rows, Table, addresses
 from tidegauge.checker.explore.core.memory import give_back, memory_of_machine, reserve, reserved

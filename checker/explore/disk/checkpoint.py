@@ -25,8 +25,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker.explore._origin.origin import explained, inferred
 from tidegauge.checker.explore.core.arrays import Kind
-from tidegauge.checker.explore.disk._origin import explained, inferred
 from tidegauge.checker.explore.disk.columns import Column, Storage
 from tidegauge.checker.explore.disk.integrity import checksums, damage
 from tidegauge.checker.explore.disk.marks import FORMAT, Mark

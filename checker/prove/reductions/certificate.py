@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import InitVar, asdict, dataclass, field, replace
 from typing import Any, Final, Literal, TypeAlias
 
+from tidegauge.checker.prove._internal.seals import REDUCTION_SEAL
 from tidegauge.checker.prove.certificate import Finding
 from tidegauge.checker.prove.group import Group
 from tidegauge.checker.prove.suggestion import Suggestion
@@ -17,9 +18,6 @@ from tidegauge.model.language.reductions import Declared
 Kind: TypeAlias = Literal["lemma", "late steps", "renaming", "normaliser", "refund"]
 
 LATE_STEPS: Final = "late_steps"
-
-#: Only `reductions.stage` passes this on.
-_ISSUER: Final = object()
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,7 +58,7 @@ class ReductionCertificate:
     issuer: InitVar[object]
 
     def __post_init__(self, issuer: object) -> None:
-        if issuer is not _ISSUER:
+        if issuer is not REDUCTION_SEAL:
             raise InternalError("a reduction certificate was made by something other than the prover")
 
     def require_for(self, protocol: Protocol) -> None:

@@ -9,15 +9,11 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from tidegauge.checker.cache import NO_CACHE, Cache, code_hash, key_of, version_of
+from tidegauge.checker.prove._internal.advice import advised
+from tidegauge.checker.prove._internal.seals import REDUCTION_SEAL
 from tidegauge.checker.prove.certificate import SymmetryCertificate
 from tidegauge.checker.prove.group import Group
-from tidegauge.checker.prove.reductions._advice import advised
-from tidegauge.checker.prove.reductions.certificate import (
-    _ISSUER,
-    ReductionCertificate,
-    ReductionResult,
-    timely_steps,
-)
+from tidegauge.checker.prove.reductions.certificate import ReductionCertificate, ReductionResult, timely_steps
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol
@@ -76,7 +72,7 @@ def reduce_protocol(
     else:
         results, budgets = tuple(each for each in results if not (each.kind == "refund" and each.is_used)), ()
     reduced = replace(protocol, rewrites=tuple(rewrites), reductions=None)
-    return Reduced(reduced, ReductionCertificate(reduced.content_hash, group, results, _ISSUER), budgets)
+    return Reduced(reduced, ReductionCertificate(reduced.content_hash, group, results, REDUCTION_SEAL), budgets)
 
 
 def declarations_key(protocol: Protocol) -> str:

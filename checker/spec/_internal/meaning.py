@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from contextlib import suppress
 
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
+from tidegauge.checker.spec.wording import in_words
+from tidegauge.checker.text import listed
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.protocol import Protocol
 
@@ -43,3 +45,24 @@ def _staged(spec: Spec) -> Protocol | None:
     with suppress(TidegaugeError), sized_for_proofs():
         return spec.window().full_protocol()
     return None
+
+
+def sizes_text(spec: Spec, lifted: Collection[str]) -> str:
+    """`3 replicas, min insync 2; any log size, records and epochs`: what a proof covers."""
+    fixed = in_words({name: value for name, value in spec.stated_bounds().items() if name not in lifted})
+    return f"{fixed}; any {listed([name.replace('_', ' ') for name in lifted])}" if lifted else fixed
+
+
+def unlimited_text(spec: Spec) -> str:
+    """The warning for bounds that a custom crash rule ignores; empty if there are none."""
+    ignored: list[str] = []
+    with suppress(TidegaugeError), sized_for_proofs(), prints_aside():  # its file may have changed since
+        ignored = traits_of(spec.protocol_source).ignored_bounds()
+    bounds = listed([f"{name} = 0" for name in ignored])
+    return bounds and f"The custom crash rule is not limited by {bounds}. To limit it, give 1 or more."
+
+
+def spec_warnings(spec: Spec) -> list[str]:
+    """How the model that is checked differs from the one that the user asked for."""
+    merged = traits_of(spec.protocol_source).fallback_warnings().values()
+    return [text for text in (*merged, unlimited_text(spec)) if text]

@@ -6,10 +6,10 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.invariant_files import properties_in
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
-from tidegauge.checker.spec.user_invariants import _properties
 from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.protocol import Protocol
 
@@ -31,7 +31,7 @@ def staged_above(spec: Spec, bounds: Collection[str], size: int) -> tuple[Protoc
 def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[str, int]]:
     """The form, and the least value of each bound that is unknown in it. The others, which include `fixed` and the
     number of replicas, have the spec's values. Raises `UsageError` for a spec that has no such form."""
-    own = [] if spec.user_invariants is None else _properties(spec.user_invariants.path, ())
+    own = [] if spec.user_invariants is None else properties_in(spec.user_invariants.path, ())
     requested = {*spec._requested} - {each.name for each in own}
     form, unknown = traits_of(spec.protocol_source).symbolic_form(fixed, requested, spec.place)
     return replace(form, functions=[*form.functions, *own]), unknown

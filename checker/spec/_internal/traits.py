@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
-from typing import TYPE_CHECKING, ClassVar, TypeAlias
+from typing import TYPE_CHECKING, ClassVar, Final, TypeAlias
 
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, vocabulary_of
 from tidegauge.model.errors import SourceLocation, UsageError
@@ -120,3 +120,9 @@ class Traits:
 
     def default_features(self) -> dict[str, str]:
         return {}
+
+
+OLDER_RULES: Final = (
+    "This began with an earlier tidegauge, and keeps the rules that the spec had then. "
+    "They lack behaviour of Kafka that it has now, so check it again."
+)

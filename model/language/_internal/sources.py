@@ -35,7 +35,7 @@ class Source(Protocol):
         """The step is a model error, reported for this leaf, in the states where the clash occurs."""
 
     def _part(self) -> Source:
-        """The source of a container inside this one that is looked up now (see `_aliases`)."""
+        """The source of a container inside this one that is looked up now (see `aliases`)."""
         return self
 
     def _frozen(self) -> Source:

@@ -1,0 +1,1 @@
+"""What several parts of the checker need from the system and from other processes."""

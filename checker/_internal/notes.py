@@ -1,0 +1,32 @@
+"""Warnings during a search, on their way to an observer that may be in another process."""
+
+from __future__ import annotations
+
+import contextlib
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Final
+
+if TYPE_CHECKING:
+    from multiprocessing.connection import Connection
+
+
+def warn_cannot_hold(observer: object, message: str) -> None:
+    """A program's observer may have the released methods alone, without being an `Observer`."""
+    getattr(observer, "_cannot_hold", lambda _: None)(message)
+
+
+@dataclass(frozen=True, slots=True)
+class Note:
+    """A `value` that reaches `done` ahead of the piece's result."""
+
+    text: str
+
+
+#: In a worker process, its connection.
+TO_PARENT: Final[list[Connection]] = []
+
+
+def send_note(text: str) -> None:
+    for connection in TO_PARENT:
+        with contextlib.suppress(OSError):  # the parent no longer waits
+            connection.send(Note(text))

@@ -1,0 +1,1 @@
+"""The parts of `certify`: what was requested, the proof for all sizes, and the search for a lemma."""

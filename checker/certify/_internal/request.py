@@ -1,0 +1,30 @@
+"""Which proof is meant by a spec's `[certify]` table together with what the user has asked for."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping
+from dataclasses import replace
+from functools import partial
+
+from tidegauge.checker.certify.result import Certification
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.proof import SIZES
+from tidegauge.checker.spec.unbounded import UNBOUNDED
+
+
+def requested(
+    spec: Spec, all_sizes: bool, bounds: Mapping[str, int | str]
+) -> tuple[Spec, Callable[..., Certification]]:
+    """The spec with the table's bounds and invariants, and the function that proves it once it has been changed.
+    `bounds` includes the settings, since `--set` takes bounds too."""
+    from tidegauge.checker.certify.run import certify
+
+    request, subject = spec.proof, spec.at_proof_bounds()
+    numbers: Collection[str] = [name for name, value in bounds.items() if value != UNBOUNDED]
+    if not all_sizes and (request is None or request.is_bounded or any(name in numbers for name in SIZES)):
+        return subject, certify
+    from tidegauge.checker.certify._internal.all_sizes import certify_all_sizes
+
+    if request is not None and request.all_sizes:
+        subject = replace(subject, invariants=request.all_sizes)
+    return subject, partial(certify_all_sizes, kept={*numbers, *(request.kept if request else ())})

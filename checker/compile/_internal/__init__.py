@@ -1,0 +1,1 @@
+"""The parts of the compiler that share more than their released names."""

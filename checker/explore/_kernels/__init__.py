@@ -1,0 +1,1 @@
+"""The search loops, as Python functions that numba compiles."""

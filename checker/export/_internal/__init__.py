@@ -1,0 +1,1 @@
+"""The parts of the exports that several formats share."""

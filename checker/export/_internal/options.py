@@ -1,0 +1,7 @@
+"""Options of `export` that have no released name."""
+
+from __future__ import annotations
+
+from typing import Final
+
+WITH_MESSAGES: Final = "--with messages"

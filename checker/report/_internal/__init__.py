@@ -1,0 +1,1 @@
+"""Parts that several reports share, and the reports that have no released function."""

@@ -1,0 +1,24 @@
+"""What the good verdicts of several specs assume and skip, each said once."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from tidegauge.checker.spec._internal.meaning import assumption_of, skipped
+from tidegauge.checker.suite._internal.judgement import SpecResult
+from tidegauge.checker.suite.row import Row
+from tidegauge.checker.text import listed
+from tidegauge.checker.verdict import Verdict
+
+
+def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
+    assuming: dict[str, dict[str, None]] = {}
+    skips: dict[str, str] = {}
+    for each in results:
+        if each.spec and each.outcome:
+            holding = [found.name for found in each.outcome.invariants if found.verdict is Verdict.HOLDS]
+            skips |= skipped(each.spec, {*holding} - {*skips})
+            if assumed := holding and assumption_of(each.spec):
+                assuming.setdefault(assumed, {})[each.spec.name] = None
+    assumptions = [f"What holds in {listed([*names])} assumes that {text}." for text, names in assuming.items()]
+    return [*assumptions, *(f"{name} {text}." for name, text in sorted(skips.items()))]

@@ -1,0 +1,1 @@
+"""The parts of a simulation that `--method auto` and `assess` use too."""

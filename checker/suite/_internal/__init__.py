@@ -1,0 +1,1 @@
+"""How a result is judged and accepted, and `check --stretch`."""
