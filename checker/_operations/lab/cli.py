@@ -90,7 +90,8 @@ def run(
         plan = with_pauses(plan)
     if classes is not None:
         brokers = filter(None, [*plan.brokers, plan.settings._spare])
-        patch = read_patch(classes, patched, {"controller": CONTROLLER} | {name_of(each): each for each in brokers})
+        nodes = {"controller": CONTROLLER} | {name_of(each): each for each in brokers}
+        patch = read_patch(classes, patched, nodes, plan.settings.version)
         plan = replace(plan, settings=replace(plan.settings, _patch=patch))
     elif patched:
         raise UsageError("--patched needs --classes", instead="Add --classes DIR")

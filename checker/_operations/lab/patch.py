@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import contextlib
 import hashlib
+import json
 import re
 import zipfile
 from collections.abc import Mapping, Sequence
@@ -24,11 +26,13 @@ _REBUILD: Final = "Give --kafka the version that they were compiled for, or comp
 
 @dataclass(frozen=True, slots=True)
 class Patch:
-    """`nodes` has the ids of the patched nodes by name, and `files` the class files by their path in `folder`."""
+    """`nodes` has the ids of the patched nodes by name, and `files` the class files by their path in `folder`. Only
+    the output of `conform fixes` names its `fixes`."""
 
     folder: Path
     nodes: Mapping[str, int]
     files: Mapping[str, bytes] = field(repr=False)
+    fixes: Sequence[str] = ()
 
     @property
     def classes(self) -> list[str]:
@@ -62,7 +66,7 @@ class Patch:
             raise UsageError(f"the classes in {self.folder} cannot be run", why=error[0][:300], instead=_REBUILD)
 
 
-def read_patch(given: Path, chosen: Sequence[str], nodes: Mapping[str, int]) -> Patch:
+def read_patch(given: Path, chosen: Sequence[str], nodes: Mapping[str, int], version: str) -> Patch:
     """`chosen` are the values of `--patched`, and `nodes` those of the cluster. Raises `UsageError`."""
     names = [name.strip() for each in chosen for name in each.split(",")] or list(nodes)
     for name in names:
@@ -72,9 +76,23 @@ def read_patch(given: Path, chosen: Sequence[str], nodes: Mapping[str, int]) -> 
         for folder in (given / "classes", given):
             if any(any((folder / package).rglob("*.class")) for package in _PACKAGES):
                 files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*.class")}
-                return Patch(folder, {name: node for name, node in nodes.items() if name in names}, files)
+                patched = {name: node for name, node in nodes.items() if name in names}
+                return Patch(folder, patched, files, _fixes(folder / "tidegauge-fixes.json", version))
     except OSError as error:
         raise UsageError(f"cannot read {error.filename}", why=error.strerror or "") from error
     what = f"{given} has no compiled classes of Kafka" if given.is_dir() else f"{given} is not a directory"
     instead = "Give --classes the output of conform fixes, or a directory that contains kafka/ or org/apache/kafka/"
     raise UsageError(what, instead=instead)
+
+
+def _fixes(manifest: Path, version: str) -> Sequence[str]:
+    if not manifest.exists():
+        return ()
+    with contextlib.suppress(ValueError, RecursionError):
+        match json.loads(manifest.read_bytes()):
+            case {"kafka": str(other)} if other != version:
+                what = f"the classes in {manifest.parent} are for Kafka {other}, not {version}"
+                raise UsageError(what, instead=_REBUILD)
+            case {"kafka": str(), "fixes": list(names)}:
+                return [str(name) for name in names]
+    raise UsageError(f"{manifest} is damaged", instead="Run conform fixes again")

@@ -52,6 +52,7 @@ def _patch_document(patch: Patch) -> dict[str, Any]:
     return {
         "nodes": list(patch.nodes),
         "directory": str(patch.folder),
+        "fixes": list(patch.fixes),
         "classes": patch.classes,
         "sha256": patch.digest,
     }
@@ -67,8 +68,9 @@ def lab_lines(result: LabResult, keep: Path | None, width: int) -> Iterator[Line
     yield from wrapped(title, width, Style.HEADING)
     yield from wrapped(", ".join(map("=".join, settings.values.items())), width, Style.FAINT)
     if patch := settings._patch:
-        classes = listed([name.rpartition(".")[2] for name in patch.classes])
-        yield from wrapped(f"Patched nodes: {', '.join(patch.nodes)}. They run {classes} from {patch.folder}", width)
+        names = ", ".join(patch.fixes or [name.rpartition(".")[2] for name in patch.classes])
+        yield from wrapped(f"Patched nodes: {', '.join(patch.nodes)}", width)
+        yield from wrapped(f"{'Fixes' if patch.fixes else 'Classes'} in {patch.folder}: {names}", width)
     yield BLANK
     entries = [[plain(""), faint("predicted"), faint("observed")], *_steps(result), *_ending(result)]
     if result._is_scenario:  # nothing is predicted

@@ -42,7 +42,7 @@ def jars():
 @pytest.mark.parametrize("given", ["fixed", "fixed/classes"])
 def test_the_output_of_conform_fixes_or_its_classes_can_be_given(given):
     content = write("fixed/classes").read_bytes()
-    patch = read_patch(Path(given), (), NODES)
+    patch = read_patch(Path(given), (), NODES, "4.3.1")
     assert (patch.folder, patch.nodes, patch.classes) == (Path("fixed/classes"), NODES, ["kafka.cluster.Partition"])
     assert patch.digest == hashlib.sha256(f"{hashlib.sha256(content).hexdigest()}  {PARTITION}\n".encode()).hexdigest()
 
@@ -50,23 +50,40 @@ def test_the_output_of_conform_fixes_or_its_classes_can_be_given(given):
 @pytest.mark.parametrize("chosen", [["B,controller"], ["B", "controller"], ["controller, B", "B"]])
 def test_nodes_are_chosen_by_name(chosen):
     write("fixed")
-    assert read_patch(Path("fixed"), chosen, NODES).nodes == {"controller": 100, "B": 2}
+    assert read_patch(Path("fixed"), chosen, NODES, "4.3.1").nodes == {"controller": 100, "B": 2}
 
 
 @pytest.mark.parametrize("constant", [b"org/apache/kafka/later/Log", b"(ILorg/apache/kafka/later/Log$Reader;)V"])
 def test_classes_of_another_version_are_refused(constant, jars):
     write("fixed", PARTITION, b"org/apache/kafka/common/Uuid", b"github.com/apache/kafka/Pull", constant)
     with pytest.raises(UsageError, match=r"4\.3\.1.*org\.apache\.kafka\.later\.Log"):
-        read_patch(Path("fixed"), (), NODES).install(jars, Path("copy"))
+        read_patch(Path("fixed"), (), NODES, "4.3.1").install(jars, Path("copy"))
     write("fixed", "org/apache/kafka/later/Log.class")  # a patch may add a class
-    read_patch(Path("fixed"), (), NODES).install(jars, Path("copy"))
+    read_patch(Path("fixed"), (), NODES, "4.3.1").install(jars, Path("copy"))
     assert len(list(Path("copy").rglob("*.class"))) == 2
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+def test_the_output_of_conform_fixes_names_its_fixes_and_its_version(encoding):
+    write("fixed/classes")
+    Path("fixed/classes/tidegauge-fixes.json").write_text('{"kafka": "4.3.1", "fixes": ["re-election"]}\r\n', encoding)
+    assert read_patch(Path("fixed"), (), NODES, "4.3.1").fixes == ["re-election"]
+    with pytest.raises(UsageError, match=r"4\.3\.1, not 4\.4\.0"):
+        read_patch(Path("fixed"), (), NODES, "4.4.0")
+
+
+@pytest.mark.parametrize("content", [b"", b"\xff", b"[]", b'{"kafka": "4.3.1"}', b"[" * 10_000], ids=range(5))
+def test_a_damaged_list_of_fixes_is_an_error(content):
+    write("fixed")
+    Path("fixed/tidegauge-fixes.json").write_bytes(content)
+    with pytest.raises(UsageError, match=r"tidegauge-fixes\.json"):
+        read_patch(Path("fixed"), (), NODES, "4.3.1")
 
 
 def test_classes_that_java_would_ignore_are_refused(jars):
     write("projects", f"kafka/core/build/classes/{PARTITION}")
     with pytest.raises(UsageError, match="replaces"):
-        read_patch(Path("projects"), (), NODES).install(jars, Path("copy"))
+        read_patch(Path("projects"), (), NODES, "4.3.1").install(jars, Path("copy"))
 
 
 @pytest.fixture
@@ -78,7 +95,7 @@ def started(jars, monkeypatch, tmp_path):
     monkeypatch.setattr(nodes, "_has_base_archive", lambda _: True)
     monkeypatch.setattr(nodes.Nodes, "_spawn", lambda _, command, _log: command)
     write(f"fixed{os.pathsep}1")
-    settings = Settings("4.3.1", {}, {}, False, _patch=read_patch(Path(f"fixed{os.pathsep}1"), ["A"], NODES))
+    settings = Settings("4.3.1", {}, {}, False, _patch=read_patch(Path(f"fixed{os.pathsep}1"), ["A"], NODES, "4.3.1"))
     with contextlib.closing(nodes.Nodes(settings, [1, 2], Mock(folder=tmp_path), tmp_path)) as cluster:
         for node in NODES.values():
             cluster.start(node, cluster.ports)
