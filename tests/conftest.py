@@ -19,10 +19,10 @@ from slow import pytest_collection_modifyitems  # noqa: F401  # a hook
 from source_tree import ROOT
 
 from tidegauge.checker.cli import WORTH_COLLECTING
-from tidegauge.model.kafka import protocol as staging
+from tidegauge.model.kafka._build import build
 
 gc.set_threshold(WORTH_COLLECTING)
-staging._staged_once = lru_cache(maxsize=500)(staging._staged)
+build.staged_once = lru_cache(maxsize=500)(build._staged)
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
 # `make test` takes the first one, `make test-slow` goes through the random tests again with the second.

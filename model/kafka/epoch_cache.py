@@ -94,7 +94,7 @@ def _answer(cache: MapValue, log_end: Number | int, epoch: Number | int, older: 
     return either(epoch == UNDEFINED, NOT_KNOWN, known)
 
 
-def _compare(answer: EpochEnd, last_epoch: Number | int, fetch_offset: Number | int) -> tuple[Truth, Truth]:
+def compare_fetch(answer: EpochEnd, last_epoch: Number | int, fetch_offset: Number | int) -> tuple[Truth, Truth]:
     """Since Kafka 2.7, whether a fetch is served and whether it diverges: the logs diverge if the epoch that the leader
     knows is older than the fetch's last, or ends before the fetch offset."""
     known = (answer.epoch != UNDEFINED) & (answer.end_offset != UNDEFINED)

@@ -1,7 +1,6 @@
 # For type checkers, as `state.pyi`.
-from tidegauge.model.kafka.core.fetch import fetch_nothing as fetch_nothing
-from tidegauge.model.kafka.core.fetch import fetch_out_of_range as fetch_out_of_range
-from tidegauge.model.kafka.core.fetch import fetch_record as fetch_record
-from tidegauge.model.kafka.core.fetch import fetches as fetches
-from tidegauge.model.kafka.core.fetch import replicate as replicate
-from tidegauge.model.kafka.core.follower import *  # noqa: F403 - every name, as they change
+from typing import Any
+
+from tidegauge.model.kafka._protocol.follower import truncate_log as truncate_log
+
+def __getattr__(name: str) -> Any: ...

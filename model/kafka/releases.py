@@ -17,8 +17,8 @@ from dataclasses import dataclass, field
 from typing import Final, Literal
 
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka.registry import _HIDEABLE
-from tidegauge.model.kafka.variant import _MESSAGES, Variant, _Inherited, named_variant
+from tidegauge.model.kafka._assembly.features import HIDEABLE, MESSAGES, Inherited
+from tidegauge.model.kafka.variant import Variant, named_variant
 
 
 @dataclass(frozen=True, slots=True)
@@ -284,7 +284,7 @@ class Release:
         for bug in self.bugs:
             if bug.features and not bug.needs_reassignment:
                 rules = rules.changed(dict(bug.fix if fixed else bug.features))
-        return rules.changed({name: _Inherited(getattr(rules, name)) for name in _MESSAGES.keys() & _HIDEABLE})
+        return rules.changed({name: Inherited(getattr(rules, name)) for name in MESSAGES.keys() & HIDEABLE})
 
 
 RELEASES: Final[Mapping[str, Release]] = {

@@ -10,8 +10,8 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
 from tidegauge.model.errors import UsageError, nearest
+from tidegauge.model.kafka._assembly.features import AS_RELEASED, HIDEABLE, MESSAGES, SHIPPED_FEATURES, Inherited
 from tidegauge.model.kafka._extension.features import Features
-from tidegauge.model.kafka.registry import _HIDEABLE, SHIPPED_FEATURES
 from tidegauge.model.kafka.truncation import want_usable
 from tidegauge.model.user_code import SUFFIX
 
@@ -27,15 +27,6 @@ def _with_features(cls: Class) -> Class:
     return cls
 
 
-class _Inherited(str):
-    """A choice that a release's variant has gained since 0.2.0. It yields to the choices of `dataclasses.replace`."""
-
-    __slots__ = ()
-
-    def __reduce__(self) -> tuple[type[str], tuple[str]]:
-        return str, (str(self),)  # documents and pickles get plain text
-
-
 @dataclass(frozen=True, slots=True)
 @_with_features
 class Variant(Features):
@@ -48,7 +39,7 @@ class Variant(Features):
     def __post_init__(self) -> None:
         chosen = {name: getattr(self, name) for name in SHIPPED_FEATURES}
         for name, feature in SHIPPED_FEATURES.items():
-            if isinstance(chosen[name], _Inherited) and feature._unmet(chosen):
+            if isinstance(chosen[name], Inherited) and feature._unmet(chosen):
                 chosen[name] = feature.choices[0]
                 object.__setattr__(self, name, chosen[name])
         for feature in SHIPPED_FEATURES.values():
@@ -72,7 +63,7 @@ class Variant(Features):
                 raise UsageError(f"there is no feature {name!r}", key=name, instead=nearest(name, SHIPPED_FEATURES))
         chosen = {name: getattr(self, name) for name in SHIPPED_FEATURES} | features
         for name, feature in SHIPPED_FEATURES.items():
-            if name in _HIDEABLE and name not in features and feature._unmet(chosen):
+            if name in HIDEABLE and name not in features and feature._unmet(chosen):
                 chosen[name] = feature.choices[0]
         return dataclasses.replace(self, **chosen)
 
@@ -101,18 +92,6 @@ _KAFKA_3: Final = {
     "crash": "power",
 }
 _WITH_ELR: Final = {**_KAFKA_3, "restart": "leaves-isr-and-elr"}
-#: What no KIP says: a leader that has not heard of the one in between goes on as before.
-_AS_RELEASED: Final = {"positions": "kept"}
-#: The messages of the releases, with their bugs. A fetch response stays immediate or lost: a follower that waits for
-#: one does nothing else to its log, and drops it in a new epoch, so a delay leads to no other log.
-_MESSAGES: Final = {
-    **_AS_RELEASED,
-    "isr_messages": _Inherited("separate"),
-    "known_metadata": _Inherited("drops-request"),
-    "isr_refusal": _Inherited("same-partition-epoch"),
-    "fetch_requests": _Inherited("may-be-late"),
-    "stale_broker_epoch": _Inherited("accepted-if-fenced"),
-}
 
 NAMED_VARIANTS: Final[dict[str, Variant]] = {
     "published/truncate-to-high-watermark": Variant(truncation="high-watermark", **_UNFENCED),
@@ -126,11 +105,11 @@ NAMED_VARIANTS: Final[dict[str, Variant]] = {
     "brokers/kip-279": Variant(**_BEFORE_320),
     "brokers/kip-320": Variant(**_BROKERS),
     "brokers/truncate-on-fetch": Variant(**{**_BROKERS, "truncates": "on-fetch"}),
-    "kraft/kafka-3": Variant(**{**_KAFKA_3, **_AS_RELEASED}),
+    "kraft/kafka-3": Variant(**{**_KAFKA_3, **AS_RELEASED}),
     "kraft/kip-966": Variant(**{**_WITH_ELR, "election": "eligible"}),
-    "kraft/kafka-4": Variant(**{**_WITH_ELR, **_AS_RELEASED, "election": "last-known"}),
-    "kraft/kafka-3-messages": Variant(**{**_KAFKA_3, **_MESSAGES}),
-    "kraft/kafka-4-messages": Variant(**{**_WITH_ELR, **_MESSAGES, "election": "last-known"}),
+    "kraft/kafka-4": Variant(**{**_WITH_ELR, **AS_RELEASED, "election": "last-known"}),
+    "kraft/kafka-3-messages": Variant(**{**_KAFKA_3, **MESSAGES}),
+    "kraft/kafka-4-messages": Variant(**{**_WITH_ELR, **MESSAGES, "election": "last-known"}),
 }
 
 

@@ -122,7 +122,7 @@ def mechanisms_for(function: Function, mechanisms: Mapping[str, object]) -> dict
             raise ModelError(
                 f"{function.__name__} asks for the mechanism {name!r}, which the protocol does not have",
                 where=definition(function),
-                instead=nearest(name, mechanisms),
+                instead=nearest(name, filter(str.isidentifier, mechanisms)),
             )
     return {name: mechanisms[name] for name in wanted}
 

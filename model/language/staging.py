@@ -180,7 +180,7 @@ def adding(
         return (function for function in marked if function.role in roles)
 
     staged = Staged(to.cells, list(to.actions), list(to.steps), complete=True)
-    stage = _Stage(Record(**to.variables), {}, mechanisms or {}, staged)
+    stage = _Stage(Record(**to.variables), {}, {**to._context, **(mechanisms or {})}, staged)
     result = replace(
         to,
         invariants=(*to.invariants, *_stage_predicates(stage, of(Role.INVARIANT), "@invariant")),
@@ -293,7 +293,7 @@ def _runs(
 
 
 def _call(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[object]) -> Any:
-    draft.mechanisms = stage.mechanisms
+    draft.mechanisms, draft._variables = stage.mechanisms, stage.record
     state = view(stage.record, draft, 0)
     if stage.has_after:
         chosen = [view(stage.record, draft, len(stage.cells))]

@@ -26,8 +26,8 @@ from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.load import load_shipped, load_spec
 from tidegauge.checker.suite.proofs import judge_proof
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
-from tidegauge.model.kafka import protocol as kafka
-from tidegauge.model.kafka.core import leader
+from tidegauge.model.kafka._assembly import replication
+from tidegauge.model.kafka._build import build
 from tidegauge.model.language._internal import draft
 from tidegauge.model.language._symbolic import Refused
 from tidegauge.model.language._symbolic import draft as symbolic_draft
@@ -56,9 +56,9 @@ def with_rule(folder, condition):
 @pytest.fixture
 def restaged():
     """For tests that change the shipped model."""
-    kafka._staged_once.cache_clear()
-    yield kafka._staged_once.cache_clear
-    kafka._staged_once.cache_clear()
+    build.staged_once.cache_clear()
+    yield build.staged_once.cache_clear
+    build.staged_once.cache_clear()
 
 
 @pytest.mark.slow
@@ -146,13 +146,13 @@ def install(model):
 @pytest.mark.parametrize("hook", [pytest.param(each, marks=THOROUGH) for each in ("become_leader", "commit", "crash")])
 def test_a_bug_that_begins_at_twenty_is_not_proved(hook, is_custom, tmp_path, monkeypatch, restaged):
     def planted(start):
-        code, usual = LATE.format(start=start, hook=hook), leader.install
+        code, usual = LATE.format(start=start, hook=hook), replication.install
         if not is_custom:
-            module = {"__name__": leader.__name__}
+            module = {"__name__": replication.__name__}
             exec(code, module)
             monkeypatch.undo()
-            usual = leader.install
-            monkeypatch.setattr(leader, "install", lambda model: (usual(model), module["install"](model)))
+            usual = replication.install
+            monkeypatch.setattr(replication, "install", lambda model: (usual(model), module["install"](model)))
             restaged()
         head = HEAD.replace("brokers/kip-320", "kraft/kip-966") + 'mechanisms = ["own.py"]\n' * is_custom
         return load_spec(written(tmp_path, f"{head}{TWO}crashes = 1\nlosses = 1\nmin_insync = 2\n", code))

@@ -9,8 +9,9 @@ from source_tree import ROOT
 from tidegauge.checker.prove.induction import prove_inductive
 from tidegauge.checker.spec.load import load_shipped
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, kafka
+from tidegauge.model.kafka._build.build import stage
 from tidegauge.model.kafka.core.initial import InitialReplica
-from tidegauge.model.kafka.protocol import _stage, assemble
+from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language.evaluate import apply, enabled, evaluate
 from tidegauge.model.language.marks import ActionFunction
@@ -109,7 +110,7 @@ def test_a_step_changes_nothing_after_its_last_event(base, features):
     for name in [part.function.__name__ for part in model.parts if isinstance(part, ActionFunction)]:
         model.before(name, lambda *_: seen.clear())
         model.after(name, compare(name))
-    _stage(model)
+    stage(model)
     assert {"write", "advance_high_watermark", "follow"} < compared
     assert changed == set()
 

@@ -3,8 +3,9 @@ change no invariant's value."""
 
 import tidegauge
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds
-from tidegauge.model.kafka.mechanisms.storage.deletion import allow_deletion
-from tidegauge.model.kafka.protocol import _stage, assemble, marked
+from tidegauge.model.kafka._build.build import stage
+from tidegauge.model.kafka._optional.storage.deletion import allow_deletion
+from tidegauge.model.kafka.protocol import assemble, marked
 from tidegauge.model.language import invariant
 from tidegauge.model.language.marks import Role
 from tidegauge.model.language.signature import mechanisms_for
@@ -30,6 +31,6 @@ def test_both_forms_agree_in_every_reachable_state_of_a_variant_that_violates_th
     agreements = [agreement(model, each, model.get(each.name)) for each in twice]
     model.add(*agreements)
     expected = {each.name: "violated" for each in twice} | {each.name: "holds" for each in agreements}
-    found = tidegauge.check(_stage(model).selecting(list(expected), []), workers=1)
+    found = tidegauge.check(stage(model).selecting(list(expected), []), workers=1)
     assert len(twice) == 8
     assert {name: verdict.value for name, verdict in found.properties.items()} == expected

@@ -9,8 +9,8 @@ import pytest
 import tidegauge
 from tidegauge.checker.spec import load_shipped, load_spec
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-from tidegauge.model.kafka import protocol as assembly
-from tidegauge.model.kafka.mechanisms.clients import reads
+from tidegauge.model.kafka._build import build
+from tidegauge.model.kafka._optional.clients import reads
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -49,7 +49,7 @@ def test_consumers_can_read_from_a_follower_that_has_not_truncated_yet():
 def test_skipping_records_that_were_checked_before_changes_no_result(name, monkeypatch):
     def lengths():
         source = load_spec(name).protocol_source
-        protocol = assembly._staged(source.variant, source.size, None).selecting(READ_INVARIANTS, [])
+        protocol = build._staged(source.variant, source.size, None).selecting(READ_INVARIANTS, [])
         return protocol.content_hash, {key: len(trace) for key, trace in tidegauge.check(protocol).traces.items()}
 
     skipping = lengths()

@@ -72,7 +72,11 @@ DOORS: dict[str, tuple[str, ...]] = {
 FACE = "tidegauge.checker.library"
 KAFKA = "tidegauge.model.kafka"
 
-NOT_YET_PLAIN = (KAFKA,)  # exempt from the rule on underscores
+# The folders and files of the Kafka model, lowest first.
+KAFKA_ORDER = """
+bounds core epoch_cache truncation _extension _display _protocol _proofs _optional _assembly hooks registry variant
+releases _build protocol
+"""
 
 KAFKA_ROOMS = ("model/kafka", "checker/_kafka", "checker/_operations")
 # All that the rest imports from them. The table of commands in `cli/application.py` also names their `cli` modules.
@@ -85,7 +89,7 @@ COMPOSITION = {
     ("checker.cli.specs", "checker._kafka.spec.missing_features"),
     # Released: the types of `Spec.variant` and `Spec.bounds`, and how a custom protocol called `kafka()` in 0.3.0.
     ("checker.spec.spec", "model.kafka"),
-    ("checker.spec.user_protocol", "model.kafka._custom_code"),
+    ("checker.spec.user_protocol", "model.kafka._build.fallback"),
 }
 
 
@@ -187,11 +191,9 @@ def test_the_generic_checker_imports_kafka_only_where_the_two_are_composed() -> 
 
 def test_an_underscore_marks_a_package_and_nothing_that_another_module_imports() -> None:
     """So a name with an underscore is used in its own file alone, and a private package has plain names inside."""
-    checked = {name: path for name, path in modules().items() if not name.startswith(NOT_YET_PLAIN)}
     # `compat` is released, and all its modules are private.
-    assert [name for name, path in checked.items() if is_private(path.stem) and has_layer(name)] == []
-    used = (f"{name}: {each}" for name, path in checked.items() for each in private_names_used(path))
-    assert [each for each in used if not any(f": {exempt}" in each for exempt in NOT_YET_PLAIN)] == []
+    assert [name for name, path in modules().items() if is_private(path.stem) and has_layer(name)] == []
+    assert [f"{name}: {each}" for name, path in modules().items() for each in private_names_used(path)] == []
 
 
 def test_model_knows_the_standard_library_and_itself_only() -> None:
@@ -234,13 +236,20 @@ def test_the_kafka_model_has_no_dynamic_import_that_could_hide_a_cycle() -> None
     assert [path.name for path in paths if dynamic.search(path.read_text(encoding="utf-8"))] == []
 
 
-def test_the_kafka_core_imports_no_mechanism() -> None:
-    reached, waiting = set(), [name for name in modules() if name.startswith(f"{KAFKA}.core")]
-    while waiting:
-        reached.add(importer := waiting.pop())
-        waiting += {found.target for found in imports() if found.importer == importer} - reached
-    assert f"{KAFKA}._extension.assembly" in reached
-    assert [name for name in reached if name.startswith(f"{KAFKA}.mechanisms")] == []
+def test_imports_between_the_folders_of_the_kafka_model_go_one_way() -> None:
+    rank = {name: number for number, name in enumerate(KAFKA_ORDER.split())}
+    assert rank.keys() == {name.split(".")[3] for name in modules() if name.startswith(f"{KAFKA}.")}
+    inside = (
+        found for found in imports() if all(each.startswith(f"{KAFKA}.") for each in (found.importer, found.target))
+    )
+    assert [str(each) for each in inside if rank[each.target.split(".")[3]] > rank[each.importer.split(".")[3]]] == []
+
+
+def test_replication_handles_no_hook_and_looks_for_no_variable() -> None:
+    patching = re.compile(r"model\.(on|before)\(|declares\(")
+    paths = [path for name, path in modules().items() if name.startswith((f"{KAFKA}._protocol", f"{KAFKA}._assembly"))]
+    assert len(paths) > 15
+    assert [path.name for path in paths if patching.search(path.read_text(encoding="utf-8"))] == []
 
 
 def test_compatibility_code_is_imported_only_to_install_its_import_hook() -> None:

@@ -341,7 +341,7 @@ def test_key_has_the_tool(key, module, function, argument, monkeypatch):
 
 @pytest.mark.parametrize(
     ("file", "is_engine"),
-    [("checker/prove/sat.py", True), ("model/language/expr.py", True), ("model/kafka/core/leader.py", False)],
+    [("checker/prove/sat.py", True), ("model/language/expr.py", True), ("model/kafka/_protocol/leader.py", False)],
 )
 def test_source_hashes_have(file, is_engine, monkeypatch):
     source, engine, sources = caching.source_hash(), caching.engine_hash(), caching._sources()

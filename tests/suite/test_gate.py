@@ -209,10 +209,10 @@ def test_a_story_in_every_format(judged: Judgement, repository: Repository) -> N
     steps = result["codeFlows"][0]["threadFlows"][0]["locations"]
     assert len(steps) == 8
     assert steps[-1]["location"]["message"]["text"] == last
-    assert steps[-1]["location"]["physicalLocation"]["artifactLocation"]["uri"] == "model/kafka/core/follower.py"
+    assert steps[-1]["location"]["physicalLocation"]["artifactLocation"]["uri"] == "model/kafka/_protocol/follower.py"
     (related,) = result["relatedLocations"]
     assert related["physicalLocation"]["artifactLocation"] == {
-        "uri": "model/kafka/core/invariants.py",
+        "uri": "model/kafka/_protocol/invariants.py",
         "uriBaseId": "TIDEGAUGE",
     }
     (annotation,) = annotations_of(github_annotations(alone, repository))

@@ -191,7 +191,7 @@ def test_a_stored_walk_leads_to_the_reason(terminal: Terminal) -> None:
 def test_what_is_in_the_way(terminal: Terminal) -> None:
     assert "\nwrite: replicas[A].leader = A, which would be none = A\n" in said(terminal, "why")
     why = " ".join(said(terminal, "why write").split())
-    assert "require(presumes_leadership(state, leader)) in model/kafka/core/leader.py" in why
+    assert "require(presumes_leadership(state, leader)) in model/kafka/_protocol/leader.py" in why
 
 
 @pytest.mark.parametrize(

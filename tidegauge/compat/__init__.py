@@ -38,6 +38,7 @@ from tidegauge.compat._names import (
 _PREFIX: Final = "tidegauge."
 _PACKAGES: Final = ("model", "checker")
 _USED: Final = "__tidegauge_used__"
+_OF_TODAYS_MODEL: Final = {"bounds", "chosen", "event", "features", "hook", "rule", "rules"}
 #: Also the packages that a module has left.
 _ADAPTED: Final = {*ALIASES, *WIDE_STAR, *(old.rpartition(".")[0] for old in MOVED)}
 _ROOT: Final = Path(__file__).parent.parent
@@ -55,12 +56,16 @@ def current_modules(module: str) -> list[str]:
 
 def current_name(module: str, name: str) -> tuple[str, str] | None:
     """The module and name that `from module import name` means today."""
+    if name.startswith("tell_") and "model.kafka." in module:
+        name = name.replace("tell_", "describe_", 1)
     prefix = PREFIXED.get(module.removeprefix(_PREFIX), "")
     if not name.startswith(prefix) and (found := current_name(module, prefix + name)):
         return found
     old = f"{module.removeprefix(_PREFIX)}.{name}"
     if old in MOVED and (old.startswith("model.kafka.") or _name_to_use(_PREFIX + old) == _PREFIX + old):
         import_module(_PREFIX + old)  # the package used to import these itself
+        if old.startswith("model.kafka.mechanisms."):  # today's modules of the same names are others
+            return _PREFIX + old.rpartition(".")[0], name
     for each in _successors(module.removeprefix(_PREFIX)):
         renamed = FIRST_RENAMED.get(f"{module}:{name}") or RENAMED.get(f"{each}:{name}")
         if renamed:
@@ -105,7 +110,7 @@ def _attribute(module: str, name: str, *, warn: bool) -> Any:
         raise AttributeError(f"module {module!r} has no attribute {name!r}")
     if warn and (message := warning(module, name, *found)):
         warnings.warn(message, DeprecationWarning, stacklevel=2)
-    value = getattr(sys.modules[found[0]], found[1])
+    value = vars(sys.modules[found[0]]).get(found[1], sys.modules.get(".".join(found)))
     is_adapted = module in FIRST_PARAMETERS and isinstance(value, FunctionType)
     return _with_old_parameters(module, name, value) if is_adapted else value
 
@@ -191,7 +196,10 @@ def exported_names(module: str) -> list[str]:
         return list(spaces[0]["__all__"])
     renamed = [old.partition(":")[2] for old in RENAMED if old.startswith(f"{module.removeprefix(_PREFIX)}:")]
     renamed += [old.partition(":")[2] for old in FIRST_RENAMED if old.startswith(f"{module}:")]
-    return sorted({name for space in (*spaces, renamed) for name in space if not name.startswith("_")})
+    names = {name for space in (*spaces, renamed) for name in space if not name.startswith("_")}
+    if "model.kafka." in module:  # which must not hide a program's own `bounds` or `rules`
+        names = {name.replace("describe_", "tell_") for name in names} - _OF_TODAYS_MODEL
+    return sorted(names)
 
 
 class _Alias(ModuleType):

@@ -7,7 +7,7 @@ from tidegauge.compat._names import DOCUMENTED
 
 def public(module: str) -> str:
     """The name under which users import one of today's modules."""
-    return module.replace("compat._kafka", "model.kafka.deprecated")
+    return "tidegauge.model.kafka.deprecated" if module.startswith("tidegauge.compat._kafka") else module
 
 
 def is_documented(module: str, name: str = "") -> bool:

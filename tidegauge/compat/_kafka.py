@@ -1,83 +1,274 @@
-"""Released helpers that the Kafka model no longer uses."""
+"""The Kafka model's actions, functions and tables as they were released, and protocols that borrow them."""
 
 from __future__ import annotations
 
+import functools
+import inspect
 from collections.abc import Callable
+from dataclasses import asdict, replace
 from typing import Any, Final
 
+from tidegauge.compat._kafka_rules import (
+    as_it_was,
+    forget_isr,
+    forget_positions_of,
+    forget_registration,
+    is_up,
+    leave_eligible,
+    may_lead,
+    no_isr,
+    of_the_leader,
+    of_this_life,
+    refuse_deletion,
+    the_same_isr,
+)
+from tidegauge.compat._names import FEATURES_BY_MODULE
+from tidegauge.model.kafka import _protocol
+from tidegauge.model.kafka._assembly import replication as _replication
+from tidegauge.model.kafka._assembly.features import SHIPPED_FEATURES
+from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._extension.context import SELECTED, Selected, passing, selected
+from tidegauge.model.kafka._extension.features import Choices
 from tidegauge.model.kafka._extension.order import PROPERTY_ORDER
+from tidegauge.model.kafka._extension.released import takes, with_keywords
+from tidegauge.model.kafka._optional.clients import ledger as _ledger
+from tidegauge.model.kafka._optional.clients.reads import latest_offset_never_back
+from tidegauge.model.kafka._protocol import checks as _checks
+from tidegauge.model.kafka._protocol import initial as _initial
+from tidegauge.model.kafka._protocol import invariants as _invariants
+from tidegauge.model.kafka._protocol.follower import leaving_entries
+from tidegauge.model.kafka._protocol.isr_changes import accept_request
+from tidegauge.model.kafka._protocol.liveness import quiet_invariants
 from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka.core import fetch, follower
-from tidegauge.model.kafka.core import invariants as core
-from tidegauge.model.kafka.core.controller import the_same_isr
-from tidegauge.model.kafka.core.leader import become_leader, leader_expands_isr, leader_shrinks_isr, write
-from tidegauge.model.kafka.core.quiet import quiet_invariants
+from tidegauge.model.kafka.core.initial import Initial
 from tidegauge.model.kafka.core.rules import Brokers, always, nothing
-from tidegauge.model.kafka.core.state import ReplicaState
-from tidegauge.model.kafka.mechanisms.clients import ledger
-from tidegauge.model.kafka.mechanisms.clients.reads import latest_offset_never_back
-from tidegauge.model.kafka.mechanisms.controller import alter_partition, eligible
-from tidegauge.model.kafka.mechanisms.controller.kraft import forget_isr, no_isr
-from tidegauge.model.kafka.mechanisms.failures import crashes, flush, losses, restarts, shutdown
-from tidegauge.model.kafka.mechanisms.replication import epoch_caches, late_answers, positions
-from tidegauge.model.kafka.mechanisms.replication.cache_cleaning import TRUNCATING, leaving_entries
+from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
+from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.kafka.protocol import assemble, marked
 from tidegauge.model.kafka.variant import Variant
-from tidegauge.model.language import Number, declares
+from tidegauge.model.language import Number, Record, declares, require
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
 
-#: Hook, the variable that a handler maintains, and the handler.
-_HANDLERS: Final[tuple[tuple[str, str, Function], ...]] = (
-    ("start", "up", crashes.start_brokers),
-    ("start", "crashes_left", crashes.allow_crashes),
-    ("start", "losses_left", losses.allow_losses),
-    ("produce", "waiting", ledger.delay_response),
-    ("fetch_response", "idle", fetch.note_response),
-    ("truncate", "epoch_cache", epoch_caches.truncate_cache),
-    ("truncate", "flushed", flush.truncate_flushed),
-    ("become_leader", "truncating", follower.end_truncation),
-    ("become_follower", "positions", positions.step_down),
-    ("become_follower", "idle", fetch.restart_fetcher),
-    ("elect", "eligible", eligible.leave_eligible),
-    ("elect", "last_leader", eligible.forget_last_leader),
-    ("leaderless", "last_leader", eligible.note_last_leader),
-    ("power_loss", "losses_left", losses.count_loss),
-    ("stop", "clean", restarts.mark_clean),
-    ("forget", "positions", positions.forget_followers),
-    ("forget", "waiting", ledger.wait_no_more),
-    ("forget", "answers", late_answers.forget_answers),
-    ("restart", "shutting_down", shutdown.end_shutdown),
-    ("restart", "registration", restarts.note_registration),
-    ("restart", "clean", restarts.unmark_clean),
+_ROLES: Final = "controller leader follower fetch isr_changes failures restarts operations"
+_TODAY: Final = {name: each for role in _ROLES.split() for name, each in vars(getattr(_protocol, role)).items()}
+
+# Actions
+
+#: An imported action did not have the effects of these features: only the one in the model did.
+_WITHOUT: Final = {
+    "propose_expansion": "fetch_requests",
+    "leader_learns_isr": "isr_messages",
+    "leader_replays_partition": "isr_messages",
+    "follow": "empty_epoch",
+    "send_fetch": "response_records",
+    "receive_record": "response_records",
+    "remove_replica": "reassignment_completes",
+    "delete_log": "checkpoint",
+    "stop": "checkpoint",
+    "crash": "page_cache",
+    "flush": "page_cache",
+}
+
+
+def _controller_alters_isr(state: State, leader: Replica) -> None:
+    accept_request(state, leader)
+
+
+def _controller_expands_isr(state: State, leader: Replica) -> None:
+    require(state.quorum.isr.minus(state.replicas[leader].proposal.isr).is_empty)
+    accept_request(state, leader)
+
+
+def _controller_shrinks_isr_in_new_epoch(state: State, leader: Replica) -> None:
+    require(~state.quorum.isr.minus(state.replicas[leader].proposal.isr).is_empty)
+    accept_request(state, leader)
+    _TODAY["enter_epoch"](state, leader, state.quorum.isr)
+
+
+@functools.cache
+def _released(name: str) -> ActionFunction:
+    action: ActionFunction = _protocol.actions.MERGED.get(name, _TODAY[name])
+    body = globals().get(f"_{name}", action.function)
+
+    @functools.wraps(action.function)
+    def as_released(*arguments: Any, **parameters: Any) -> None:
+        features = selected()
+        if name in _WITHOUT:
+            features = features.changed(_WITHOUT[name], SHIPPED_FEATURES[_WITHOUT[name]].choices[0])
+        with passing({SELECTED: features}):
+            body(*arguments, **parameters)
+
+    return with_keywords(replace(action, function=as_released))
+
+
+def _actions(names: str) -> tuple[ActionFunction, ...]:
+    return tuple(map(_released, names.split()))
+
+
+globals().update({name: _released(name) for name, each in _TODAY.items() if isinstance(each, ActionFunction)})
+
+ZOOKEEPER_ELECTIONS: Final = {
+    "clean": _actions("elect_from_isr"),
+    "unclean": _actions("elect_from_isr elect_any"),
+    "eligible": _actions("elect_from_isr elect_eligible"),
+}
+ELECTIONS: Final = _actions("fence_leader fence_leader_and_elect unfence unfence_and_elect elect_preferred")
+SHRINKS: Final = {
+    "partition-epoch": _actions("fence controller_alters_isr"),
+    "leader-epoch": _actions("fence_outsider fence_member controller_expands_isr controller_shrinks_isr_in_new_epoch"),
+}
+BY_HAND: Final = {"none": (), "unclean": _actions("elect_by_hand")}
+ON_FETCH: Final = _actions(
+    "fetch_record_if_matching fetch_nothing_if_matching fetch_diverging fetch_out_of_range follow"
+)
+FOLLOWER_ACTIONS: Final = {
+    "at-adoption": _actions("replicate become_follower"),
+    "lazily": _actions("replicate adopt_leader truncate"),
+    "by-asking": _actions("fetch_record fetch_nothing fetch_out_of_range follow ask_and_truncate"),
+    "on-fetch": ON_FETCH,
+}
+SPLIT_FETCH: Final = _actions("send_fetch send_diverging_fetch receive_record receive_nothing receive_divergence")
+TRUNCATING: Final = _actions("follow ask_and_truncate fetch_diverging receive_divergence")
+REQUESTS: Final = _actions("propose_shrink propose_expansion leader_replays_partition")
+REASSIGNMENTS: Final = _actions("remove_replica assign_replica delete_log")
+SHUTDOWNS: Final = _actions("begin_shutdown begin_shutdown_and_elect stop")
+CRASHES: Final = {choice: _released(each.function.__name__) for choice, each in _TODAY["CRASHES"].items()}
+RESTARTS: Final = {choice: _released(each.function.__name__) for choice, each in _TODAY["RESTARTS"].items()}
+REGISTRATIONS: Final = {
+    "leaves-isr": _actions("register"),
+    "leaves-isr-and-elr": _actions("register_uncleanly"),
+    "as-stopped": _actions("register_cleanly register_uncleanly"),
+}
+WAITS: Final = {
+    each: _actions("" if each == "leaves-isr" else "register_uncleanly_and_elect") for each in REGISTRATIONS
+}
+REQUEST_CHECKS: Final = {"partition-epoch": as_it_was, "leader-epoch": of_the_leader}
+REMOVALS: Final = {"leaves-isr-and-elr": leave_eligible, "leaves-isr": nothing}
+LATE_DELETIONS: Final = {"none": nothing, "fenced": refuse_deletion, "unfenced": nothing}
+
+# Functions that took rules as arguments
+
+
+def _taking(name: str, parameters: str) -> Function:
+    today = _TODAY[name]
+    old = inspect.Signature(
+        [inspect.Parameter(each, inspect.Parameter.POSITIONAL_OR_KEYWORD) for each in parameters.split()]
+    )
+    passes, own = takes()(today), inspect.signature(today).parameters
+
+    @functools.wraps(today)
+    def call(*arguments: Any, **keywords: Any) -> Any:
+        given = old.bind(*arguments, **{key: each for key, each in keywords.items() if key in old.parameters}).arguments
+        rules = {"truncation_policy" if key == "policy" else key: each for key, each in given.items() if key not in own}
+        return passes(*(given[key] for key in own), **rules)
+
+    vars(call)["__signature__"] = old
+    return call
+
+
+decide: Final = _taking("decide", "state epochs leader isr membership")
+enter_epoch: Final = _taking("enter_epoch", "state epochs leader isr")
+elect: Final = _taking("elect", "state successor epochs succession")
+has_successor: Final = _taking("has_successor", "state succession")
+may_leave: Final = _taking("may_leave", "state leader follower caught_up")
+may_join: Final = _taking("may_join", "state leader follower caught_up isr_expansion")
+fetches: Final = _taking("fetches", "state follower leader fetch_fencing")
+checked: Final = _taking("checked", "state follower leader policy")
+fetches_diverging: Final = _taking("fetches_diverging", "state follower leader fetch_fencing policy diverging")
+go_down: Final = _taking("go_down", "state replica checkpoint")
+come_up: Final = _taking("come_up", "state replica brokers")
+nobody_elected: Final = takes("crashes", "losses")(_initial.nobody_elected)
+epoch_zero_led: Final = takes("crashes", "losses", "epoch_cache")(_initial.epoch_zero_led)
+STARTS: Final = {"nobody-elected": nobody_elected, "epoch-0-led": epoch_zero_led}
+led_if_possible: Final = replace(
+    _checks.led_if_possible, function=takes("succession")(_checks.led_if_possible.function)
 )
 
 
-def handlers_for(hook: str, subject: Any) -> list[Function]:
-    """For a protocol that uses Kafka's actions without `Model`: the handlers whose variables it declares."""
-    records = [subject]
-    if declares(subject, "replicas"):
-        records += [subject.quorum, *(subject.replicas[replica] for replica in subject.replicas)]
-    return [
-        handler
-        for name, variable, handler in _HANDLERS
-        if name == hook and any(declares(each, variable) for each in records)
-    ]
+def starting_from(initial: Initial) -> Function:
+    return takes("epochs", "crashes", "losses")(_initial.starting_from(initial))
+
+
+# Modules that each installed a part
+
+
+def install(model: Model) -> None:
+    """The first call installs all of replication."""
+    if SELECTED not in model.rules:
+        _replication.install(model)
+
+
+globals().update(
+    {
+        f"FEATURES_OF_{module.rpartition('.')[2].upper()}": tuple(SHIPPED_FEATURES[each] for each in names.split())
+        for module, names in FEATURES_BY_MODULE.items()
+    }
+)
+
+# A protocol that uses Kafka's actions without `Model` has the features whose variables it declares
+
+_SIGNS: Final = """
+    fenced:controller=kraft eligible:election=eligible last_leader:election=last-known
+    shutting_down:shutdown=controlled removed:reassignment=fenced epoch_cache:truncates=by-asking
+    positions:synchrony=position proposal:isr_change=in-flight idle:fetched_epoch=not-when-idle
+    answers:fetch_answers=may-be-late log_start:retention=delete batched_records:batches=up-to-two up:crash=process
+    losses_left:crash=power flushed:flush=background clean:restart=as-stopped waiting:acknowledges=by-offset
+    late_copies:isr_messages=separate first_min_insync:min_insync_change=any
+"""
+
+
+def _declared(variables: Record) -> set[str]:
+    fields: Any = variables.fields
+    parts = (fields.get("quorum"), getattr(fields.get("replicas"), "value", None))
+    return {name for record in (variables, *parts) if isinstance(record, Record) for name in record.fields}
+
+
+@functools.lru_cache(maxsize=8)
+def features_of(variables: Record) -> Selected:
+    declared = _declared(variables)
+    signs = (each.replace("=", ":").split(":") for each in _SIGNS.split())
+    choices = {feature: choice for name, feature, choice in signs if name in declared}
+    features = Selected(Choices(asdict(Variant()) | choices), losses=1)
+    features.has_broker_epochs, features.limits_losses = "registration" in declared, "losses_left" in declared
+    return features
+
+
+def handlers_for(hook: str, subject: Any) -> list[Function]:  # noqa: ARG001  # as released
+    """What `fire` runs in such a protocol."""
+
+    def handle(*arguments: Any, **rules: object) -> None:
+        fire(hook, *arguments, **rules)
+
+    return [handle]
+
+
+def client_handlers(hook: str, variables: Record) -> list[Function]:
+    declared = _declared(variables)
+    handlers: dict[str, Function] = {}
+    if "waiting" in declared:
+        handlers |= {"produce": _ledger.delay_response, "forget": _ledger.wait_no_more}
+    if "eligible" in declared and "fenced" not in declared:
+        handlers["elect"] = leave_eligible
+    return [handlers[hook]] if hook in handlers else []
+
+
+# Before mechanisms
 
 
 def brokers(crash: str, request_fencing: str, admission: str, controller: str) -> Brokers:
     """The rules for brokers that may go down, and for those that never do; with a metadata log, what it replaces is
     forgotten."""
-    accepts = restarts.of_this_life if crash != "none" and request_fencing == "registration" else always
-    registered = restarts.forget_positions_of if admission == "this-life" else nothing
-    works, electable = (always, always) if crash == "none" else (crashes.is_up, crashes.may_lead)
+    accepts = of_this_life if crash != "none" and request_fencing == "registration" else always
+    registered = forget_positions_of if admission == "this-life" else nothing
+    works, electable = (always, always) if crash == "none" else (is_up, may_lead)
     if controller == "kraft":
-        return Brokers(works, electable, accepts, registered, restarts.forget_registration, forget_isr, no_isr)
+        return Brokers(works, electable, accepts, registered, forget_registration, forget_isr, no_isr)
     return Brokers(works, electable, accepts, registered, nothing, nothing, the_same_isr)
 
 
 def fetches_matching(state: Any, follower: Any, leader: Any, fetch_fencing: Any, positions: Any, policy: Any) -> None:
     rules = {"fetch_fencing": fetch_fencing, "positions": positions, "truncation_policy": policy}
-    fetch.fetch_unanswered(state, follower, leader, **rules)
+    _released("fetch_unanswered")(state, follower, leader, **rules)
 
 
 def wait(leader: ReplicaState, written: Number, offset: Number) -> None:
@@ -90,12 +281,12 @@ def note_idle(replica: ReplicaState, idle: bool) -> None:
         replica.idle = idle
 
 
-FOLLOWING: Final = fetch.FOLLOWER_ACTIONS
-ACTIONS: Final = (become_leader, write)
-LATE_ACTIONS: Final = (*late_answers.SPLIT_FETCH, fetch.fetch_out_of_range, fetch.fetch_unanswered, follower.follow)
+FOLLOWING: Final = FOLLOWER_ACTIONS
+ACTIONS: Final = _actions("become_leader write")
+LATE_ACTIONS: Final = (*SPLIT_FETCH, *_actions("fetch_out_of_range fetch_unanswered follow"))
 ISR_CHANGES = {
-    "instant": (leader_shrinks_isr, leader_expands_isr),
-    "in-flight": alter_partition._UNDER_ZOOKEEPER,
+    "instant": _actions("leader_shrinks_isr leader_expands_isr"),
+    "in-flight": _actions("propose_shrink propose_expansion controller_alters_isr leader_learns_isr"),
 }
 
 
@@ -105,19 +296,19 @@ def following(truncates: str, cleans_up: str) -> tuple[ActionFunction, ...]:
 
 
 ON_BROKERS = (
-    core.no_acknowledged_loss,
-    core.no_divergence_below_high_watermark,
-    core.no_visible_rollback,
-    core.offset_epoch_identifies_record,
-    core.no_epoch_ahead_of_replica,
-    core.only_committed_is_read,
+    _invariants.no_acknowledged_loss,
+    _invariants.no_divergence_below_high_watermark,
+    _invariants.no_visible_rollback,
+    _invariants.offset_epoch_identifies_record,
+    _invariants.no_epoch_ahead_of_replica,
+    _invariants.only_committed_is_read,
     latest_offset_never_back,
 )
 
 
-ABOUT_DISKS: Final = (flush.flushed_is_in_log, flush.counted_is_flushed)
-ABOUT_ANSWERS: Final = (late_answers.answered_in_this_epoch, late_answers.answers_are_whole)
-BELIEFS: Final = (positions.counted_in_this_epoch, follower.leader_has_truncated, *ABOUT_ANSWERS, *ABOUT_DISKS)
+ABOUT_DISKS: Final = (_checks.flushed_is_in_log, _checks.counted_is_flushed)
+ABOUT_ANSWERS: Final = (_checks.answered_in_this_epoch, _checks.answers_are_whole)
+BELIEFS: Final = (_checks.counted_in_this_epoch, _checks.leader_has_truncated, *ABOUT_ANSWERS, *ABOUT_DISKS)
 
 
 def _between(first: str, last: str) -> Callable[[Variant], tuple[PredicateFunction, ...]]:

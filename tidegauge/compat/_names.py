@@ -18,6 +18,12 @@ def _mechanisms(topic: str, names: str) -> dict[str, str]:
     return _each("mechanisms.*", f"mechanisms.{topic}.* _display.{topic}", names)
 
 
+def _parts(old: str, names: str, homes: str) -> dict[str, str]:
+    """Entries for modules whose names are now spread over these modules of `_protocol`, unless they have changed."""
+    new = " ".join(f"_protocol.{each}" for each in homes.split())
+    return _each(old, f"deprecated {new} _proofs.lemmas.features core.rules", names)
+
+
 #: Old module -> the modules that have its names now, separated by spaces. The old module may still exist, if only some
 #: of its names moved. An entry for a package covers its submodules. `tidegauge.` is left out on both sides.
 MOVED: Final[dict[str, str]] = {
@@ -74,7 +80,7 @@ MOVED: Final[dict[str, str]] = {
     ),
     # model.kafka
     **_each("model.*", "", "kafka kafka.truncation"),
-    "model.kafka.deprecated": "compat._kafka",
+    "model.kafka.deprecated": "compat._kafka compat._kafka_rules",
     "model.kafka.policies": "model.kafka.truncation.policies",
 }
 
@@ -89,7 +95,8 @@ RENAMED: Final[dict[str, str]] = {
     # model
     "model.kafka.kraft:RESTARTS": "model.kafka.mechanisms.restarts:REGISTRATIONS",
     "model.kafka.late_answers:ACTIONS": "model.kafka.deprecated:LATE_ACTIONS",
-    "model.kafka.mechanisms.eligible:leader_candidates": "model.kafka._proofs.lemmas.terms:electable",
+    "model.kafka.mechanisms.eligible:leader_candidates": "model.kafka._protocol.checks:electable",
+    "model.kafka.core.controller:ELECTIONS": "model.kafka.deprecated:ZOOKEEPER_ELECTIONS",
     "model.kafka.rules:Mechanism": "model.kafka.custom_rule:RuleKind",
     "model.kafka.truncation.policy:load": "model.kafka._extension.loader:load_policy",
     "model.errors:Place": "model.errors:SourceLocation",
@@ -135,7 +142,7 @@ ALIASES: Final = {
     "checker.web.explorer": "Explorer.told=trace_to_save",
     "model.errors": "ExitCode.AS_WISHED=PASSED ExitCode.NOT_AS_WISHED=FAILED",
     "model.kafka._display.clients": "as_note.tells=describe",
-    "model.kafka.core.runs": "run_promises=liveness_properties",
+    "model.kafka._protocol.liveness": "run_promises=liveness_properties",
     "model.language.marks": "ActionFunction.tells=describe",
     "model.language.parts": "Action.tells=describe ProgressPromise=LivenessProperty Teller=Describer",
     "model.language.protocol": "Protocol.promises=properties ProgressPromise=LivenessProperty Teller=Describer",
@@ -235,36 +242,75 @@ _KAFKA_MOVED: Final = {
     "synchrony": "mechanisms.flush mechanisms.shutdown",
     "variant": "features bounds",
 }
+_OF_CONTROLLER: Final = "alter_partition custom_elections elections eligible kraft reassignment"
+_OF_REPLICATION: Final = "cache_cleaning epoch_caches late_answers positions"
 #: The move into folders, as `_KAFKA_MOVED`. The manual let custom rules import these modules, so they give no warning.
 DOCUMENTED: Final = {
     **_each("*", "core.* core.state core.fetch", "initial invariants quiet runs state synchrony"),
     **_each("*", "core.* core.fetch core.state _display.replication _display.controller", "controller follower leader"),
     **_each("*", "core.state core.invariants", "fairness situations"),
-    **_each("*", "_extension.*", "assembly custom_mechanism features order"),
+    **_each("*", "_extension.*", "assembly features order"),
+    "custom_mechanism": "_build.custom_mechanism",
     **_each("*", "_extension.loader", "custom_rule truncation.policy truncation.user_policy"),
     **_each("*", "_proofs.*", "lemmas reductions"),
     **_mechanisms("clients", "consumers ledger reads retries"),
-    **_mechanisms("controller", "alter_partition custom_elections elections eligible kraft reassignment"),
+    **_mechanisms("controller", _OF_CONTROLLER),
     **_mechanisms("failures", "crashes flush kraft_shutdown losses restarts shutdown"),
     **_mechanisms("replication", "cache_cleaning epoch_caches late_answers"),
     **_mechanisms("storage", "batches compaction deletion log_start remote_segments tiered_storage"),
     "consumer_drawing": "_display.clients",
     "deprecated": "",
     "drawing": "_display.lanes",
-    "mechanisms": "core.rules",
+    "mechanisms": "_optional core.rules",
     "mechanisms.on_fetch": "core.fetch _display.replication deprecated",
     "mechanisms.positions": "mechanisms.replication.positions core.fetch",
     "phrases": "_display.phrases",
     "reduction_lemmas": "_proofs.lemmas.structure",
-    "rules": "_extension.templates",
+    "rules": "_build.templates",
+    # The protocol before it was written by role
+    "core": "",
+    **_parts("core.*", "controller", "controller"),
+    **_parts("core.*", "leader follower fetch synchrony", "leader follower fetch isr_changes checks"),
+    **_parts("core.*", "invariants quiet runs", "invariants situations logs liveness"),
+    **_parts("core.*", "state", "controller leader checks"),
+    "core.initial": "deprecated _assembly.initial",
+    **_each("mechanisms.*", "_protocol", "controller failures replication"),
+    **_parts("mechanisms.controller.*", _OF_CONTROLLER, "controller checks leader failures"),
+    **_parts("mechanisms.failures.*", "crashes flush kraft_shutdown losses restarts shutdown", "failures checks"),
+    **_parts("mechanisms.replication.*", _OF_REPLICATION, "leader follower fetch state features checks"),
+    **_each("mechanisms.*", "_optional.*", "clients storage"),
+    "_display.storage": "_optional.storage.display",
 }
+#: The `FEATURES` that these modules had.
+FEATURES_BY_MODULE: Final = {
+    "core.controller": "controller",
+    "core.leader": "start",
+    "core.follower": "truncation truncates_for",
+    "core.fetch": "truncates fetched_epoch diverging_fetch fetch_answers",
+    "core.synchrony": "synchrony truncation_fencing fetch_fencing isr_expansion commit_waits_for commit_allowed",
+    "mechanisms.controller.kraft": "election_by_hand isr_shrink",
+    "mechanisms.controller.elections": "election election_order",
+    "mechanisms.controller.alter_partition": "isr_change request_check",
+    "mechanisms.controller.reassignment": "reassignment removal",
+    "mechanisms.failures.crashes": "crash recovery checkpoint",
+    "mechanisms.failures.restarts": "restart request_fencing admission",
+    "mechanisms.failures.shutdown": "shutdown isr_members",
+    "mechanisms.failures.flush": "flush",
+    "mechanisms.replication.epoch_caches": "epoch_cache",
+    "mechanisms.replication.cache_cleaning": "cache_cleaning",
+    "mechanisms.replication.positions": "positions",
+    "mechanisms.replication.late_answers": "answer_fencing",
+}
+for _old in FEATURES_BY_MODULE:
+    RENAMED[f"model.kafka.{_old}:FEATURES"] = f"model.kafka.deprecated:FEATURES_OF_{_old.rpartition('.')[2].upper()}"
 for _old, _homes in (*_KAFKA_MOVED.items(), *DOCUMENTED.items()):
     _listed = MOVED.get(f"model.kafka.{_old}", "").split()
     MOVED[f"model.kafka.{_old}"] = " ".join([*(f"model.kafka.{home}" for home in _homes.split()), *_listed])
 
 #: Module -> an attribute that it leaves to this package, and what that calls. So the model imports nothing from here.
 SUPPLIED: Final = {
-    "model.kafka.hooks": ("_without_model", "_kafka", "handlers_for"),
+    "model.kafka._extension.context": ("features_by_variables", "_kafka", "features_of"),
+    "model.kafka._extension.handlers": ("handlers_by_variables", "_kafka", "client_handlers"),
     "model.user_code": ("_current_imports", "_user_files", "CurrentImports"),
 }
 
@@ -274,12 +320,14 @@ WIDE_STAR: Final = (
     "checker.options",
     "checker.run",
     "model.errors",
+    "model.kafka.protocol",
+    "model.kafka.registry",
     "model.language.sequence_diagram",
     "model.language.show",
 )
 
 #: Modules whose functions got a prefix when they moved next to the actions of the same names.
-PREFIXED: Final = {"model.kafka.stories": "tell_", "model.kafka.arrows": "draw_"}
+PREFIXED: Final = {"model.kafka.stories": "describe_", "model.kafka.arrows": "draw_"}
 
 #: As `RENAMED`, for the first release only: under `tidegauge.`, the old name may mean something else.
 FIRST_RENAMED: Final = {

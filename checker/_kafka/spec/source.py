@@ -28,14 +28,15 @@ from tidegauge.checker.spec.table import Table, blaming, shown
 from tidegauge.model._internal.seen import files_read
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
-from tidegauge.model.kafka._custom_code import MERGED, Fallback, optional_messages, ruled_out
+from tidegauge.model.kafka._assembly.features import HIDEABLE, MESSAGES, Inherited
+from tidegauge.model.kafka._assembly.initial import want_possible
+from tidegauge.model.kafka._build.build import fitting
+from tidegauge.model.kafka._build.fallback import MERGED, Fallback, optional_messages, ruled_out
 from tidegauge.model.kafka._extension.assembly import name_of
 from tidegauge.model.kafka._extension.features import is_user_rule, user_file
 from tidegauge.model.kafka._extension.loader import rephrase
-from tidegauge.model.kafka.core.initial import want_possible
-from tidegauge.model.kafka.protocol import _fitting, assemble
-from tidegauge.model.kafka.registry import _HIDEABLE
-from tidegauge.model.kafka.variant import _MESSAGES, _Inherited, named_variant
+from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.kafka.variant import named_variant
 from tidegauge.model.language._internal import in_place
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
@@ -139,10 +140,10 @@ class KafkaSource:
         arguments = self.variant, self.size, self.initial, self.mechanisms.paths, self.mechanisms.chosen
         if not self.code:
             return kafka(*arguments)
-        kept = _kept(self.variant, self.size, self.initial, self.mechanisms, self._stated.intersection(_MESSAGES))
+        kept = _kept(self.variant, self.size, self.initial, self.mechanisms, self._stated.intersection(MESSAGES))
         if not kept or not all(_still_holds(*each) for each in kept[0][1]):
             with files_read() as files:
-                staged = _fitting(*arguments, keep=self._stated)
+                staged = fitting(*arguments, keep=self._stated)
             kept[:] = [(staged, files)]
         in_place.warn(kept[0][0]._in_place)
         return kept[0][0]
@@ -264,7 +265,7 @@ class KafkaSource:
 
     def validated(self) -> KafkaSource:
         if self.code and not self.mechanisms.paths:  # mechanisms are staged for their vocabulary
-            _fitting(self.variant, REHEARSAL, keep=self._stated)
+            fitting(self.variant, REHEARSAL, keep=self._stated)
         return self
 
     def rephrase(self, fault: ModelFault) -> ModelFault:
@@ -320,8 +321,8 @@ def _rules(top: Table, name: str) -> tuple[Variant, UserMechanisms]:
             raise table.error(f"the feature {shown(feature)} is {shown(rule)}", feature, instead="Give a string")
         if _is_own(rule) and table.folder(feature) != _folder(top):  # from an extended spec in another folder
             rules[feature] = os.path.relpath(table.folder(feature) / rule, _folder(top))
-        elif feature in _HIDEABLE and table.document._is_shipped(FEATURES, feature):
-            rules[feature] = _Inherited(rule)  # a shipped spec may have gained it after the user's code was written
+        elif feature in HIDEABLE and table.document._is_shipped(FEATURES, feature):
+            rules[feature] = Inherited(rule)  # a shipped spec may have gained it after the user's code was written
     try:
         return mechanisms.setting(named_variant(name), rules)
     except UsageError as error:

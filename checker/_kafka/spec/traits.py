@@ -17,12 +17,13 @@ from tidegauge.checker.spec._internal.keys import INITIAL
 from tidegauge.checker.spec._internal.traits import Change, Place, Traits
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside, sized_for_proofs
 from tidegauge.model.errors import TidegaugeError, UsageError
-from tidegauge.model.kafka._custom_code import MERGED, Misfit, _extended, fallback_text, first_fitting
+from tidegauge.model.kafka._assembly.features import HIDEABLE
+from tidegauge.model.kafka._build.fallback import MERGED, Misfit, extensions_of, fallback_text, first_fitting
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka._proofs.assumption import assumption
-from tidegauge.model.kafka.core.invariants import _STRONGER
+from tidegauge.model.kafka._protocol.invariants import STRONGER
 from tidegauge.model.kafka.protocol import assemble
-from tidegauge.model.kafka.registry import _HIDEABLE, SHIPPED_FEATURES
+from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant, named_variant
 
 if TYPE_CHECKING:
@@ -53,7 +54,7 @@ def merged_name(variant: str) -> str:
 class CustomTraits(Traits):
     """A protocol that calls `kafka()` has its invariants, and may have fallen back to merged steps."""
 
-    stronger = _STRONGER
+    stronger = STRONGER
 
     def fallback(self) -> dict[str, str]:
         with suppress(TidegaugeError), sized_for_proofs(), prints_aside():  # its file may have changed since
@@ -72,7 +73,7 @@ class KafkaTraits(CustomTraits):
 
     source: KafkaSource
     is_shipped = True
-    later_features = _HIDEABLE
+    later_features = HIDEABLE
 
     def split(self, settings: Mapping[str, str], bounds: Mapping[str, int]) -> tuple[dict[str, str], dict[str, int]]:
         return split_settings(settings, bounds, self.source.rules)
@@ -123,7 +124,7 @@ class KafkaTraits(CustomTraits):
     def symbolic_form(
         self, fixed: Collection[str], requested: Collection[str], place: Place
     ) -> tuple[Form, dict[str, int]]:
-        from tidegauge.model.kafka._symbolic import symbolic_kafka, unknown_bounds  # most commands need neither
+        from tidegauge.model.kafka._build.symbolic import symbolic_kafka, unknown_bounds
 
         if self.has_initial():
             what = "a spec with [initial] has no symbolic form"
@@ -146,7 +147,7 @@ class KafkaTraits(CustomTraits):
             usual = {step.action for step in replace(source, mechanisms=UserMechanisms()).protocol().steps}
             emptied = usual - {step.action for step in staged.steps}
             excused = (each.name for each in staged.actions if not each.possible)
-            return [name for name in excused if name in emptied or (name in guarded and _extended(model, [name]))]
+            return [name for name in excused if name in emptied or (name in guarded and extensions_of(model, [name]))]
         return []
 
     def has_initial(self) -> bool:
@@ -182,7 +183,7 @@ class KafkaTraits(CustomTraits):
         return bool(source._conflict) or any(getattr(each, name) != rule for name, rule in merged for each in expected)
 
     def before_messages(self) -> KafkaSource:
-        off = {name: SHIPPED_FEATURES[name].choices[0] for name in _HIDEABLE}
+        off = {name: SHIPPED_FEATURES[name].choices[0] for name in HIDEABLE}
         return replace(self.source, name=self.earlier_name(), rules=self.source.rules.changed(off))
 
     def earlier_name(self) -> str:

@@ -11,9 +11,10 @@ from typing import Final
 
 from tidegauge.checker.spec.protocol_source import Vocabulary, vocabulary_of
 from tidegauge.model.kafka import Bounds, Variant, kafka
+from tidegauge.model.kafka._build.build import fitting
 from tidegauge.model.kafka._extension.loader import DEFAULT
-from tidegauge.model.kafka.core.state import follows, is_active, is_true_leader, presumes_leadership
-from tidegauge.model.kafka.protocol import _fitting
+from tidegauge.model.kafka._protocol.controller import is_active
+from tidegauge.model.kafka._protocol.leader import follows, is_true_leader, presumes_leadership
 from tidegauge.model.kafka.truncation.whole_logs import holds_the_same
 from tidegauge.model.user_code import SUFFIX
 
@@ -36,7 +37,7 @@ def kafka_vocabulary(variant: Variant, *, _keep: Collection[str] = (), _requeste
     asked = variant.changed({"truncation": DEFAULT}) if is_own else variant
     if asked.is_shipped:
         return _vocabulary(asked, _requested)
-    return vocabulary_of(_fitting(asked, SMALLEST, keep=_keep)._including(_requested))
+    return vocabulary_of(fitting(asked, SMALLEST, keep=_keep)._including(_requested))
 
 
 @cache

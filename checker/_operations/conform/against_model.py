@@ -18,8 +18,9 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka._build.build import stage
 from tidegauge.model.kafka.bounds import LARGEST_BOUND
-from tidegauge.model.kafka.protocol import _stage, assemble
+from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.protocol import Protocol
 
@@ -156,7 +157,7 @@ class Model:
                 return replace(self._source, size=bounds, initial=None).protocol().selecting((), ())
         model = assemble(self._source.variant, bounds)
         model.parts[:] = [part for part in model.parts if isinstance(part, ActionFunction)]
-        return _stage(model)
+        return stage(model)
 
 
 def _is_reassigned(step: Step) -> bool:

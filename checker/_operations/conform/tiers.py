@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from tidegauge.checker._operations.conform.comparison import Ask, Comparison, Difference, Question, differing
 from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
-from tidegauge.model.kafka.mechanisms.storage import log_start, remote_segments
+from tidegauge.model.kafka._optional.storage import log_start, remote_segments
 from tidegauge.model.language import Bool, Map, Option, Protocol, Range, action, apply, protocol
 
 PROGRAM: Final = "Tiers"

@@ -8,8 +8,8 @@ from itertools import product
 from typing import Any, Final
 
 from tidegauge.checker._operations.conform.comparison import Ask, Comparison, Question, differing
+from tidegauge.model.kafka._optional.clients import consumers
 from tidegauge.model.kafka.epoch_cache import EpochEnd
-from tidegauge.model.kafka.mechanisms.clients import consumers
 from tidegauge.model.language import Option, Protocol, Range, Record, action, apply, protocol
 from tidegauge.model.language.show import snapshot
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.model.kafka._display.lanes import _starts, without
+from tidegauge.model.kafka._display.lanes import epoch_starts, without
 from tidegauge.model.language.drawing import Badge, CellText, Drawer, Fact, Lane, Role
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note, StepDrawer
 from tidegauge.model.language.show import Snapshot
@@ -69,7 +69,7 @@ def as_note(describe: Callable[..., str]) -> StepDrawer:
     return lambda *states, **parameters: (Note((CONSUMER,), describe(*states, **parameters)),)
 
 
-def tell_refresh(before: Snapshot, after: Snapshot, epoch: int) -> str:
+def describe_refresh(before: Snapshot, after: Snapshot, epoch: int) -> str:
     return f"The consumer {_metadata(after)}."
 
 
@@ -77,8 +77,8 @@ def draw_refresh(before: Snapshot, after: Snapshot, epoch: int) -> tuple[Drawn, 
     return (Note((CONSUMER,), _metadata(after)),)
 
 
-def tell_validate(before: Snapshot, after: Snapshot, leader: str) -> str:
-    starts = _starts(before.replicas[leader].epoch_cache)
+def describe_validate(before: Snapshot, after: Snapshot, leader: str) -> str:
+    starts = epoch_starts(before.replicas[leader].epoch_cache)
     asked = before.consumer.position.epoch
     return f"The consumer asks {leader} (epoch cache: {starts}) where epoch {asked} ends, and {_outcome(after)}."
 
@@ -88,12 +88,13 @@ def draw_validate(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn
     return *_exchange(leader, request, "EpochEndOffset"), Note((CONSUMER,), _outcome(after))
 
 
-def tell_fetch(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
+def describe_fetch(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
     return f"The consumer reads {before.replicas[replica].log[offset].id} at offset {offset} from {replica}."
 
 
-def _tell_fetch_over_gap(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
-    return f"{tell_fetch(before, after, replica, offset)} It skips a gap from offset {before.consumer.position.offset}."
+def describe_fetch_over_gap(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
+    fetch = describe_fetch(before, after, replica, offset)
+    return f"{fetch} It skips a gap from offset {before.consumer.position.offset}."
 
 
 def draw_fetch(before: Snapshot, after: Snapshot, replica: str, offset: int) -> tuple[Drawn, ...]:
@@ -101,7 +102,7 @@ def draw_fetch(before: Snapshot, after: Snapshot, replica: str, offset: int) -> 
     return _fetch(before, replica, f"{fetched.id} of epoch {fetched.epoch}")
 
 
-def tell_out_of_range(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_out_of_range(before: Snapshot, after: Snapshot, leader: str) -> str:
     side = f"beyond {leader}'s log end" if after.consumer.error == "beyond_end" else f"below {leader}'s log start"
     return f"The consumer fetches offset {before.consumer.position.offset}, {side}, and {_outcome(after)}."
 
@@ -110,7 +111,7 @@ def draw_out_of_range(before: Snapshot, after: Snapshot, leader: str) -> tuple[D
     return *_fetch(before, leader, "OFFSET_OUT_OF_RANGE"), Note((CONSUMER,), _outcome(after))
 
 
-def tell_reset(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_reset(before: Snapshot, after: Snapshot, leader: str) -> str:
     return f"The consumer resets to offset {after.consumer.position.offset}, which {leader} lists."
 
 
@@ -118,7 +119,7 @@ def draw_reset(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, .
     return _exchange(leader, "ListOffsets", f"offset {after.consumer.position.offset}")
 
 
-def tell_redirect(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
+def describe_redirect(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
     return f"{leader} redirects the consumer to {follower}."
 
 
@@ -126,19 +127,19 @@ def draw_redirect(before: Snapshot, after: Snapshot, leader: str, follower: str)
     return _fetch(before, leader, f"preferred read replica {follower}")
 
 
-def tell_return(before: Snapshot, after: Snapshot) -> str:
+def describe_return(before: Snapshot, after: Snapshot) -> str:
     return f"The consumer stops fetching from {before.consumer.preferred}, and returns to {after.consumer.leader}."
 
 
-def tell_commit(before: Snapshot, after: Snapshot) -> str:
+def describe_commit(before: Snapshot, after: Snapshot) -> str:
     return f"The consumer commits {_position(after.committed_position)}."
 
 
-def tell_restart(before: Snapshot, after: Snapshot, epoch: int) -> str:
+def describe_restart(before: Snapshot, after: Snapshot, epoch: int) -> str:
     return f"A new consumer starts at the committed {_position(after.committed_position)}, and {_metadata(after)}."
 
 
-def tell_acknowledge(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_acknowledge(before: Snapshot, after: Snapshot, leader: str) -> str:
     news = [name for name, offset in after.acknowledged.items() if offset != before.acknowledged[name]]
     watermark = after.replicas[leader].high_watermark
     text = f"{leader}, at high watermark {watermark}, completes delayed produce requests"
@@ -167,7 +168,7 @@ def _receives(before: Snapshot, leader: str, message: str) -> str:
     return f"{leader} receives {retry}{_numbered(before, message)}"
 
 
-def tell_write(before: Snapshot, after: Snapshot, leader: str, message: str) -> str:
+def describe_write(before: Snapshot, after: Snapshot, leader: str, message: str) -> str:
     return f"{_receives(before, leader, message)}, and {_appends(after, leader)}."
 
 
@@ -180,15 +181,15 @@ def _appends_batch(after: Snapshot, leader: str) -> str:
     return f"appends it as {log[-2].id} and {log[-1].id} at offset {len(log) - 2} in epoch {log[-1].epoch}"
 
 
-def _tell_write_batch(before: Snapshot, after: Snapshot, leader: str, message: str) -> str:
+def describe_write_batch(before: Snapshot, after: Snapshot, leader: str, message: str) -> str:
     return f"{_receives(before, leader, message)}, and {_appends_batch(after, leader)}."
 
 
-def _draw_write_batch(before: Snapshot, after: Snapshot, leader: str, message: str) -> tuple[Drawn, ...]:
+def draw_write_batch(before: Snapshot, after: Snapshot, leader: str, message: str) -> tuple[Drawn, ...]:
     return Message(PRODUCER, leader, _numbered(before, message)), Note((leader,), _appends_batch(after, leader))
 
 
-def tell_response(before: Snapshot, after: Snapshot, leader: str, message: str) -> str:
+def describe_response(before: Snapshot, after: Snapshot, leader: str, message: str) -> str:
     if after.messages[message].status == "acknowledged":
         return f"The producer learns from {leader} that {message} is committed."
     return f"{leader} refuses {_numbered(before, message)}, which follows no batch that it remembers."
@@ -198,11 +199,11 @@ def draw_response(before: Snapshot, after: Snapshot, leader: str, message: str) 
     return (Message(leader, PRODUCER, f"{message} {_status(after.messages[message])}", is_answer=True),)
 
 
-def tell_rejection(before: Snapshot, after: Snapshot, message: str) -> str:
+def describe_rejection(before: Snapshot, after: Snapshot, message: str) -> str:
     return f"{message} fails with a non-retriable error, such as MESSAGE_TOO_LARGE."
 
 
-def tell_bump(before: Snapshot, after: Snapshot) -> str:
+def describe_bump(before: Snapshot, after: Snapshot) -> str:
     pending = [_numbered(after, name) for name, batch in after.messages.items() if batch.status == "pending"]
     return f"The producer bumps its epoch, and renumbers {' and '.join(pending) or 'nothing'}."
 

@@ -14,7 +14,7 @@ from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
 
-def tell_controller_shrinks_isr(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_controller_shrinks_isr(before: Snapshot, after: Snapshot, replica: str) -> str:
     epoch = after.quorum.leader_epoch
     if before.quorum.leader == replica:
         is_last = replica in after.quorum.isr
@@ -28,7 +28,7 @@ def draw_controller_shrinks_isr(before: Snapshot, after: Snapshot, replica: str)
     return decision_note(after, f"{what} {replica}")
 
 
-def tell_controller_elects(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_controller_elects(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"The controller elects {replica} leader of epoch {after.quorum.leader_epoch} with ISR {isr_text(after)}."
 
 
@@ -36,7 +36,7 @@ def draw_controller_elects(before: Snapshot, after: Snapshot, replica: str) -> t
     return decision_note(after, f"elects {replica}")
 
 
-def tell_controller_elects_unclean(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_controller_elects_unclean(before: Snapshot, after: Snapshot, replica: str) -> str:
     epoch = after.quorum.leader_epoch
     text = f"the controller elects {replica}, which is outside it, leader of epoch {epoch}"
     return f"No member of the ISR is up, so {text} (unclean election)."
@@ -46,7 +46,7 @@ def draw_controller_elects_unclean(before: Snapshot, after: Snapshot, replica: s
     return decision_note(after, f"elects {replica} uncleanly")
 
 
-def tell_controller_elects_eligible(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_controller_elects_eligible(before: Snapshot, after: Snapshot, replica: str) -> str:
     epoch = after.quorum.leader_epoch
     return f"The ISR is empty, so the controller elects the eligible replica {replica} leader of epoch {epoch}."
 
@@ -55,7 +55,7 @@ def draw_controller_elects_eligible(before: Snapshot, after: Snapshot, replica: 
     return decision_note(after, f"elects {replica}, which is eligible")
 
 
-def tell_propose_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
+def describe_propose_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
     verb = "remove {} from" if follower in before.replicas[leader].isr else "add {} to"
     return f"{leader} asks the controller to {verb.format(follower)} the ISR."
 
@@ -65,7 +65,7 @@ def draw_propose_isr(before: Snapshot, after: Snapshot, leader: str, follower: s
     return (Message(leader, CONTROLLER, f"AlterPartition: {verb} {follower}"),)
 
 
-def tell_controller_alters_isr(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_controller_alters_isr(before: Snapshot, after: Snapshot, leader: str) -> str:
     return f"The controller applies {leader}'s request: the ISR is now {isr_text(after)}. The response is in flight."
 
 
@@ -73,7 +73,7 @@ def draw_controller_alters_isr(before: Snapshot, after: Snapshot, leader: str) -
     return (Note((CONTROLLER,), f"applies {leader}'s request: ISR {set_text(after.quorum.isr)}"),)
 
 
-def tell_leader_learns_isr(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_leader_learns_isr(before: Snapshot, after: Snapshot, leader: str) -> str:
     return f"{leader} learns that the ISR is now {isr_text(after)}."
 
 
@@ -81,11 +81,11 @@ def draw_leader_learns_isr(before: Snapshot, after: Snapshot, leader: str) -> tu
     return (Message(CONTROLLER, leader, f"ISR {set_text(after.quorum.isr)}", is_answer=True),)
 
 
-def tell_elect_preferred(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_elect_preferred(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"Preferred leader election: {replica} leads epoch {after.quorum.leader_epoch} with ISR {isr_text(after)}."
 
 
-def tell_fence(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
+def describe_fence(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
     """`successor` is who is elected in the same change."""
     text = f"{replica}'s heartbeats stop, and the controller fences it"
     if before.quorum.leader_epoch != after.quorum.leader_epoch:
@@ -97,7 +97,7 @@ def draw_fence(before: Snapshot, after: Snapshot, replica: str, successor: str =
     return decision_note(after, f"fences {replica}")
 
 
-def tell_unfence(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
+def describe_unfence(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
     text = f"{replica}'s heartbeats resume, and the controller unfences it"
     return f"{text}." if before.quorum.leader_epoch == after.quorum.leader_epoch else f"{text}; {leader_text(after)}."
 
@@ -106,11 +106,11 @@ def draw_unfence(before: Snapshot, after: Snapshot, replica: str, successor: str
     return decision_note(after, f"unfences {replica}")
 
 
-def tell_elect_by_hand(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_elect_by_hand(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"No replica can be elected, so an operator forces an unclean election: {leader_text(after)}."
 
 
-def tell_remove_replica(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_remove_replica(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"{replica} is removed from the partition, whose ISR is now {isr_text(after)}, and must delete its log."
 
 
@@ -118,7 +118,7 @@ def draw_remove_replica(before: Snapshot, after: Snapshot, replica: str) -> tupl
     return decision_note(after, f"removes {replica} from the partition")
 
 
-def tell_assign_replica(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_assign_replica(before: Snapshot, after: Snapshot, replica: str) -> str:
     late = ", and the request to delete its log is still in flight" if replica in after.quorum.deleting else ""
     elected = f"; {leader_text(after)}" if before.quorum.leader_epoch != after.quorum.leader_epoch else ""
     return f"{replica} is assigned to the partition again{late}{elected}."
@@ -128,7 +128,7 @@ def draw_assign_replica(before: Snapshot, after: Snapshot, replica: str) -> tupl
     return decision_note(after, f"assigns {replica} again")
 
 
-def tell_delete_log(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_delete_log(before: Snapshot, after: Snapshot, replica: str) -> str:
     dropped = before.replicas[replica].log
     names = " and ".join(record.id for record in dropped) + why_it_matters(before, dropped, replica)
     return (

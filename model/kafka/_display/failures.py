@@ -7,7 +7,7 @@ from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
 
-def tell_crash(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_crash(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"{replica} crashes; its log is intact (log end {len(after.replicas[replica].log)})."
 
 
@@ -15,7 +15,7 @@ def draw_crash(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, 
     return (Note((replica,), f"crashes (log end {len(after.replicas[replica].log)})"),)
 
 
-def tell_lose_power(before: Snapshot, after: Snapshot, replica: str, kept: int) -> str:
+def describe_lose_power(before: Snapshot, after: Snapshot, replica: str, kept: int) -> str:
     lost = before.replicas[replica].log[kept:]
     if not lost:
         return f"{replica} loses power; its log is intact (log end {kept})."
@@ -30,11 +30,11 @@ def draw_lose_power(before: Snapshot, after: Snapshot, replica: str, kept: int) 
     return (Note((replica,), f"loses power{what}"),)
 
 
-def tell_flush(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_flush(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"{replica} flushes its log up to {after.replicas[replica].flushed}."
 
 
-def tell_restart(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_restart(before: Snapshot, after: Snapshot, replica: str) -> str:
     own = after.replicas[replica]
     isr = "still in the ISR" if replica in after.quorum.isr else "outside the ISR"
     text = f"{replica} restarts, {isr}, with log end {len(own.log)} and high watermark {own.high_watermark}"
@@ -47,8 +47,8 @@ def draw_restart(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn
     return (Note((replica,), f"restarts: log end {len(own.log)}, high watermark {own.high_watermark}"),)
 
 
-def tell_register(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
-    text = tell_restart(before, after, replica)
+def describe_register(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
+    text = describe_restart(before, after, replica)
     if before.quorum.leader_epoch == after.quorum.leader_epoch:
         return text
     return f"{text[:-1]}; {leader_text(after)}."
@@ -58,7 +58,7 @@ def draw_register(before: Snapshot, after: Snapshot, replica: str, successor: st
     return Message(replica, CONTROLLER, "registers"), *decision_note(after, f"registers {replica}")
 
 
-def tell_begin_shutdown(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
+def describe_begin_shutdown(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
     """`successor` is who is elected in the same change."""
     text = f"{replica} begins a controlled shutdown and leaves the ISR"
     return f"{text}; {leader_text(after)}." if successor else f"{text}, which is now {isr_text(after)}."
@@ -68,7 +68,7 @@ def draw_begin_shutdown(before: Snapshot, after: Snapshot, replica: str, success
     return Message(replica, CONTROLLER, "controlled shutdown"), *decision_note(after, f"removes {replica}")
 
 
-def tell_stop(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_stop(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"{replica} shuts down cleanly (log end {len(after.replicas[replica].log)})."
 
 

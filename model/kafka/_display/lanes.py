@@ -116,7 +116,7 @@ def _facts(state: Snapshot, name: str) -> list[Fact]:
     ):
         facts.append(Fact("its min insync", str(own.min_insync)))
     if hasattr(own, "epoch_cache") and not _follows_from_log(own, name):
-        facts.append(Fact("epoch cache", _starts(own.epoch_cache)))
+        facts.append(Fact("epoch cache", epoch_starts(own.epoch_cache)))
     return facts
 
 
@@ -134,7 +134,7 @@ def _follows_from_log(own: Snapshot, name: str) -> bool:
     return {epoch: start for epoch, start in own.epoch_cache.items() if start is not None} in (starts, led | starts)
 
 
-def _starts(cache: dict[str, int | None]) -> str:
+def epoch_starts(cache: dict[str, int | None]) -> str:
     return ", ".join(f"e{epoch} from {start}" for epoch, start in cache.items() if start is not None) or "empty"
 
 

@@ -7,42 +7,44 @@ from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
 
-def _change(own: Snapshot) -> str:
+def change_text(own: Snapshot) -> str:
     """What a leader's pending request asks for: `add C`."""
     added = [each for each in own.proposal.isr if each not in own.isr]
     removed = [each for each in own.isr if each not in own.proposal.isr]
     return f"add {' and '.join(added)}" if added else f"remove {' and '.join(removed)}"
 
 
-def tell_propose_shrink_of_several(before: Snapshot, after: Snapshot, leader: str, followers: object) -> str:
-    return f"{leader} asks the controller to {_change(after.replicas[leader])} from the ISR."
+def describe_propose_shrink_of_several(before: Snapshot, after: Snapshot, leader: str, followers: object) -> str:
+    return f"{leader} asks the controller to {change_text(after.replicas[leader])} from the ISR."
 
 
 def draw_propose_shrink_of_several(
     before: Snapshot, after: Snapshot, leader: str, followers: object
 ) -> tuple[Drawn, ...]:
-    return (Message(leader, CONTROLLER, f"AlterPartition: {_change(after.replicas[leader])}"),)
+    return (Message(leader, CONTROLLER, f"AlterPartition: {change_text(after.replicas[leader])}"),)
 
 
-def tell_retry_request(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_retry_request(before: Snapshot, after: Snapshot, leader: str) -> str:
     own = before.replicas[leader]
     first = "the first copy is still on its way" if own.isr_response == "pending" else "the response is lost"
-    return f"{leader}'s connection breaks, and it sends its request to {_change(own)} again; {first}."
+    return f"{leader}'s connection breaks, and it sends its request to {change_text(own)} again; {first}."
 
 
 def draw_retry_request(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
-    return (Message(leader, CONTROLLER, f"AlterPartition, retried: {_change(before.replicas[leader])}"),)
+    return (Message(leader, CONTROLLER, f"AlterPartition, retried: {change_text(before.replicas[leader])}"),)
 
 
-def tell_controller_refuses_isr(before: Snapshot, after: Snapshot, leader: str) -> str:
-    return f"The controller refuses {leader}'s request to {_change(before.replicas[leader])} with INELIGIBLE_REPLICA."
+def describe_controller_refuses_isr(before: Snapshot, after: Snapshot, leader: str) -> str:
+    return (
+        f"The controller refuses {leader}'s request to {change_text(before.replicas[leader])} with INELIGIBLE_REPLICA."
+    )
 
 
 def draw_controller_refuses_isr(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
     return (Note((CONTROLLER,), f"refuses {leader}'s request"),)
 
 
-def tell_late_copy(before: Snapshot, after: Snapshot, changed: object) -> str:
+def describe_late_copy(before: Snapshot, after: Snapshot, changed: object) -> str:
     return f"An earlier request of {before.quorum.leader} arrives and is accepted: the ISR is now {isr_text(after)}."
 
 
@@ -50,7 +52,7 @@ def draw_late_copy(before: Snapshot, after: Snapshot, changed: object) -> tuple[
     return (Note((CONTROLLER,), f"applies an earlier request: ISR {isr_text(after)}"),)
 
 
-def tell_other_change(before: Snapshot, after: Snapshot) -> str:
+def describe_other_change(before: Snapshot, after: Snapshot) -> str:
     return "The controller changes the partition without changing its leader or ISR, which starts a partition epoch."
 
 
@@ -58,7 +60,7 @@ def draw_other_change(before: Snapshot, after: Snapshot) -> tuple[Drawn, ...]:
     return (Note((CONTROLLER,), "new partition epoch"),)
 
 
-def tell_isr_response(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_isr_response(before: Snapshot, after: Snapshot, leader: str) -> str:
     return f"{leader} gets the AlterPartition response: its ISR is now {set_text(after.replicas[leader].isr)}."
 
 
@@ -66,15 +68,15 @@ def draw_isr_response(before: Snapshot, after: Snapshot, leader: str) -> tuple[D
     return (Message(CONTROLLER, leader, f"ISR {set_text(after.replicas[leader].isr)}", is_answer=True),)
 
 
-def tell_isr_refusal(before: Snapshot, after: Snapshot, leader: str) -> str:
-    return f"{leader} gets the refusal, and gives up its request to {_change(before.replicas[leader])}."
+def describe_isr_refusal(before: Snapshot, after: Snapshot, leader: str) -> str:
+    return f"{leader} gets the refusal, and gives up its request to {change_text(before.replicas[leader])}."
 
 
 def draw_isr_refusal(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
     return (Message(CONTROLLER, leader, "INELIGIBLE_REPLICA", is_answer=True),)
 
 
-def tell_replay_record(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_replay_record(before: Snapshot, after: Snapshot, leader: str) -> str:
     return f"{leader} reads in the metadata log that the ISR is {set_text(after.replicas[leader].isr)}."
 
 
@@ -82,19 +84,19 @@ def draw_replay_record(before: Snapshot, after: Snapshot, leader: str) -> tuple[
     return (Message(CONTROLLER, leader, f"metadata log: ISR {set_text(after.replicas[leader].isr)}"),)
 
 
-def tell_replay_known(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_replay_known(before: Snapshot, after: Snapshot, leader: str) -> str:
     own = before.replicas[leader]
     text = f"{leader} reads in the metadata log that the ISR is {set_text(own.isr)}, as it knew"
-    return f"{text}, and forgets its request to {_change(own)}." if own.proposal.isr else f"{text}."
+    return f"{text}, and forgets its request to {change_text(own)}." if own.proposal.isr else f"{text}."
 
 
 def draw_replay_known(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, ...]:
     own = before.replicas[leader]
-    forgets = (Note((leader,), f"forgets its request to {_change(own)}"),) if own.proposal.isr else ()
+    forgets = (Note((leader,), f"forgets its request to {change_text(own)}"),) if own.proposal.isr else ()
     return (*draw_replay_record(before, after, leader), *forgets)
 
 
-def tell_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int = 0) -> str:
+def describe_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int = 0) -> str:
     own = before.replicas[follower]
     return f"{follower} sends {own.leader} a fetch from offset {len(own.log)} in epoch {own.leader_epoch}, delayed."
 
@@ -103,7 +105,7 @@ def draw_delay_fetch(before: Snapshot, after: Snapshot, follower: str, slot: int
     return (Note((follower,), f"sends a fetch from offset {len(before.replicas[follower].log)}"),)
 
 
-def tell_late_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str, slot: int = 0) -> str:
+def describe_late_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str, slot: int = 0) -> str:
     offset = after.replicas[leader].positions[follower]
     return f"{follower}'s delayed fetch reaches {leader}, which records offset {offset}."
 
@@ -112,7 +114,7 @@ def draw_late_fetch(before: Snapshot, after: Snapshot, follower: str, leader: st
     return (Message(follower, leader, f"delayed fetch from offset {after.replicas[leader].positions[follower]}"),)
 
 
-def tell_stall_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_stall_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     offset = len(before.replicas[follower].log)
     return f"{leader} checks the epoch of {follower}'s fetch from offset {offset}, and the request thread stalls."
 
@@ -121,7 +123,7 @@ def draw_stall_fetch(before: Snapshot, after: Snapshot, follower: str, leader: s
     return (Message(follower, leader, f"fetch from offset {len(before.replicas[follower].log)}, thread stalls"),)
 
 
-def tell_record_stalled(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_record_stalled(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     offset = after.replicas[leader].positions[follower]
     return f"{leader}'s request thread resumes, and records offset {offset} for {follower}."
 

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Mapping
 from types import SimpleNamespace
 from typing import Any, Final
 
-from tidegauge.model.kafka._display.messages import _change
+from tidegauge.model.kafka._display.messages import change_text
 from tidegauge.model.kafka._display.phrases import CONTROLLER, set_text
 from tidegauge.model.kafka._display.replication import answer_text
 from tidegauge.model.language._internal.network import InFlight, StepTest
@@ -88,7 +88,7 @@ def _merged(state: Snapshot, name: str) -> Iterator[InFlight]:
         return bool((now.leader, now.leader_epoch, now.isr) == (name, own.leader_epoch, state.quorum.isr))
 
     if own.proposal.isr:
-        yield InFlight(_request(name, _change(own)), applies, is_uncertain=True)
+        yield InFlight(_request(name, change_text(own)), applies, is_uncertain=True)
     if _leads(state, name) and own.isr != state.quorum.isr:
         news = Message(CONTROLLER, name, f"ISR {set_text(state.quorum.isr)}", is_answer=True)
         yield InFlight(news, learns)
@@ -101,7 +101,7 @@ def _separate(state: Snapshot, name: str) -> Iterator[InFlight]:
         response = Message(CONTROLLER, name, f"response: {text}", is_answer=True)
         yield InFlight(response, _by("leader_learns_isr", "leader_gives_up_request", leader=name))
     elif own.proposal.isr:
-        request = _request(name, _change(own))
+        request = _request(name, change_text(own))
         has_copy = request in [each.message for each in _late_copies(state)]  # the state has room for one only
         retries = _by("retry_alter_partition", leader=name) if has_copy else _by()
         yield InFlight(request, lambda _a, _g, after: after.replicas[name].isr_response != "pending", retries)

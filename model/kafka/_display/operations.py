@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from tidegauge.model.kafka._display.controller import draw_delete_log, tell_delete_log
+from tidegauge.model.kafka._display.controller import describe_delete_log, draw_delete_log
 from tidegauge.model.kafka._display.phrases import CONTROLLER, decision_note, isr_text, leader_text, why_it_matters
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
 
-def tell_set_min_insync(before: Snapshot, after: Snapshot, value: int) -> str:
+def describe_set_min_insync(before: Snapshot, after: Snapshot, value: int) -> str:
     if value == before.quorum.min_insync:
         return f"An operator sets min.insync.replicas to {value} again."
     return f"An operator changes min.insync.replicas from {before.quorum.min_insync} to {value}."
@@ -18,7 +18,7 @@ def draw_set_min_insync(before: Snapshot, after: Snapshot, value: int) -> tuple[
     return (Note((CONTROLLER,), f"min.insync.replicas={value}"),)
 
 
-def tell_read_min_insync(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_read_min_insync(before: Snapshot, after: Snapshot, leader: str) -> str:
     return f"{leader} reads in the metadata log that min.insync.replicas is {after.quorum.min_insync}."
 
 
@@ -26,7 +26,7 @@ def draw_read_min_insync(before: Snapshot, after: Snapshot, leader: str) -> tupl
     return (Message(CONTROLLER, leader, f"metadata log: min.insync.replicas={after.quorum.min_insync}"),)
 
 
-def tell_cancel_reassignment(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_cancel_reassignment(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"An operator cancels the reassignment: the ISR is now {isr_text(after)}, and {replica} must delete its log."
 
 
@@ -34,16 +34,16 @@ def draw_cancel_reassignment(before: Snapshot, after: Snapshot, replica: str) ->
     return decision_note(after, f"cancels the assignment of {replica}")
 
 
-def tell_last_leader_shutdown(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_last_leader_shutdown(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"{replica} begins a controlled shutdown without a successor; {leader_text(after)}."
 
 
-def tell_stop_unannounced(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_stop_unannounced(before: Snapshot, after: Snapshot, replica: str) -> str:
     end = len(after.replicas[replica].log)
     return f"{replica} shuts down cleanly (log end {end}), without waiting for the controller."
 
 
-def tell_fail_directory(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_fail_directory(before: Snapshot, after: Snapshot, replica: str) -> str:
     lost = before.replicas[replica].log
     names = " and ".join(record.id for record in lost) + why_it_matters(before, lost, replica)
     return f"{replica}'s log directory fails" + (f", and with it {names}." if lost else "; its log was empty.")
@@ -53,7 +53,7 @@ def draw_fail_directory(before: Snapshot, after: Snapshot, replica: str) -> tupl
     return (Note((replica,), "log directory fails"),)
 
 
-def tell_drop_directory(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_drop_directory(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"An operator stops {replica} cleanly, and removes the failed directory from its log.dirs."
 
 
@@ -61,7 +61,9 @@ def draw_drop_directory(before: Snapshot, after: Snapshot, replica: str) -> tupl
     return (Note((replica,), "stops cleanly; failed directory dropped"),)
 
 
-def tell_complete_reassignment(before: Snapshot, after: Snapshot, added: str, replica: str, successor: object) -> str:
+def describe_complete_reassignment(
+    before: Snapshot, after: Snapshot, added: str, replica: str, successor: object
+) -> str:
     return f"The controller adds {added} to the ISR and removes {replica} from the partition; {leader_text(after)}."
 
 
@@ -71,7 +73,7 @@ def draw_complete_reassignment(
     return decision_note(after, f"replaces {replica} with {added}")
 
 
-def tell_remove_and_elect(before: Snapshot, after: Snapshot, replica: str, successor: object) -> str:
+def describe_remove_and_elect(before: Snapshot, after: Snapshot, replica: str, successor: object) -> str:
     return f"{replica} is removed from the partition and must delete its log; {leader_text(after)}."
 
 
@@ -79,23 +81,23 @@ def draw_remove_and_elect(before: Snapshot, after: Snapshot, replica: str, succe
     return decision_note(after, f"removes {replica} from the partition")
 
 
-def tell_delete_log_late(before: Snapshot, after: Snapshot, replica: str, epoch: int) -> str:
-    return f"Reading of its removal in epoch {epoch}, {tell_delete_log(before, after, replica)}"
+def describe_delete_log_late(before: Snapshot, after: Snapshot, replica: str, epoch: int) -> str:
+    return f"Reading of its removal in epoch {epoch}, {describe_delete_log(before, after, replica)}"
 
 
 def draw_delete_log_late(before: Snapshot, after: Snapshot, replica: str, epoch: int) -> tuple[Drawn, ...]:
     return draw_delete_log(before, after, replica)
 
 
-def tell_remove_offline_follower(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_remove_offline_follower(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"{replica} reports its failed log directory: the ISR is now {isr_text(after)}."
 
 
-def tell_remove_offline_leader(before: Snapshot, after: Snapshot, replica: str, successor: object) -> str:
+def describe_remove_offline_leader(before: Snapshot, after: Snapshot, replica: str, successor: object) -> str:
     return f"{replica} reports its failed log directory; {leader_text(after)}."
 
 
-def tell_depose_offline_leader(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_depose_offline_leader(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"The controller finds that {replica}'s log directory is offline; {leader_text(after)}."
 
 
@@ -103,7 +105,7 @@ def draw_remove_offline(before: Snapshot, after: Snapshot, replica: str, success
     return decision_note(after, f"{replica}'s directory is offline")
 
 
-def tell_repeat_election(before: Snapshot, after: Snapshot) -> str:
+def describe_repeat_election(before: Snapshot, after: Snapshot) -> str:
     return f"The controller repeats its change for a failed log directory; {leader_text(after)}."
 
 
@@ -111,7 +113,7 @@ def draw_repeat_election(before: Snapshot, after: Snapshot) -> tuple[Drawn, ...]
     return decision_note(after, "repeats its change")
 
 
-def tell_unfence_offline(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_unfence_offline(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"A heartbeat unfences {replica}, although its replica is offline."
 
 
@@ -119,5 +121,5 @@ def draw_unfence_offline(before: Snapshot, after: Snapshot, replica: str) -> tup
     return (Note((CONTROLLER,), f"unfences {replica}"),)
 
 
-def tell_checkpoint(before: Snapshot, after: Snapshot, replica: str) -> str:
+def describe_checkpoint(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"{replica} writes high watermark {after.replicas[replica].checkpointed} to its checkpoint file."

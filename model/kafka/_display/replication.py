@@ -17,7 +17,7 @@ from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
 
-def tell_become_follower(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
+def describe_become_follower(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
     return f"{follower} becomes follower of {leader} in epoch {epoch} and {cut(before, after, follower)}."
 
 
@@ -25,11 +25,11 @@ def draw_follow(before: Snapshot, after: Snapshot, follower: str, leader: str, e
     return control_message(after, follower, epoch), *truncation_note(before, after, follower)
 
 
-def tell_adopt_leader(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
+def describe_adopt_leader(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
     return f"{follower} becomes follower of {leader} in epoch {epoch} and keeps its log."
 
 
-def tell_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     return f"{follower}, whose log diverges from {leader}'s, {cut(before, after, follower)}."
 
 
@@ -37,7 +37,7 @@ def draw_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str)
     return (Note((follower,), f"diverges from {leader}, {cut(before, after, follower)}"),)
 
 
-def tell_replicate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_replicate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     replica = after.replicas[follower]
     record, offset = replica.log[-1], len(replica.log) - 1
     watermark = replica.high_watermark
@@ -49,14 +49,14 @@ def draw_fetch_record(before: Snapshot, after: Snapshot, follower: str, leader: 
     return fetch_arrows(before, follower, leader, f"{record.id} of epoch {record.epoch}, {_watermark(before, leader)}")
 
 
-def tell_follow(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
+def describe_follow(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int) -> str:
     text = f"{follower} becomes follower of {leader} in epoch {epoch}"
     if after.replicas[follower].truncating:
         return f"{text}; truncation is pending."
     return f"{text} and {cut(before, after, follower)}."
 
 
-def tell_ask_and_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_ask_and_truncate(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     more = " and must ask again" if after.replicas[follower].truncating else ""
     return f"{follower} asks {leader} where {follower}'s last epoch ends, and {cut(before, after, follower)}{more}."
 
@@ -68,13 +68,13 @@ def draw_ask_and_truncate(before: Snapshot, after: Snapshot, follower: str, lead
     return question, answer, *truncation_note(before, after, follower), *again
 
 
-def tell_fetch_record(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_fetch_record(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     replica = after.replicas[follower]
     fetched = f"{replica.log[-1].id} at offset {len(replica.log) - 1}"
     return f"{follower} fetches {fetched} from {leader}; {watermark(before, after, follower)}."
 
 
-def tell_fetch_nothing(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_fetch_nothing(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     text = f"{follower} fetches from {leader} at log end {len(after.replicas[follower].log)}"
     return f"{text}, and {leader} records that offset; {watermark(before, after, follower)}."
 
@@ -83,7 +83,7 @@ def draw_fetch_nothing(before: Snapshot, after: Snapshot, follower: str, leader:
     return fetch_arrows(before, follower, leader, f"no record, {_watermark(before, leader)}")
 
 
-def tell_fetch_out_of_range(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_fetch_out_of_range(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     return f"{follower} fetches beyond {leader}'s log end, and {cut(before, after, follower)}."
 
 
@@ -97,7 +97,7 @@ def _watermark(before: Snapshot, leader: str) -> str:
     return f"high watermark {before.replicas[leader].high_watermark}"
 
 
-def tell_become_leader(before: Snapshot, after: Snapshot, leader: str, epoch: int) -> str:
+def describe_become_leader(before: Snapshot, after: Snapshot, leader: str, epoch: int) -> str:
     replica = after.replicas[leader]
     end = len(replica.log)
     return f"{leader} becomes leader of epoch {epoch} with log end {end} and high watermark {replica.high_watermark}."
@@ -109,7 +109,7 @@ def draw_become_leader(before: Snapshot, after: Snapshot, leader: str, epoch: in
     return control_message(after, leader, epoch), Note((leader,), text)
 
 
-def tell_write(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_write(before: Snapshot, after: Snapshot, leader: str) -> str:
     text, written = f"{leader} {draw_write(before, after, leader)[0].text}", after.replicas[leader].log[-1]
     return f"{text}, and acknowledges it at once." if _is_news(before, after, written) else f"{text}."
 
@@ -119,7 +119,7 @@ def draw_write(before: Snapshot, after: Snapshot, leader: str) -> tuple[Drawn, .
     return (Note((leader,), f"appends {log[-1].id} at offset {len(log) - 1} in epoch {log[-1].epoch}"),)
 
 
-def tell_advance_high_watermark(before: Snapshot, after: Snapshot, leader: str) -> str:
+def describe_advance_high_watermark(before: Snapshot, after: Snapshot, leader: str) -> str:
     replica = after.replicas[leader]
     committed = replica.log[replica.high_watermark - 1]
     isr = ", ".join(replica.isr)
@@ -134,7 +134,7 @@ def draw_advance_high_watermark(before: Snapshot, after: Snapshot, leader: str) 
     return (Note((leader,), f"advances its high watermark to {own.high_watermark}: {committed} is committed"),)
 
 
-def tell_leader_shrinks_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
+def describe_leader_shrinks_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
     return f"{leader} has not seen {follower} catch up, and removes it from the ISR, which is now {isr_text(after)}."
 
 
@@ -143,7 +143,7 @@ def draw_leader_changes_isr(before: Snapshot, after: Snapshot, leader: str, foll
     return (Message(leader, CONTROLLER, f"{verb} {follower}: ISR {set_text(after.quorum.isr)}"),)
 
 
-def tell_leader_expands_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
+def describe_leader_expands_isr(before: Snapshot, after: Snapshot, leader: str, follower: str) -> str:
     reached = after.replicas[leader].high_watermark
     return (
         f"{leader} has seen {follower} reach high watermark {reached}, and adds it to the ISR, now {isr_text(after)}."
@@ -157,7 +157,7 @@ def _is_news(before: Snapshot, after: Snapshot, record: Snapshot) -> bool:
     return old is None and new is not None
 
 
-def tell_fetch_diverging(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_fetch_diverging(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     return f"{follower} fetches, {leader} returns a diverging epoch, and {follower} {cut(before, after, follower)}."
 
 
@@ -165,7 +165,7 @@ def draw_fetch_diverging(before: Snapshot, after: Snapshot, follower: str, leade
     return *fetch_arrows(before, follower, leader, "diverging epoch"), *truncation_note(before, after, follower)
 
 
-def tell_fetch_unanswered(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_fetch_unanswered(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     end = len(after.replicas[follower].log)
     return f"{follower} fetches from {leader} at offset {end}, and the response is lost."
 
@@ -175,7 +175,7 @@ def draw_fetch_unanswered(before: Snapshot, after: Snapshot, follower: str, lead
     return *draw_send_fetch(before, after, follower, leader), lost
 
 
-def tell_send_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_send_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     own = after.replicas[follower]
     if own.answers[leader].diverges_at is None:
         known = f"{leader} records that offset, and its response is in flight"
@@ -188,7 +188,7 @@ def draw_send_fetch(before: Snapshot, after: Snapshot, follower: str, leader: st
     return (Message(follower, leader, f"fetch from offset {len(before.replicas[follower].log)}"),)
 
 
-def tell_receive_record(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_receive_record(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     log = after.replicas[follower].log
     text = f"{leader}'s response reaches {follower}, which appends {log[-1].id} at offset {len(log) - 1}"
     return f"{text}; {watermark(before, after, follower)}."
@@ -204,9 +204,9 @@ def answer_text(answer: Snapshot) -> str:
     return f"{brought}, high watermark {answer.high_watermark}" if answer.diverges_at is None else "diverging epoch"
 
 
-def tell_receive_nothing(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_receive_nothing(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     return f"{leader}'s empty response reaches {follower}; {watermark(before, after, follower)}."
 
 
-def tell_receive_divergence(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+def describe_receive_divergence(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
     return f"{leader}'s response reaches {follower}, which {cut(before, after, follower)}."

@@ -6,18 +6,18 @@ import dataclasses
 import functools
 import inspect
 from collections.abc import Callable, Collection, Iterable, Mapping
-from typing import Any, TypeAlias
+from typing import Any, Final, TypeAlias
 
 from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.features import Feature, Features, is_user_rule
-from tidegauge.model.kafka._extension.handlers import AFTER, BEFORE, OF_ACTIONS, handle
+from tidegauge.model.kafka._extension.handlers import AFTER, BEFORE, HOOKS, OF_ACTIONS, handle, run_handler
 from tidegauge.model.kafka._extension.loader import CONDITION, MEMBERS, Usage, is_custom, load_rule, want_signature
 from tidegauge.model.kafka._extension.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER, in_order
 from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka.core.initial import _SHIPPED, Initial
+from tidegauge.model.kafka.core.initial import Initial
 from tidegauge.model.kafka.core.state import domains
-from tidegauge.model.kafka.hooks import HOOKS, run_handler
-from tidegauge.model.language import Map, Option, Range, Record, Sequence, Set
+from tidegauge.model.language import Map, Range, Record, Sequence, Set
 from tidegauge.model.language.domains import Domain, Scalar
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
 from tidegauge.model.language.reductions import Late, Reduction
@@ -25,13 +25,16 @@ from tidegauge.model.language.reductions import Late, Reduction
 Part: TypeAlias = ActionFunction | PredicateFunction | Reduction
 _Declared: TypeAlias = "Domain | tuple[Domain, str]"
 
+#: The rule that has the variables of the shipped mechanisms.
+SHIPPED_VARIABLES: Final = "_shipped_variables"
 
-class _Structural(PredicateFunction):
+
+class Structural(PredicateFunction):
     """A lemma that the proofs of reductions assume, once it is proved. It is no step of the safety argument."""
 
 
-def _structural(*lemmas: PredicateFunction) -> list[PredicateFunction]:
-    return [_Structural(each.function, Role.LEMMA) for each in lemmas]
+def structural(*lemmas: PredicateFunction) -> list[PredicateFunction]:
+    return [Structural(each.function, Role.LEMMA) for each in lemmas]
 
 
 class Model:
@@ -61,28 +64,6 @@ class Model:
         self._global: dict[str, Domain] = {}
         self._meanings: dict[str, str] = {}
         self._custom_variables: set[str] = set()  # their paths, as in `_meanings`
-        epoch, leader, isr = Option(self.epoch), Option(self.replica), Set(self.replica)
-        log = Sequence(Record(id=self.record, epoch=self.epoch).written("{id}(e{epoch})"), bounds.log_size)
-        self.controller_variables(
-            leader_epoch=(epoch, "The latest leader epoch."),
-            leader=(leader, "The leader of that epoch."),
-            isr=(isr, "The ISR, as the controller stores it."),
-        )
-        self.replica_variables(
-            log=(log, "Each record, with the leader epoch in which it was written."),
-            high_watermark=(self.offset, "The replica counts the offsets below it as committed."),
-            leader_epoch=(epoch, "The leader epoch that the replica has adopted."),
-            leader=(leader, "The leader of that epoch, which may be the replica itself."),
-            isr=(isr, "The ISR, as the replica knows it. Under KRaft, only a leader keeps it."),
-        )
-        self.variables(
-            requests=(
-                Map(self.epoch, Record(leader=leader, isr=isr)),
-                "What the controller announced for each leader epoch. Any of it may arrive at any time.",
-            ),
-            next_epoch=(Range(0, bounds.epochs), "How many leader epochs have begun."),
-            next_record=(Range(0, bounds.records), "How many records have been written."),
-        )
 
     # Variables
 
@@ -109,7 +90,7 @@ class Model:
                 instead = 'Give one such as Bool() or Range(0, 2), or a pair such as (Bool(), "its meaning")'
                 raise ModelError(f"the variable {name} has no domain: {given!r}", instead=instead)
             known[name] = domain
-            self._custom_variables |= {prefix + name} if _SHIPPED in self.rules else set()
+            self._custom_variables |= {prefix + name} if SHIPPED_VARIABLES in self.rules else set()
             self._meanings |= {prefix + name: meaning} if meaning else {}
 
     def state(self) -> dict[str, Domain]:
@@ -210,7 +191,7 @@ class Model:
     def rule(self, name: str) -> Any:
         """A rule, or a function in a bundle of them: `isr_expansion`, `commitment.waits_for`."""
         bundles = {key: rule for key, rule in self.rules.items() if dataclasses.is_dataclass(rule)}
-        known = self.rules | {
+        known = {key: rule for key, rule in self.rules.items() if key != SELECTED} | {
             f"{key}.{part.name}": getattr(rule, part.name)
             for key, rule in bundles.items()
             for part in dataclasses.fields(rule)

@@ -5,11 +5,13 @@ A shipped handler is part of the event that it handles. A custom one runs once t
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import functools
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext
-from typing import Any, Final
+from typing import Any, Final, cast
 
 from tidegauge.model.errors import ModelError
+from tidegauge.model.kafka._extension.context import PASSED, Shipped, with_rules
 from tidegauge.model.kafka._extension.loader import is_custom
 from tidegauge.model.language._internal.conditional import only_if, unless_it_needs_its_guard
 from tidegauge.model.language._internal.draft import draft_of
@@ -19,6 +21,32 @@ from tidegauge.model.language.scalars import Truth, as_truth
 from tidegauge.model.language.signature import mechanisms_for
 from tidegauge.model.user_code import definition
 
+#: What the handlers of each hook are called with. `own` is the state of one replica.
+HOOKS: Final = {
+    "start": ("state",),
+    "produce": ("state", "leader", "record", "offset"),
+    "append": ("state", "replica", "offset"),
+    "commit": ("state", "leader", "offset"),
+    "fetch": ("state", "follower", "leader"),
+    "fetch_response": ("state", "follower", "leader", "has_record"),
+    "truncate": ("own",),
+    "become_leader": ("state", "replica"),
+    "become_follower": ("state", "replica"),
+    "elect": ("state", "replica"),
+    "leaderless": ("state", "last_leader"),
+    "power_loss": ("state", "replica", "kept"),
+    "crash": ("state", "replica"),
+    "stop": ("state", "replica"),
+    "forget": ("own",),
+    "restart": ("state", "replica"),
+}
+
+#: The function of each `@event`.
+EVENTS: Final[dict[str, Function]] = {}
+
+#: The handlers in a user's protocol that borrows Kafka's actions. The compatibility code supplies them.
+handlers_by_variables: Callable[[str, Any], list[Function]] = NotImplemented
+
 BEFORE: Final = "before"
 AFTER: Final = "after"
 #: The rule that has the custom handlers of actions, by `BEFORE` or `AFTER`, action and number of arguments.
@@ -27,14 +55,28 @@ _HELD: Final = "_held"
 _AHEAD_OF_EVENT: Final = (BEFORE, "fetch", "power_loss")
 
 
-@contextmanager
-def _with_rules(**rules: object) -> Iterator[None]:
-    draft = draft_of("a handler")
-    usual, draft.mechanisms = draft.mechanisms, {**draft.mechanisms, **rules} if rules else draft.mechanisms
-    try:
-        yield
-    finally:
-        draft.mechanisms = usual
+def hook(name: str, *arguments: Any, **rules: object) -> None:
+    """Run the handlers of a hook. They may also request the given `rules`."""
+    draft = draft_of(f"the hook {name}")
+    installed: Any = draft.mechanisms.get("hooks")
+    for handler in handlers_by_variables(name, draft._variables) if installed is None else installed[name]:
+        handle(name, handler, *arguments, **rules)
+    draft.allow_overwriting()
+
+
+def event(name: str) -> Callable[[Shipped], Shipped]:
+    """The marked function is what happens at a hook, and calls it last. It may overwrite what the step has assigned."""
+
+    def mark(function: Shipped) -> Shipped:
+        @functools.wraps(function)
+        def happen(*arguments: Any, **details: Any) -> None:
+            draft_of(name).allow_overwriting()
+            function(*arguments, **details)
+
+        EVENTS[name] = happen
+        return cast(Shipped, happen)
+
+    return mark
 
 
 def run_handler(handler: Function, *arguments: Any, **rules: object) -> None:
@@ -43,7 +85,7 @@ def run_handler(handler: Function, *arguments: Any, **rules: object) -> None:
     draft = draft_of(handler.__name__)
     draft.allow_overwriting()
     result, may_fail = None, draft.ignores_guards and is_custom(handler)
-    with _with_rules(**rules), unless_it_needs_its_guard() if may_fail else nullcontext():
+    with with_rules(**rules, **{PASSED: {}}), unless_it_needs_its_guard() if may_fail else nullcontext():
         result = handler(*arguments, **mechanisms_for(handler, draft.mechanisms))
     if result is not None:
         what, instead = f"the result of {handler.__name__} is ignored", "Write require(...) for a guard"
@@ -51,11 +93,11 @@ def run_handler(handler: Function, *arguments: Any, **rules: object) -> None:
     draft.allow_overwriting()
 
 
-def handle(event: str, handler: Function, *arguments: Any, **rules: object) -> None:
+def handle(point: str, handler: Function, *arguments: Any, **rules: object) -> None:
     """Run the handler of a hook, or of `BEFORE` or `AFTER` an action, unless it has to wait."""
     held: Any = draft_of(handler.__name__).mechanisms.get(_HELD)
-    if held is not None and is_custom(handler) and event not in _AHEAD_OF_EVENT:
-        held.append((event, handler, arguments))
+    if held is not None and is_custom(handler) and point not in _AHEAD_OF_EVENT:
+        held.append((point, handler, arguments))
     else:
         run_handler(handler, *arguments, **rules)
 
@@ -65,7 +107,7 @@ class Unfinished:
 
     def __init__(self) -> None:
         self._held: list[tuple[str, Function, tuple[Any, ...]]] = []
-        self._scope = _with_rules(**{_HELD: self._held})
+        self._scope = with_rules(**{_HELD: self._held})
 
     def __enter__(self) -> Unfinished:
         self._scope.__enter__()
@@ -74,30 +116,30 @@ class Unfinished:
     def __exit__(self, *raised: Any) -> None:
         self._scope.__exit__(*raised)
 
-    def finish(self, hook: str | None = None) -> None:
+    def finish(self, name: str | None = None) -> None:
         """Run the waiting handlers of one hook, or all."""
-        due = [each for each in self._held if hook in (None, each[0])]
-        self.cancel(hook)
-        for event, handler, arguments in due:
-            handle(event, handler, *arguments)
+        due = [each for each in self._held if name in (None, each[0])]
+        self.cancel(name)
+        for point, handler, arguments in due:
+            handle(point, handler, *arguments)
 
-    def cancel(self, hook: str | None) -> None:
+    def cancel(self, name: str | None) -> None:
         """Forget the waiting handlers of a hook whose event has been undone."""
-        self._held[:] = [each for each in self._held if hook not in (None, each[0])]
+        self._held[:] = [each for each in self._held if name not in (None, each[0])]
 
 
-def announce(hook: str, *arguments: Any, when: Truth | bool = True) -> None:
+def announce(name: str, *arguments: Any, when: Truth | bool = True) -> None:
     """Run the custom handlers of a hook, in the states where `when` holds. For an event whose effects on the variables
     of shipped mechanisms the caller has assigned itself."""
-    installed: Any = draft_of(hook).mechanisms.get("hooks", {})
+    installed: Any = draft_of(name).mechanisms.get("hooks", {})
     condition = as_truth(when)
-    for handler in filter(is_custom, installed.get(hook, ())):
+    for handler in filter(is_custom, installed.get(name, ())):
         if not is_false(condition):
             with only_if(condition):
                 run_handler(handler, *arguments)
 
 
-def _has_handlers(action: str) -> bool:
+def has_handlers(action: str) -> bool:
     installed: Any = draft_of(action).mechanisms.get(OF_ACTIONS, {})
     return any(name == action for _, name, _ in installed)
 

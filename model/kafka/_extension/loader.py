@@ -27,7 +27,7 @@ from tidegauge.model.kafka.truncation.policies import (
     kip_279_first_form,
 )
 from tidegauge.model.kafka.truncation.policies import none as no_truncation  # `import *` must not hide the value
-from tidegauge.model.kafka.truncation.policy import Policy, _mirrored
+from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import Number, SetValue, Truth
 from tidegauge.model.language.marks import ActionFunction, Function
 from tidegauge.model.language.scalars import as_truth
@@ -232,7 +232,7 @@ def rephrase(fault: ModelFault, name: str) -> ModelFault:
 
 
 def _cut_outside(fault: ModelFault, replica: str, where: SourceLocation | None) -> ModelFault:
-    beyond = _mirrored(fault.value)
+    beyond = Policy._mirrored(fault.value)
     if beyond < 0:
         offset, instead = f"{fault.value}", "Check for UNDEFINED first"
     else:

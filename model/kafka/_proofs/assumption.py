@@ -1,6 +1,7 @@
 """The assumption on unclean stops. No protocol keeps a record whose every copy is destroyed, so `Durability` needs one.
 
-It is a guard on crashes, and so allows less than Kafka does. Every verdict that depends on it names it.
+It is a guard in `failures.note_unclean_stop`, and so allows less than Kafka does. Every verdict that depends on it
+names it.
 """
 
 from __future__ import annotations
@@ -10,10 +11,11 @@ from dataclasses import replace
 from typing import Any, Final
 
 from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._extension.features import CRASHING, Feature, Features
-from tidegauge.model.kafka._proofs.lemmas.terms import electable
-from tidegauge.model.kafka.core.state import Replica, State, _changes_min_insync
-from tidegauge.model.language import Set, Truth, all_of, any_of, copy_of, declares, lemma, minimum, require
+from tidegauge.model.kafka._protocol.checks import electable
+from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.language import Set, Truth, all_of, any_of, copy_of, lemma, minimum
 from tidegauge.model.language._internal.sizeless import key_count
 from tidegauge.model.language.marks import ActionFunction
 
@@ -37,12 +39,6 @@ def assumption(features: Features, min_insync: int) -> str:
     if (min_insync == 1) is True:
         return "no broker stops uncleanly (min.insync.replicas is 1)"
     return "fewer than min.insync.replicas brokers have stopped uncleanly and not yet rejoined the ISR"
-
-
-def limit_unclean_stops(state: State, replica: Replica, *, min_insync: int) -> None:
-    """The assumption: fewer than min.insync.replicas brokers are recovering at any time."""
-    state.recovering.add(replica)
-    require(state.recovering.size < (state.quorum.min_insync if _changes_min_insync(state) else min_insync))
 
 
 def _noting_rejoined(action: ActionFunction) -> ActionFunction:
@@ -70,7 +66,7 @@ def stopped_brokers_are_recovering(state: State, *, min_insync: int) -> Truth:
 
     def is_counted(replica: Replica) -> Truth:
         own = state.replicas[replica]
-        return any_of(own.up, state.recovering.has(replica), own.clean if declares(own, "clean") else False)
+        return any_of(own.up, state.recovering.has(replica), own.clean if features.restart == "as-stopped" else False)
 
     return all_of(state.recovering.size < min_insync, all_of(is_counted(replica) for replica in state.replicas))
 
@@ -88,7 +84,6 @@ def install(model: Model) -> None:
     model._assumes = assumption(model.features, model.bounds.min_insync)
     meaning = "History: the brokers that have stopped uncleanly and not yet rejoined the ISR."
     model.variables(recovering=(Set(model.replica), meaning))
-    model.on("crash", limit_unclean_stops)
     model.add(stopped_brokers_are_recovering)
     if model.features.has_eligible_replicas:
         model.add(one_candidate_is_intact)

@@ -1,4 +1,4 @@
-"""What proofs and searches need to know of AlterPartition responses, late copies and unread records.
+"""What proofs and searches need to know of AlterPartition responses, late copies, unread records and late fetches.
 
 The safety argument keeps its steps: in `terms`, they speak of the smallest ISR that a leader may yet use.
 """
@@ -7,19 +7,22 @@ from __future__ import annotations
 
 from itertools import pairwise
 
-from tidegauge.model.kafka._extension.assembly import Model, _structural
+from tidegauge.model.kafka._extension.assembly import Model, structural
+from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._proofs.lemmas.elections import leader_is_in_its_isr
-from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker, electable
-from tidegauge.model.kafka._proofs.reductions import _may_adopt, is_behind, leads_old_epoch
-from tidegauge.model.kafka.core._partition_epochs import is_current, records_of, unread
-from tidegauge.model.kafka.core.state import Epoch, Replica, State, is_true_leader, presumes_leadership
-from tidegauge.model.kafka.mechanisms.controller.kraft import isr_is_active, leaderless_isr_is_minimal
+from tidegauge.model.kafka._proofs.lemmas.features import isr_is_active, leaderless_isr_is_minimal
+from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka._proofs.reductions import follows_old_epoch, is_behind, leads_old_epoch, may_adopt
+from tidegauge.model.kafka._protocol.checks import electable
+from tidegauge.model.kafka._protocol.controller import records_of
+from tidegauge.model.kafka._protocol.isr_changes import delayed_fetches
+from tidegauge.model.kafka._protocol.leader import is_current, is_true_leader, presumes_leadership, unread
+from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.language import (
     SetValue,
     Truth,
     all_of,
     any_of,
-    declares,
     implies,
     late,
     lemma,
@@ -27,6 +30,7 @@ from tidegauge.model.language import (
     require,
     reset,
 )
+from tidegauge.model.language.reductions import Late
 
 
 def _is_within(part: SetValue, whole: SetValue) -> Truth:
@@ -93,7 +97,9 @@ def responses_answer_requests(state: State) -> Truth:
         return all_of(
             implies(own.isr_response != "pending", presumes_leadership(state, leader) & ~own.proposal.isr.is_empty),
             implies(own.isr_response == "accepted", has_record),
-            implies(own.known_record, presumes_leadership(state, leader)) if declares(own, "known_record") else True,
+            implies(own.known_record, presumes_leadership(state, leader))
+            if features.known_metadata == "drops-request"
+            else True,
         )
 
     return all_of(is_awaited(leader) for leader in state.replicas)
@@ -170,6 +176,18 @@ def committing_leaders_leave_nobody_out(state: State, *, rules: Rules) -> Truth:
     )
 
 
+@lemma
+def late_fetches_are_past(state: State) -> Truth:
+    """A delayed request is not of a later epoch than its follower has adopted, or can adopt after a restart."""
+
+    def is_past(own: ReplicaState, epoch: Epoch) -> Truth:
+        is_forgotten = (~own.up | (epoch <= own.registration)) if features.crash != "none" else any_of()
+        return (epoch <= state.quorum.leader_epoch) & ((epoch <= own.leader_epoch) | is_forgotten)
+
+    followers = (state.replicas[follower] for follower in state.replicas)
+    return all_of(is_past(own, fetch.epoch) for own in followers for fetch in delayed_fetches(own))
+
+
 # Reductions
 
 
@@ -185,7 +203,9 @@ def old_responses(state: State, replica: Replica) -> None:
     """A broker that is behind drops its request before it acts again."""
     require(is_behind(state, replica))
     own = state.replicas[replica]
-    reset(own, *(name for name in ("isr_response", "known_record") if declares(own, name)))
+    reset(own, "isr_response")
+    if features.known_metadata == "drops-request":
+        reset(own, "known_record")
 
 
 @normaliser(late_steps="taken")
@@ -194,14 +214,26 @@ def obsolete_records(state: State, epoch: Epoch) -> None:
     require(epoch < state.quorum.leader_epoch)
     for leader in state.replicas:
         own = state.replicas[leader]
-        may_read = (own.leader_epoch == epoch) | _may_adopt(own, epoch)
+        may_read = (own.leader_epoch == epoch) | may_adopt(own, epoch)
         require(~((state.requests[epoch].leader == leader) & may_read))
     _forget_records(state, epoch)
 
 
 def _forget_records(state: State, epoch: Epoch) -> None:
     for each in records_of(state, epoch):
-        reset(each, *(name for name in ("isr", "min_insync") if declares(each, name)))
+        reset(each, *each._domain.fields)
+
+
+@normaliser(late_steps="skipped")
+def old_late_fetches(state: State, follower: Replica) -> None:
+    """Only a request of the current epoch ever arrives."""
+    own = state.replicas[follower]
+    require(own.late_fetch.epoch < state.quorum.leader_epoch)
+    reset(own, "late_fetch")
+
+
+def _late_in_old_epochs(of_follower: str, of_leader: str) -> tuple[Late, Late]:
+    return late(of_follower)(follows_old_epoch.function), late(of_leader)(leads_old_epoch.function)
 
 
 _OF_LEADERS = (
@@ -213,10 +245,22 @@ _OF_LEADERS = (
 
 
 def install(model: Model) -> None:
+    if model.features.isr_messages == "separate":
+        _install_isr_messages(model)
+    if model.features.fetch_requests == "may-be-late":
+        model.add(*_late_in_old_epochs("delay_fetch", "late_fetch_arrives"))
+        if model.features.late_fetches == "three":
+            model.add(*_late_in_old_epochs("delay_further_fetch", "further_fetch_arrives"))
+        model.add(*structural(late_fetches_are_past), old_late_fetches)
+    if model.features.fetch_recording == "after-check":
+        model.add(*_late_in_old_epochs("stall_fetch", "record_stalled_fetch"))
+
+
+def _install_isr_messages(model: Model) -> None:
     structure = (unread_isrs_shrink, last_record_has_the_isr, valid_requests_are_current, responses_answer_requests)
     borrowed = (leader_is_in_its_isr, isr_is_active, leaderless_isr_is_minimal)
     model.add(*structure, unstarted_epochs_only_shrink, leaders_expect_every_member)
-    model.add(*_structural(*structure, unstarted_epochs_only_shrink, *borrowed))
+    model.add(*structural(*structure, unstarted_epochs_only_shrink, *borrowed))
     if model.features.min_insync_change != "none":
         model.add(requests_know_min_insync, committing_leaders_leave_nobody_out)
     actions = _OF_LEADERS if model.features.known_metadata == "drops-request" else _OF_LEADERS[:-1]

@@ -11,16 +11,17 @@ from inspect import signature
 from typing import Final, TypeAlias
 
 from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.kafka._proofs.lemmas.structure import lemmas_for
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State, presumes_leadership
+from tidegauge.model.kafka._protocol.leader import presumes_leadership
+from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State
 from tidegauge.model.language import (
     Number,
     Record,
     Truth,
     all_of,
     any_of,
-    declares,
     late,
     none,
     normaliser,
@@ -48,7 +49,7 @@ def is_behind(state: State, replica: Replica) -> Truth:
 
 
 def _forget(own: ReplicaState, *fields: str) -> None:
-    reset(own, *(name for name in fields if declares(own, name)))
+    reset(own, *(name for name in fields if name in own._domain.fields))
 
 
 # Late steps. Fenced brokers interact only within a leader epoch, so a step in an epoch that the controller has left
@@ -136,7 +137,7 @@ def old_views(state: State, replica: Replica) -> None:
 def obsolete_requests(state: State, epoch: Epoch) -> None:
     """An old epoch that no broker can adopt any more."""
     require(epoch < state.quorum.leader_epoch)
-    require(all_of(~_may_adopt(state.replicas[replica], epoch) for replica in state.replicas))
+    require(all_of(~may_adopt(state.replicas[replica], epoch) for replica in state.replicas))
     reset(state.requests[epoch], "leader", "isr")
 
 
@@ -154,7 +155,7 @@ def deposed_positions(state: State, leader: Replica, follower: Replica) -> None:
     """A deposed leader reads a follower's offset only to advance the high watermark."""
     own = state.replicas[leader]
     require(leader != follower, is_behind(state, leader))
-    waits = own.isr.has(follower) | (declares(own, "proposal") and own.proposal.isr.has(follower))
+    waits = own.isr.has(follower) | (features.isr_change == "in-flight" and own.proposal.isr.has(follower))
     require(~waits | (own.positions[follower] <= own.high_watermark))
     own.positions[follower] = none
 
@@ -180,15 +181,15 @@ def followers_isr(state: State, replica: Replica) -> None:
 def unread_isr(state: State, epoch: Epoch) -> None:
     """The ISR in a request matters only while its leader can still adopt it."""
     request = state.requests[epoch]
-    require(~any_of((request.leader == each) & _may_adopt(state.replicas[each], epoch) for each in state.replicas))
+    require(~any_of((request.leader == each) & may_adopt(state.replicas[each], epoch) for each in state.replicas))
     reset(request, "isr")
 
 
-def _may_adopt(own: ReplicaState, epoch: Epoch) -> Truth:
+def may_adopt(own: ReplicaState, epoch: Epoch) -> Truth:
     return all_of(
         own.leader_epoch < epoch,
-        own.up if declares(own, "up") else True,
-        own.registration <= epoch if declares(own, "registration") else True,
+        own.up if features.crash != "none" else True,
+        own.registration <= epoch if features.has_broker_epochs else True,
     )
 
 

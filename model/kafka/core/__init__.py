@@ -1,1 +1,1 @@
-"""The protocol that every variant shares. It imports no mechanism."""
+"""The types that custom code works with: the state, the bundles of rules, and a given initial state."""

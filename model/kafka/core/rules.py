@@ -1,5 +1,5 @@
-"""The types of rules. A rule is a function, or a bundle of functions, that an action requests as a keyword-only
-parameter. Mechanisms provide, wrap and override them. A function that "is called" on an event gets it from `fire`."""
+"""The types of rules. A rule is a function, or a bundle of functions, that mechanisms can wrap and override. Custom
+actions request one as a keyword-only parameter."""
 
 from __future__ import annotations
 

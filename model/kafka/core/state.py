@@ -1,13 +1,11 @@
 """The state: the controller's view of the partition, the requests it has sent, and the replicas.
 
-The classes give the type checker the common variables. `Model` and the mechanisms declare each one with its meaning;
-docs/mechanisms.md lists them all.
+The classes give the type checker the common variables. docs/mechanisms.md lists them all, with their meanings.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.language import (
@@ -20,15 +18,7 @@ from tidegauge.model.language import (
     SequenceValue,
     SetValue,
     Truth,
-    all_of,
-    declares,
-    minimum,
-    none,
-    record,
-    require,
-    where,
 )
-from tidegauge.model.language._internal.sizeless import in_turn, key_count
 from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.scalars import Nothing
 from tidegauge.model.language.typed_state import Field, Table
@@ -139,111 +129,7 @@ def domains(bounds: Bounds) -> dict[str, Scalar]:
     }
 
 
-def presumes_leadership(state: State, replica: Replica) -> Truth:
-    """The replica's own view names it as the leader; others may know better."""
-    return state.replicas[replica].leader == replica
+if TYPE_CHECKING:
 
-
-def is_true_leader(state: State, replica: Replica) -> Truth:
-    """The controller agrees: same leader, same epoch."""
-    same_epoch = state.quorum.leader_epoch == state.replicas[replica].leader_epoch
-    return (state.quorum.leader == replica) & presumes_leadership(state, replica) & same_epoch
-
-
-def is_active(state: State, replica: Replica) -> Truth:
-    """For the controller the broker has the partition, and neither is fenced nor shuts down."""
-    names = ("fenced", "shutting_down", "removed")
-    leaving = [getattr(state.quorum, name) for name in names if declares(state.quorum, name)]
-    return all_of(~brokers.has(replica) for brokers in leaving)
-
-
-def _has_messages(state: State) -> bool:
-    """`isr_messages=separate`. One variable is no evidence, since a custom mechanism may have one of that name."""
-    return declares(state, "unread") and declares(state.quorum, "late_copies")
-
-
-def _changes_min_insync(state: State) -> bool:
-    return _has_messages(state) and declares(state, "first_min_insync")
-
-
-def is_enough(state: State, isr: SetValue, min_insync: int) -> Truth:
-    """The ISR has min.insync.replicas members, or all that are assigned if those are fewer. While it has not, a leader
-    answers acks=all with NOT_ENOUGH_REPLICAS.
-
-    Source: ReplicationControlManager.getTopicEffectiveMinIsr.
-    """
-    wanted = state.quorum.min_insync if _changes_min_insync(state) else min_insync
-    if not declares(state.quorum, "removed"):
-        return isr.size >= wanted
-    assigned = key_count(state.replicas) - state.quorum.removed.size
-    return isr.size >= minimum(wanted, assigned)
-
-
-def is_enough_for(state: State, leader: Replica, isr: SetValue, min_insync: int) -> Truth:
-    """As `is_enough`, for what a leader knows: replicas are taken away in a new leader epoch, and who has not heard of
-    it goes by the number as it was (Partition.effectiveMinIsr). So does one superseded since, unlike Kafka's."""
-    wanted = state.replicas[leader].min_insync if _changes_min_insync(state) else min_insync
-    if not declares(state.quorum, "removed"):
-        return isr.size >= wanted
-    return (isr.size >= wanted) | (is_true_leader(state, leader) & is_enough(state, isr, min_insync))
-
-
-def follows(state: State, follower: Replica, leader: Replica) -> Truth:
-    """The follower's view names this leader. A leader follows itself."""
-    return state.replicas[follower].leader == leader
-
-
-def is_up_to_date(state: State, leader: Replica) -> Truth:
-    """The leader knows the partition as it is, so that a request which it sends now may be applied."""
-    return is_true_leader(state, leader) & (state.replicas[leader].isr == state.quorum.isr)
-
-
-def enter_epoch(state: State, epochs: int, leader: Any, isr: Any) -> None:
-    """A leader epoch begins, and whoever hears of it hears of this leader and ISR."""
-    epoch = state.next_epoch
-    require(epoch < epochs)
-    state.requests[epoch] = record(leader=leader, isr=isr)
-    state.quorum.leader_epoch = epoch
-    state.quorum.leader = leader
-    state.next_epoch = epoch + 1
-    if _has_messages(state):
-        _outdate_requests(state)
-    if _changes_min_insync(state):
-        state.first_min_insync[epoch] = state.quorum.min_insync
-
-
-def _outdate_requests(state: State, when: Truth | bool = True) -> None:
-    """A partition epoch begins, so every copy of an earlier AlterPartition request will be refused."""
-    state.quorum.late_copies = where(when, set(), state.quorum.late_copies)
-    for leader in in_turn(state.replicas):
-        proposal = state.replicas[leader].proposal
-        proposal.stands = where(when, False, proposal.stands)
-
-
-def for_every_follower(state: State, belief: Callable[[State, Replica, Replica], Truth]) -> Truth:
-    """`belief(state, follower, leader)` of any two replicas."""
-    return all_of(
-        belief(state, follower, leader)
-        for leader in state.replicas
-        for follower in state.replicas
-        if follower != leader
-    )
-
-
-# Where failure detection and elections are fair: a controller may fence any broker, and must fence one that is down.
-
-
-def is_down(state: State, replica: Replica) -> Truth | bool:
-    """The broker does not run, and will be missed."""
-    own = state.replicas[replica]
-    return ~own.up if declares(own, "up") else False
-
-
-def leader_is_down(state: State, replica: Replica, successor: Replica) -> Truth | bool:
-    """The same, of somebody who has a successor."""
-    return is_down(state, replica)
-
-
-def nobody_leads(state: State, replica: Replica) -> Truth:
-    """The controller has no leader to offer."""
-    return state.quorum.leader == none
+    def __getattr__(name: str) -> Any:
+        """Conditions such as `is_true_leader` are imported from here too. `tidegauge.compat` resolves them."""

@@ -14,7 +14,7 @@ from typing import Any, NoReturn
 from tidegauge.model.errors import ModelError, reason_of
 from tidegauge.model.kafka.bounds import LARGEST_BOUND
 from tidegauge.model.kafka.core.state import ReplicaState
-from tidegauge.model.kafka.epoch_cache import NOT_KNOWN, UNDEFINED, EpochEnd, _compare
+from tidegauge.model.kafka.epoch_cache import NOT_KNOWN, UNDEFINED, EpochEnd, compare_fetch
 from tidegauge.model.language import MapValue, Number, Truth, where
 from tidegauge.model.language._internal.sizeless import is_symbolic, marked_unless
 from tidegauge.model.user_code import definition, line_in
@@ -72,7 +72,7 @@ class Policy:
         self, cache: MapValue, log_end: Number | int, last_epoch: Number | int, fetch_offset: Number | int
     ) -> FetchCheck:
         """The leader's comparison of a fetch with the policy's answer for its last epoch."""
-        return FetchCheck(*_compare(self._answer(cache, log_end, last_epoch), last_epoch, fetch_offset))
+        return FetchCheck(*compare_fetch(self._answer(cache, log_end, last_epoch), last_epoch, fetch_offset))
 
     def without_answer(self, follower: ReplicaState) -> Cut:
         """What a follower does that has nothing to ask about; nothing if it asks nevertheless."""
@@ -97,6 +97,11 @@ class Policy:
                 "Give an offset, 0 to log_end; the answer's may be UNDEFINED",
             )
         return _inside(cut, log_end)
+
+    @staticmethod
+    def _mirrored(offset: Number | int) -> Any:
+        """A number so far below 0 that no log has that length. Mirrored again it is the offset."""
+        return -10 * LARGEST_BOUND - offset
 
 
 # What the functions return
@@ -172,9 +177,4 @@ def _name(function: Callable[..., Any]) -> str:
 
 def _inside(cut: Cut, log_end: Number | int) -> Cut:
     """The cut, changed so that one beyond the log's end is a fault: truncating to there would change nothing."""
-    return Cut(marked_unless(cut.offset <= log_end, cut.offset, _mirrored), cut.finished)
-
-
-def _mirrored(offset: Number | int) -> Any:
-    """A number so far below 0 that no log has that length and no policy returns it. Mirrored again it is the offset."""
-    return -10 * LARGEST_BOUND - offset
+    return Cut(marked_unless(cut.offset <= log_end, cut.offset, Policy._mirrored), cut.finished)

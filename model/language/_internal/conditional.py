@@ -85,24 +85,6 @@ def unless_it_needs_its_guard() -> Iterator[None]:
     vars(draft._faults).update(faults)
 
 
-@or_symbolic
-def snapshot() -> Any:
-    """The state as it is, for `as_they_were`."""
-    return list(draft_of("a snapshot").cells)
-
-
-@or_symbolic
-@contextmanager
-def as_they_were(before: Any, state: Any, variables: list[str]) -> Iterator[None]:
-    """Inside, the variables and fields of these names are as in the snapshot."""
-    cells, leaves = draft_of("a bundle").cells, leaves_of(state._domain)
-    changed = (at for at, now in enumerate(cells) if now is not before[at])
-    after = {at: cells[at] for at in changed if any(name in variables for name in leaves[at].path.names)}
-    cells[:] = [before[at] if at in after else each for at, each in enumerate(cells)]
-    yield
-    cells[:] = [after.get(at, each) for at, each in enumerate(cells)]
-
-
 def _errors(draft: Draft) -> int:
     faults = draft._faults
     clashes = (*faults.reported.values(), *faults.unread.values(), *faults._outside.values())

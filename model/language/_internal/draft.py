@@ -57,6 +57,7 @@ class Draft(Source):
         self.cells = cells
         self.staged = staged
         self.mechanisms: Mapping[str, object] = {}
+        self._variables: Record | None = None
         self.shows_gaps = shows_gaps
         self.reads: list[Reliance] = []
         self.guard: list[Condition] = []

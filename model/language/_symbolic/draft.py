@@ -115,7 +115,7 @@ class Draft:
     cells = property(unsupported("a given initial state"))
 
     def __init__(self, state: Term, mechanisms: Mapping[str, object], unrolled: Collection[object]) -> None:
-        self.state, self.mechanisms = state, mechanisms
+        self.state, self.mechanisms, self._variables = state, mechanisms, state.domain
         self.unrolled = unrolled  # the loops and parameters whose values Python has asked for
         self.writes: list[_Write] = []
         self.guard: list[Term] = []
@@ -280,27 +280,6 @@ class Draft:
             what = "a handler assigns after a condition that may be false in the initial state"
             raise Refused(what, "Assign with where(condition, new, old)", *self._ignored[ignored:])
 
-    def snapshot(self) -> int:
-        return len(self.writes)
-
-    @contextmanager
-    def as_they_were(self, time: int, _state: object, names: list[str]) -> Iterator[None]:
-        """Inside, what has been assigned to fields of these names since the snapshot is undone."""
-        since = self.writes[time:]
-        if any(not set(names) & set(each.path) and _contains(each.value.domain, names) for each in since):
-            raise Refused("a container is assigned as a whole before an event", "Assign its fields one by one")
-        hidden, count = [each for each in since if set(names) & set(each.path)], len(self.writes)
-        if hidden:
-            self.state = since[0].before
-            for each in (each for each in since if not set(names) & set(each.path)):
-                self.state = self._with(self.state, each.path, each.value)
-        yield
-        inside = [path for each in self.writes[count:] for path in each.touched]
-        if any(self.overlap(path, each.path) is not t.FALSE for path in inside for each in hidden):
-            raise Refused("a rule assigns what its action has assigned", "Assign it in a handler of the hook")
-        for each in hidden:
-            self.state = self._with(self.state, each.path, each.value)
-
     def in_turn(self, keys: Any, site: object) -> Iterator[Any]:
         """The first turn shows which variables the loop assigns. The second begins with these unknown."""
         span: Span = keys if isinstance(keys, Span) else keys.keys()
@@ -340,9 +319,3 @@ def _folded(loop: Loop, so_far: Term, step: Term, start: Term) -> Term:
         if so_far not in t.walk([value]):
             return loop.closed(Op.MAPPED, start.domain, value)
     return loop.closed(Op.FOLD, start.domain, step, start)
-
-
-def _contains(domain: Domain, names: list[str]) -> bool:
-    if isinstance(domain, Record):
-        return any(name in names or _contains(part, names) for name, part in domain.fields.items())
-    return isinstance(domain, Map) and _contains(domain.value, names)

@@ -18,7 +18,8 @@ from tidegauge.checker._operations.conform.java import running
 from tidegauge.checker._operations.conform.report import difference_lines
 from tidegauge.checker._operations.conform.rings import compare
 from tidegauge.checker.text import text_of
-from tidegauge.model.kafka import epoch_cache, protocol
+from tidegauge.model.kafka import epoch_cache
+from tidegauge.model.kafka._build import build
 from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.mechanisms.controller import elections as succession
 from tidegauge.model.kafka.mechanisms.controller import eligible, kraft
@@ -116,5 +117,5 @@ def test_a_mutant_of_the_model_is_found(name: str, ask: Ask, monkeypatch: pytest
     place, rule, weaker = MODEL_MUTANTS[name]
     put = monkeypatch.setitem if isinstance(place, dict) else monkeypatch.setattr
     put(place, rule, weaker)
-    monkeypatch.setattr(protocol, "_staged_once", protocol._staged)
+    monkeypatch.setattr(build, "staged_once", build._staged)
     assert report_of(on_caches(ask) if place is epoch_cache else on_elections(ask)) == snapshot

@@ -9,7 +9,7 @@ module. Those of `structure` are tagged as assumptions of the reductions.
 
 from __future__ import annotations
 
-from tidegauge.model.kafka._extension.assembly import Model, _structural
+from tidegauge.model.kafka._extension.assembly import Model, structural
 from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.kafka._proofs.lemmas import (
     commits,
@@ -58,7 +58,7 @@ def rules_out_divergence(each: PredicateFunction) -> bool:
 
 def install(model: Model) -> None:
     features = model.features
-    model.add(*_structural(*structure.lemmas_for(features)))
+    model.add(*structural(*structure.lemmas_for(features)))
     if not features.uses_epoch_caches:  # the published models lack the variables that the argument is about
         return
     model.provide(rules=rules_of(features, model.bounds, model.rule("truncation_policy")))

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, View, each_broker, first_view
-from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State, is_true_leader
+from tidegauge.model.kafka._protocol.leader import is_true_leader
+from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
 from tidegauge.model.language._internal.sizeless import is_symbolic, listed, numbered
 
@@ -38,23 +39,23 @@ def candidates_keep_commits(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(broker.intact & broker.is_candidate, keeps)
         for offset in state.visible
-        for (replica, broker), keeps in zip(everyone, _keepers(state, everyone, offset), strict=True)
+        for (replica, broker), keeps in zip(everyone, keepers_of(state, everyone, offset), strict=True)
     )
 
 
-def _keepers(state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int) -> list[Truth]:
+def keepers_of(state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int) -> list[Truth]:
     """For each broker, that it cannot lose what is committed at this offset: it has the record and has reached some
     epoch, and so has every possible leader of that epoch or a later one."""
     committed = state.visible[offset]
     # If any epoch will do, some broker's does. SAT is faster with constants, and z3 without the quantifier.
     epochs: Iterable[Epoch] = [each.floor for _, each in everyone] if is_symbolic(committed) else state.requests
-    ways = [_settled(state, everyone, offset, epoch) for epoch in epochs]
+    ways = [settled_commits(state, everyone, offset, epoch) for epoch in epochs]
     return [
         any_of(committed.is_none, *(has[broker] & leaders_are for has, leaders_are in ways)) for _, broker in everyone
     ]
 
 
-def _settled(
+def settled_commits(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int, epoch: Epoch
 ) -> tuple[dict[Broker, Truth], Truth]:
     """Whether each broker has reached the epoch with the committed record, and all that may lead from it on."""
@@ -142,11 +143,11 @@ def successors_get_every_commit(state: State, *, rules: Rules) -> Truth:
 
 def _could_commit(state: State, everyone: list[tuple[Replica, Broker]], epoch: Epoch, rules: Rules) -> Truth:
     """The ISR that the epoch's leader is sent is large enough, and none of its members has moved on."""
-    is_enough, isr = _first_view(state, epoch, rules)
+    is_enough, isr = committing_view(state, epoch, rules)
     return is_enough & all_of([implies(isr.has(name), each.floor <= epoch) for name, each in everyone])
 
 
-def _first_view(state: State, epoch: Epoch, rules: Rules) -> View:
+def committing_view(state: State, epoch: Epoch, rules: Rules) -> View:
     return first_view(state, epoch, lambda isr: isr.size >= rules.smallest_isr, rules)
 
 
@@ -158,7 +159,7 @@ def late_leaders_wait_for_successors(state: State, *, rules: Rules) -> Truth:
         implies(
             any_of([broker.may_start(epoch) for _, broker in everyone]) & _could_commit(state, everyone, epoch, rules),
             all_of(
-                implies(broker.may_succeed(epoch), _first_view(state, epoch, rules).members.has(successor))
+                implies(broker.may_succeed(epoch), committing_view(state, epoch, rules).members.has(successor))
                 for successor, broker in everyone
             ),
         )
@@ -175,5 +176,5 @@ def late_leaders_keep_commits(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(late[broker], keeps)
         for offset in state.visible
-        for (leader, broker), keeps in zip(everyone, _keepers(state, everyone, offset), strict=True)
+        for (leader, broker), keeps in zip(everyone, keepers_of(state, everyone, offset), strict=True)
     )

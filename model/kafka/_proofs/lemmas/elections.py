@@ -5,7 +5,9 @@ from __future__ import annotations
 from functools import partial
 
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker, first_view, pairs
-from tidegauge.model.kafka.core.state import State, is_enough, is_true_leader
+from tidegauge.model.kafka._protocol.controller import is_enough
+from tidegauge.model.kafka._protocol.leader import is_true_leader
+from tidegauge.model.kafka.core.state import State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma
 from tidegauge.model.language._internal.sizeless import listed
 

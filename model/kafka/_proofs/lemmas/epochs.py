@@ -12,7 +12,7 @@ from tidegauge.model.language._internal.sizeless import numbered
 @lemma
 def current_epoch_is_the_latest(state: State) -> Truth:
     """The controller's leader is that of the latest epoch, and no later epoch has one."""
-    return structure._is_latest_epoch(state)
+    return structure.is_latest_epoch(state)
 
 
 @lemma

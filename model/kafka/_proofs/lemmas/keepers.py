@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from tidegauge.model.kafka._proofs.lemmas.commits import _keepers
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._proofs.lemmas.commits import keepers_of
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker
 from tidegauge.model.kafka.core.state import State
-from tidegauge.model.language import Truth, all_of, any_of, declares, lemma
+from tidegauge.model.language import Truth, all_of, any_of, lemma
 
 
 @lemma
@@ -14,10 +15,11 @@ def some_replica_keeps_each_commit(state: State, *, rules: Rules) -> Truth:
     that."""
     everyone, quorum = each_broker(state, rules), state.quorum
     stay = [
-        each.intact & (~quorum.removed.has(name) if declares(quorum, "removed") else True) for name, each in everyone
+        each.intact & (~quorum.removed.has(name) if features.reassignment != "none" else True)
+        for name, each in everyone
     ]
     return all_of(
-        any_of(state.visible[offset].is_none, *map(all_of, stay, _keepers(state, everyone, offset)))
+        any_of(state.visible[offset].is_none, *map(all_of, stay, keepers_of(state, everyone, offset)))
         for offset in state.visible
     )
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tidegauge.model.kafka._proofs.lemmas.commits import _settled
+from tidegauge.model.kafka._proofs.lemmas.commits import settled_commits
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker
 from tidegauge.model.kafka.core.state import Epoch, State
 from tidegauge.model.language import Number, Truth, all_of, any_of, implies, lemma, where
@@ -24,7 +24,7 @@ def leaders_have_known_commits(state: State, *, rules: Rules) -> Truth:
     everyone = each_broker(state, rules)
 
     def is_known(offset: Number) -> Truth:
-        kept = listed(lambda since: (since, _settled(state, everyone, offset, since)[1]), state.requests)
+        kept = listed(lambda since: (since, settled_commits(state, everyone, offset, since)[1]), state.requests)
         return all_of(
             implies(offset < end, state.visible[offset].is_some & any_of(has & (since <= epoch) for since, has in kept))
             for replica, broker in everyone

@@ -6,7 +6,8 @@ only serve the request with records that some log has today.
 
 from __future__ import annotations
 
-from tidegauge.model.kafka._proofs.lemmas.commits import _first_view, _keepers
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._proofs.lemmas.commits import committing_view, keepers_of
 from tidegauge.model.kafka._proofs.lemmas.terms import (
     Broker,
     LateFetch,
@@ -17,7 +18,7 @@ from tidegauge.model.kafka._proofs.lemmas.terms import (
     pairs,
 )
 from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State
-from tidegauge.model.language import Truth, all_of, any_of, declares, implies, lemma, where
+from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
 from tidegauge.model.language._internal.sizeless import listed, numbered
 
 
@@ -31,7 +32,7 @@ def late_fetches_trail_their_broker(state: State, *, rules: Rules) -> Truth:
                 fetch.epoch <= broker.floor,
                 fetch.last_epoch <= fetch.epoch,
                 rules.keeps_empty_epochs or implies(fetch.last_epoch.is_some, fetch.offset > 0),
-                declares(broker.own, "log_start") or fetch.last_epoch.is_some | (fetch.offset == 0),
+                features.retention != "none" or fetch.last_epoch.is_some | (fetch.offset == 0),
             ),
         )
         for replica, broker in each_broker(state, rules)
@@ -142,7 +143,7 @@ def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
     everyone = each_broker(state, rules)
 
     def get_them(epoch: Epoch) -> Truth:
-        view = _first_view(state, epoch, rules)
+        view = committing_view(state, epoch, rules)
         successors = [(name, each, each.may_succeed(epoch)) for name, each in everyone]
         return all_of(
             implies(
@@ -163,10 +164,10 @@ def successors_get_early_commits(state: State, *, rules: Rules) -> Truth:
 def early_commits_never_conflict(state: State, *, rules: Rules) -> Truth:
     """A leader that can commit at an offset once it starts will have the record already committed there, if any."""
     everyone = each_broker(state, rules)
-    views = listed(lambda epoch: (epoch, _first_view(state, epoch, rules)), state.requests)
+    views = listed(lambda epoch: (epoch, committing_view(state, epoch, rules)), state.requests)
 
     def agrees(offset: int) -> Truth:
-        keepers = list(zip(everyone, _keepers(state, everyone, offset), strict=True))
+        keepers = list(zip(everyone, keepers_of(state, everyone, offset), strict=True))
         return all_of(
             implies(
                 any_of([ahead.may_start(epoch) & ~keeps for (_, ahead), keeps in keepers])

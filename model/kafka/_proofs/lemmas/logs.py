@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from typing import Final
 
+from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker, pairs
 from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
-from tidegauge.model.language import Truth, all_of, any_of, declares, implies, lemma, none, where
+from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, none, where
 from tidegauge.model.language._internal.sizeless import numbered
 
 
@@ -65,7 +66,7 @@ def _cache_is_right(broker: Broker) -> Truth:
         start = own.epoch_cache.get(epoch, none)
         return implies(log.has(offset) & ~is_led(epoch), start.is_some & (start <= offset))
 
-    is_whole = own.log_start == 0 if declares(own, "log_start") else True  # deletion trims the cache
+    is_whole = own.log_start == 0 if features.retention != "none" else True  # deletion trims the cache
     entries = (starts_in_place(epoch) for epoch in own.epoch_cache)
     return implies(is_whole, all_of(entries, (is_indexed(offset) for offset in log.offsets)))
 

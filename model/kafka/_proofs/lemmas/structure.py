@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import product
 
+from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._extension.features import Features
-from tidegauge.model.kafka.core.state import ReplicaState, State, presumes_leadership
-from tidegauge.model.kafka.mechanisms.controller.alter_partition import requests_stand_for_now
-from tidegauge.model.kafka.mechanisms.controller.kraft import led_if_possible
-from tidegauge.model.language import Truth, all_of, declares, implies, lemma, none
+from tidegauge.model.kafka._protocol.checks import led_if_possible, requests_stand_for_now
+from tidegauge.model.kafka._protocol.leader import presumes_leadership
+from tidegauge.model.kafka.core.state import ReplicaState, State
+from tidegauge.model.language import Truth, all_of, implies, lemma, none
 from tidegauge.model.language.marks import PredicateFunction
 
 
@@ -17,7 +18,7 @@ def _replicas(state: State) -> list[ReplicaState]:
     return [state.replicas[replica] for replica in state.replicas]
 
 
-def _is_latest_epoch(state: State) -> Truth:
+def is_latest_epoch(state: State) -> Truth:
     now = state.quorum.leader_epoch
     return all_of(
         state.next_epoch == now + 1,
@@ -30,7 +31,7 @@ def _is_latest_epoch(state: State) -> Truth:
 def epochs_are_consecutive(state: State) -> Truth:
     """The current epoch is the last one given out, and its request names the current leader."""
     now, sent = state.quorum.leader_epoch, state.requests
-    return all_of(_is_latest_epoch(state), (implies(now < epoch, sent[epoch].isr.is_empty) for epoch in sent))
+    return all_of(is_latest_epoch(state), (implies(now < epoch, sent[epoch].isr.is_empty) for epoch in sent))
 
 
 @lemma
@@ -38,7 +39,7 @@ def no_future_epochs(state: State) -> Truth:
     """No broker's view or registration is ahead of the controller."""
     now = state.quorum.leader_epoch
     return all_of(
-        (own.leader_epoch <= now) & (own.registration <= now if declares(own, "registration") else True)
+        (own.leader_epoch <= now) & (own.registration <= now if features.has_broker_epochs else True)
         for own in _replicas(state)
     )
 
@@ -81,8 +82,7 @@ def leader_is_unfenced(state: State) -> Truth:
 def offsets_are_in_log(state: State) -> Truth:
     """Neither the high watermark nor the epoch start is beyond the log end."""
     return all_of(
-        (own.high_watermark <= own.log.length)
-        & (own.epoch_start <= own.log.length if declares(own, "epoch_start") else True)
+        (own.high_watermark <= own.log.length) & (own.epoch_start <= own.log.length if features.has_positions else True)
         for own in _replicas(state)
     )
 
@@ -96,7 +96,7 @@ def roles_are_separate(state: State) -> Truth:
             own, leads = state.replicas[replica], presumes_leadership(state, replica)
             yield ~(leads & own.truncating)
             yield leads | all_of(own.epoch_start == 0, *(own.positions[each].is_none for each in state.replicas))
-            if declares(own, "proposal"):
+            if features.isr_change == "in-flight":
                 yield leads | own.proposal.isr.is_empty
 
     return all_of(claims())
@@ -120,7 +120,7 @@ def records_have_one_offset(state: State) -> Truth:
 @lemma
 def ledger_has_written_records(state: State) -> Truth:
     """Only a record that has been written is visible, acknowledged or waiting to be."""
-    maps = [state.acknowledged, *(own.waiting for own in _replicas(state) if declares(own, "waiting"))]
+    maps = [state.acknowledged, *(own.waiting for own in _replicas(state) if features.acknowledges != "with-commit")]
     return all_of(
         (state.visible[offset] < state.next_record for offset in state.visible),
         (implies(offsets[record].is_some, record < state.next_record) for offsets in maps for record in offsets),

@@ -8,17 +8,11 @@ from functools import cached_property
 from itertools import permutations
 from typing import NamedTuple, Protocol
 
-from tidegauge.model.kafka.core._partition_epochs import counts_earlier_life, records_of
-from tidegauge.model.kafka.core.state import (
-    Epoch,
-    Replica,
-    ReplicaState,
-    State,
-    _changes_min_insync,
-    _has_messages,
-    is_enough_for,
-    presumes_leadership,
-)
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._protocol.checks import electable
+from tidegauge.model.kafka._protocol.controller import records_of
+from tidegauge.model.kafka._protocol.leader import counts_earlier_life, is_enough_for, presumes_leadership
+from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.kafka.epoch_cache import EpochEnd
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import (
@@ -28,7 +22,6 @@ from tidegauge.model.language import (
     all_of,
     any_of,
     count,
-    declares,
     first,
     maximum,
     minimum,
@@ -105,8 +98,8 @@ class Broker:
         self.own = own = state.replicas[name]
         self.epoch = own.leader_epoch
         self.leads = presumes_leadership(state, name)
-        self.up = own.up if declares(own, "up") else all_of()
-        self.responses = [_in_flight(own)] if declares(own, "answers") else []
+        self.up = own.up if features.crash != "none" else all_of()
+        self.responses = [_in_flight(own)] if features.fetch_answers == "may-be-late" else []
         self.late_fetches: list[LateFetch] = [own.late_fetch] if rules.late_fetches else []
         if rules.late_fetches > 1:
             self.late_fetches += own.further_fetches.values()
@@ -116,7 +109,7 @@ class Broker:
     @cached_property
     def floor(self) -> Epoch:
         """The oldest epoch in which it may still act. A broker that is down registers in the current one or later."""
-        if not declares(self.own, "registration"):
+        if not features.has_broker_epochs:
             return self.epoch
         floor: Epoch = where(self.up, maximum(self.epoch, self.own.registration), self._state.quorum.leader_epoch)
         return floor
@@ -168,12 +161,12 @@ class Broker:
         """The records that count: appended, flushed if that is required, and below any truncation on its way."""
         own = self.own
         ends = [own.log.length, *([own.flushed] if self._rules.flushes_first else [])]
-        if declares(own, "recovered"):
+        if features.counts_recovered:
             ends[-1] = maximum(own.flushed, own.recovered)
         for each in self.responses:
             cut = self._rules.policy.cut_by(own, EpochEnd(each.epoch, each.diverges_at))
             ends.append(where(each.diverges_at >= 0, cut.offset, own.log.length))
-            if declares(own, "log_start"):  # trimming its own cache may bring the cut down this far
+            if features.retention != "none":  # trimming its own cache may bring the cut down this far
                 ends.append(where(each.diverges_at >= 0, each.diverges_at, own.log.length))
         return listed(
             lambda at: Entry(all_of([at < end for end in ends]), own.log[at].id, own.log[at].epoch), own.log.offsets
@@ -186,13 +179,13 @@ class Broker:
         return [self.own.high_watermark, *(each.high_watermark for each in self.responses), *on_disk]
 
     def has_deleted(self, offset: int) -> Truth:
-        return offset < self.own.log_start if declares(self.own, "log_start") else any_of()
+        return offset < self.own.log_start if features.retention != "none" else any_of()
 
     @cached_property
     def _is_durable(self) -> Truth | bool:
         """A second crash may lose records that a restart left unflushed. Then the ELR must outlast the crashes."""
         state = self._state
-        if not (declares(self.own, "recovered") and declares(state.quorum, "eligible")):
+        if not (features.counts_recovered and features.has_eligible_replicas):
             return self._rules.durable
         down = count(~state.replicas[each].up for each in state.replicas)
         known = count(electable(state).has(each) | ~state.replicas[each].up for each in state.replicas)
@@ -202,8 +195,8 @@ class Broker:
     def intact(self) -> Truth:
         """It still has what leaders have counted on it for: no crash or reassignment may have taken any of it."""
         quorum = self._state.quorum
-        survived = any_of(self._is_durable, self.up, self.own.clean if declares(self.own, "clean") else False)
-        if not declares(quorum, "removed"):
+        survived = any_of(self._is_durable, self.up, self.own.clean if features.restart == "as-stopped" else False)
+        if features.reassignment == "none":
             return survived
         return survived & ~quorum.removed.minus(quorum.deleting).has(self._name)
 
@@ -215,7 +208,7 @@ class Broker:
             all_of(fetch.offset == at + 1, entry.exists, entry.epoch == fetch.last_epoch)
             for at, entry in numbered(self.log)
         )
-        if not declares(self.own, "log_start"):
+        if features.retention == "none":
             return (fetch.offset == 0) | ends_alike
         visible = self._state.visible  # a follower without a last epoch has deleted its records, so they were committed
         has_commits = all_of((fetch.offset <= at) | entry.is_record(visible[at]) for at, entry in numbered(self.log))
@@ -224,7 +217,7 @@ class Broker:
 
     def may_arrive(self, fetch: LateFetch) -> Truth:
         """Only a leader with unread records accepts a fetch of an earlier broker epoch."""
-        return fetch.epoch.is_some if _has_messages(self._state) else fetch.epoch.is_some & ~fetch.restarted
+        return fetch.epoch.is_some if features.isr_messages == "separate" else fetch.epoch.is_some & ~fetch.restarted
 
     def may_fetch(self, epoch: Epoch, leader: Broker, offset: int) -> Truth:
         """A fetch of this epoch from beyond the offset may yet be served from the leader's log."""
@@ -241,12 +234,12 @@ class Broker:
         """It may be elected without fetching again."""
         state, name = self._state, self._name
         ways = [electable(state).has(name)]
-        if declares(self.own, "proposal"):
+        if features.isr_change == "in-flight":
             proposals = [state.replicas[each].proposal for each in state.replicas]
             ways += [each.stands & each.isr.has(name) for each in proposals]
-        if _has_messages(state):
+        if features.isr_messages == "separate":
             ways.append(state.quorum.late_copies.has(name))
-        if self._rules.durable and declares(state.quorum, "last_leader"):
+        if self._rules.durable and features.has_last_leader:
             ways.append(all_of(self._is_durable, state.quorum.last_leader == name))
         return any_of(ways)
 
@@ -268,8 +261,8 @@ class Broker:
     def awaited(self) -> SetValue:
         """Its ISR, and whom it has asked to add unless a refusal is on its way."""
         own = self.own
-        asked = own.isr.union(own.proposal.isr) if declares(own, "proposal") else own.isr
-        return where(own.isr_response == "ineligible", own.isr, asked) if _has_messages(self._state) else asked
+        asked = own.isr.union(own.proposal.isr) if features.isr_change == "in-flight" else own.isr
+        return where(own.isr_response == "ineligible", own.isr, asked) if features.isr_messages == "separate" else asked
 
     @cached_property
     def _narrowest(self) -> View:
@@ -290,15 +283,17 @@ class Broker:
     def relies_on(self, follower: Broker) -> Truth | bool:
         """The offset that it has of the follower still matters. One that counts only until the leader reads that the
         follower has left the ISR may be of an earlier broker epoch."""
-        if not _has_messages(self._state):
+        if features.isr_messages == "merged":
             return True
         return ~counts_earlier_life(self._state, self._name, follower._name) | follower.may_succeed(self.epoch)
 
 
 def _narrowest(state: State, epoch: Epoch, view: View, is_enough: Callable[[SetValue], Truth], size: int) -> View:
     """Of a leader's view and the unread records after it, the last whose ISR is large enough to commit."""
-    for each in records_of(state, epoch) if _has_messages(state) else ():
-        is_large = each.isr.size >= each.min_insync if declares(each, "min_insync") and size else is_enough(each.isr)
+    for each in records_of(state, epoch) if features.isr_messages == "separate" else ():
+        is_large = (
+            each.isr.size >= each.min_insync if features.min_insync_change == "any" and size else is_enough(each.isr)
+        )
         counts = ~each.isr.is_empty & is_large
         view = View(view.is_enough | counts, where(counts, each.isr, view.members))
     return view
@@ -307,7 +302,7 @@ def _narrowest(state: State, epoch: Epoch, view: View, is_enough: Callable[[SetV
 def first_view(state: State, epoch: Epoch, is_enough: Callable[[SetValue], Truth], rules: Rules) -> View:
     """The same for a leader that has yet to start the epoch."""
     isr = state.requests[epoch].isr
-    is_changing = _changes_min_insync(state) and rules.smallest_isr
+    is_changing = features.min_insync_change == "any" and rules.smallest_isr
     view = View(isr.size >= state.first_min_insync[epoch] if is_changing else is_enough(isr), isr)
     return _narrowest(state, epoch, view, is_enough, rules.smallest_isr)
 
@@ -326,9 +321,3 @@ def is_empty_epoch(everyone: list[tuple[Replica, Broker]], epoch: Epoch) -> Trut
     """No log has a record of the epoch, and nobody may write one."""
     is_written = any_of(entry.exists & (entry.epoch == epoch) for _, broker in everyone for entry in broker.log)
     return ~is_written & ~any_of([broker.may_lead(epoch) for _, broker in everyone])
-
-
-def electable(state: State) -> SetValue:
-    """The controller's ISR and the eligible leader replicas."""
-    quorum = state.quorum
-    return quorum.isr.union(quorum.eligible) if declares(quorum, "eligible") else quorum.isr

@@ -1,0 +1,1 @@
+"""Puts the variables, rules, actions and properties of a variant into a `Model`."""

@@ -1,0 +1,198 @@
+"""What the protocol needs besides when a user's rule takes the place of a shipped one."""
+
+from __future__ import annotations
+
+import functools
+import inspect
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any
+
+from tidegauge.model.errors import ModelError
+from tidegauge.model.kafka._extension.assembly import Model, name_of
+from tidegauge.model.kafka._extension.context import SELECTED, SHIPPED_RULES, passing
+from tidegauge.model.kafka._extension.features import is_user_rule
+from tidegauge.model.kafka._extension.handlers import run_handler
+from tidegauge.model.kafka._extension.released import with_keywords
+from tidegauge.model.kafka._protocol.controller import (
+    elect,
+    elect_when_possible,
+    new_partition_epoch,
+    unfence_and_elect_another,
+)
+from tidegauge.model.kafka._protocol.failures import count_loss
+from tidegauge.model.kafka._protocol.fetch import fetched
+from tidegauge.model.kafka._protocol.operations import assign_replica_and_elect
+from tidegauge.model.kafka._protocol.restarts import register_uncleanly_and_elect
+from tidegauge.model.kafka.core.rules import Succession, always
+from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.language import SetValue, action, any_of, copy_of, none, protocol, require
+from tidegauge.model.language._internal.sizeless import bounds_watch, is_same
+from tidegauge.model.language._symbolic import Form
+from tidegauge.model.language.expr import Op, walk
+from tidegauge.model.language.marks import ActionFunction
+from tidegauge.model.language.scalars import as_truth
+from tidegauge.model.user_code import definition
+
+
+def install(model: Model) -> None:
+    features = model.rules[SELECTED]
+    if is_user_rule(features.crash):
+        # A rule that does not count its crashes needs no bound `crashes`, and a stated 0 is refused.
+        limits = {"limits_crashes": bool(model.bounds.crashes > 0), "limits_losses": features.limits_losses}
+        model.replace(model.rule("crash"), _counting(model.rule("crash"), **limits))
+    model.deferred.append(functools.partial(_add_elections, model, model.rule("succession.follows")))
+    if is_user_rule(features.election) and features.restart == "leaves-isr":
+        # A rule that elects from the ISR only needs the last member to stay in it, as without the ELR.
+        features.elects_from_isr_only = functools.cache(lambda: _inputs(model, without_isr=True) is None)
+
+
+def _counting(crash: ActionFunction, *, limits_crashes: bool, limits_losses: bool) -> ActionFunction:
+    """A custom crash counts as one unless it does the counting itself, and as a loss whenever it shortens a log."""
+
+    @functools.wraps(crash.function)
+    def counted(state: State, *parameters: Any, **rules: Any) -> Any:
+        logs = [(state.replicas[replica].log, state.replicas[replica].log.length) for replica in state.replicas]
+        crashes_left = state.crashes_left
+        result = crash.function(state, *parameters, **rules)
+        if limits_crashes and is_same(state.crashes_left, crashes_left):
+            require(crashes_left > 0)
+            state.crashes_left = crashes_left - 1
+        if limits_losses:
+            count_loss(state, any_of(log.length < before for log, before in logs))
+        return result
+
+    return replace(crash, function=counted)
+
+
+# Elections. For a shipped rule, the name says which partition changes can elect a leader. A custom rule is judged by
+# what it reads. An election that is missing would leave the partition without a leader, and hide every later loss.
+
+
+def _and_elect(restart: ActionFunction) -> ActionFunction:
+    """A restart that empties the ELR elects a waiting replica in the same change."""
+
+    def choose(state: State, successor: Replica) -> None:
+        require(state.quorum.leader == none)
+        elect(state, successor)
+
+    @functools.wraps(restart.function)
+    def elects(state: State, successor: Replica, *parameters: Any, **rules: Any) -> None:
+        # The restart alone may require that no election follows.
+        nobody = {"succession": Succession(lambda *_: as_truth(False), always)}
+        with passing(nobody):
+            restart.function(state, *parameters, **(rules | nobody if "succession" in rules else rules))
+        run_handler(choose, state, successor)
+
+    signature = inspect.signature(restart.function)
+    state, *others = signature.parameters.values()
+    elected = state.replace(name="elected", annotation="Replica")
+    vars(elects)["__signature__"] = signature.replace(parameters=[state, elected, *others])
+    elects.__name__ += "_and_elect"
+    return ActionFunction(elects, fairness=restart.fairness)
+
+
+def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
+    """The cells on which the election of some replica depends, besides that replica's own entries at the controller.
+    None if no replica can be elected."""
+    watches = []  # one for each time that `is_candidate` is staged
+
+    @action
+    def is_candidate(state: State, replica: Replica, *, succession: Succession) -> None:
+        watches.append(bounds_watch())
+        if without_isr:
+            state.quorum.isr = set()
+        require(succession.follows(state, replica))
+
+    if model._with_numbers:
+        found = _inputs(model._with_numbers(), without_isr=without_isr)
+        # Other inputs add elections, which is safe at any bounds. Any other answer must not depend on them.
+        Form(model.state(), None, [is_candidate], [], model.domains, model.rules).actions()
+        if (without_isr or _is_usual(found)) and any(each() for each in watches):
+            raise ModelError(
+                "which elections this rule makes possible may depend on the bounds",
+                where=definition(model.rule("succession.follows")),
+                why="Proofs for all sizes and the export to TLA+ need the same actions at all bounds",
+                instead="Read no log or number in it and copy no whole record, or use a search or a proof with bounds",
+            )
+        return found
+    probe = protocol(
+        "kafka", variables=model.state(), actions=[is_candidate], domains=model.domains, mechanisms=model.rules
+    )
+    read: set[str] = set()
+    for step in probe.steps:
+        own = f"[{probe.arguments(step)['replica']}]"
+        paths = {str(probe.cells[node.value].path) for node in walk(step.expressions()) if node.op is Op.READ}
+        read |= paths - {f"quorum.{name}{own}" for name in ("fenced", "shutting_down", "removed")}
+    return read if probe.steps else None
+
+
+def _is_usual(inputs: set[str] | None) -> bool:
+    variables = {path.partition("[")[0] for path in inputs or ()}
+    return variables <= {"quorum.isr", "quorum.eligible", "quorum.last_leader"}
+
+
+def _add_optional(model: Model, *actions: ActionFunction) -> None:
+    missing = [each for each in actions if name_of(each) not in map(name_of, model.parts)]
+    model.add(*map(with_keywords, missing))
+    model.optional.update(map(name_of, actions))
+
+
+def _add_elections(model: Model, original: object) -> None:
+    features = model.features
+    is_replaced = model.rule("succession.follows") is not original
+    if features.controller != "kraft":
+        if is_replaced:
+            raise ModelError(
+                "the ZooKeeper controller does not use the rule succession.follows",
+                where=definition(model.rule("succession.follows")),
+                instead="Replace the action elect_from_isr",
+            )
+        return
+    if is_replaced or is_user_rule(features.election):
+        if is_replaced or not _is_usual(_inputs(model, without_isr=False)):
+            _add_optional(model, unfence_and_elect_another, elect_when_possible)
+        if "register_uncleanly" in map(name_of, model.parts):
+            _add_optional(model, register_uncleanly_and_elect)
+        if features.reassignment != "none":
+            _add_optional(model, assign_replica_and_elect)
+    if is_user_rule(features.restart) and (features.elects_others or is_replaced):
+        _add_optional(model, _and_elect(model.get(model.rule("restart"))))
+
+
+# Separate messages
+
+
+def fit_to_messages(model: Model) -> None:
+    features = model.features
+
+    def record_custom_changes() -> None:
+        if model.rule("membership.store") is not SHIPPED_RULES["membership.store"]:
+            model.wrap("membership.store", _recording_changes)
+
+    def refuse_bypassed(feature: str, rule: str, shipped: object) -> None:
+        """A late fetch cannot use a rule that reads the follower as it is on arrival."""
+        if model.rule(rule) is not shipped:
+            what = f"{feature} cannot be combined with a custom rule {rule}"
+            raise ModelError(what, why="Late fetches would bypass the rule", instead="Remove one of the two")
+
+    def check_fetches() -> None:
+        if features.fetch_requests == "may-be-late":
+            fencing = None if is_user_rule(features.fetch_fencing) else SHIPPED_RULES["fetch_fencing"]
+            refuse_bypassed("fetch_requests=may-be-late", "fetch_fencing", fencing)
+            refuse_bypassed("fetch_requests=may-be-late", "positions.fetched", fetched)
+        if features.fetch_recording == "after-check":
+            refuse_bypassed("fetch_recording=after-check", "positions.fetched", fetched)
+
+    model.deferred += [record_custom_changes, check_fetches] if features.isr_messages == "separate" else [check_fetches]
+
+
+def _recording_changes(store: Callable[[State, SetValue], None]) -> Callable[[State, SetValue], None]:
+    """Another ISR takes a partition epoch. Recording a change twice has no effect."""
+
+    def store_and_record(state: State, isr: SetValue) -> None:
+        before = copy_of(state.quorum.isr)
+        store(state, isr)
+        new_partition_epoch(state, when=state.quorum.isr != before)
+
+    return store_and_record

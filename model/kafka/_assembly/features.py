@@ -1,0 +1,48 @@
+"""Every shipped feature, and the modules that install them."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.model.kafka._assembly import operations, replication
+from tidegauge.model.kafka._extension.features import Feature
+from tidegauge.model.kafka._extension.order import FEATURE_ORDER, in_order
+from tidegauge.model.kafka._optional.clients import batched, consumers, reads, retries
+from tidegauge.model.kafka._optional.storage import batches, compaction, delayed, fetch_range, log_start, tiered_storage
+from tidegauge.model.kafka._proofs import assumption
+
+_OPTIONAL: Final = (reads, log_start, batches, compaction, tiered_storage, consumers, retries, delayed, batched)
+_NEWER: Final = (operations, fetch_range, assumption)
+
+#: Each has `install(model)`, and may have `FEATURES`. Steps are numbered in this order, so a new module goes last.
+MODULES: Final = (replication, *_OPTIONAL, *_NEWER)
+
+SHIPPED_FEATURES: Final[dict[str, Feature]] = in_order(
+    {feature.name: feature for module in MODULES for feature in vars(module).get("FEATURES", ())}, FEATURE_ORDER
+)
+
+#: Features that are newer than custom mechanisms. A mechanism's own feature of the same name hides one of these.
+HIDEABLE: Final = frozenset(feature.name for module in _NEWER for feature in module.FEATURES)
+
+
+class Inherited(str):
+    """A choice that a release's variant has gained since 0.2.0. It yields to the choices of `dataclasses.replace`."""
+
+    __slots__ = ()
+
+    def __reduce__(self) -> tuple[type[str], tuple[str]]:
+        return str, (str(self),)  # documents and pickles get plain text
+
+
+#: What no KIP says: a leader that has not heard of the one in between goes on as before.
+AS_RELEASED: Final = {"positions": "kept"}
+#: The messages of the releases, with their bugs. A fetch response stays immediate or lost: a follower that waits for
+#: one does nothing else to its log, and drops it in a new epoch, so a delay leads to no other log.
+MESSAGES: Final = {
+    **AS_RELEASED,
+    "isr_messages": Inherited("separate"),
+    "known_metadata": Inherited("drops-request"),
+    "isr_refusal": Inherited("same-partition-epoch"),
+    "fetch_requests": Inherited("may-be-late"),
+    "stale_broker_epoch": Inherited("accepted-if-fenced"),
+}

@@ -1,0 +1,47 @@
+"""Separate messages and operations. They are the newest part, so their steps and variables come last."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.model.kafka._assembly import custom_rules
+from tidegauge.model.kafka._extension.assembly import Model, name_of
+from tidegauge.model.kafka._extension.context import SELECTED
+from tidegauge.model.kafka._extension.released import with_keywords
+from tidegauge.model.kafka._optional.clients.consumers import note_reassignment
+from tidegauge.model.kafka._proofs import messages
+from tidegauge.model.kafka._proofs.lemmas.features import of_operations
+from tidegauge.model.kafka._protocol import actions, state
+from tidegauge.model.kafka._protocol.controller import is_enough
+from tidegauge.model.kafka._protocol.features import MESSAGES_AND_OPERATIONS
+from tidegauge.model.kafka.core.rules import always
+
+FEATURES: Final = MESSAGES_AND_OPERATIONS
+
+#: Actions that are not reported if never enabled: a spec that extends a preset may be older than they are.
+_OPTIONAL: Final = """
+    propose_shrink_of_several retry_alter_partition controller_refuses_isr controller_accepts_late_copy
+    change_partition_otherwise leader_gives_up_request leader_replays_known_change delay_fetch late_fetch_arrives
+    begin_shutdown_of_last_leader stop_unannounced elect_when_possible
+"""
+
+
+def install(model: Model) -> None:
+    features = model.rules[SELECTED]
+    state.declare_messages(model, features)
+    state.declare_operations(model, features)
+    model.add(*map(with_keywords, (*actions.of_messages(features), *actions.of_operations(features))))
+    present = {name_of(part) for part in model.parts}
+    model.optional |= present.intersection(_OPTIONAL.split())
+    if features.isr_messages == "separate":
+        model.optional.add("leader_learns_isr")
+    if features.min_insync_change == "any" and model.rule("producer.admits") is is_enough:
+        model.override("producer.admits", always)  # that has the controller's value, which may be above the leader's
+    if features.response_records == "several":
+        model.provide(_receive_record=model._as_part("receive_record"))
+    if features.consumer_metadata == "misses-reassignment":
+        for name in sorted(present & {"cancel_reassignment", "complete_reassignment", "remove_replica_and_elect"}):
+            model.after(name, note_reassignment)
+    custom_rules.fit_to_messages(model)
+    messages.install(model)
+    model.add(*of_operations(features))

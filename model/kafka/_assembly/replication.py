@@ -1,0 +1,88 @@
+"""Replication with merged messages. The storage and client features build on it, and `operations` comes after them."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+from tidegauge.model.kafka._assembly import custom_rules
+from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._extension.context import SELECTED, SHIPPED_RULES, Selected
+from tidegauge.model.kafka._extension.features import is_user_rule
+from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.kafka._extension.released import with_keywords
+from tidegauge.model.kafka._optional.clients import ledger
+from tidegauge.model.kafka._proofs import lemmas, reductions
+from tidegauge.model.kafka._proofs.lemmas.features import of_brokers, of_controller
+from tidegauge.model.kafka._protocol import actions, invariants, liveness, state
+from tidegauge.model.kafka._protocol.checks import checks
+from tidegauge.model.kafka._protocol.features import REPLICATION
+from tidegauge.model.kafka.core.rules import OBSERVED, Brokers, Commitment, Membership, Succession
+from tidegauge.model.kafka.epoch_cache import EPOCH_CACHES
+from tidegauge.model.kafka.truncation.whole_logs import TRUNCATION
+from tidegauge.model.language.marks import ActionFunction
+
+FEATURES: Final = (*REPLICATION, *ledger.FEATURES)
+
+
+def install(model: Model) -> None:
+    features = model.rules[SELECTED] = Selected(model.features, model.bounds.losses)
+    state.declare_partition(model, features)
+    state.declare_replicas(model, features)
+    _provide_rules(model, features)
+    _add_actions(model, features)
+    custom_rules.install(model)
+    model.add(*of_controller(features))
+    ledger.install(model)
+    model.add(*of_brokers(features), *checks(features), *invariants.invariants(features))
+    if features.uses_epoch_caches and features.acks != "unobserved":
+        model._on_request = {each.name: [each] for each in (invariants.durability, invariants.agreement)}
+    model.add(*liveness.quiet_invariants(features), liveness.quiet_with_a_record, liveness.no_epoch_left)
+    model.add(*liveness.liveness_properties(features))
+    lemmas.install(model)
+    reductions.install(model)
+
+
+def _provide_rules(model: Model, features: Selected) -> None:
+    chosen = features.chosen = {
+        each.name: model.chosen(each)
+        for each in REPLICATION
+        if each.custom
+        and (getattr(features, each.name) in each.custom.rules or is_user_rule(getattr(features, each.name)))
+    }
+    model.provide(
+        **{name: shipped for name, shipped in SHIPPED_RULES.items() if "." not in name and name != "asks"},
+        **{name: chosen[name] for name in ("truncation_fencing", "recovery", "checkpoint")},
+        brokers=Brokers(**_shipped("brokers")),
+        membership=Membership(last_stays=not features.has_eligible_replicas, **_shipped("membership")),
+        succession=Succession(chosen["election"], **_shipped("succession")),
+        commitment=Commitment(chosen["commit_allowed"], chosen["commit_waits_for"]),
+        flushing=features.flush != "never",
+    )
+    if features.uses_epoch_caches:
+        model.provide(truncation_policy=load_policy(features.truncation), asks=SHIPPED_RULES["asks"])
+        model.provide(positions=chosen["positions"], epoch_cache=chosen["epoch_cache"])
+    else:
+        model.provide(truncation=TRUNCATION[features.truncation], positions=OBSERVED, epoch_cache=EPOCH_CACHES["none"])
+
+
+def _shipped(bundle: str) -> dict[str, Any]:
+    return {name.partition(".")[2]: each for name, each in SHIPPED_RULES.items() if name.startswith(f"{bundle}.")}
+
+
+def _add_actions(model: Model, features: Selected) -> None:
+    def add(*shipped: ActionFunction) -> None:
+        model.add(*(with_keywords(each, features.isr_messages == "separate") for each in shipped))
+
+    def add_chosen(name: str) -> None:
+        action = features.chosen[name]
+        model.provide(**{name: action if is_user_rule(getattr(features, name)) else with_keywords(action)})
+        model.add(model.rule(name))
+
+    add(*actions.of_controller(features), *actions.of_leader(features), *actions.of_follower(features))
+    if features.crash != "none":
+        add_chosen("crash")
+        if features.controller == "kraft" and not is_user_rule(features.restart):
+            add(*actions.of_registration(features))
+        else:
+            add_chosen("restart")
+    add(*actions.of_maintenance(features))

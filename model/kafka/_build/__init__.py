@@ -1,0 +1,1 @@
+"""From a variant and users' files to a staged protocol."""

@@ -1,0 +1,147 @@
+"""Assembles a `Model` from a variant and users' mechanisms, and stages it."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import asdict, replace
+from functools import cache, lru_cache, partial
+from pathlib import Path
+from typing import Final
+
+from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka._build.fallback import MERGED
+from tidegauge.model.kafka._build.fallback import fallback_text
+from tidegauge.model.kafka._build.fallback import first_fitting
+from tidegauge.model.kafka._build.fallback import require_no_bypass
+from tidegauge.model.kafka._display.lanes import lanes
+from tidegauge.model.kafka._display.network import in_flight
+from tidegauge.model.kafka._build.whereabouts import whereabouts
+from tidegauge.model.kafka._extension.assembly import Model, Structural
+from tidegauge.model.kafka._build.custom_mechanism import choices_of
+from tidegauge.model.kafka._build.custom_mechanism import load_mechanisms
+from tidegauge.model.kafka._extension.context import SELECTED
+from tidegauge.model.kafka._extension.features import Choices
+from tidegauge.model.kafka._extension.loader import is_custom
+from tidegauge.model.kafka._extension.order import PROPERTY_ORDER, in_order
+from tidegauge.model.kafka._proofs.lemmas import rules_out_divergence
+from tidegauge.model.kafka.bounds import Bounds
+from tidegauge.model.kafka._extension.assembly import SHIPPED_VARIABLES
+from tidegauge.model.kafka.core.initial import Initial
+from tidegauge.model.kafka._protocol.initial import starting_from
+from tidegauge.model.kafka._assembly.initial import want_possible
+from tidegauge.model.kafka._protocol.initial import STARTS
+from tidegauge.model.kafka._protocol.state import RESPONSE
+from tidegauge.model.kafka._assembly.features import MODULES
+from tidegauge.model.kafka.variant import Variant
+from tidegauge.model.language import Protocol, protocol
+from tidegauge.model.language.domains import Domain
+from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
+from tidegauge.model.language.reductions import Reduction
+from tidegauge.model.language.staging import adding
+
+#: Staged protocols that are kept in case they are asked for again: half a megabyte each at usual bounds, more at the
+#: largest.
+MOST_KEPT: Final = 8
+
+
+def fitting(
+    variant: Variant,
+    bounds: Bounds,
+    initial: Initial | None = None,
+    mechanisms: Collection[Path | str] = (),
+    settings: Mapping[str, str] | None = None,
+    keep: Collection[str] = (),
+) -> Protocol:
+    """As `kafka`, for callers that report merged steps themselves. `keep` may name any feature."""
+    if variant.is_shipped and not mechanisms and not settings:
+        return staged_once(variant, bounds, initial)
+
+    def attempt(rules: Variant) -> Protocol:
+        assembled = partial(assemble, rules, bounds, initial, mechanisms, settings)
+        staged = stage(assembled())
+        require_no_bypass(rules, keep, assembled, staged)
+        return replace(staged, _replaced=tuple(sorted(asdict(rules).items() - asdict(variant).items())))
+
+    staged, fallback = first_fitting(variant, keep, attempt)
+    return replace(staged, _conflict=fallback)
+
+
+def assemble(
+    variant: Variant,
+    bounds: Bounds,
+    initial: Initial | None = None,
+    mechanisms: Collection[Path | str] = (),
+    settings: Mapping[str, str] | None = None,
+) -> Model:
+    """Install every mechanism. Nothing is staged yet, so the cost does not depend on the bounds."""
+    if initial is not None:
+        want_possible(initial, variant, bounds)
+    custom = load_mechanisms(map(Path, mechanisms))
+    chosen = choices_of(variant, custom, settings or {})
+    model = Model(Choices(asdict(variant)), bounds, initial)
+    model.provide(lanes=partial(lanes, custom=model._custom_variables))
+    for module in MODULES:
+        module.install(model)
+    model.rules[SHIPPED_VARIABLES] = model.state()
+    model.features = Choices(asdict(variant) | chosen)  # a custom feature may hide a shipped one
+    for mechanism in custom:
+        mechanism.install(model)
+    return model
+
+
+def marked(model: Model, *roles: Role) -> list[PredicateFunction]:
+    """The model's functions of the state that have one of these roles."""
+    found = {part.name: part for part in model.parts if type(part) is PredicateFunction and part.role in roles}
+    return list(in_order(found, "" if Role.LEMMA in roles else PROPERTY_ORDER).values())
+
+
+def stage(model: Model) -> Protocol:
+    for finish in model.deferred:
+        finish()
+    lemmas = marked(model, Role.LEMMA)
+    reductions = [part for part in model.parts if isinstance(part, Reduction | Structural)]
+    staged = protocol(
+        "kafka",
+        variables=model.state(),
+        meanings=model._meanings,
+        domains=model.domains,
+        initial=STARTS[model.features.start] if model.initial is None else starting_from(model.initial),
+        actions=[part for part in model.parts if isinstance(part, ActionFunction)],
+        invariants=marked(model, Role.INVARIANT),
+        witnesses=marked(model, Role.WITNESS),
+        progress=marked(model, Role.PROGRESS, Role.ALWAYS_REACHABLE),
+        terminal=marked(model, Role.TERMINAL),
+        lemmas=lemmas,
+        reductions=[*reductions, *model.reduction_lemmas, *(each for each in lemmas if is_custom(each.function))],
+        mechanisms=model.rules,
+        draws_state=model.rules["lanes"],
+    )
+    bounds = model.bounds  # staging skips the rest of an action that the bounds rule out
+    if bounds.replicas >= max(2, bounds.min_insync) and bounds.epochs > 1:
+        model.usage.check(excused=() if bounds.crashes else ("recovery", "checkpoint"))
+    actions = (replace(each, possible=False) if each.name in model.optional else each for each in staged.actions)
+    records = cache(partial(whereabouts, staged, model.record, model.rules))
+    sources = zip(lemmas, staged.lemma_sources, strict=True)
+    shortcuts = {
+        "NoDivergenceBelowHighWatermark": tuple(stage for each, stage in sources if rules_out_divergence(each))
+    }
+    return replace(
+        staged,
+        actions=tuple(actions),
+        _records=records,
+        _in_flight=partial(in_flight, custom=model._custom_variables),
+        _shown_as={(RESPONSE, "pending"): "none"},  # no response is in flight
+        _shortcuts=shortcuts,
+        _on_request={
+            name: partial(adding, marked=each, mechanisms=model.rules) for name, each in model._on_request.items()
+        },
+        _assumes=model._assumes,
+        _context={SELECTED: model.rules[SELECTED]},
+    )
+
+
+def _staged(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protocol:
+    return stage(assemble(variant, bounds, initial))
+
+
+staged_once = lru_cache(maxsize=MOST_KEPT)(_staged)

@@ -1,0 +1,134 @@
+"""A mechanism in a user's file: `install(model)` and, optionally, `FEATURES`, exactly as in a shipped one."""
+
+from __future__ import annotations
+
+import ast
+import inspect
+from collections.abc import Iterable, Mapping
+from dataclasses import asdict, dataclass
+from itertools import chain
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.model.errors import ModelError, SourceLocation, UsageError, nearest, reason_of
+from tidegauge.model.kafka._extension.assembly import Model, Part
+from tidegauge.model.kafka._extension.features import WITH, Feature, Features
+from tidegauge.model.kafka.bounds import Bounds
+from tidegauge.model.kafka._assembly.features import HIDEABLE
+from tidegauge.model.kafka.registry import SHIPPED_FEATURES
+from tidegauge.model.kafka.variant import Variant
+from tidegauge.model.user_code import defined_in, definition, line_in, parsed, run, written_in_language
+
+_KIND: Final = written_in_language("mechanism", "A mechanism must define the same model on every run")
+
+
+@dataclass(frozen=True, slots=True)
+class CustomMechanism:
+    """A file that has been run, and the names that it defines."""
+
+    path: Path
+    names: Mapping[str, Any]
+    features: tuple[Feature, ...]
+
+    def install(self, model: Model) -> None:
+        """Raises `ModelError`, with the line in the file."""
+        model.has_custom_updates = True
+        try:
+            self.names["install"](model)
+        except ModelError as error:
+            if error.where is None or error.where.is_ours:
+                error.where = line_in(str(self.path), error.__traceback__)
+            raise
+        except (Exception, SystemExit) as error:
+            where = line_in(str(self.path), error.__traceback__) or definition(self.names["install"])
+            if isinstance(error, AttributeError) and error.obj is model:
+                known = [name for name in dir(model) if not name.startswith("_")]
+                raise ModelError(
+                    f"model has no {error.name!r}", where=where, instead=nearest(str(error.name), known)
+                ) from error
+            raise ModelError(f"install raised {type(error).__name__}: {reason_of(error)}", where=where) from error
+
+
+def load_mechanisms(paths: Iterable[Path]) -> list[CustomMechanism]:
+    """Run the files. Raises `ModelError`."""
+    loaded, known = [], dict(SHIPPED_FEATURES)
+    for path in paths:
+        tree = parsed(path, _KIND)
+        mentions = [node for node in ast.walk(tree) if isinstance(node, ast.Name)]
+        _quote_domains(tree, {node.id for node in mentions if isinstance(node.ctx, ast.Store)})
+        names = run(path, _KIND, tree)
+        if not inspect.isfunction(names.get("install")):
+            instead = "Write def install(model); tidegauge new NAME --mechanism writes an example"
+            raise ModelError(
+                "the mechanism has no function install", where=SourceLocation(str(path), 0), instead=instead
+            )
+        _want_installed(path, names, {node.id for node in mentions if isinstance(node.ctx, ast.Load)})
+        line = next((node.lineno for node in mentions if node.id == "FEATURES"), 0)
+        features = _features(names.get("FEATURES", ()), known, SourceLocation(str(path), line))
+        loaded.append(CustomMechanism(path, names, features))
+    return loaded
+
+
+def choices_of(variant: Variant, mechanisms: Iterable[CustomMechanism], settings: Mapping[str, str]) -> dict[str, str]:
+    """The choice of every feature of the mechanisms. Raises `UsageError` for settings that do not fit."""
+    features = {feature.name: feature for mechanism in mechanisms for feature in mechanism.features}
+    for name in settings:
+        if name not in features:
+            raise UsageError(
+                f"there is no feature {name!r}", key=name, instead=nearest(name, [*SHIPPED_FEATURES, *features])
+            )
+    chosen = {name: settings.get(name, feature.choices[0]) for name, feature in features.items()}
+    for feature in features.values():
+        feature.check(asdict(variant) | chosen)
+    return chosen
+
+
+def _quote_domains(tree: ast.Module, assigned: set[str]) -> None:
+    """`replica: Replica` names the model's domain, as in shipped mechanisms, unless the file defines its own."""
+    domains = {"Replica", "Epoch", "Offset", "RecordId"} - assigned
+    for node in ast.walk(tree):
+        if isinstance(node, ast.arg) and isinstance(node.annotation, ast.Name) and node.annotation.id in domains:
+            node.annotation = ast.copy_location(ast.Constant(node.annotation.id), node.annotation)
+
+
+def _want_installed(path: Path, names: Mapping[str, Any], used: set[str]) -> None:
+    """An action that is left out would hide counterexamples."""
+    for name, part in names.items():
+        if isinstance(part, Part) and name not in used and defined_in(path, part.function):
+            raise ModelError(
+                f"{name} is never added to the model",
+                where=definition(part.function),
+                instead=f"Write model.add({name}) in install",
+            )
+
+
+def _features(declared: Any, known: dict[str, Feature], where: SourceLocation) -> tuple[Feature, ...]:
+    """Check a file's `FEATURES`, and enter them into `known`."""
+    if not isinstance(declared, list | tuple) or not all(map(_is_feature, declared)):
+        instead = 'Write FEATURES = [Feature("name", ["default", "other"], needs=["controller=kraft"])]'
+        raise ModelError("FEATURES is not a list of features with named choices", where=where, instead=instead)
+    for feature in declared:
+        hides = feature.name in HIDEABLE and known[feature.name] is SHIPPED_FEATURES[feature.name]
+        if (feature.name in known and not hides) or hasattr(Features, feature.name) or hasattr(Bounds, feature.name):
+            raise ModelError(f"the name of the feature {feature.name!r} is taken", where=where, instead="Rename it")
+        known[feature.name] = feature
+    pairs = [f"{name}={choice}" for name, feature in known.items() for choice in feature.choices]
+    for feature in declared:
+        needs = chain(feature.needs, *feature.choice_needs.values())
+        named = [
+            *(pair for need in needs for pair in need.split(WITH)),
+            *(f"{feature.name}={each}" for each in feature.choice_needs),
+        ]
+        for pair in (pair for pair in named if pair not in pairs):
+            raise ModelError(
+                f"{feature.name} refers to the unknown choice {pair!r}", where=where, instead=nearest(pair, pairs)
+            )
+    return tuple(declared)
+
+
+def _is_feature(feature: Any) -> bool:
+    if not isinstance(feature, Feature) or feature.custom or not isinstance(feature.choice_needs, dict):
+        return False
+    lists = ([feature.name], feature.choices, feature.needs, *feature.choice_needs.values())
+    are_texts = all(isinstance(each, list | tuple) and all(isinstance(text, str) for text in each) for each in lists)
+    return are_texts and feature.name.isidentifier() and bool(feature.choices)

@@ -1,0 +1,159 @@
+"""The fallback to merged steps, for custom code that Kafka's separate messages would bypass or conflict with."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextvars import ContextVar
+from dataclasses import asdict
+from typing import Final, TypeAlias, TypeVar
+
+from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
+from tidegauge.model.kafka._extension.assembly import Model, name_of
+from tidegauge.model.kafka._extension.handlers import OF_ACTIONS
+from tidegauge.model.kafka.registry import SHIPPED_FEATURES
+from tidegauge.model.kafka._assembly.features import MESSAGES
+from tidegauge.model.kafka.variant import Variant
+from tidegauge.model.language import Protocol
+from tidegauge.model.language._internal.source_location import definition
+from tidegauge.model.language.marks import ActionFunction
+from tidegauge.model.language.protocol import Step
+
+MERGED: Final = {"fetch_requests": "arrive", "isr_messages": "merged"}
+
+_FETCHES: Final = ("fetch_record_if_matching", "fetch_nothing_if_matching", "fetch_unanswered", "send_fetch")
+_ISR_CHANGES: Final = ("propose_shrink", "propose_expansion", "controller_alters_isr", "leader_replays_partition")
+_LATE: Final = {"fetch_requests": "late_fetch_arrives", "isr_messages": "controller_accepts_late_copy"}
+
+#: Features that have merged steps although nobody asked for that, each with why, and how to keep its messages.
+Fallback: TypeAlias = tuple[tuple[str, str], ...]
+Result = TypeVar("Result")
+
+#: 0.3.0 kept the messages for code that assigns a leader's ISR or proposal, and so does what it stored.
+AS_IN_0_3: Final = ContextVar("as_in_0_3", default=False)
+
+
+class Misfit(UsageError):
+    """Messages do not fit the custom code. Its `why` is the reason of a `Fallback`."""
+
+
+def first_fitting(
+    variant: Variant,
+    keep: Collection[str],
+    attempt: Callable[[Variant], Result],
+    otherwise: Callable[[Variant], Result] | None = None,
+) -> tuple[Result, Fallback]:
+    """The first `attempt` that raises no error, with ever fewer messages. If all do, an error with a line is the
+    user's, and no conflict with messages: it is raised, or its rules are given to `otherwise`."""
+    failed: dict[Variant, TidegaugeError] = {}
+    for rules in _alternatives(variant, keep):
+        try:
+            found = attempt(rules)
+        except (ModelError, UsageError) as error:  # such as a name that the messages use too
+            failed[rules] = error
+            continue
+        # The last failure that had a feature has the fewest other causes.
+        blamed = {name: error for each, error in failed.items() for name in optional_messages(each, keep)}
+        kept = optional_messages(rules, keep)
+        return found, tuple((name, _reason(error)) for name, error in blamed.items() if name not in kept)
+    rules = next((each for each, error in failed.items() if error.where), variant if otherwise else rules)
+    if otherwise is None:
+        raise failed[rules]
+    return otherwise(rules), ()
+
+
+def _reason(error: TidegaugeError) -> str:
+    if isinstance(error, Misfit):
+        return error.why
+    return f"To keep the messages, resolve this error that they cause: {str(error).rstrip('.')}"
+
+
+def ruled_out(wanted: Mapping[str, str], rules: Variant) -> Iterator[tuple[str, str]]:
+    """The `Fallback` of the `wanted` messages that other features of the rules have switched off. Only the KRaft
+    controller has these messages, so to choose another is to ask for a model without them."""
+    for name in MERGED if rules.controller == "kraft" else ():
+        feature = SHIPPED_FEATURES[name]
+        if wanted[name] in feature.choices[1:] and (needs := feature._unmet(asdict(rules) | {name: wanted[name]})):
+            yield name, f"Other features rule the messages out. To keep them, use {' or '.join(needs)}"
+
+
+def fallback_text(name: str, reason: str) -> str:
+    accept = f'To accept merged steps, state {name} = "{MERGED[name]}"'
+    return f"Fell back to merged steps ({name}={MERGED[name]}), which can hide a loss. {reason}. {accept}."
+
+
+def optional_messages(variant: Variant, keep: Collection[str]) -> list[str]:
+    return [name for name, merged in MERGED.items() if name not in keep and getattr(variant, name) != merged]
+
+
+def _alternatives(variant: Variant, keep: Collection[str]) -> list[Variant]:
+    """The variant, then with ever fewer messages. Those stay that a feature needs which is kept or in no preset."""
+    optional = {name: MERGED[name] for name in optional_messages(variant, keep)}
+    found = dict.fromkeys(map(variant.changed, ({}, *({name: rule} for name, rule in optional.items()), optional)))
+    return [each for each in found if not _lost(variant, each, keep)]
+
+
+def _lost(variant: Variant, other: Variant, keep: Collection[str]) -> list[str]:
+    changed = (name for name, choice in asdict(variant).items() if getattr(other, name) != choice)
+    return [name for name in changed if name in keep or name not in MESSAGES]
+
+
+def require_no_bypass(
+    variant: Variant, keep: Collection[str], assembled: Callable[[], Model], staged: Protocol
+) -> None:
+    """Raise `Misfit` if messages that are not kept bypass custom code."""
+    for name in optional_messages(variant, keep):
+        model, choice = assembled(), getattr(variant, name)
+        causes = _misses_late_fetches(model) if name == "fetch_requests" else _misses_isr_messages(model, staged)
+        if not extensions_of(model, [_LATE[name]]) and (cause := next(causes, None)):
+            needing = " and ".join(_lost(variant, variant.changed({name: MERGED[name]}), keep))
+            raise Misfit(
+                f"{name}={choice} would bypass custom code{needing and f', and is needed by {needing}'}",
+                why=f"Custom code {cause}, which separate messages bypass. To keep the messages, make it handle "
+                f'{_LATE[name]} too, or state {name} = "{choice}" (keep=["{name}"] in kafka())',
+                instead=f"Otherwise set {name}={MERGED[name]}",
+            )
+
+
+def _misses_late_fetches(model: Model) -> Iterator[str]:
+    """A late fetch runs no handler of an ordinary one, which could read the follower as it is by then."""
+    yield from ("handles the hook fetch" for each in model.hooks["fetch"] if _is_custom(each))
+    yield from extensions_of(model, _FETCHES)
+
+
+def _misses_isr_messages(model: Model, staged: Protocol) -> Iterator[str]:
+    """Code that changes an ISR or a request itself leaves no record or response, and a late copy has no request that
+    the controller's custom checks could read."""
+    actions = (part for part in model.parts if isinstance(part, ActionFunction))
+    shipped = {name_of(part) for part in actions if not _is_custom(part.function)}
+    changes = _ISR_CHANGES if model.features.isr_shrink != "leader-epoch" else _ISR_CHANGES[:2]
+    yield from (f"replaces {name}" for name in changes if name not in shipped)
+    yield from extensions_of(model, ["controller_alters_isr", "controller_expands_isr"])
+    yield from (f"changes {name}" for name in ("membership.stands", "membership.hears") if _is_custom(model.rule(name)))
+    for step in staged.steps:
+        for update in (each for each in step.updates if each.place and not each.place.is_ours):
+            match staged.cells[update.cell].path.names:
+                case ("replicas", *_) if AS_IN_0_3.get():
+                    pass
+                case ("quorum", "isr", *_) | ("replicas", _, "isr" | "proposal", *_):
+                    yield f"assigns an ISR or a proposal in {step.action}"
+        if _skips_partition_epoch(staged, step):
+            yield f"changes the ISR in {step.action} without a partition epoch"
+
+
+def _skips_partition_epoch(staged: Protocol, step: Step) -> bool:
+    """Custom code may also assign the ISR through a shipped function, such as `store_isr`."""
+    assigned = {staged.cells[update.cell].path.names[:2] for update in step.updates}
+    return ("quorum", "isr") in assigned and ("quorum", "late_copies") not in assigned
+
+
+def extensions_of(model: Model, actions: Collection[str]) -> list[str]:
+    """What custom code does to these actions, in words."""
+    named = (part for part in model.parts if isinstance(part, ActionFunction) and name_of(part) in actions)
+    handled = [f"handles {action}" for _, action, _ in model.rules[OF_ACTIONS] if action in actions]
+    return [*handled, *(f"replaces {name_of(part)}" for part in named if _is_custom(part.function))]
+
+
+def _is_custom(function: object) -> bool:
+    """By its file: a custom wrapper may have copied the name and module of a shipped function."""
+    place = definition(function)
+    return place is not None and not place.is_ours

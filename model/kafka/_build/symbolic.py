@@ -1,0 +1,60 @@
+"""The Kafka protocol in symbolic form: the same mechanisms, installed with unknown bounds."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+from tidegauge.model.kafka._extension.features import is_user_rule
+from tidegauge.model.kafka._proofs.lemmas import logs
+from tidegauge.model.kafka.bounds import Bounds
+from tidegauge.model.kafka._protocol.initial import STARTS
+from tidegauge.model.kafka.protocol import assemble, marked
+from tidegauge.model.kafka.variant import Variant
+from tidegauge.model.language._symbolic import Form, bound
+from tidegauge.model.language.marks import ActionFunction, Role
+
+#: The bounds that can be unknown, each with its least value. The number of replicas is always known.
+LEAST: Final = {"log_size": 1, "records": 1, "epochs": 1, "crashes": 0, "min_insync": 1, "losses": 0}
+
+
+def unknown_bounds(variant: Variant, bounds: Bounds, fixed: Collection[str] = ()) -> dict[str, int]:
+    """The bounds that are not `fixed`, each with its least value. Under a custom crash rule, 0 switches a count off."""
+    least = dict(LEAST)
+    for name in ("crashes", "losses") if is_user_rule(variant.crash) else ():
+        least[name], fixed = 1, (*fixed, *([] if getattr(bounds, name) else [name]))
+    return {name: value for name, value in least.items() if name not in (*fixed, *variant.unused_bounds)}
+
+
+def symbolic_kafka(
+    variant: Variant,
+    bounds: Bounds,
+    unknown: Mapping[str, int],
+    mechanisms: Collection[Path | str] = (),
+    settings: Mapping[str, str] | None = None,
+    requested: Collection[str] = (),
+) -> Form:
+    """As `kafka`, with an unknown integer from some least value on for each `unknown` bound, and with the `requested`
+    invariants."""
+    sizes = replace(bounds)
+    for name, least in unknown.items():
+        object.__setattr__(sizes, name, bound(name, least))  # `Bounds` itself accepts only numbers
+    model = assemble(variant, sizes, None, mechanisms, settings)
+    model._with_numbers = partial(assemble, variant, bounds, None, mechanisms, settings)
+    for finish in model.deferred:
+        finish()
+    functions = [*marked(model, Role.INVARIANT), *marked(model, Role.WITNESS), *marked(model, Role.LEMMA)]
+    requested = {*requested} - {each.name for each in functions}
+    return Form(
+        model.state(),
+        STARTS[model.features.start],
+        [part for part in model.parts if isinstance(part, ActionFunction)],
+        [*functions, *(each for name, parts in model._on_request.items() if name in requested for each in parts)],
+        model.domains,
+        model.rules,
+        model._meanings,
+        hint_functions=logs.HINTS if variant.uses_epoch_caches else (),
+    )

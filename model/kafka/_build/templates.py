@@ -1,0 +1,78 @@
+"""The features that take a custom rule, and a file to start one from."""
+
+from __future__ import annotations
+
+import inspect
+from typing import Any, Final
+
+from tidegauge.model.kafka._extension.features import is_user_rule
+from tidegauge.model.kafka._extension.loader import load_rule
+from tidegauge.model.kafka._extension.released import with_keywords
+from tidegauge.model.kafka._protocol.controller import is_enough
+from tidegauge.model.kafka.registry import SHIPPED_FEATURES
+from tidegauge.model.kafka.variant import Variant
+from tidegauge.model.language.marks import ActionFunction
+
+MECHANISMS: Final = {name: feature.custom for name, feature in SHIPPED_FEATURES.items() if feature.custom is not None}
+
+
+#: The modules from which custom code imports the shipped functions of `_protocol`.
+_IMPORTED_FROM: Final = {
+    "positions": "mechanisms.replication.positions",
+    "election": "mechanisms.controller.elections",
+    "restart": "mechanisms.failures.restarts",
+    **dict.fromkeys(("crash", "recovery", "checkpoint"), "mechanisms.failures.crashes"),
+}
+
+
+def _module(function: Any, feature: str) -> str:
+    name: str = function.__module__
+    if function is is_enough:
+        return "tidegauge.model.kafka.core.state"
+    if "._protocol." in name:
+        return f"tidegauge.model.kafka.{_IMPORTED_FROM.get(feature, 'core.synchrony')}"
+    return name.replace("._optional.", ".mechanisms.")
+
+
+def rule_of(variant: Variant, feature: str) -> Any:
+    """The rule that a variant names for a feature. Raises `ModelError` for an error in a custom one."""
+    choice, kind = getattr(variant, feature), MECHANISMS[feature]
+    if is_user_rule(choice):
+        return load_rule(kind, choice)
+    shipped = kind.rules[choice]
+    return with_keywords(shipped) if isinstance(shipped, ActionFunction) else shipped
+
+
+def rule_text(feature: str) -> str:
+    """A file with `ours`, which is the shipped example of that mechanism under another name."""
+    mechanism = MECHANISMS[feature]
+    example = mechanism.rules[mechanism.example]
+    if mechanism.bundle is not None:
+        return _bundle_text(mechanism.bundle, mechanism.takes, example, feature)
+    function = example.function if isinstance(example, ActionFunction) else example
+    head = f"from {_module(function, feature)} import {function.__name__}"
+    doc = f'"""{(inspect.getdoc(function) or feature).splitlines()[0]}"""'
+    if isinstance(example, ActionFunction):
+        return _action_text(with_keywords(example), head, doc)
+    given = ", ".join(mechanism.takes)
+    return f"{head}\n\n\ndef ours({given}):\n    {doc}\n    return {function.__name__}({given})\n"
+
+
+def _bundle_text(bundle: type, parts: tuple[str, ...], example: Any, feature: str) -> str:
+    functions = {part: getattr(example, part) for part in parts}
+    modules = sorted({_module(each, feature) for each in (bundle, *functions.values())})
+    known = sorted((bundle, *functions.values()), key=lambda each: (not isinstance(each, type), each.__name__))
+    taken = {module: dict.fromkeys(each.__name__ for each in known if _module(each, feature) == module) for module in modules}
+    imports = [f"from {module} import {', '.join(names)}" for module, names in taken.items()]
+    given = "".join(f"    {part}={function.__name__},\n" for part, function in functions.items())
+    return "\n".join(imports) + f"\n\nours = {bundle.__name__}(\n{given})\n"
+
+
+def _action_text(example: ActionFunction, head: str, doc: str) -> str:
+    """An action takes the mechanisms that it asks for by name."""
+    function, fair = example.function, f'(fair="{example.fairness.value}")' if example.fairness else ""
+    asked = [name for name, each in inspect.signature(function).parameters.items() if each.kind is each.KEYWORD_ONLY]
+    names, passed = ", ".join(asked), ", ".join(f"{name}={name}" for name in asked)
+    imports = f"{head}\nfrom tidegauge.model.language import action\n"
+    call = f"{function.__name__}.function(state, replica, {passed})"
+    return f'{imports}\n\n@action{fair}\ndef ours(state, replica: "Replica", *, {names}):\n    {doc}\n    {call}\n'

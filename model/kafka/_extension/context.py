@@ -1,0 +1,158 @@
+"""The features, bounds and rules of the protocol that is being staged, for shipped functions to read by name."""
+
+from __future__ import annotations
+
+import copy
+import functools
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import AbstractContextManager, contextmanager
+from dataclasses import asdict
+from typing import Any, Final, TypeVar, cast
+
+from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.kafka._extension.features import Choices, Features, is_user_rule
+from tidegauge.model.kafka.bounds import Bounds
+from tidegauge.model.kafka.core import rules as types
+from tidegauge.model.kafka.core.initial import Initial
+from tidegauge.model.kafka.truncation.policy import Policy
+from tidegauge.model.kafka.truncation.whole_logs import Truncation
+from tidegauge.model.language._internal.draft import draft_of
+
+Shipped = TypeVar("Shipped", bound=Callable[..., Any])
+
+# Entries of `Model.rules` that no parameter can request, and no mechanism can provide.
+SELECTED: Final = "selected features"
+PASSED: Final = "passed rules"
+
+#: The shipped function of each `@rule`.
+SHIPPED_RULES: Final[dict[str, Callable[..., Any]]] = {}
+
+#: The features of a user's protocol that borrows Kafka's actions. The compatibility code supplies them.
+features_by_variables: Callable[[Any], Selected] = NotImplemented
+
+
+class Selected(Choices):
+    """The shipped features of one variant, and what follows from them and the bounds."""
+
+    def __init__(self, choices: Features, losses: int) -> None:
+        super().__init__(vars(choices) if isinstance(choices, Choices) else asdict(cast(Any, choices)))
+        self.has_broker_epochs = self.crash != "none" and self.request_fencing == "registration"
+        # Released specs with a custom crash had to leave `losses` at 0, which therefore sets no limit on one.
+        self.limits_losses = self.takes_losses and not (is_user_rule(self.crash) and losses == 0)
+        self.has_late_fetches = self.fetch_requests == "may-be-late" or self.fetch_recording == "after-check"
+        self.has_kip_841 = self.isr_members == "running" and (self.controller == "kraft" or self.shutdown != "none")
+        self.has_expired_records = self.retention != "none" and self.compaction != "none"
+        self.has_kip_903 = self.admission == "this-life"
+        self.elects_from_isr_only: Callable[[], bool] = bool  # asked of a custom election rule
+        self.chosen: dict[str, Any] = {}
+
+    def changed(self, feature: str, choice: str) -> Selected:
+        """A copy with one other choice, which need not fit the rest."""
+        other = copy.copy(self)
+        setattr(other, feature, choice)
+        return other
+
+    @property
+    def counts_recovered(self) -> bool:
+        return self.page_cache == "survives" and self.flush == "before-it-counts"
+
+    @property
+    def keeps_elr(self) -> bool:
+        """The ISR may become empty, and the ELR has those who left it."""
+        return self.has_eligible_replicas and not self.elects_from_isr_only()
+
+
+class Rules:
+    """The rules that a feature selects as a whole."""
+
+    commitment: types.Commitment
+    succession: types.Succession
+    membership: types.Membership
+    positions: types.Positions
+    epoch_cache: types.EpochCache
+    producer: types.Producer
+    recovery: types.Recovery
+    checkpoint: types.Checkpoint
+    truncation: Truncation
+    truncation_policy: Policy
+    truncation_fencing: types.TruncationFencing
+    deposed: Callable[..., None]
+    initial: Initial | None
+    _receive_record: Callable[..., None]
+
+
+class Chosen:
+    """The choices of features that are only a part of a rule."""
+
+    synchrony: types.CaughtUp
+    isr_expansion: types.IsrExpansion
+    fetch_fencing: types.FetchFencing
+
+
+class _Lookup:
+    def __init__(self, find: Callable[[str], Any]) -> None:
+        self._find = find
+
+    def __getattr__(self, name: str) -> Any:
+        if name.startswith("__"):  # tools probe the globals of a module
+            raise AttributeError(name)
+        return self._find(name)
+
+
+def selected() -> Selected:
+    draft = draft_of("a function of the Kafka model")
+    known: Any = draft.mechanisms
+    found: Selected | None = known.get(PASSED, known).get(SELECTED) or known.get(SELECTED)
+    return found or features_by_variables(draft._variables)
+
+
+def _rule(name: str) -> Any:
+    known: Any = draft_of(f"the rule {name}").mechanisms
+    if name in (passed := known.get(PASSED, ())):
+        return passed[name]
+    if name not in known and name != "initial":
+        raise ModelError(f"the protocol has no mechanism {name!r}", instead=nearest(name, known))
+    return known.get(name)
+
+
+features: Final = cast(Selected, _Lookup(lambda name: getattr(selected(), name)))
+chosen: Final = cast(Chosen, _Lookup(lambda name: selected().chosen[name]))
+bounds: Final = cast(Bounds, _Lookup(_rule))
+rules: Final = cast(Rules, _Lookup(_rule))
+
+
+def rule(name: str) -> Callable[[Shipped], Shipped]:
+    """A call of the marked function runs the rule `name`, which is that function unless a mechanism has changed it."""
+    bundle, _, part = name.partition(".")
+
+    def mark(shipped: Shipped) -> Shipped:
+        SHIPPED_RULES[name] = shipped
+
+        @functools.wraps(shipped)
+        def call(*arguments: Any) -> Any:
+            current = getattr(_rule(bundle), part) if part else _rule(bundle)
+            result = current(*arguments)
+            if result is None and current is not shipped:
+                draft_of(name).allow_overwriting()
+            return result
+
+        return cast(Shipped, call)
+
+    return mark
+
+
+@contextmanager
+def with_rules(**changed: object) -> Iterator[None]:
+    """Inside, these rules apply to shipped functions and to every handler."""
+    draft = draft_of("a handler")
+    usual, draft.mechanisms = draft.mechanisms, {**draft.mechanisms, **changed} if changed else draft.mechanisms
+    try:
+        yield
+    finally:
+        draft.mechanisms = usual
+
+
+def passing(passed: Mapping[str, object]) -> AbstractContextManager[None]:
+    """Inside, these rules apply to shipped functions, but not to the handlers that they reach."""
+    outer: Any = draft_of("a shipped function").mechanisms.get(PASSED, {})
+    return with_rules(**{PASSED: {**outer, **passed}})

@@ -1,0 +1,117 @@
+"""The events that led to an initial state. Custom handlers get them after the hook `start`, without their guards."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable, Collection
+from contextlib import ExitStack
+from typing import Any, Final
+
+from tidegauge.model.kafka._extension.assembly import SHIPPED_VARIABLES
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.handlers import OF_ACTIONS, announce, as_step_of, run_handler
+from tidegauge.model.kafka._extension.loader import is_custom
+from tidegauge.model.kafka.core.rules import Brokers, Positions
+from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.language import Record, Truth, none
+from tidegauge.model.language._internal.conditional import unguarded
+from tidegauge.model.language._internal.draft import draft_of
+from tidegauge.model.language.shapes import leaves_of
+
+_ADOPTING: Final = (("brokers", "adopted"), ("positions", "start_epoch"))
+
+
+def announce_epoch_zero(state: State, leader: Replica) -> None:
+    """The leader was elected and adopted epoch 0, and then the others did."""
+    if not _is_observed(draft_of("epoch 0").mechanisms):
+        return
+    with unguarded(state):
+        announce("elect", state, leader)
+        for replica in (leader, *(each for each in state.replicas if each != leader)):
+            if state.replicas[replica].leader == leader:  # unless a `start` handler has changed that
+                run_handler(_adopt_epoch_zero, state, replica, leader)
+
+
+def _is_observed(rules: Any) -> bool:
+    """Whether a custom handler or rule would hear of epoch 0."""
+    handlers = [each for listed in rules.get("hooks", {}).values() for each in listed]
+    bundled = [getattr(rules[name], part) for name, part in _ADOPTING if rules.get(name) is not None]
+    return bool(rules.get(OF_ACTIONS)) or any(map(is_custom, handlers)) or not all(map(_is_shipped, bundled))
+
+
+def _adopt_epoch_zero(
+    state: State,
+    replica: Replica,
+    leader: Replica,
+    *,
+    brokers: Brokers | None = None,
+    positions: Positions | None = None,
+) -> None:
+    own = state.replicas[replica]
+    epoch, isr = own.leader_epoch, own.isr.union(own.isr)
+    own.leader_epoch, own.leader, own.isr = none, none, set()  # as handlers before the step see it
+    leads = bool(replica == leader)
+    with ExitStack() as step:
+        for action in ("become_leader",) if leads else ("become_follower", "adopt_leader", "follow"):
+            step.enter_context(as_step_of(action, state, *(() if leads else (replica,)), leader, epoch))
+        draft_of("epoch 0").allow_overwriting()
+        own.leader_epoch, own.leader, own.isr = epoch, leader, isr
+        # The shipped rules would only reset what a `start` handler has assigned.
+        if brokers is not None and not _is_shipped(brokers.adopted):
+            brokers.adopted(own)
+        if leads and positions is not None and not _is_shipped(positions.start_epoch):
+            positions.start_epoch(own)
+        announce("become_leader" if leads else "become_follower", state, replica)
+
+
+def _is_shipped(rule: object) -> bool:
+    return inspect.isfunction(rule) and not is_custom(rule)
+
+
+def announce_history(state: State, committed: Collection[int]) -> None:
+    """What stopped brokers have left: their records were written, fetched and committed, they went down, some have
+    restarted, and the controller has made its last decision."""
+    recall = _recalling(state)
+    with unguarded(state):
+        _announce_logs(state, committed, recall)
+        for replica, own in ((each, state.replicas[each]) for each in state.replicas):
+            is_up = bool(own.up)
+            recall("forget", own)
+            recall("stop" if features.restart == "as-stopped" and own.clean else "crash", state, replica)
+            recall("restart", state, replica, when=is_up)
+        for replica in state.replicas:
+            recall("elect", state, replica, when=state.quorum.leader == replica)
+            if features.has_last_leader:
+                recall("leaderless", state, replica, when=state.quorum.last_leader == replica)
+
+
+def _announce_logs(state: State, committed: Collection[int], recall: Callable[..., None]) -> None:
+    """Who wrote a record is not known: the first replica that has it stands for its leader."""
+    for offset in state.visible:
+        for written in state.acknowledged:
+            logs = ((each, state.replicas[each].log) for each in state.replicas)
+            holders = [each for each, log in logs if log.has(offset) and log[offset].id == written]
+            if holders:
+                recall("produce", state, holders[0], written, offset)
+            for holder in holders:
+                recall("append", state, holder, offset)
+            if holders and any(written == each for each in committed):
+                recall("commit", state, holders[0], offset)
+
+
+def _recalling(state: State) -> Callable[..., None]:
+    """Like `announce`, for events whose outcome is given: a handler changes only the variables of custom mechanisms,
+    and causes no further event."""
+    draft = draft_of("a given initial state")
+    rules: Any = draft.mechanisms
+    hooks = {hook: list(filter(is_custom, handlers)) for hook, handlers in rules.get("hooks", {}).items()}
+    shipped = {leaf.path for leaf in leaves_of(Record(**rules[SHIPPED_VARIABLES]))} if any(hooks.values()) else set()
+    given = {at: draft.cells[at] for at, leaf in enumerate(leaves_of(state._domain)) if leaf.path in shipped}
+
+    def recall(hook: str, *arguments: Any, when: Truth | bool = True) -> None:
+        for handler in hooks.get(hook, ()) if when else ():
+            run_handler(handler, *arguments, hooks=dict.fromkeys(hooks, ()))
+            for at, value in given.items():
+                draft.cells[at] = value
+
+    return recall

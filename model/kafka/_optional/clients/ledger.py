@@ -1,0 +1,160 @@
+"""Producers' acknowledgements, and the history variables that the invariants are judged by.
+
+Source: KIP-679 (acks), min.insync.replicas; KAFKA-15583 (the high watermark frozen below it). For delayed responses:
+DelayedProduce, Partition.checkEnoughReplicasReachOffset, ReplicaManager.applyLocalFollowersDelta (4.3.1, read).
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka._display import clients as text
+from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.features import CACHES, Feature
+from tidegauge.model.kafka._extension.loader import RuleKind
+from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka._protocol.controller import is_enough
+from tidegauge.model.kafka._protocol.leader import is_enough_for, presumes_leadership
+from tidegauge.model.kafka.core.rules import Commitment, Producer, always, nothing
+from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
+from tidegauge.model.language import (
+    Map,
+    Number,
+    Option,
+    Range,
+    Truth,
+    action,
+    all_of,
+    any_of,
+    implies,
+    lemma,
+    none,
+    reachable,
+    require,
+    where,
+)
+from tidegauge.model.language._internal.sizeless import in_turn, numbered
+
+
+def acknowledge(state: State, record: Number | int, offset: Number | int, when: Truth | bool = True) -> None:
+    """A producer gets a success response for the record, in the states where `when` holds. Every success response
+    goes through here."""
+    state.acknowledged[record] = offset if when is True else where(when, offset, state.acknowledged[record])
+
+
+def see(state: State, record: Number, offset: Number, _enough: Truth) -> None:
+    """Consumers may read it; who saw something else there before, saw it first."""
+    state.visible[offset] = where(state.visible[offset] == none, record, state.visible[offset])
+
+
+def see_and_acknowledge(state: State, record: Number, offset: Number, enough: Truth) -> None:
+    """acks=all: safe when the high watermark passes it while enough replicas are in sync."""
+    see(state, record, offset, enough)
+    acknowledge(state, record, offset, when=enough)
+
+
+# Actions
+
+
+@action(describe=text.describe_acknowledge, draws=text.draw_acknowledge, fair="weak")
+def acknowledge_by_offset(state: State, leader: Replica, *, commitment: Commitment, min_insync: int) -> None:
+    """The high watermark has passed the offsets of delayed produce requests. They are acknowledged, or fail if the ISR
+    has become too small."""
+    own = state.replicas[leader]
+    enough = is_enough_for(state, leader, commitment.waits_for(state, leader), min_insync)
+
+    def is_passed(offset: Number) -> Truth:
+        return (offset != none) & (offset < own.high_watermark)
+
+    require(presumes_leadership(state, leader))
+    require(any_of(is_passed(own.waiting[written]) for written in own.waiting))
+    for written in in_turn(own.waiting):
+        acknowledge(state, written, own.waiting[written], when=is_passed(own.waiting[written]) & enough)
+    own.waiting = own.waiting.mapped(lambda _, offset: where(is_passed(offset), none, offset))
+
+
+def delay_response(state: State, replica: Replica, written: Number, offset: Number) -> None:
+    state.replicas[replica].waiting[written] = offset
+
+
+def wait_no_more(own: ReplicaState) -> None:
+    """Whoever leads no more answers that it does not."""
+    if features.acknowledges != "with-commit":
+        own.waiting = own.waiting.mapped(lambda _written, _offset: none)
+
+
+@reachable
+def record_acknowledged(state: State) -> Truth:
+    """A record is acknowledged to its producer."""
+    return any_of(state.acknowledged[record].is_some for record in state.acknowledged)
+
+
+@reachable
+def record_visible(state: State) -> Truth:
+    """Consumers can read a record."""
+    return any_of(state.visible[offset].is_some for offset in state.visible)
+
+
+NO_LEDGER: Final = Producer(admits=always, appended=nothing, committed=nothing)
+PRODUCERS: Final[dict[str, Producer]] = {
+    "unobserved": NO_LEDGER,
+    "all": Producer(admits=is_enough, appended=nothing, committed=see_and_acknowledge),
+    "1": Producer(admits=always, appended=acknowledge, committed=see),
+}
+
+_ACKS: Final = Feature(
+    "acks",
+    tuple(PRODUCERS),
+    "the producers' acks setting; with `unobserved`, acknowledgements are not tracked",
+    custom=RuleKind(PRODUCERS, "all", ("admits", "appended", "committed"), bundle=Producer),
+)
+FEATURES: Final = (
+    _ACKS,
+    Feature(
+        "acknowledges",
+        ("with-commit", "by-offset", "whoever-led"),
+        "whether a record is acknowledged as it is committed, or later by comparing its offset with the high watermark",
+        ("acks=all",),
+        {"by-offset": CACHES, "whoever-led": CACHES},
+    ),
+)
+
+
+@lemma
+def producers_wait_for_their_record(state: State, *, rules: Rules) -> Truth:
+    """A producer waits only at a leader that has its record at the offset it waits for."""
+    return all_of(
+        implies(broker.own.waiting[record] == offset, broker.leads & entry.is_record(record))
+        for replica, broker in each_broker(state, rules)
+        for record in state.acknowledged
+        for offset, entry in numbered(broker.log)
+    )
+
+
+def install(model: Model) -> None:
+    features, slot = model.features, Range(0, model.bounds.log_size - 1)
+    model.provide(
+        producer=model.chosen(_ACKS), deposed=wait_no_more if features.acknowledges == "by-offset" else nothing
+    )
+    if features.acks != "unobserved":
+        model.variables(
+            acknowledged=(Map(model.record, Option(slot)), "History: each acknowledged record's offset."),
+            visible=(Map(slot, Option(model.record)), "History: the record that was first committed at each offset."),
+        )
+        model.add(record_acknowledged, record_visible)
+    if features.acknowledges == "with-commit":
+        return
+    if model.rule("producer.committed") not in (see, see_and_acknowledge):
+        raise UsageError(
+            f"acknowledges={features.acknowledges} would replace the `committed` function of the custom acks rule",
+            key="acknowledges",
+            instead="Set acknowledges=with-commit, or write committed=see in the rule",
+        )
+    model.replica_variables(waiting=(Map(model.record, Option(slot)), "Offsets that producers wait for."))
+    model.override("producer.committed", see)
+    model.on("produce", delay_response)
+    model.on("forget", wait_no_more)
+    model.replace("advance_high_watermark", model.get("advance_high_watermark"), acknowledge_by_offset)
+    model.add(producers_wait_for_their_record)

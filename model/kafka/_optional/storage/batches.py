@@ -1,0 +1,298 @@
+"""Batches of two records, which are written, fetched, committed and lost as a whole.
+
+A truncation inside a batch removes all of it but sets the log end as requested, so a first half alone is a gap.
+
+Source (4.3.1, read): UnifiedLog.append, LocalLog.truncateTo, Partition.appendRecordsToFollowerOrFutureReplica.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any, Final, NamedTuple
+
+from tidegauge.model.kafka._extension.assembly import Model, structural
+from tidegauge.model.kafka._extension.features import Feature, rule_feature
+from tidegauge.model.kafka._extension.handlers import Unfinished, hook, run_handler
+from tidegauge.model.kafka._optional.clients.ledger import NO_LEDGER
+from tidegauge.model.kafka._optional.storage import FIRST, SECOND
+from tidegauge.model.kafka._optional.storage import display as text
+from tidegauge.model.kafka._optional.storage.deletion import (
+    UNDELAYED,
+    WITH_LEDGER,
+    IsStored,
+    allow_deletion,
+    record_fetch,
+)
+from tidegauge.model.kafka._optional.storage.log_start import AdvanceStart, announce_restart, begin_at
+from tidegauge.model.kafka._proofs.reductions import follows_old_epoch, leads_old_epoch
+from tidegauge.model.kafka._protocol.fetch import Response, read
+from tidegauge.model.kafka._protocol.leader import presumes_leadership
+from tidegauge.model.kafka.core.rules import EpochCache
+from tidegauge.model.kafka.core.state import Offset, Replica, State
+from tidegauge.model.language import (
+    Map,
+    Number,
+    Range,
+    Truth,
+    action,
+    all_of,
+    any_of,
+    implies,
+    invariant,
+    late,
+    lemma,
+    maximum,
+    minimum,
+    reachable,
+    require,
+    where,
+)
+from tidegauge.model.language.marks import Function
+
+
+def is_half(half: int, state: State, replica: Replica, offset: Number | int) -> Truth:
+    log = state.replicas[replica].log
+    return any_of((offset == at) & log.has(at) & (state.batched_records[log[at].id] == half) for at in log.offsets)
+
+
+def is_inside_batch(state: State, replica: Replica, offset: Number | int) -> Truth:
+    return is_half(SECOND, state, replica, offset)
+
+
+# Actions
+
+
+@dataclass(frozen=True, slots=True)
+class Single:
+    """The actions for one record, from which those for a batch are composed."""
+
+    write: Function
+    commit: Function
+    fetch: Function
+
+
+@action(describe=text.describe_write_batch)
+def write_batch(state: State, leader: Replica, *, single: Single, records: int, log_size: int) -> None:
+    """The leader appends a batch of two records."""
+    begin_batch(state, leader, records, log_size)
+    run_handler(single.write, state, leader)
+    run_handler(single.write, state, leader)
+
+
+def begin_batch(state: State, leader: Replica, records: int, log_size: int) -> None:
+    require(state.next_record < records - 1, state.replicas[leader].log.length < log_size - 1)
+    first = state.next_record
+    state.batched_records = state.batched_records.mapped(
+        lambda record, half: where(record == first, FIRST, where(record == first + 1, SECOND, half))
+    )
+
+
+@action(describe=text.describe_commit_batch, fair="weak")
+def commit_batch(state: State, leader: Replica, *, single: Single) -> None:
+    """The high watermark passes both records of a batch."""
+    require(is_inside_batch(state, leader, state.replicas[leader].high_watermark + 1))
+    run_handler(single.commit, state, leader, _is_part=True)
+    run_handler(single.commit, state, leader, _is_part=True)
+
+
+@action(describe=lambda _before, _after, leader: f"{leader} advances its high watermark over a gap.", fair="weak")
+def commit_gap(state: State, leader: Replica, *, single: Single) -> None:
+    """The high watermark passes what a truncation left of a batch. Nothing is acknowledged or becomes visible."""
+    offset = state.replicas[leader].high_watermark
+    require(is_half(FIRST, state, leader, offset), ~is_inside_batch(state, leader, offset + 1))
+    run_handler(single.commit, state, leader, producer=NO_LEDGER, _is_part=True)
+
+
+@action(describe=text.describe_fetch_batch, draws=text.draw_fetch_batch, fair="weak")
+def fetch_batch(state: State, follower: Replica, leader: Replica, *, single: Single) -> None:
+    """A follower fetches a batch of two records from its first offset."""
+    second = state.replicas[follower].log.length + 1
+    require(is_inside_batch(state, leader, second))
+    fetch_both_halves(state, follower, leader, single, lambda: read(state.replicas[leader], second))
+
+
+def fetch_both_halves(
+    state: State, follower: Replica, leader: Replica, single: Single, rest: Callable[[], Response]
+) -> None:
+    own = state.replicas[follower]
+    second = own.log.length + 1
+    with Unfinished() as fetch:
+        run_handler(single.fetch, state, follower, leader, _is_part=True)
+    response = rest()
+    own.log.append(response.entries[0].record)
+    own.high_watermark = maximum(own.high_watermark, minimum(response.high_watermark, own.log.length))
+    fetch.finish("append")
+    hook("append", state, follower, second)
+    fetch.finish()
+
+
+@action(describe=text.describe_restart_at_batch, draws=text.draw_fetch_batch, fair="weak")
+def restart_at_batch(
+    state: State,
+    follower: Replica,
+    leader: Replica,
+    *,
+    single: Single,
+    batch_restart: Function,
+    epoch_cache: EpochCache,
+    advance_start: AdvanceStart,
+) -> None:
+    """KAFKA-6975: a follower gets a batch that spans its log end, and restarts its log at the batch's first offset."""
+    second, source = state.replicas[follower].log.length, state.replicas[leader]
+    require(second > 0, is_inside_batch(state, leader, second))
+    require(batch_restart(state, follower))
+
+    def batch() -> Batch:
+        return Batch(source.log, source.log_start, source.high_watermark)
+
+    restart_with(state, follower, leader, single, batch, epoch_cache, advance_start)
+
+
+class Batch(NamedTuple):
+    """A `log` that has the batch at its offsets, and the rest of the response."""
+
+    log: Any
+    log_start: Number
+    high_watermark: Number
+
+
+def restart_with(
+    state: State,
+    follower: Replica,
+    leader: Replica,
+    single: Single,
+    batch: Callable[[], Batch],
+    epoch_cache: EpochCache,
+    advance_start: AdvanceStart,
+) -> None:
+    own = state.replicas[follower]
+    second = own.log.length
+    with Unfinished() as fetch:
+        run_handler(single.fetch, state, follower, leader, _is_part=True)
+    fetch.cancel("append")
+    source = batch()
+    begin_at(own, source.log, second + 1)
+    epoch_cache.appended(own, source.log[second].epoch, second - 1)
+    advance_start(own, maximum(second - 1, source.log_start))
+    own.high_watermark = maximum(own.log_start, minimum(source.high_watermark, second + 1))
+    announce_restart(state, follower)
+    fetch.finish()
+
+
+@action(describe=text.describe_append_overlap, draws=text.draw_fetch_batch, fair="weak")
+def append_overlapping_batch(state: State, follower: Replica, leader: Replica, *, single: Single) -> None:
+    """KAFKA-3919: a follower appends a batch that begins below its log end."""
+    require(is_inside_batch(state, leader, state.replicas[follower].log.length))
+    run_handler(single.fetch, state, follower, leader, _is_part=True)
+
+
+# The core actions stop at the borders of batches, except as parts of the actions above
+
+
+def commits_one(state: State, leader: Replica, *, _is_part: bool = False) -> None:
+    require(_is_part or ~is_half(FIRST, state, leader, state.replicas[leader].high_watermark))
+
+
+def fetches_one(state: State, follower: Replica, leader: Replica, *, _is_part: bool = False) -> None:
+    offset = state.replicas[follower].log.length
+    if not _is_part:
+        require(~is_inside_batch(state, leader, offset), ~is_inside_batch(state, leader, offset + 1))
+
+
+def loses_whole_batches(state: State, replica: Replica, kept: Offset, *, is_stored: IsStored) -> None:
+    if kept > 0:  # the log start may lie inside a batch
+        require(~(is_inside_batch(state, replica, kept) & is_stored(state, replica, kept - 1)))
+
+
+def deletes_whole_batches(state: State, replica: Replica, offset: Offset, *, _is_part: bool = False) -> None:
+    """Only DeleteRecords, at the leader, can put the log start inside a batch."""
+    require(_is_part or presumes_leadership(state, replica) | ~is_inside_batch(state, replica, offset))
+
+
+def unless_torn(usual: IsStored) -> IsStored:
+    return lambda state, replica, offset: (
+        usual(state, replica, offset)
+        & implies(is_half(FIRST, state, replica, offset), is_inside_batch(state, replica, offset + 1))
+    )
+
+
+# Properties and reductions
+
+
+@invariant
+def offsets_increase(state: State) -> Truth:
+    """No batch in a log begins at an offset that the previous batch has used."""
+    return all_of(
+        implies(is_inside_batch(state, replica, offset), is_half(FIRST, state, replica, offset - 1))
+        for replica in state.replicas
+        for offset in state.visible
+    )
+
+
+@lemma
+def batched_records_were_written(state: State) -> Truth:
+    """Lets two writes exchange their record numbers."""
+    return all_of(implies(state.batched_records[each] > 0, each < state.next_record) for each in state.batched_records)
+
+
+@reachable
+def batch_committed(state: State) -> Truth:
+    """A batch of two records is committed."""
+    return any_of(
+        is_inside_batch(state, replica, state.replicas[replica].high_watermark - 1) for replica in state.replicas
+    )
+
+
+batches_in_old_epoch: Final = late(write_batch, commit_batch, commit_gap)(leads_old_epoch.function)
+fetches_in_old_epoch: Final = follows_old_epoch.function
+
+
+def if_log_is_empty(state: State, follower: Replica) -> Truth:
+    """An empty log has nothing to lose by restarting."""
+    return all_of(state.replicas[follower].log_start == state.replicas[follower].log.length)
+
+
+_RESTART: Final = rule_feature(
+    "batch_restart",
+    "whether a follower restarts its log for a batch that spans its log end (KAFKA-6975)",
+    ("batches=up-to-two with retention=delete",),
+    {"if-empty": if_log_is_empty, "never": lambda *_: False},
+    "state follower",
+)
+FEATURES: Final = (
+    Feature("batches", ("one-record", "up-to-two"), "how many records a batch can have", WITH_LEDGER),
+    Feature(
+        "overlapping_batch",
+        ("rejected", "appended"),
+        "what a follower does with a batch that begins below its log end (KAFKA-3919)",
+        tuple(f"batches=up-to-two with {each}" for each in UNDELAYED),
+    ),
+    _RESTART,
+)
+
+
+def install(model: Model) -> None:
+    if model.features.batches == "one-record":
+        return
+    allow_deletion(model)
+    model.variables(batched_records=(Map(model.record, Range(0, SECOND)), "A record is 0 alone, 1 first, 2 second."))
+    commit, fetch = model.get("advance_high_watermark"), record_fetch(model)
+    model.provide(single=Single(*map(model._as_part, ("write", commit, fetch))))
+    model.before(commit, commits_one)
+    model.on("power_loss", loses_whole_batches)
+    model.wrap("is_stored", unless_torn)
+    fetching = [fetch_batch]
+    if model.features.overlapping_batch == "appended":
+        fetching.append(append_overlapping_batch)
+    if model.features.retention != "none":
+        fetching.append(restart_at_batch)
+        model.provide(batch_restart=model.chosen(_RESTART))
+        model.before("delete_records", deletes_whole_batches)
+    model.add(write_batch, commit_batch, commit_gap, offsets_increase, batch_committed)
+    model.add(batches_in_old_epoch, *structural(batched_records_were_written))
+    if model.features.fetch_answers != "may-be-late":  # otherwise `_delayed` has the fetches
+        model.before(fetch, fetches_one)
+        model.add(*fetching, late(*fetching)(fetches_in_old_epoch))
+    model.optional.add("commit_gap")
+    text.redraw(model, text.draw_batches, "batched_records")

@@ -1,0 +1,340 @@
+"""Compaction: each replica removes records that a later one of the same key supersedes and, later, tombstones.
+
+Offsets do not change, and fetches jump over gaps. `write` produces a value for key 0. Cleaned segments are flushed.
+
+Source (4.3.1, read): LogCleanerManager.cleanableOffsets; Cleaner.shouldRetainRecord and checkBatchRetention.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import Any, Final, TypeAlias
+
+from tidegauge.model.kafka._extension.assembly import Model, name_of, structural
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.features import Feature, rule_feature
+from tidegauge.model.kafka._extension.handlers import Unfinished, as_step_of, run_handler
+from tidegauge.model.kafka._extension.loader import OFFSET, RuleKind
+from tidegauge.model.kafka._extension.released import takes
+from tidegauge.model.kafka._optional.storage import EMPTY_BATCH, GAP, INTACT
+from tidegauge.model.kafka._optional.storage import display as text
+from tidegauge.model.kafka._optional.storage.deletion import (
+    UNDELAYED,
+    WITH_LEDGER,
+    IsStored,
+    allow_deletion,
+    note_deleted,
+    record_fetch,
+)
+from tidegauge.model.kafka._optional.storage.log_start import LIMITS, OffsetRule
+from tidegauge.model.kafka._proofs.reductions import follows_old_epoch, is_behind, leads_old_epoch
+from tidegauge.model.kafka._protocol.fetch import apply, fetch_unanswered, fetches, read, serve
+from tidegauge.model.kafka.core.rules import always
+from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
+from tidegauge.model.language import (
+    Bool,
+    Map,
+    Number,
+    Range,
+    Record,
+    Set,
+    Truth,
+    action,
+    all_of,
+    any_of,
+    first,
+    implies,
+    invariant,
+    late,
+    lemma,
+    minimum,
+    none,
+    reachable,
+    record,
+    require,
+    where,
+)
+from tidegauge.model.language.marks import Function
+
+Key: TypeAlias = Number
+YesNo: TypeAlias = Truth
+
+
+# Actions
+
+
+@action(describe=text.describe_write_keyed)
+def write_keyed(state: State, leader: Replica, key: Key, tombstone: YesNo, *, write_one: Function) -> None:
+    """The leader appends a tombstone, or a value for another key."""
+    require(tombstone | (key > 0))
+    written = state.next_record
+    with Unfinished() as write:
+        run_handler(write_one, state, leader)
+    state.keyed_records[written] = record(key=key, tombstone=tombstone)
+    write.finish()
+
+
+@action(describe=text.describe_clean)
+def clean(
+    state: State,
+    replica: Replica,
+    end: Offset,
+    expiring: YesNo,
+    *,
+    is_stored: IsStored,
+    cleaning_limit: OffsetRule,
+    tombstone_removal: Function,
+    last_batch: Function,
+) -> None:
+    """One round of the cleaner over the log below `end`. With `expiring`, delete.retention.ms has passed."""
+    own = state.replicas[replica]
+    require(own.leader_epoch.is_some)
+    require(end > 0, own.cleaned <= end, end <= own.log.length)
+    require(end <= cleaning_limit(state, replica))
+    stored = {at: is_stored(state, replica, at) for at in own.log.offsets if at < end}
+    content = {at: state.keyed_records[own.log[at].id] for at in stored}
+    expired = {at: all_of(expiring, content[at].tombstone, tombstone_removal(state, replica, at)) for at in stored}
+    for at, is_there in stored.items():
+        # A record goes because of itself, if it is an expired tombstone, or because of a later one.
+        causes = {at: expired[at]} | {
+            later: stored[later] & (content[later].key == content[at].key) for later in stored if later > at
+        }
+        note_deleted(
+            state, own, at, is_there & any_of(cause & (by < own.high_watermark) for by, cause in causes.items())
+        )
+        is_emptied = (is_there & any_of(*causes.values())) | (own.compacted[at] == EMPTY_BATCH)
+        left = where(all_of(end == at + 1, last_batch(state, replica)), EMPTY_BATCH, GAP)
+        own.compacted[at] = where(is_emptied, left, own.compacted[at])
+    own.cleaned = end
+
+
+@action(describe=text.describe_fetch_compacted, draws=text.draw_fetch_compacted, fair="weak")
+@takes("epoch_cache")
+def fetch_compacted(
+    state: State,
+    follower: Replica,
+    leader: Replica,
+    start: Offset,
+    offset: Offset,
+    *,
+    serve_fetch: Function,
+    _record_fetch: str,
+) -> None:
+    """A follower fetches from `start`, where the leader has no record, and gets the next batch, at `offset`."""
+    own, source = state.replicas[follower], state.replicas[leader]
+    require(start <= offset, offset < own.log.capacity)
+    require(own.log.length == start, source.log.has(offset), source.compacted[start] != INTACT)
+    with as_step_of(_record_fetch, state, follower, leader):
+        run_handler(serve_fetch, state, follower, leader)
+        offsets = [at for at in state.visible if start <= at <= offset]
+        for at in offsets:
+            require((source.compacted[at] == GAP) == (at < offset))
+            own.compacted[at] = source.compacted[at]
+        apply(state, follower, leader, read(source, *offsets))
+
+
+@takes("fetch_fencing", "positions")
+def serve_after_asking(state: State, follower: Replica, leader: Replica) -> None:
+    fetches(state, follower, leader)
+    require(~state.replicas[follower].truncating)
+    serve(state, follower, leader)
+
+
+def serve_if_matching(state: State, follower: Replica, leader: Replica) -> None:
+    run_handler(fetch_unanswered.function, state, follower, leader)
+    state.replicas[follower].truncating = False
+
+
+# What the core actions do with a compacted log
+
+
+def fetches_intact(state: State, follower: Replica, leader: Replica) -> None:
+    require(state.replicas[leader].compacted.get(state.replicas[follower].log.length, INTACT) == INTACT)
+
+
+def truncate_gaps(own: ReplicaState) -> None:
+    own.compacted = own.compacted.mapped(lambda at, status: where(at < own.log.length, status, INTACT))
+    own.cleaned = minimum(own.cleaned, own.log.length)
+
+
+def keep_cleaned(state: State, replica: Replica, kept: Offset) -> None:
+    """A gap is lost together with the batch after it."""
+    own = state.replicas[replica]
+    require(kept >= own.cleaned, (kept == own.log.length) | (own.compacted.get(kept - 1, INTACT) != GAP))
+
+
+def unless_compacted(usual: IsStored) -> IsStored:
+    return lambda state, replica, offset: (
+        usual(state, replica, offset) & (state.replicas[replica].compacted.get(offset, INTACT) == INTACT)
+    )
+
+
+# Properties and reductions
+
+
+def _has_expired(state: State, written: Number) -> Truth:
+    return state.expired_records.has(written) if features.has_expired_records else any_of()
+
+
+def _may_lack(is_stored: IsStored, state: State, replica: Replica, offset: Number | int, written: Number) -> Truth:
+    """Compaction excuses a missing record only while the replica has its outcome: a later record of the key, or no
+    value after a tombstone that was removed on purpose."""
+    log, content = state.replicas[replica].log, state.keyed_records
+    stored = {at: is_stored(state, replica, at) for at in log.offsets}
+    same_key = {at: log.has(at) & (content[log[at].id].key == content[written].key) for at in log.offsets}
+    follows = {at: same_key[at] & (log[offset].id == written) for at in log.offsets if at > offset}
+    is_superseded = any_of(follows[at] & stored[at] for at in follows)
+    is_erased = content[written].tombstone | any_of(
+        follows[at] & content[log[at].id].tombstone & state.deleted_records.has(log[at].id) for at in follows
+    )
+    last_is_value = ((same_key[at] & stored[at], ~content[log[at].id].tombstone) for at in reversed(log.offsets))
+    has_value = first(last_is_value, otherwise=False)
+    is_compacted = state.deleted_records.has(written) & (is_superseded | (is_erased & ~has_value))
+    return any_of(_has_expired(state, written), is_compacted)
+
+
+@invariant
+def replay_matches_commits(state: State, *, is_stored: IsStored, is_retained: IsStored, keys: int) -> Truth:
+    """Replaying a replica that has caught up gives each key the same value as replaying every committed record,
+    except those that have expired below that replica's log start."""
+
+    def counts(replica: Replica, at: int) -> Truth:
+        is_there = is_retained(state, replica, at)
+        return is_there | ~_has_expired(state, state.visible[at]) if features.has_expired_records else is_there
+
+    def matches(replica: Replica, key: int) -> Truth:
+        own = state.replicas[replica]
+        local = [where(is_stored(state, replica, at), own.log[at].id, none) for at in own.log.offsets]
+        committed = [where(counts(replica, at), state.visible[at], none) for at in own.log.offsets]
+        has_caught_up = (own.high_watermark == own.log.length) & all_of(
+            state.visible[at].is_some == own.log.has(at) for at in own.log.offsets
+        )
+        return implies(has_caught_up, _value(state, local, key) == _value(state, committed, key))
+
+    return all_of(matches(replica, key) for replica in state.replicas for key in range(keys))
+
+
+def _value(state: State, log: list[Number], key: int) -> Any:
+    """The last record of a key, or -1 if there is none or it is a tombstone."""
+    content = state.keyed_records
+    cases = (
+        ((entry == each) & (content[each].key == key), where(content[each].tombstone, -1, each))
+        for entry in reversed(log)
+        for each in content
+    )
+    return first(cases, otherwise=-1)
+
+
+@lemma
+def keyed_records_were_written(state: State) -> Truth:
+    """Lets two writes exchange their record numbers."""
+    return all_of(
+        implies(state.keyed_records[each].tombstone | (state.keyed_records[each].key > 0), each < state.next_record)
+        for each in state.keyed_records
+    )
+
+
+@lemma
+def _expired_records_are_deleted(state: State) -> Truth:
+    """Lets two writes exchange their record numbers."""
+    return all_of(state.expired_records.minus(state.deleted_records).is_empty)
+
+
+@reachable
+def tombstone_removed(state: State) -> Truth:
+    """The cleaner removes a tombstone."""
+    return any_of(state.deleted_records.has(each) & state.keyed_records[each].tombstone for each in state.keyed_records)
+
+
+writes_in_old_epoch: Final = late(write_keyed)(leads_old_epoch.function)
+skips_gap_in_old_epoch: Final = late(fetch_compacted)(follows_old_epoch.function)
+
+
+# Rules
+
+
+def after_cleaning(state: State, replica: Replica, offset: int) -> Truth:
+    """Kafka: a tombstone goes some time after its first cleaning, however far other replicas lag."""
+    return all_of(offset < state.replicas[replica].cleaned)
+
+
+def after_max_lag(state: State, replica: Replica, offset: int) -> Truth:
+    """Kafka, assuming that no replica lags for as long as delete.retention.ms."""
+    return after_cleaning(state, replica, offset) & all_of(
+        offset < state.replicas[each].high_watermark for each in state.replicas
+    )
+
+
+def after_all_cleaned(state: State, replica: Replica, offset: int) -> Truth:
+    """Not in Kafka: a tombstone goes once every replica has cleaned past it."""
+    return all_of(after_cleaning(state, each, offset) for each in state.replicas)
+
+
+_REMOVALS: Final = {
+    "after-cleaning": after_cleaning,
+    "after-max-lag": after_max_lag,
+    "after-all-cleaned": after_all_cleaned,
+    "at-once": always,
+}
+_KEYS: Final = {"one-key": 1, "two-keys": 2}
+_NEEDS: Final = tuple(f"compaction={choice}" for choice in _KEYS)
+_RULES: Final = (
+    rule_feature(
+        "cleaning_limit", "how far the cleaner may compact (KAFKA-13194)", _NEEDS, LIMITS, "state replica", OFFSET
+    ),
+    Feature(
+        "tombstone_removal",
+        tuple(_REMOVALS),
+        "when the cleaner may remove a tombstone (KAFKA-4529)",
+        _NEEDS,
+        custom=RuleKind(_REMOVALS, "after-all-cleaned", ("state", "replica", "offset")),
+    ),
+    rule_feature(
+        "last_batch",
+        "whether the last batch of a cleaning round stays when it is empty (KAFKA-17076)",
+        _NEEDS,
+        {"kept": always, "removed": lambda *_: False},
+        "state replica",
+    ),
+)
+FEATURES: Final = (
+    Feature(
+        "compaction",
+        ("none", *_KEYS),
+        "whether the topic is compacted, and how many keys it has",
+        WITH_LEDGER,
+        dict.fromkeys(_KEYS, tuple(f"batches=one-record with {each}" for each in UNDELAYED)),
+    ),
+    *_RULES,
+)
+
+
+def install(model: Model) -> None:
+    if model.features.compaction == "none":
+        return
+    allow_deletion(model)
+    keys = _KEYS[model.features.compaction]
+    model.domains |= {"Key": Range(0, keys - 1), "YesNo": Bool()}
+    content, slot = Record(key=model.domains["Key"], tombstone=Bool()), Range(0, model.bounds.log_size - 1)
+    model.variables(keyed_records=(Map(model.record, content), "Each record's key, and whether it is a tombstone."))
+    model.replica_variables(
+        compacted=(Map(slot, Range(INTACT, GAP)), "At each offset: 0 a record, 1 an empty batch, 2 a gap."),
+        cleaned=(model.offset, "The cleaner has compacted the log below this offset."),
+    )
+    model.provide(keys=keys, write_one=model._as_part("write"), is_retained=model.rule("is_stored"))
+    model.provide(_record_fetch=name_of(record_fetch(model)))
+    model.provide(serve_fetch=serve_if_matching if model.features.truncates == "on-fetch" else serve_after_asking)
+    model.provide(**{each.name: model.chosen(each) for each in _RULES})
+    model.wrap("is_stored", unless_compacted)
+    model.override("_may_lack", partial(_may_lack, model.final("is_stored")))
+    if model.features.retention != "none":
+        model.variables(expired_records=(Set(model.record), "History: the deleted records that retention removed."))
+        model.add(*structural(_expired_records_are_deleted))
+    model.before(record_fetch(model), fetches_intact)
+    model.on("truncate", truncate_gaps)
+    model.on("forget", truncate_gaps)
+    model.on("power_loss", keep_cleaned)
+    model.add(write_keyed, clean, fetch_compacted, replay_matches_commits, tombstone_removed)
+    model.add(writes_in_old_epoch, skips_gap_in_old_epoch, late(clean)(is_behind))
+    model.add(*structural(keyed_records_were_written))
+    text.redraw(model, text.draw_compaction, "keyed_records", "compacted", "expired_records")

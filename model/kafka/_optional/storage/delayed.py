@@ -1,0 +1,154 @@
+"""Delayed fetch responses with retention and batches. A response keeps the log start offset and the whole batch that
+the leader read, and the follower judges them by its own log when they arrive.
+
+Source (4.3.1, read): Partition.readRecords and appendRecordsToFollowerOrFutureReplica;
+ReplicaFetcherThread.processPartitionData; AbstractFetcherThread.processFetchRequest.
+"""
+
+from __future__ import annotations
+
+from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._optional.storage import SECOND
+from tidegauge.model.kafka._optional.storage import display as text
+from tidegauge.model.kafka._optional.storage.batches import (
+    Batch,
+    Single,
+    fetch_both_halves,
+    is_inside_batch,
+    restart_with,
+)
+from tidegauge.model.kafka._optional.storage.log_start import AdvanceStart, is_in_range
+from tidegauge.model.kafka._proofs.reductions import follows_old_epoch
+from tidegauge.model.kafka._protocol.fetch import Entry, Response, is_awaited
+from tidegauge.model.kafka._protocol.state import forget_answer
+from tidegauge.model.kafka.core.rules import EpochCache
+from tidegauge.model.kafka.core.state import Answer, Replica, State
+from tidegauge.model.language import (
+    Truth,
+    action,
+    any_of,
+    copy_of,
+    first,
+    late,
+    none,
+    reachable,
+    record,
+    require,
+)
+from tidegauge.model.language.marks import Function
+from tidegauge.model.language.scalars import as_truth
+
+# Retention
+
+
+def send_log_start(state: State, follower: Replica, leader: Replica) -> None:
+    state.replicas[follower].answers[leader].log_start = state.replicas[leader].log_start
+
+
+def send_no_log_start(state: State, follower: Replica, leader: Replica) -> None:
+    """A follower takes neither high watermark nor log start from a diverging epoch."""
+    state.replicas[follower].answers[leader].log_start = 0
+
+
+# Batches
+
+
+def send_whole_batch(state: State, follower: Replica, leader: Replica) -> None:
+    """The leader reads the batch that has the fetch offset, even if that begins below it."""
+    own, log = state.replicas[follower], state.replicas[leader].log
+    cases = (
+        ((own.log.length == asked) & is_inside_batch(state, leader, second), log[other].id)
+        for second in log.offsets[1:]
+        for asked, other in ((second - 1, second), (second, second - 1))
+    )
+    own.answers[leader].other_record = first(cases, otherwise=none)
+
+
+def send_no_batch(state: State, follower: Replica, leader: Replica) -> None:
+    state.replicas[follower].answers[leader].other_record = none
+
+
+def receives_one(state: State, follower: Replica, leader: Replica, *, _is_part: bool = False) -> None:
+    require(_is_part or state.replicas[follower].answers[leader].other_record == none)
+
+
+def _overlaps(state: State, answer: Answer) -> Truth:
+    """The batch in the response begins below the fetch offset."""
+    halves = state.batched_records
+    return any_of((answer.record == each) & (halves[each] == SECOND) for each in halves)
+
+
+@action(describe=text.describe_receive_batch, draws=text.draw_receive_batch, fair="weak")
+def receive_batch(state: State, follower: Replica, leader: Replica, *, single: Single) -> None:
+    """The follower appends the batch of two records in the response."""
+    own, answer = state.replicas[follower], state.replicas[follower].answers[leader]
+    require(follower != leader, answer.other_record != none, ~_overlaps(state, answer))
+    second = Entry(own.log.length + 1, record(id=answer.other_record, epoch=answer.epoch), answer.epoch)
+    rest = Response(answer.high_watermark, [second])
+    fetch_both_halves(state, follower, leader, single, lambda: rest)
+
+
+@action(describe=text.describe_restart_at_received_batch, draws=text.draw_receive_batch, fair="weak")
+def restart_at_received_batch(
+    state: State,
+    follower: Replica,
+    leader: Replica,
+    *,
+    single: Single,
+    batch_restart: Function,
+    epoch_cache: EpochCache,
+    advance_start: AdvanceStart,
+) -> None:
+    """KAFKA-6975: the batch in the response spans the follower's log end, and it restarts its log with that batch."""
+    own, answer = state.replicas[follower], state.replicas[follower].answers[leader]
+    second, records = (
+        own.log.length,
+        [record(id=each, epoch=answer.epoch) for each in (answer.other_record, answer.record)],
+    )
+    log_start, high_watermark = answer.log_start, answer.high_watermark
+    require(follower != leader, second > 0, answer.other_record != none, _overlaps(state, answer))
+    require(batch_restart(state, follower))
+
+    def batch() -> Batch:
+        own.log.truncate(second - 1)
+        for each in records:
+            own.log.append(each)
+        return Batch(copy_of(own.log), log_start, high_watermark)
+
+    restart_with(state, follower, leader, single, batch, epoch_cache, advance_start)
+
+
+@action(describe=text.describe_reject_batch, draws=text.draw_receive_batch, fair="weak")
+def reject_batch(state: State, follower: Replica, leader: Replica, *, batch_restart: Function | None = None) -> None:
+    """The batch in the response begins below the follower's log end, so nothing of the response is applied. Kafka's
+    follower then stops fetching until the next leader epoch; the model's may fetch again."""
+    answer = state.replicas[follower].answers[leader]
+    require(follower != leader, is_awaited(state, follower, leader), _overlaps(state, answer))
+    require(batch_restart is None or ~as_truth(batch_restart(state, follower)))
+    forget_answer(answer)
+
+
+@reachable
+def batch_in_flight(state: State) -> Truth:
+    """A fetch response with a batch of two records is on its way."""
+    replicas = state.replicas
+    return any_of(
+        replicas[follower].answers[leader].other_record.is_some for follower in replicas for leader in replicas
+    )
+
+
+def install(model: Model) -> None:
+    features = model.features
+    if features.fetch_answers != "may-be-late":
+        return
+    if features.retention != "none":
+        model.before("send_diverging_fetch", is_in_range)
+        model.after("send_fetch", send_log_start)
+        model.after("send_diverging_fetch", send_no_log_start)
+    if features.batches != "one-record":
+        model.after("send_fetch", send_whole_batch)
+        model.after("send_diverging_fetch", send_no_batch)
+        model.before("receive_record", receives_one)
+        receiving = [receive_batch, reject_batch, *([restart_at_received_batch] * (features.retention != "none"))]
+        model.add(*receiving, late(*receiving)(follows_old_epoch.function), batch_in_flight)
+        model.optional.add("reject_batch")

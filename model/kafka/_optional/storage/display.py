@@ -1,0 +1,235 @@
+"""Sentences, diagrams and lanes for retention, batches, compaction and tiered storage."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from dataclasses import replace
+from itertools import pairwise
+from typing import Final
+
+from tidegauge.model.kafka._display.phrases import fetch_arrows, watermark
+from tidegauge.model.kafka._display.replication import describe_write
+from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._optional.storage import EMPTY_BATCH, FIRST, GAP, SECOND
+from tidegauge.model.language.drawing import CellText, Fact, Lane, Mark
+from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
+from tidegauge.model.language.show import Snapshot
+
+
+def redraw(model: Model, change: Callable[[Snapshot, Snapshot, Lane], Lane], *variables: str) -> None:
+    """Pass each replica's lane through `change(state, replica, lane)`, which takes over drawing `variables`."""
+    usual, drawn = model.rule("lanes"), {name.replace("_", " ") for name in variables}
+
+    def lanes(state: Snapshot) -> tuple[Lane, ...]:
+        bare = (
+            replace(lane, facts=tuple(fact for fact in lane.facts if fact.name not in drawn)) for lane in usual(state)
+        )
+        return tuple(
+            change(state, state.replicas[lane.name], lane) if lane.name in state.replicas else lane for lane in bare
+        )
+
+    model.override("lanes", lanes)
+
+
+_ABSENT: Final = {"del": "deleted", "tier": "in remote storage only", "gap": "compacted", "empty": "an empty batch"}
+
+
+def without_records(lane: Lane, offsets: Collection[int], text: str) -> Lane:
+    meaning = _ABSENT.get(text, "")
+    cells = (
+        CellText(text, cell.colour, meaning=meaning) if offset in offsets else cell
+        for offset, cell in enumerate(lane.cells or ())
+    )
+    return replace(lane, cells=tuple(cells))
+
+
+def describe_delete_records(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
+    own = before.replicas[replica]
+    names = " and ".join(record.id for record in own.log[own.log_start : offset])
+    return f"{replica}, at high watermark {own.high_watermark}, deletes {names}: its log now starts at {offset}."
+
+
+def describe_restart_log(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    own = after.replicas[follower]
+    place = "at" if len(before.replicas[follower].log) == own.log_start else "below"
+    cause = f"{follower} fetches {place} {leader}'s log start"
+    return f"{cause}, and restarts its log at {own.log_start} with high watermark {own.high_watermark}."
+
+
+def draw_restart_log(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
+    start = after.replicas[follower].log_start
+    return *fetch_arrows(before, follower, leader, f"out of range: log start {start}"), Note(
+        (follower,), f"restarts its log at {start}"
+    )
+
+
+def describe_racing_fetch(before: Snapshot, after: Snapshot, follower: str, leader: str, offset: int) -> str:
+    own = after.replicas[follower]
+    race = f"{leader} reads {own.log[-1].id} for {follower}, deletes up to {offset}, and responds"
+    return f"{race}; {follower} takes log start {own.log_start} at high watermark {own.high_watermark}."
+
+
+def draw_log_start(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
+    marks = (*lane.marks, Mark(own.log_start, "log start", "start")) if own.log_start else lane.marks
+    return without_records(replace(lane, marks=marks), range(own.log_start), "del")
+
+
+def _last_two(after: Snapshot, replica: str) -> str:
+    log = after.replicas[replica].log
+    return f"the batch of {log[-2].id} and {log[-1].id} at offset {len(log) - 2}"
+
+
+def describe_write_batch(before: Snapshot, after: Snapshot, leader: str) -> str:
+    return f"{leader} appends {_last_two(after, leader)} in epoch {after.replicas[leader].leader_epoch}."
+
+
+def describe_commit_batch(before: Snapshot, after: Snapshot, leader: str) -> str:
+    return f"{leader} commits a batch of two records: its high watermark is {after.replicas[leader].high_watermark}."
+
+
+def describe_fetch_batch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    return f"{follower} fetches {_last_two(after, follower)} from {leader}; {watermark(before, after, follower)}."
+
+
+def describe_restart_at_batch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    return f"{follower} fetches into the middle of {_last_two(after, follower)}, and restarts its log with that batch."
+
+
+def describe_append_overlap(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    end = len(before.replicas[follower].log)
+    return f"{follower} fetches from offset {end}, and appends a batch of {leader}'s that begins at {end - 1}."
+
+
+def draw_fetch_batch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
+    return fetch_arrows(before, follower, leader, f"a batch up to {after.replicas[follower].log[-1].id}")
+
+
+def _received_batch(before: Snapshot, follower: str, leader: str) -> str:
+    answer = before.replicas[follower].answers[leader]
+    return " and ".join(sorted((answer.record, answer.other_record), key=before.batched_records.get))
+
+
+def describe_receive_batch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    text = f"{leader}'s response reaches {follower}, which appends {_last_two(after, follower)}"
+    return f"{text}; {watermark(before, after, follower)}."
+
+
+def describe_restart_at_received_batch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    return f"{leader}'s response reaches {follower}, which restarts its log with {_last_two(after, follower)}."
+
+
+def describe_reject_batch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> str:
+    batch = f"the batch of {_received_batch(before, follower, leader)}"
+    return f"{leader}'s response reaches {follower}, which rejects {batch}: it begins below the log end."
+
+
+def draw_receive_batch(before: Snapshot, after: Snapshot, follower: str, leader: str) -> tuple[Drawn, ...]:
+    return (Message(leader, follower, f"a batch of {_received_batch(before, follower, leader)}", is_answer=True),)
+
+
+def draw_batches(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
+    halves = [state.batched_records[record.id] for record in own.log]
+    forms = ("{}", "({}", "{})")
+    cells = (
+        replace(cell, text=forms[half].format(cell.text)) for cell, half in zip(lane.cells or (), halves, strict=True)
+    )
+    torn = [
+        offset
+        for offset, (half, following) in enumerate(pairwise([*halves, 0]))
+        if half == FIRST and following != SECOND
+    ]
+    return without_records(replace(lane, cells=tuple(cells)), torn, "gap")
+
+
+def describe_write_keyed(before: Snapshot, after: Snapshot, leader: str, key: int, tombstone: bool) -> str:
+    return f"{describe_write(before, after, leader)} It is a {'tombstone' if tombstone else 'value'} for key {key}."
+
+
+def describe_clean(before: Snapshot, after: Snapshot, replica: str, end: int, expiring: bool) -> str:
+    old, new = before.replicas[replica], after.replicas[replica]
+    gone = [record.id for at, record in enumerate(old.log) if new.compacted[str(at)] and not old.compacted[str(at)]]
+    names = " and ".join(f"the tombstone {name}" if before.keyed_records[name].tombstone else name for name in gone)
+    who = f"{replica}, at high watermark {old.high_watermark},"
+    return f"{who} compacts below offset {end} and removes {names or 'no record'}."
+
+
+def describe_fetch_compacted(
+    before: Snapshot, after: Snapshot, follower: str, leader: str, start: int, offset: int
+) -> str:
+    own = after.replicas[follower]
+    found = "an empty batch" if own.compacted[str(offset)] else own.log[-1].id
+    return (
+        f"{follower} fetches from {leader} at offset {start}, which is compacted, and gets {found} at offset {offset}."
+    )
+
+
+def draw_fetch_compacted(
+    before: Snapshot, after: Snapshot, follower: str, leader: str, start: int, offset: int
+) -> tuple[Drawn, ...]:
+    return fetch_arrows(before, follower, leader, f"compacted log up to offset {offset}")
+
+
+def draw_compaction(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
+    contents = [state.keyed_records[record.id] for record in own.log]
+    cells = (
+        replace(cell, note=f"{cell.note} k{each.key}{'=null' * each.tombstone}") if cell.note else cell
+        for cell, each in zip(lane.cells or (), contents, strict=True)
+    )
+    lane = replace(lane, cells=tuple(cells))
+    for status, text in ((EMPTY_BATCH, "empty"), (GAP, "gap")):
+        lane = without_records(lane, [int(at) for at, each in own.compacted.items() if each == status], text)
+    return lane
+
+
+REMOTE: Final = "Remote"
+
+
+def _named(state: Snapshot, epoch: int, first: int) -> str:
+    copied = state.remote_epochs[str(epoch)]
+    return f"[{', '.join(record.id for record in copied.log[first : copied.ends[str(first)]])}] at offset {first}"
+
+
+def describe_copy_segment(before: Snapshot, after: Snapshot, leader: str, epoch: int, first: int, end: int) -> str:
+    return f"{leader} copies the segment {_named(after, epoch, first)} to remote storage."
+
+
+def draw_copy_segment(
+    before: Snapshot, after: Snapshot, leader: str, epoch: int, first: int, end: int
+) -> tuple[Drawn, ...]:
+    return (Message(leader, REMOTE, f"copy {_named(after, epoch, first)}"),)
+
+
+def describe_delete_local(before: Snapshot, after: Snapshot, replica: str, offset: int) -> str:
+    return f"{replica} considers its log below offset {offset} copied, and deletes it locally."
+
+
+def describe_expire_segment(before: Snapshot, after: Snapshot, leader: str, epoch: int, first: int) -> str:
+    verb = "expires" if after.remote_epochs[str(epoch)].ends[str(first)] else "deletes"
+    start = after.replicas[leader].log_start
+    return f"{leader} {verb} the remote segment {_named(before, epoch, first)}; its log starts at {start}."
+
+
+def describe_rebuild(before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int, first: int) -> str:
+    return f"Redirected by {leader}, {follower} restarts its log after the remote {_named(before, epoch, first)}."
+
+
+def draw_rebuild(
+    before: Snapshot, after: Snapshot, follower: str, leader: str, epoch: int, first: int
+) -> tuple[Drawn, ...]:
+    return *fetch_arrows(before, follower, leader, "offset moved to tiered storage"), Message(
+        REMOTE, follower, f"epochs of {_named(before, epoch, first)}"
+    )
+
+
+def draw_tiers(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
+    marks = (Mark(own.local_start, "local log start", "local"),) if own.local_start > own.log_start else ()
+    return without_records(replace(lane, marks=(*lane.marks, *marks)), range(own.log_start, own.local_start), "tier")
+
+
+def remote_lane(state: Snapshot) -> Lane:
+    facts = (
+        Fact(f"copied in epoch {epoch}", text)
+        for epoch, copied in state.remote_epochs.items()
+        if (text := " and ".join(_named(state, epoch, int(first)) for first, end in copied.ends.items() if end))
+    )
+    return Lane("remote", facts=tuple(facts) or (Fact("segments", "none"),))

@@ -1,0 +1,87 @@
+"""A proposed fix for the trimmed epoch, and the range check of fetches that take effect late.
+
+A leader that has deleted everything below a fetch offset cannot tell whether the follower's last record was its own.
+With the fix it answers OFFSET_OUT_OF_RANGE, and the follower restarts its log there. That empties the follower's epoch
+cache, so its next fetch names no epoch and is served. In Kafka, two comparisons change:
+
+- Partition.readRecords: `fetchOffset <= initialLogStartOffset`, where the fetch has a last fetched epoch.
+- AbstractFetcherThread.fetchOffsetAndTruncate: `leaderStartOffset >= replicaEndOffset`.
+
+Source: these methods and LeaderEpochFileCache.endOffsetFor (4.3.1, read).
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.features import Feature
+from tidegauge.model.kafka._optional.storage.log_start import is_in_range
+from tidegauge.model.kafka._proofs.lemmas import retention as lemmas
+from tidegauge.model.kafka._proofs.lemmas.terms import LateFetch
+from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
+from tidegauge.model.kafka.epoch_cache import is_empty
+from tidegauge.model.language import Number, Truth, require
+
+
+def is_unverifiable(state: State, follower: Replica, leader: Replica) -> Truth:
+    """The fetch is below the leader's log start, or at it with a last fetched epoch."""
+    own, start = state.replicas[follower], state.replicas[leader].log_start
+    names_epoch = (
+        ~is_empty(own.epoch_cache) & ~own.idle
+        if features.fetched_epoch == "not-when-idle"
+        else ~is_empty(own.epoch_cache)
+    )
+    is_refused: Truth = (own.log.length < start) | (own.log.length == start) & names_epoch
+    return is_refused
+
+
+def is_verifiable(state: State, follower: Replica, leader: Replica) -> None:
+    require(~is_unverifiable(state, follower, leader))
+
+
+def late_fetch_is_in_range(state: State, follower: Replica, leader: Replica, *, _verifies: bool) -> None:
+    _require_in_range(state.replicas[follower].late_fetch, state.replicas[leader], _verifies)
+
+
+def further_fetch_is_in_range(
+    state: State, follower: Replica, leader: Replica, slot: Number, *, _verifies: bool
+) -> None:
+    _require_in_range(state.replicas[follower].further_fetches[slot], state.replicas[leader], _verifies)
+
+
+def _require_in_range(fetch: LateFetch, leader: ReplicaState, verifies: bool) -> None:
+    require(fetch.offset >= leader.log_start)
+    if verifies:
+        require(fetch.last_epoch.is_none | (fetch.offset > leader.log_start))
+
+
+FEATURES: Final = (
+    Feature(
+        "fetch_at_log_start",
+        ("served", "out-of-range"),
+        "how a leader answers a fetch from its log start offset that has a last fetched epoch",
+        ("retention=delete with truncates=on-fetch with tiering=none",),
+    ),
+)
+
+
+def install(model: Model) -> None:
+    features = model.features
+    if features.retention == "none":
+        return
+    is_fixed = features.fetch_at_log_start == "out-of-range"
+    if is_fixed:
+        model.provide(_is_out_of_range=is_unverifiable)
+        model.on("fetch", is_verifiable)
+        is_late = features.fetch_answers == "may-be-late"
+        model.before("send_diverging_fetch" if is_late else "fetch_diverging", is_verifiable)
+        lemmas.install(model)
+    if features.fetch_requests == "may-be-late":
+        model.provide(_verifies=is_fixed)
+        model.before("late_fetch_arrives", late_fetch_is_in_range)
+        if features.late_fetches == "three":
+            model.before("further_fetch_arrives", further_fetch_is_in_range)
+    if features.fetch_recording == "after-check":
+        model.before("stall_fetch", is_verifiable if is_fixed else is_in_range)

@@ -1,0 +1,314 @@
+"""The log start offset: retention and DeleteRecords, and followers that fall behind the leader's log start.
+
+Time and size are abstracted away: a replica may delete at any moment. The log start offset survives crashes.
+
+Source (4.3.1, read): UnifiedLog.deletableSegments, maybeIncrementLogStartOffset, truncateFullyAndStartAt, truncateTo;
+Partition.readRecords; AbstractFetcherThread.fetchOffsetAndTruncate; ReplicaFetcherThread.processPartitionData.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any, Final, TypeAlias
+
+from tidegauge.model.kafka._extension.assembly import Model, structural
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.features import Feature, rule_feature
+from tidegauge.model.kafka._extension.handlers import Unfinished, announce, run_handler
+from tidegauge.model.kafka._extension.loader import OFFSET
+from tidegauge.model.kafka._extension.released import takes
+from tidegauge.model.kafka._optional.storage import display as text
+from tidegauge.model.kafka._optional.storage.deletion import (
+    UNDELAYED,
+    WITH_LEDGER,
+    IsStored,
+    allow_deletion,
+    is_deleted_at,
+    note_deleted,
+    record_fetch,
+)
+from tidegauge.model.kafka._proofs.reductions import follows_old_epoch, is_behind
+from tidegauge.model.kafka._protocol.fetch import fetches
+from tidegauge.model.kafka._protocol.follower import truncate_log
+from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.epoch_cache import UNDEFINED
+from tidegauge.model.language import (
+    MapValue,
+    Number,
+    Truth,
+    action,
+    all_of,
+    implies,
+    invariant,
+    late,
+    lemma,
+    maximum,
+    minimum,
+    none,
+    require,
+    where,
+)
+from tidegauge.model.language._internal.sizeless import in_turn
+from tidegauge.model.language.marks import Function
+
+AdvanceStart: TypeAlias = Callable[[ReplicaState, Number], None]
+OffsetRule: TypeAlias = Callable[..., Number]
+
+
+# Actions
+
+
+@action(describe=text.describe_delete_records)
+def delete_records(
+    state: State, replica: Replica, offset: Offset, *, retention_limit: OffsetRule, advance_start: AdvanceStart
+) -> None:
+    """Retention at any replica, or DeleteRecords at the leader, moves the log start offset."""
+    own = state.replicas[replica]
+    require(own.leader_epoch.is_some)
+    require(own.log_start < offset, offset <= own.log.length)
+    require(offset <= retention_limit(state, replica))
+    expire(state, own, offset)
+    advance_start(own, offset)
+
+
+def _is_below_start(state: State, follower: Replica, leader: Replica) -> Truth:
+    start: Number = state.replicas[leader].log_start
+    return state.replicas[follower].log.length < start
+
+
+@action(describe=text.describe_restart_log, draws=text.draw_restart_log, fair="weak")
+@takes("fetch_fencing")
+def restart_log(
+    state: State,
+    follower: Replica,
+    leader: Replica,
+    *,
+    restarted_high_watermark: OffsetRule,
+    advance_start: AdvanceStart,
+    _is_out_of_range: Callable[[State, Replica, Replica], Truth] = _is_below_start,
+) -> None:
+    """OFFSET_OUT_OF_RANGE: the leader's log starts after the follower's ends, so the follower restarts there."""
+    fetches(state, follower, leader)
+    own, source = state.replicas[follower], state.replicas[leader]
+    require(_is_out_of_range(state, follower, leader))
+    high_watermark = restarted_high_watermark(state, follower, source.log_start)
+    begin_at(own, source.log, source.log_start)
+    advance_start(own, source.log_start)
+    own.high_watermark = high_watermark
+    announce_restart(state, follower)
+
+
+@action(describe=text.describe_racing_fetch)
+def fetch_during_deletion(
+    state: State,
+    follower: Replica,
+    leader: Replica,
+    offset: Offset,
+    *,
+    fetch_one: Function,
+    _delete: Function,
+    response_log_start: OffsetRule,
+    advance_start: AdvanceStart,
+) -> None:
+    """The leader's log start moves after it has read a follower's records, and before it completes the response."""
+    at_read = state.replicas[leader].log_start
+    with Unfinished() as fetch:
+        run_handler(fetch_one, state, follower, leader)
+    _delete(state, leader, offset, _is_part=True)
+    advance_start(state.replicas[follower], response_log_start(state, leader, at_read))
+    fetch.finish()
+
+
+def expire(state: State, own: ReplicaState, end: Number) -> None:
+    """Only committed records may expire. With compaction, `expired_records` tells these deletions from its own."""
+    for offset in in_turn(own.log.offsets):
+        expires = (own.log_start <= offset) & (offset < minimum(end, own.high_watermark))
+        note_deleted(state, own, offset, expires)
+        if features.has_expired_records:
+            expired = state.expired_records
+            state.expired_records = where(expires & own.log.has(offset), expired.including(own.log[offset].id), expired)
+
+
+def raise_log_start(own: ReplicaState, offset: Number) -> None:
+    own.epoch_cache = where(offset > own.log_start, trimmed(own.epoch_cache, offset), own.epoch_cache)
+    own.log_start = maximum(own.log_start, offset)
+
+
+def trimmed(cache: MapValue, start: Number | int) -> MapValue:
+    """LeaderEpochFileCache.truncateFromStart: of the entries up to `start` only the latest stays, moved up to it."""
+    kept = epoch_at(cache, start)
+    return cache.mapped(lambda epoch, offset: where(epoch == kept, start, where(offset <= start, none, offset)))
+
+
+def epoch_at(cache: MapValue, offset: Number | int) -> Number:
+    """The epoch of an offset according to a cache, or UNDEFINED."""
+    return maximum(
+        UNDEFINED, (where(cache[epoch].is_some & (cache[epoch] <= offset), epoch, UNDEFINED) for epoch in cache)
+    )
+
+
+def begin_at(own: ReplicaState, history: Any, end: Number) -> None:
+    """Empty the log, and let it end at `end`. The caller hides the entries of `history` that fill the offsets below."""
+    truncate_log(own, 0)
+    own.log = history
+    own.log.truncate(end)
+
+
+def announce_restart(state: State, replica: Replica) -> None:
+    """A restarted log has grown from nothing to its end."""
+    log = state.replicas[replica].log
+    for offset in in_turn(state.visible):
+        announce("append", state, replica, offset, when=log.has(offset))
+
+
+# What the core actions do with the log start
+
+
+def is_in_range(state: State, follower: Replica, leader: Replica) -> None:
+    require(state.replicas[follower].log.length >= state.replicas[leader].log_start)
+
+
+def is_done_truncating(state: State, follower: Replica, *_: Any) -> None:
+    require(~state.replicas[follower].truncating)
+
+
+def adopt_log_start(
+    state: State,
+    follower: Replica,
+    leader: Replica,
+    _has_record: bool,
+    *,
+    advance_start: AdvanceStart,
+    _log_start: Number | None = None,
+) -> None:
+    bound_high_watermark(state.replicas[follower])
+    advance_start(state.replicas[follower], state.replicas[leader].log_start if _log_start is None else _log_start)
+
+
+def bound_high_watermark(own: ReplicaState) -> None:
+    own.high_watermark = maximum(own.high_watermark, minimum(own.log_start, own.log.length))
+
+
+def lower_log_start(own: ReplicaState) -> None:
+    own.log_start = minimum(own.log_start, own.log.length)
+
+
+def keep_log_start(state: State, replica: Replica, kept: Offset) -> None:
+    require(kept >= state.replicas[replica].log_start)
+
+
+def recover_log_start(state: State, replica: Replica) -> None:
+    own = state.replicas[replica]
+    lower_log_start(own)
+    own.epoch_cache = trimmed(own.epoch_cache, own.log_start)
+
+
+def from_log_start(usual: IsStored) -> IsStored:
+    return lambda state, replica, offset: usual(state, replica, offset) & (state.replicas[replica].log_start <= offset)
+
+
+# Properties and reductions
+
+
+@invariant
+def log_start_in_range(state: State) -> Truth:
+    """On every replica, log start offset <= high watermark <= log end offset."""
+    return all_of(
+        (state.replicas[replica].log_start <= state.replicas[replica].high_watermark)
+        & (state.replicas[replica].high_watermark <= state.replicas[replica].log.length)
+        for replica in state.replicas
+    )
+
+
+@lemma
+def log_starts_below_high_watermark(state: State) -> Truth:
+    """As LogStartInRange."""
+    return all_of(log_start_in_range(state))
+
+
+@lemma
+def log_starts_skip_only_deleted(state: State) -> Truth:
+    """A log starts past a record only if that was committed, and then deleted on purpose."""
+    return all_of(
+        implies(offset < state.replicas[replica].log_start, is_deleted_at(state, state.replicas[replica], offset))
+        for replica in state.replicas
+        for offset in state.visible
+    )
+
+
+restarts_in_old_epoch: Final = late(restart_log)(follows_old_epoch.function)
+
+
+# Rules
+
+
+def up_to_high_watermark(state: State, replica: Replica) -> Number:
+    """Only committed records are removed."""
+    return state.replicas[replica].high_watermark
+
+
+def up_to_log_end(state: State, replica: Replica) -> Number:
+    return state.replicas[replica].log.length
+
+
+def the_given_start(state: State, replica: Replica, log_start: Number) -> Number:
+    """The log start offset that the leader had when it served the request."""
+    return log_start
+
+
+LIMITS: Final = {"high-watermark": up_to_high_watermark, "log-end": up_to_log_end}
+_NEEDS: Final = ("retention=delete",)
+_RULES: Final = (
+    rule_feature(
+        "retention_limit", "how far retention may delete (KAFKA-5634)", _NEEDS, LIMITS, "state replica", OFFSET
+    ),
+    rule_feature(
+        "restarted_high_watermark",
+        "the high watermark of a log restarted at the leader's log start (KAFKA-9491)",
+        _NEEDS,
+        {"log-start": the_given_start, "kept": lambda state, follower, _: state.replicas[follower].high_watermark},
+        "state follower log_start",
+        OFFSET,
+    ),
+    rule_feature(
+        "response_log_start",
+        "when the log start offset in a fetch response is read (KAFKA-7104)",
+        tuple(f"retention=delete with {each}" for each in UNDELAYED),
+        {"with-records": the_given_start, "afterwards": lambda state, leader, _: state.replicas[leader].log_start},
+        "state leader log_start",
+        OFFSET,
+    ),
+)
+FEATURES: Final = (
+    Feature(
+        "retention", ("none", "delete"), "whether retention and DeleteRecords move the log start offset", WITH_LEDGER
+    ),
+    *_RULES,
+)
+
+
+def install(model: Model) -> None:
+    features = model.features
+    if features.retention == "none":
+        return
+    allow_deletion(model)
+    model.replica_variables(log_start=(model.offset, "The log start offset."))
+    model.provide(advance_start=raise_log_start, **{each.name: model.chosen(each) for each in _RULES})
+    model.wrap("is_stored", from_log_start)
+    model.add(delete_records, restart_log, log_start_in_range, log_starts_below_high_watermark)
+    model.add(log_starts_skip_only_deleted, *structural(log_starts_below_high_watermark))
+    model.add(late(delete_records)(is_behind), restarts_in_old_epoch)
+    if features.response_log_start != "with-records":  # otherwise the race equals a fetch followed by a deletion
+        model.add(fetch_during_deletion)
+        model.provide(fetch_one=model._as_part(record_fetch(model)), _delete=model._as_part(delete_records))
+    if features.truncates != "on-fetch":
+        model.before(restart_log, is_done_truncating)
+    elif features.fetch_answers != "may-be-late":
+        model.before("fetch_diverging", is_in_range)
+    model.on("fetch", is_in_range)
+    model.on("fetch_response", adopt_log_start)
+    model.on("truncate", lower_log_start)
+    model.on("power_loss", keep_log_start)
+    model.on("forget", bound_high_watermark)
+    model.on("crash", recover_log_start)
+    text.redraw(model, text.draw_log_start, "log_start")

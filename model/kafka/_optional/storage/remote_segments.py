@@ -1,0 +1,111 @@
+"""Remote segments, and the lookups by leader epoch that `tiered_storage` makes in them (RemoteLogManager, 4.3.1)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from tidegauge.model.kafka._optional.storage.log_start import trimmed
+from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.epoch_cache import UNDEFINED, end_offset_for, latest, next_start, of_log, truncated
+from tidegauge.model.language import MapValue, Number, Truth, all_of, any_of, implies, maximum, minimum, where
+from tidegauge.model.language import first as first_of
+
+
+@dataclass(frozen=True, slots=True)
+class Segment:
+    """The offsets from `first` up to `end` of `log`. `end` is none if there is no such segment."""
+
+    log: Any
+    first: Number
+    end: Number
+
+    def covers(self, offset: Number | int) -> Truth:
+        return (self.first <= offset) & (offset < self.end)
+
+    def has(self, offset: Number | int, epoch: Number) -> Truth:
+        return all_of(self.covers(offset), self.log[offset].epoch == epoch)
+
+    def epochs(self, own: ReplicaState) -> MapValue:
+        """Where each of its epochs starts in it, in the form of a replica's epoch cache."""
+        return trimmed(truncated(of_log(own.epoch_cache, self.log), self.end), self.first)
+
+
+def segment_at(state: State, epoch: Epoch, first: Offset) -> Segment:
+    copied = state.remote_epochs[epoch]
+    return Segment(copied.log, first, copied.ends[first])
+
+
+def segments(state: State) -> list[Segment]:
+    return [segment_at(state, epoch, first) for epoch in state.remote_epochs for first in state.visible]
+
+
+def is_in_lineage(epochs: MapValue, end: Number, cache: MapValue, log_end: Number) -> Truth:
+    """RemoteLogManager.isRemoteSegmentWithinLeaderEpochs, for a segment with these `epochs` and exclusive `end`."""
+    oldest, last = _after(cache, UNDEFINED), latest(epochs)
+    first_kept = _after(epochs, oldest - 1)
+
+    def fits(epoch: Epoch) -> Truth:
+        border = next_start(cache, epoch)
+        same_border = (_after(cache, epoch) == _after(epochs, epoch)) & (border == next_start(epochs, epoch))
+        return all_of(
+            cache[epoch].is_some,
+            implies((epoch == first_kept) & (oldest < epoch), epochs[epoch] >= cache[epoch]),
+            where(epoch == last, (border == UNDEFINED) | (end <= border), same_border),
+        )
+
+    return all_of(
+        oldest <= last,
+        end <= log_end,
+        all_of(implies(epochs[epoch].is_some & (oldest <= epoch), fits(epoch)) for epoch in cache),
+    )
+
+
+def is_wholly_in_lineage(epochs: MapValue, end: Number, cache: MapValue, log_end: Number) -> Truth:
+    """Before KAFKA-16511, an epoch that had been trimmed from the cache disqualified the segment."""
+    return is_in_lineage(epochs, end, cache, log_end) & (_after(cache, UNDEFINED) <= _after(epochs, UNDEFINED))
+
+
+def _after(cache: MapValue, epoch: Number | int) -> Number:
+    found: Number = first_of(((cache[each].is_some & (each > epoch), each) for each in cache), otherwise=UNDEFINED)
+    return found
+
+
+def _copied(state: State, own: ReplicaState, limit: Callable[[Epoch], Any]) -> Number:
+    """The end of what is remote of the replica's latest epoch that has anything remote."""
+    found: Any = 0
+    for epoch in own.epoch_cache:
+        highest = maximum(
+            0, *(where(each.has(at, epoch), at + 1, 0) for each in segments(state) for at in own.log.offsets)
+        )
+        found = where(own.epoch_cache[epoch].is_some & (highest > 0), minimum(highest, limit(epoch)), found)
+    return maximum(found, 0)
+
+
+def within_own_epoch(state: State, replica: Replica) -> Number:
+    """RemoteLogManager.findHighestRemoteOffset, plus one: never past the end of the epoch in the replica's own log."""
+    own = state.replicas[replica]
+    return _copied(state, own, lambda epoch: end_offset_for(own.epoch_cache, own.log.length, epoch).end_offset)
+
+
+def of_any_lineage(state: State, replica: Replica) -> Number:
+    own = state.replicas[replica]
+    return _copied(state, own, lambda _: own.log.capacity)
+
+
+def first_remote_offset(state: State, replica: Replica) -> Number:
+    """RemoteLogManager.findLogStartOffset: the first segment of the oldest cached epoch that has one."""
+    own = state.replicas[replica]
+    cases = (
+        (
+            own.epoch_cache[epoch].is_some
+            & any_of(
+                segment_at(state, by, first).has(at, epoch) for by in state.remote_epochs for at in own.log.offsets
+            ),
+            first,
+        )
+        for epoch in own.epoch_cache
+        for first in state.visible
+    )
+    return maximum(first_of(cases, otherwise=own.local_start), 0)

@@ -1,0 +1,226 @@
+"""Lemmas about the variables of single features."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.features import Features
+from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker
+from tidegauge.model.kafka._protocol.checks import electable
+from tidegauge.model.kafka._protocol.controller import is_active, is_enough
+from tidegauge.model.kafka._protocol.leader import is_true_leader, is_up_to_date
+from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.language import (
+    Truth,
+    all_of,
+    count,
+    implies,
+    lemma,
+    minimum,
+    none,
+)
+from tidegauge.model.language.domains import leaves
+from tidegauge.model.language.marks import PredicateFunction
+
+# The controller
+
+
+@lemma
+def leader_knows_the_isr(state: State, *, rules: Rules) -> Truth:
+    """Under ZooKeeper the current leader is sent the controller's ISR, and has it unless a change is in flight."""
+    quorum = state.quorum
+
+    def is_settled(broker: Broker) -> Truth | bool:
+        return broker.own.proposal.isr.is_empty if features.isr_change == "in-flight" else True
+
+    return all_of(
+        implies(is_true_leader(state, replica) & is_settled(broker), broker.own.isr == quorum.isr)
+        & implies(broker.may_start(epoch) & (quorum.leader_epoch == epoch), state.requests[epoch].isr == quorum.isr)
+        for replica, broker in each_broker(state, rules)
+        for epoch in state.requests
+    )
+
+
+@lemma
+def isr_is_active(state: State) -> Truth:
+    """While there is a leader, no member of the ISR is fenced, shutting down or removed."""
+    return implies(state.quorum.leader.is_some, state.quorum.isr.all(lambda member: is_active(state, member)))
+
+
+@lemma
+def leaderless_isr_is_minimal(state: State) -> Truth:
+    """Without a leader, KRaft's ISR is empty, or keeps one member where there are no eligible leader replicas."""
+    quorum = state.quorum
+    return implies(quorum.leader == none, quorum.isr.size == (0 if features.has_eligible_replicas else 1))
+
+
+@lemma
+def isr_stays_active(state: State) -> Truth:
+    """No member of the ISR is fenced, shutting down or removed, even while the controller passes over all of them."""
+    return state.quorum.isr.all(lambda member: is_active(state, member))
+
+
+@lemma
+def last_leader_needs_no_leader(state: State) -> Truth:
+    """There is a last known leader only while there is no leader."""
+    return state.quorum.leader.is_none | state.quorum.last_leader.is_none
+
+
+@lemma
+def eligible_replicas_fill_a_gap(state: State, *, min_insync: int) -> Truth:
+    """Replicas are eligible only while the ISR is too small, and at most one if one replica is enough."""
+    quorum = state.quorum
+    wanted = quorum.min_insync if features.min_insync_change == "any" else min_insync
+    return implies(is_enough(state, quorum.isr, min_insync), quorum.eligible.is_empty) & implies(
+        wanted == 1, quorum.eligible.size <= 1
+    )
+
+
+@lemma
+def only_restarts_cost_candidates(state: State, *, crashes: int, min_insync: int) -> Truth:
+    """The ISR and the eligible replicas fall short of min.insync.replicas by at most one for each unclean restart."""
+    replicas = [state.replicas[replica] for replica in state.replicas]
+    crashed = count(~own.up & ~own.clean if features.restart == "as-stopped" else ~own.up for own in replicas)
+    restarts = crashes - state.crashes_left - crashed
+    return (restarts >= 0) & (electable(state).size + restarts >= minimum(min_insync, len(replicas)))
+
+
+@lemma
+def valid_proposals_are_current(state: State, *, rules: Rules) -> Truth:
+    """An AlterPartition request that can still be applied is the current leader's, for the current ISR."""
+    return all_of(
+        implies(broker.own.proposal.stands, is_up_to_date(state, replica) & broker.own.proposal.isr.has(replica))
+        for replica, broker in each_broker(state, rules)
+    )
+
+
+def of_controller(features: Features) -> Iterator[PredicateFunction]:
+    if features.controller == "kraft":
+        yield isr_is_active
+        may_pass_over_all = features.offline_replicas == "unfenced" and features.has_eligible_replicas
+        yield isr_stays_active if may_pass_over_all else leaderless_isr_is_minimal
+    elif features.uses_epoch_caches:
+        yield leader_knows_the_isr
+    if features.has_last_leader:
+        yield last_leader_needs_no_leader
+    if features.has_eligible_replicas:
+        yield eligible_replicas_fill_a_gap
+        if features.crash != "none" and features.election != "eligible" and features.min_insync_change == "none":
+            yield only_restarts_cost_candidates
+    if features.isr_change == "in-flight":
+        yield valid_proposals_are_current
+
+
+# Brokers
+
+
+@lemma
+def leaders_register_first(state: State) -> Truth:
+    """No broker registers during an epoch that it was elected for."""
+    return all_of(
+        implies(
+            state.replicas[replica].up & (state.replicas[replica].registration == epoch),
+            state.requests[epoch].leader != replica,
+        )
+        for replica in state.replicas
+        for epoch in state.requests
+    )
+
+
+@lemma
+def clean_brokers_are_down(state: State, *, rules: Rules) -> Truth:
+    """The mark of a clean shutdown is gone once the broker runs again."""
+    return all_of(implies(broker.own.clean, ~broker.up) for replica, broker in each_broker(state, rules))
+
+
+@lemma
+def responses_are_awaited(state: State, *, rules: Rules) -> Truth:
+    """A response in flight is from the follower's leader, for its log end, with a record or a divergence, not both."""
+    return all_of(
+        _is_well_formed(broker, replica, leader, rules)
+        for replica, broker in each_broker(state, rules)
+        for leader in state.replicas
+    )
+
+
+def _is_well_formed(broker: Broker, replica: Replica, leader: Replica, rules: Rules) -> Truth:
+    own, response = broker.own, broker.own.answers[leader]
+    is_blank = all_of(getattr(response, leaf.path.names[0]) == leaf.domain.low for leaf in leaves(response._domain))
+    return is_blank | all_of(
+        replica != leader,
+        own.leader == leader,
+        response.fetched_from == own.log.length,
+        implies(own.truncating, response.diverges_at.is_some),
+        rules.keeps_empty_epochs or implies(response.diverges_at.is_some, own.truncating),
+        implies(response.diverges_at.is_some, response.record.is_none & (response.high_watermark == 0)),
+        implies(response.record.is_some, response.epoch.is_some & ~own.log.is_full),
+    )
+
+
+@lemma
+def removed_replicas_are_no_candidates(state: State) -> Truth:
+    """Only a removed replica deletes its log, and a removed replica is neither in the ISR nor eligible."""
+    quorum = state.quorum
+    return quorum.deleting.minus(quorum.removed).is_empty & quorum.removed.all(
+        lambda replica: ~electable(state).has(replica)
+    )
+
+
+@lemma
+def deleted_replicas_never_lead(state: State, *, rules: Rules) -> Truth:
+    """A replica that has deleted its log leads no epoch that it was elected for earlier."""
+    return all_of(
+        implies(may, broker.intact)
+        for replica, broker in each_broker(state, rules)
+        for epoch, may in broker.leaderships
+    )
+
+
+def of_brokers(features: Features) -> Iterator[PredicateFunction]:
+    if features.crash != "none" and features.request_fencing == "registration":
+        yield leaders_register_first
+    if features.restart == "as-stopped":
+        yield clean_brokers_are_down
+    if features.fetch_answers == "may-be-late":
+        yield responses_are_awaited
+    if features.reassignment != "none":
+        yield from (removed_replicas_are_no_candidates, deleted_replicas_never_lead)
+
+
+# Operations
+
+
+@lemma
+def last_leader_is_assigned(state: State) -> Truth:
+    """Nothing is removed from a leaderless partition, so its last known leader is still assigned."""
+    return ~state.quorum.removed.has(state.quorum.last_leader)
+
+
+@lemma
+def recovered_is_in_log(state: State) -> Truth:
+    """Only records of the log count as recovered."""
+    return all_of(state.replicas[each].recovered <= state.replicas[each].log.length for each in state.replicas)
+
+
+@lemma
+def unflushed_restarts_cost_one_candidate(state: State, *, crashes: int, min_insync: int) -> Truth:
+    """A running broker with recovered records has restarted, and that restart cost no candidate but itself."""
+    restarts = crashes - state.crashes_left - count(~state.replicas[each].up for each in state.replicas)
+    wanted = min(min_insync, len(list(state.replicas)))
+    return all_of(
+        implies(
+            state.replicas[replica].up & (state.replicas[replica].recovered > 0),
+            (restarts > 0) & (electable(state).without(replica).size + restarts >= wanted),
+        )
+        for replica in state.replicas
+    )
+
+
+def of_operations(features: Features) -> Iterator[PredicateFunction]:
+    if features.reassignment_cancels == "any-time" and features.has_last_leader:
+        yield last_leader_is_assigned
+    if features.page_cache == "survives" and features.flush == "before-it-counts":
+        yield recovered_is_in_log
+        if features.has_eligible_replicas:
+            yield unflushed_restarts_cost_one_candidate

@@ -1,0 +1,169 @@
+"""The actions of a variant: its next-state relation. Steps are numbered in this order, and checkpoints depend on it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Any, Final
+
+from tidegauge.model.kafka._display import controller as text
+from tidegauge.model.kafka._extension.features import Features, is_user_rule
+from tidegauge.model.kafka._protocol import (
+    controller,
+    failures,
+    fetch,
+    follower,
+    isr_changes,
+    leader,
+    operations,
+    restarts,
+)
+from tidegauge.model.language.marks import ActionFunction
+
+_AS_ONE_STEP: Final[dict[str, Any]] = {
+    "describe": text.describe_leader_learns_isr,
+    "draws": text.draw_leader_learns_isr,
+}
+#: With merged messages, these actions are described differently, and a leader never asks to add a fenced follower.
+MERGED: Final = {
+    "propose_expansion": replace(isr_changes.propose_expansion, fair_where=None),
+    "leader_learns_isr": replace(isr_changes.leader_learns_isr, **_AS_ONE_STEP),
+    "leader_replays_partition": replace(isr_changes.leader_replays_partition, **_AS_ONE_STEP),
+}
+TRUNCATING: Final = (follower.follow, follower.ask_and_truncate, fetch.fetch_diverging, fetch.receive_divergence)
+
+
+def of_controller(features: Features) -> Iterator[ActionFunction]:
+    if features.controller == "kraft":
+        if features.isr_shrink == "partition-epoch":
+            yield from (controller.fence, isr_changes.controller_alters_isr)
+        else:
+            yield from (controller.fence_outsider, controller.fence_member)
+            yield from (isr_changes.controller_expands_isr, isr_changes.controller_shrinks_isr_in_new_epoch)
+        yield from (controller.fence_leader, controller.fence_leader_and_elect)
+        yield from (controller.unfence, controller.unfence_and_elect, controller.elect_preferred)
+        if features.election == "longest-log-of-all":
+            yield controller.unfence_and_elect_another
+        if features.election_by_hand == "unclean":
+            yield controller.elect_by_hand
+    else:
+        yield from (controller.controller_shrinks_isr, controller.elect_from_isr)
+        if features.election == "eligible":
+            yield controller.elect_eligible
+        if features.election == "unclean":
+            yield controller.elect_any
+
+
+def of_leader(features: Features) -> Iterator[ActionFunction]:
+    yield from (leader.become_leader, leader.write)
+    if features.isr_messages == "separate":
+        yield from (isr_changes.propose_shrink, isr_changes.propose_expansion, isr_changes.leader_learns_isr)
+        yield from (isr_changes.leader_gives_up_request, isr_changes.leader_replays_partition)
+    elif features.controller == "kraft":
+        yield from (isr_changes.propose_shrink, MERGED["propose_expansion"], MERGED["leader_replays_partition"])
+    elif features.isr_change == "in-flight":
+        yield from (isr_changes.propose_shrink, MERGED["propose_expansion"])
+        yield from (isr_changes.controller_alters_isr, MERGED["leader_learns_isr"])
+    else:
+        yield from (isr_changes.leader_shrinks_isr, isr_changes.leader_expands_isr)
+    yield leader.advance_high_watermark
+
+
+def of_follower(features: Features) -> Iterator[ActionFunction]:
+    for each in _following(features):
+        has_kafka_10706 = features.cache_cleaning == "with-records" and each in TRUNCATING
+        yield follower.leaving_entries(each) if has_kafka_10706 else each
+
+
+def _following(features: Features) -> Iterator[ActionFunction]:
+    if features.fetch_answers == "may-be-late":
+        yield from (fetch.send_fetch, fetch.send_diverging_fetch)
+        yield from (fetch.receive_record, fetch.receive_nothing, fetch.receive_divergence)
+        yield from (fetch.fetch_out_of_range, fetch.fetch_unanswered, follower.follow)
+    elif features.truncates == "on-fetch":
+        yield from (fetch.fetch_record_if_matching, fetch.fetch_nothing_if_matching, fetch.fetch_diverging)
+        yield from (fetch.fetch_out_of_range, follower.follow)
+        if features.fetch_answers == "may-be-lost":
+            yield fetch.fetch_unanswered
+    elif features.truncates == "by-asking":
+        yield from (fetch.fetch_record, fetch.fetch_nothing, fetch.fetch_out_of_range)
+        yield from (follower.follow, follower.ask_and_truncate)
+    elif features.truncates == "lazily":
+        yield from (fetch.replicate, follower.adopt_leader, follower.truncate)
+    else:
+        yield from (fetch.replicate, follower.become_follower)
+
+
+def of_registration(features: Features) -> Iterator[ActionFunction]:
+    """Under KRaft. Like the crash, a restart under ZooKeeper is the action that its feature names."""
+    if features.restart == "leaves-isr":
+        yield restarts.register
+        return
+    if features.restart == "as-stopped":
+        yield restarts.register_cleanly
+    yield restarts.register_uncleanly
+    if features.elects_others:
+        yield restarts.register_uncleanly_and_elect
+
+
+def of_maintenance(features: Features) -> Iterator[ActionFunction]:
+    if features.shutdown == "controlled":
+        yield restarts.begin_shutdown
+        if features.controller == "kraft":
+            yield restarts.begin_shutdown_and_elect
+        yield restarts.stop
+    if features.flush != "never":
+        yield failures.flush
+    if features.reassignment != "none":
+        yield from (operations.remove_replica, operations.assign_replica, operations.delete_log)
+        if features.assigned_may_lead:
+            yield operations.assign_replica_and_elect
+
+
+def of_messages(features: Features) -> Iterator[ActionFunction]:
+    if features.known_metadata == "drops-request":
+        yield isr_changes.leader_replays_known_change
+    if features.isr_messages == "separate":
+        yield from (isr_changes.propose_shrink_of_several, isr_changes.retry_alter_partition)
+        yield from (isr_changes.controller_refuses_isr, isr_changes.controller_accepts_late_copy)
+        yield isr_changes.change_partition_otherwise
+    if features.fetch_requests == "may-be-late":
+        yield from (fetch.delay_fetch, fetch.late_fetch_arrives)
+    if features.late_fetches == "three":
+        yield from (fetch.delay_further_fetch, fetch.further_fetch_arrives)
+    if features.fetch_recording == "after-check":
+        yield from (fetch.stall_fetch, fetch.record_stalled_fetch)
+
+
+def of_operations(features: Features) -> Iterator[ActionFunction]:
+    # Such an election rule may only have waited for the ELR to be empty, which a new min ISR makes it.
+    waits = features.min_insync_change == "any" and (
+        features.election == "longest-log" or is_user_rule(features.election)
+    )
+    if features.min_insync_change == "any":
+        yield from (operations.set_min_insync, operations.leader_reads_min_insync)
+    if waits:
+        yield controller.elect_when_possible
+    if features.reassignment_cancels == "any-time":
+        yield operations.cancel_reassignment
+    if features.clean_stops == "any":
+        yield from (restarts.begin_shutdown_of_last_leader, restarts.stop_unannounced)
+    if features.failed_directory != "none":
+        yield failures.fail_directory
+    if features.failed_directory == "dropped":
+        yield failures.drop_directory
+    if features.page_cache == "survives":
+        yield failures.crash
+    if features.reassignment_ends == "with-other-changes":
+        yield from (operations.complete_reassignment, operations.remove_replica_and_elect)
+    if features.log_deletion == "when-read":
+        yield operations.delete_log_late
+    if features.offline_replicas == "unfenced":
+        yield from (failures.remove_offline_follower, failures.remove_offline_leader, failures.depose_offline_leader)
+        yield from (failures.repeat_election, failures.unfence_offline)
+        if not waits:
+            yield controller.elect_when_possible
+    if features.checkpoint == "periodic":
+        yield failures.checkpoint_high_watermark
+    if features.response_records == "several":
+        yield fetch.receive_one_of_several

@@ -1,0 +1,471 @@
+"""The controller: it stores the ISR and the ELR, fences brokers whose heartbeats stop, and elects leaders.
+
+Under KRaft, one partition change both removes a broker from the ISR and elects its successor. A change that keeps the
+leader has only a new partition epoch. Kafka only compares those, so the model keeps the results instead of numbers:
+
+- A request names the controller's partition epoch while `proposal.stands`, or while it is in `quorum.late_copies`.
+- A leader is at the controller's partition epoch while it has no `unread` record.
+
+Within a leader epoch only a request of a leader without unread records adds to the ISR. Each further unread record
+therefore has a smaller ISR, or the same. Repetitions are merged, which lets a leader be up to date sooner than Kafka's,
+and so one slot for each replica is enough for any number of partition epochs.
+
+Source: ReplicationControlManager and PartitionChangeBuilder, Kafka 3.9 to 4.x; TopicDelta.localChanges (4.3.1, read);
+KIP-631, KIP-841, KIP-966. For ZooKeeper, `ControllerShrinkIsr` and `ControllerElectLeader` in KafkaReplication.tla.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from itertools import zip_longest
+from typing import Any, Final, TypeAlias
+
+from tidegauge.model.kafka._display import controller as text
+from tidegauge.model.kafka._extension.context import bounds, features, rule, rules
+from tidegauge.model.kafka._extension.handlers import announce, event, hook
+from tidegauge.model.kafka.core.state import Epoch, LogRecord, Replica, State
+from tidegauge.model.kafka.epoch_cache import UNDEFINED
+from tidegauge.model.language import (
+    SequenceValue,
+    SetValue,
+    Truth,
+    action,
+    all_of,
+    any_of,
+    copy_of,
+    maximum,
+    minimum,
+    none,
+    record,
+    require,
+    where,
+)
+from tidegauge.model.language._internal.conditional import only_if
+from tidegauge.model.language._internal.sizeless import in_turn, key_count
+
+#: A replica, or none.
+Successor: TypeAlias = Replica
+
+# Brokers
+
+
+@rule("brokers.works")
+def is_up(state: State, replica: Replica) -> Truth | bool:
+    return state.replicas[replica].up if features.crash != "none" else True
+
+
+def is_active(state: State, replica: Replica) -> Truth:
+    """For the controller the broker has the partition, and neither is fenced nor shuts down."""
+    return all_of(
+        ~state.quorum.fenced.has(replica) if features.controller == "kraft" else True,
+        ~state.quorum.shutting_down.has(replica) if features.shutdown == "controlled" else True,
+        ~state.quorum.removed.has(replica) if features.reassignment != "none" else True,
+    )
+
+
+def is_down(state: State, replica: Replica) -> Truth | bool:
+    """A controller may fence any broker, but fairness demands it only for one that is down."""
+    return ~state.replicas[replica].up if features.crash != "none" else False
+
+
+def leader_is_down(state: State, replica: Replica, successor: Replica) -> Truth | bool:
+    return is_down(state, replica)
+
+
+def nobody_leads(state: State, replica: Replica) -> Truth:
+    return state.quorum.leader == none
+
+
+# The partition
+
+
+@rule("membership.store")
+def store_isr(state: State, isr: SetValue) -> None:
+    quorum, before = state.quorum, copy_of(state.quorum.isr)
+    if features.keeps_elr:
+        # KIP-966: below min ISR the high watermark is frozen, so whoever leaves then has everything committed.
+        kept = quorum.eligible.union(before.minus(isr)).minus(isr)
+        quorum.eligible = where(is_enough(state, isr, bounds.min_insync), set(), kept)
+        quorum.isr = isr
+    elif features.controller == "kraft":
+        quorum.isr = where(isr.is_empty, before, isr)  # the last member stays
+    else:
+        quorum.isr = isr
+    if features.isr_messages == "separate":
+        new_partition_epoch(state, when=quorum.isr != before)
+    elif features.isr_change == "in-flight":
+        for leader in in_turn(state.replicas):  # KIP-497: their partition epoch is now stale
+            state.replicas[leader].proposal.stands = False
+
+
+def is_enough(state: State, isr: SetValue, min_insync: int) -> Truth:
+    """The ISR has min.insync.replicas members, or all assigned replicas if those are fewer."""
+    wanted = state.quorum.min_insync if features.min_insync_change == "any" else min_insync
+    if features.reassignment != "none":  # ReplicationControlManager.getTopicEffectiveMinIsr
+        wanted = minimum(wanted, key_count(state.replicas) - state.quorum.removed.size)
+    return isr.size >= wanted
+
+
+def enter_epoch(state: State, leader: Any, isr: Any) -> None:
+    """A leader epoch begins, and whoever hears of it hears of this leader and ISR."""
+    epoch = state.next_epoch
+    require(epoch < bounds.epochs)
+    state.requests[epoch] = record(leader=leader, isr=isr)
+    state.quorum.leader_epoch = epoch
+    state.quorum.leader = leader
+    state.next_epoch = epoch + 1
+    if features.isr_messages == "separate":
+        _outdate_requests(state)
+    if features.min_insync_change == "any":
+        state.first_min_insync[epoch] = state.quorum.min_insync
+
+
+def new_partition_epoch(state: State, when: Truth | bool = True) -> None:
+    """Earlier requests become invalid. Unless the leader has lost its place, it gets a record with the current ISR."""
+    _outdate_requests(state, when)
+    quorum = state.quorum
+    slots = records_of(state, quorum.leader_epoch)
+    is_due = when & quorum.isr.has(quorum.leader)
+    for each, later in zip_longest(slots, slots[1:]):
+        if features.min_insync_change == "any":
+            each.min_insync = where(is_due & each.isr.is_empty, quorum.min_insync, each.min_insync)
+        # Only a custom action can find every slot taken. Its record replaces the last, as if both came in one batch.
+        is_here = (
+            is_due if later is None else is_due & (each.isr.is_empty | (each.isr == quorum.isr) & later.isr.is_empty)
+        )
+        each.isr = where(is_here, quorum.isr, each.isr)
+        is_due = is_due & ~is_here
+
+
+def _outdate_requests(state: State, when: Truth | bool = True) -> None:
+    """Every copy of an earlier AlterPartition request will be refused."""
+    state.quorum.late_copies = where(when, set(), state.quorum.late_copies)
+    for leader in in_turn(state.replicas):
+        proposal = state.replicas[leader].proposal
+        proposal.stands = where(when, False, proposal.stands)
+
+
+def records_of(state: State, epoch: Epoch) -> list[Any]:
+    """The records of a leader epoch that its leader has yet to apply, oldest first. An unused slot has no ISR."""
+    records = state.unread[maximum(epoch, 0)]  # no leader's epoch is none
+    return [records[slot] for slot in records]
+
+
+# Fencing
+
+
+@action(describe=text.describe_fence, draws=text.draw_fence, fair="weak", fair_where=is_down)
+def fence(state: State, replica: Replica) -> None:
+    """The session of a follower expires, whether the broker is down or only slow."""
+    require(state.quorum.leader != replica)
+    _fence(state, replica)
+
+
+@action(describe=text.describe_fence, draws=text.draw_fence, fair="weak", fair_where=is_down)
+def fence_outsider(state: State, replica: Replica) -> None:
+    """As `fence`, for a broker outside the ISR."""
+    require(~state.quorum.isr.has(replica))
+    fence(state, replica)
+
+
+@action(describe=text.describe_fence, draws=text.draw_fence, fair="weak", fair_where=is_down)
+def fence_member(state: State, replica: Replica) -> None:
+    """Before metadata version 3.6 the same leader begins a new epoch whenever the ISR shrinks (KAFKA-15021)."""
+    require(state.quorum.isr.has(replica))
+    fence(state, replica)
+    enter_epoch(state, state.quorum.leader, state.quorum.isr)
+
+
+@action(describe=text.describe_fence, draws=text.draw_fence, fair="weak", fair_where=is_down)
+def fence_leader(state: State, replica: Replica) -> None:
+    """The leader's session expires, and no replica can succeed it."""
+    require(state.quorum.leader == replica)
+    _fence(state, replica)
+    leave_leaderless(state, replica)
+
+
+@action(describe=text.describe_fence, draws=text.draw_fence, fair="weak", fair_where=leader_is_down)
+def fence_leader_and_elect(state: State, replica: Replica, successor: Replica) -> None:
+    """The leader's session expires, and the same change elects its successor."""
+    require(replica != successor, state.quorum.leader == replica)
+    _fence(state, replica)
+    elect(state, successor)
+
+
+def _fence(state: State, replica: Replica) -> None:
+    require(~state.quorum.fenced.has(replica))
+    state.quorum.fenced.add(replica)
+    store_isr(state, state.quorum.isr.without(replica))
+
+
+@action(describe=text.describe_unfence, draws=text.draw_unfence, fair="weak")
+def unfence(state: State, replica: Replica) -> None:
+    """A fenced broker's heartbeats resume."""
+    _unfence(state, replica)
+    require((state.quorum.leader != none) | ~has_successor(state))
+
+
+@action(describe=text.describe_unfence, draws=text.draw_unfence, fair="weak")
+def unfence_and_elect(state: State, replica: Replica) -> None:
+    """A broker is unfenced, and becomes leader of the leaderless partition."""
+    require(state.quorum.leader == none)
+    _unfence(state, replica)
+    store_isr(state, state.quorum.isr)
+    elect(state, replica)
+
+
+@action(describe=text.describe_unfence, draws=text.draw_unfence, fair="weak")
+def unfence_and_elect_another(state: State, replica: Replica, successor: Replica) -> None:
+    """A broker is unfenced, which lets the controller elect another one, such as that with the longest log."""
+    require(replica != successor, state.quorum.leader == none)
+    _unfence(state, replica)
+    require(~rules.succession.follows(state, replica))
+    store_isr(state, state.quorum.isr)
+    elect(state, successor)
+
+
+def _unfence(state: State, replica: Replica) -> None:
+    require(state.quorum.fenced.has(replica))
+    require(is_up(state, replica))
+    state.quorum.fenced.remove(replica)
+
+
+# Elections
+
+
+@action(describe=text.describe_elect_preferred, draws=text.draw_controller_elects)
+def elect_preferred(state: State, replica: Replica) -> None:
+    """A preferred leader election moves the leadership within the ISR."""
+    require(state.quorum.leader != none, state.quorum.leader != replica, state.quorum.isr.has(replica))
+    store_isr(state, state.quorum.isr)
+    elect(state, replica)
+
+
+@action(describe=text.describe_controller_elects, draws=text.draw_controller_elects, fair="weak")
+def elect_when_possible(state: State, replica: Replica) -> None:
+    """The partition has no leader, and the election rule has come to allow this replica."""
+    require(state.quorum.leader == none)
+    store_isr(state, state.quorum.isr)
+    elect(state, replica)
+
+
+@action(describe=text.describe_elect_by_hand, draws=text.draw_controller_elects_unclean)
+def elect_by_hand(state: State, replica: Replica) -> None:
+    """No replica can be elected, and an operator runs `kafka-leader-election --election-type UNCLEAN`. Starting only
+    one broker decides which is elected."""
+    require(state.quorum.leader == none, is_active(state, replica), ~has_successor(state))
+    alone = state.quorum.isr.just(replica)
+    state.quorum.isr = set()
+    if features.has_eligible_replicas:
+        state.quorum.eligible = set()
+    store_isr(state, alone)
+    enter_epoch(state, replica, state.quorum.isr)
+    finish_election(state, replica)
+
+
+def elect(state: State, successor: Replica) -> None:
+    """A leader from outside the ISR is alone in it."""
+    quorum = state.quorum
+    require(rules.succession.follows(state, successor))
+    require(is_first_candidate(state, successor))
+    quorum.isr = where(quorum.isr.has(successor), quorum.isr, quorum.isr.just(successor))
+    enter_epoch(state, successor, quorum.isr)
+    finish_election(state, successor)
+
+
+@event("elect")
+def finish_election(state: State, successor: Replica) -> None:
+    if features.has_eligible_replicas and features.controller == "kraft":
+        state.quorum.eligible.remove(successor)
+    if features.has_last_leader:
+        state.quorum.last_leader = none
+    hook("elect", state, successor)
+
+
+def leave_leaderless(state: State, last_leader: Replica) -> None:
+    require(~has_successor(state))
+    enter_epoch(state, none, state.quorum.isr)
+    note_last_leader(state, last_leader)
+
+
+@event("leaderless")
+def note_last_leader(state: State, replica: Replica) -> None:
+    if features.has_last_leader:
+        state.quorum.last_leader = replica
+    hook("leaderless", state, replica)
+
+
+def hand_over(state: State, successor: Successor) -> None:
+    """A leader epoch begins. The leader stays unless it has left the ISR or may be without its log directory."""
+    quorum, leader = state.quorum, state.quorum.leader
+    must_stay = any_of(
+        (leader == each) & quorum.isr.has(each) & ~_may_be_offline(state, each) for each in state.replicas
+    )
+    stays = (leader == successor) & any_of((successor == each) & quorum.isr.has(each) for each in state.replicas)
+    require(stays | ~must_stay)
+    if successor == none:
+        require(~has_successor(state))
+        enter_epoch(state, none, quorum.isr)
+        with only_if(leader.is_some):
+            note_last_leader(state, leader)
+        return
+    with only_if(~stays):
+        elect(state, next(each for each in state.replicas if each == successor))
+    with only_if(stays):
+        enter_epoch(state, successor, quorum.isr)
+
+
+def has_successor(state: State) -> Truth:
+    if features.offline_replicas == "unfenced":
+        return any_of(rules.succession.follows(state, each) & ~_may_be_offline(state, each) for each in state.replicas)
+    return ~all_of(~rules.succession.follows(state, each) for each in state.replicas)
+
+
+def _may_be_offline(state: State, replica: Replica) -> Truth:
+    """Once a broker's log directory has failed, the controller may pass over it in any election."""
+    return state.quorum.lost_directories.has(replica) if features.offline_replicas == "unfenced" else any_of()
+
+
+@rule("succession.is_first")
+def is_first_candidate(state: State, successor: Replica) -> Truth | bool:
+    """Kafka takes the first in the assignment. By default any may be first, which covers every assignment."""
+    if features.election_order == "assignment":
+        replicas = list(state.replicas)
+        return all_of(~rules.succession.follows(state, each) for each in replicas[: replicas.index(successor)])
+    return True
+
+
+# Who may be elected: `rules.succession.follows` (PartitionChangeBuilder.electLeader)
+
+
+def from_last_known(state: State, replica: Replica) -> Truth:
+    """Since Kafka 4.0: with the ISR and ELR empty, the last known leader, whatever it has lost."""
+    is_last = _nobody_is_eligible(state) & (state.quorum.last_leader == replica)
+    return from_eligible(state, replica) | (is_active(state, replica) & is_last)
+
+
+def from_eligible(state: State, replica: Replica) -> Truth:
+    """KIP-966: once the ISR is empty, an eligible leader replica."""
+    quorum = state.quorum
+    return is_active(state, replica) & (quorum.isr.has(replica) | (quorum.isr.is_empty & quorum.eligible.has(replica)))
+
+
+def from_isr(state: State, replica: Replica) -> Truth:
+    """Without eligible leader replicas the last member stays in the ISR, and nobody else may lead."""
+    return is_active(state, replica) & state.quorum.isr.has(replica)
+
+
+def from_anywhere(state: State, replica: Replica) -> Truth:
+    """unclean.leader.election.enable: failing the ISR, whoever is there."""
+    isr = state.quorum.isr
+    return is_active(state, replica) & (isr.has(replica) | ~isr.any(lambda member: is_active(state, member)))
+
+
+def from_longest_log(state: State, replica: Replica) -> Truth:
+    """KIP-966, not in Kafka yet (unclean.recovery.strategy=Proactive): once nobody is eligible, the controller asks
+    whoever is there for the end of its log, and the longest one leads."""
+    return from_eligible(state, replica) | (_nobody_is_eligible(state) & _has_longest_log(state, replica))
+
+
+def from_longest_log_of_all(state: State, replica: Replica) -> Truth:
+    """KIP-966, not in Kafka yet (Balanced): as before, but the controller waits until all that are assigned have
+    answered. The proposal waits for the last known eligible replicas, which may be fewer."""
+    everybody = all_of(
+        any_of(state.quorum.removed.has(each) if features.reassignment != "none" else False, _answers(state, each))
+        for each in state.replicas
+    )
+    is_longest = _nobody_is_eligible(state) & everybody & _has_longest_log(state, replica)
+    return from_eligible(state, replica) | is_longest
+
+
+FOLLOWS: Final[dict[str, Callable[[State, Replica], Truth]]] = {
+    "clean": from_isr,
+    "unclean": from_anywhere,
+    "eligible": from_eligible,
+    "last-known": from_last_known,
+    "longest-log": from_longest_log,
+    "longest-log-of-all": from_longest_log_of_all,
+}
+
+
+def _nobody_is_eligible(state: State) -> Truth:
+    return state.quorum.isr.is_empty & state.quorum.eligible.is_empty
+
+
+def _answers(state: State, replica: Replica) -> Truth:
+    return is_active(state, replica) & state.replicas[replica].up
+
+
+def _has_longest_log(state: State, replica: Replica) -> Truth:
+    """By the epoch of the last record, then by length, among those that answer."""
+    own = state.replicas[replica].log
+    return _answers(state, replica) & all_of(
+        ~_answers(state, other) | ~_is_longer(state.replicas[other].log, own) for other in state.replicas
+    )
+
+
+def _is_longer(log: SequenceValue[LogRecord], than: SequenceValue[LogRecord]) -> Truth:
+    one, other = (where(each.is_empty, UNDEFINED, each.last.epoch) for each in (log, than))
+    longer: Truth = (one > other) | ((one == other) & (log.length > than.length))
+    return longer
+
+
+# Under ZooKeeper, each decision takes the next leader epoch
+
+
+@action(
+    describe=text.describe_controller_shrinks_isr,
+    draws=text.draw_controller_shrinks_isr,
+    fair="weak",
+    fair_where=is_down,
+)
+def controller_shrinks_isr(state: State, replica: Replica) -> None:
+    """The controller considers a replica failed. The last ISR member stays in the ISR, but loses leadership."""
+    quorum = state.quorum
+    leads = quorum.leader == replica
+    require(leads | quorum.isr.has(replica))
+    others = quorum.isr.without(replica)
+    stays = leads & quorum.isr.is_just(replica) & rules.membership.last_stays
+    decide(state, where(leads, none, quorum.leader), where(stays, quorum.isr, others))
+    announce("leaderless", state, replica, when=leads)
+
+
+@action(
+    describe=text.describe_controller_elects, draws=text.draw_controller_elects, fair="weak", fair_where=nobody_leads
+)
+def elect_from_isr(state: State, replica: Replica) -> None:
+    """A clean election of any ISR member other than the current leader."""
+    require(state.quorum.isr.has(replica), state.quorum.leader != replica)
+    _appoint(state, replica, state.quorum.isr)
+
+
+@action(describe=text.describe_controller_elects_unclean, draws=text.draw_controller_elects_unclean, fair="weak")
+def elect_any(state: State, replica: Replica) -> None:
+    """An unclean election: with no ISR member up, any live replica becomes leader and the only ISR member."""
+    require(state.quorum.leader == none)
+    require(~state.quorum.isr.any(lambda member: is_up(state, member)))
+    _appoint(state, replica, state.quorum.isr.just(replica))
+
+
+@action(describe=text.describe_controller_elects_eligible, draws=text.draw_controller_elects_eligible, fair="weak")
+def elect_eligible(state: State, replica: Replica) -> None:
+    """KIP-966: with the ISR empty, an eligible leader replica holds everything that was committed."""
+    require(state.quorum.isr.is_empty, state.quorum.eligible.has(replica))
+    _appoint(state, replica, state.quorum.isr.just(replica))
+
+
+def _appoint(state: State, replica: Replica, isr: SetValue) -> None:
+    require(is_electable(state, replica))
+    decide(state, replica, isr)
+    finish_election(state, replica)
+
+
+@rule("brokers.electable")
+def is_electable(state: State, replica: Replica) -> Truth | bool:
+    return state.replicas[replica].up & is_active(state, replica) if features.crash != "none" else True
+
+
+def decide(state: State, leader: Any, isr: Any) -> None:
+    """Store leader and ISR under the next epoch, and send them to everybody."""
+    store_isr(state, isr)
+    enter_epoch(state, leader, isr)

@@ -1,0 +1,280 @@
+"""Brokers crash and log directories fail; what reaches the disk before that.
+
+A broker that is down does nothing. It has forgotten its leader epoch, its leader and the ISR; its log, its epoch cache
+and its high watermark checkpoint are what the crash left.
+
+Source: KAFKA-10432 (recovery), KAFKA-10533 (flushing), KIP-101; UnifiedLog.append, LogLoader.recoverLog,
+ReplicaManager.checkpointHighWatermarks, Partition.createLog (4.3.1, read).
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.model.kafka import epoch_cache
+from tidegauge.model.kafka._display import failures as text
+from tidegauge.model.kafka._display import operations
+from tidegauge.model.kafka._extension.context import bounds, features, rules
+from tidegauge.model.kafka._extension.handlers import event, hook
+from tidegauge.model.kafka._protocol.controller import Successor, enter_epoch, hand_over, leave_leaderless, store_isr
+from tidegauge.model.kafka._protocol.follower import truncate_log
+from tidegauge.model.kafka._protocol.leader import forget_leadership
+from tidegauge.model.kafka._protocol.state import forget_answers
+from tidegauge.model.kafka.core.rules import Checkpoint, Recovery
+from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
+from tidegauge.model.language import Number, Truth, action, minimum, none, require, reset, where
+
+# Crashes
+
+
+@action(describe=text.describe_lose_power, draws=text.draw_lose_power)
+def lose_power(state: State, replica: Replica, kept: Offset) -> None:
+    """The machine dies, and any suffix of the log that was not flushed is gone."""
+    own = state.replicas[replica]
+    require(kept <= own.log.length)
+    if features.flush != "never":
+        require(own.flushed <= kept)
+        own.flushed = kept
+    lose_page_cache(state, replica, kept)
+    own.log.truncate(kept)
+    rules.recovery(state, replica)
+    _crash(state, replica)
+
+
+@event("power_loss")
+def lose_page_cache(state: State, replica: Replica, kept: Offset) -> None:
+    if features.limits_losses and features.crash == "power":
+        count_loss(state, kept < state.replicas[replica].log.length)
+    if features.counts_recovered:
+        reset(state.replicas[replica], "recovered")
+    hook("power_loss", state, replica, kept)
+
+
+def count_loss(state: State, is_lost: Truth) -> None:
+    require(~is_lost | (state.losses_left > 0))
+    state.losses_left = where(is_lost, state.losses_left - 1, state.losses_left)
+
+
+@action(describe=text.describe_crash, draws=text.draw_crash)
+def crash(state: State, replica: Replica) -> None:
+    """The process dies. What it had written to the log stays, and is scanned when it comes back."""
+    rules.recovery(state, replica)
+    _crash(state, replica)
+    if features.counts_recovered:
+        # Recovery does not flush the page cache, so with flush.messages=1 an unflushed record counts until the next.
+        state.replicas[replica].recovered = state.replicas[replica].log.length
+
+
+CRASHES: Final = {"process": crash, "power": lose_power}
+
+
+def _crash(state: State, replica: Replica) -> None:
+    require(state.crashes_left > 0)
+    state.crashes_left = state.crashes_left - 1
+    go_down(state, replica)
+    note_unclean_stop(state, replica)
+
+
+@event("crash")
+def note_unclean_stop(state: State, replica: Replica) -> None:
+    if features.unclean_stops == "below-min-isr":
+        # The assumption: fewer than min.insync.replicas brokers are recovering at any time.
+        state.recovering.add(replica)
+        limit = state.quorum.min_insync if features.min_insync_change == "any" else bounds.min_insync
+        require(state.recovering.size < limit)
+    hook("crash", state, replica)
+
+
+def go_down(state: State, replica: Replica) -> None:
+    own = state.replicas[replica]
+    require(own.up)
+    own.up = False
+    own.high_watermark = minimum(rules.checkpoint(state, replica), own.log.length)
+    forget_view(own)
+
+
+def forget_view(own: ReplicaState) -> None:
+    """What lives in memory only."""
+    own.leader_epoch = none
+    own.leader = none
+    own.isr = set()
+    own.truncating = False
+    forget_progress(own)
+
+
+@event("forget")
+def forget_progress(own: ReplicaState) -> None:
+    forget_leadership(own)
+    if features.fetch_answers == "may-be-late":
+        forget_answers(own)
+    if features.response_records == "several":
+        reset(own, "fetched_log")
+    hook("forget", own)
+
+
+# The disk
+
+
+@action(describe=text.describe_flush, fair="weak")
+def flush(state: State, replica: Replica) -> None:
+    """Everything in the log reaches the disk."""
+    own = state.replicas[replica]
+    require(own.up, own.flushed < own.log.length)
+    own.flushed = own.log.length
+    if features.counts_recovered:
+        reset(own, "recovered")
+
+
+@action(describe=operations.describe_checkpoint)
+def checkpoint_high_watermark(state: State, replica: Replica) -> None:
+    """The broker writes its high watermark to replication-offset-checkpoint."""
+    own = state.replicas[replica]
+    require(own.up, own.checkpointed != own.high_watermark)
+    write_checkpoint(own)
+
+
+def write_checkpoint(own: ReplicaState) -> None:
+    if features.checkpoint == "periodic":
+        own.checkpointed = own.high_watermark
+
+
+# The high watermark after a restart: `rules.checkpoint`
+
+
+def last_checkpoint(state: State, replica: Replica) -> Number:
+    """A truncation does not rewrite the file, so the high watermark may be lower than before the crash, or higher."""
+    checkpointed: Number = state.replicas[replica].checkpointed
+    return checkpointed
+
+
+def exact_checkpoint(state: State, replica: Replica) -> Number:
+    return state.replicas[replica].high_watermark
+
+
+def no_checkpoint(_state: State, _replica: Replica) -> int:
+    """The file replication-offset-checkpoint is lost: the broker starts from nothing committed."""
+    return 0
+
+
+CHECKPOINTS: Final[dict[str, Checkpoint]] = {
+    "exact": exact_checkpoint,
+    "lost": no_checkpoint,
+    "periodic": last_checkpoint,
+}
+
+
+# The epoch cache after an unclean stop: `rules.recovery`
+
+
+def drop_beyond_end(state: State, replica: Replica) -> None:
+    """Loading the cache drops entries at or beyond the recovered log end."""
+    own = state.replicas[replica]
+    own.epoch_cache = epoch_cache.truncated(own.epoch_cache, own.log.length)
+
+
+def keep_everything(_state: State, _replica: Replica) -> None:
+    """A mutation: the file is believed as it is, ahead of the log or not."""
+
+
+def rebuild_from_log(state: State, replica: Replica) -> None:
+    """The segments are scanned; the cache holds the epochs of the records that are left."""
+    own = state.replicas[replica]
+    own.epoch_cache = epoch_cache.of_log(own.epoch_cache, own.log)
+
+
+def rebuild_skipping_epoch_zero(state: State, replica: Replica) -> None:
+    """KAFKA-10432: the scan took epoch 0 for no epoch at all."""
+    own = state.replicas[replica]
+    rebuilt = epoch_cache.of_log(own.epoch_cache, own.log)
+    own.epoch_cache = rebuilt.mapped(lambda epoch, start: where(epoch == 0, none, start))
+
+
+RECOVERY: Final[dict[str, Recovery]] = {
+    "drop-beyond-end": drop_beyond_end,
+    "keep-everything": keep_everything,
+    "rebuild": rebuild_from_log,
+    "rebuild-skipping-epoch-zero": rebuild_skipping_epoch_zero,
+}
+
+
+# A log directory fails, on a broker that has others (JBOD). For this partition that is a crash that loses the log.
+# Source: ReplicationControlManager.handleDirectoriesOffline, LogManager.readBrokerEpochFromCleanShutdownFiles,
+# Partition.createLogInAssignedDirectoryId (4.3.1, read; the loss was run).
+
+
+@action(describe=operations.describe_fail_directory, draws=operations.draw_fail_directory)
+def fail_directory(state: State, replica: Replica) -> None:
+    """The log is gone, flushed or not. With a new disk in its place, the broker's next start is unclean."""
+    own = state.replicas[replica]
+    if features.limits_losses:
+        count_loss(state, ~own.log.is_empty)
+    truncate_log(own, 0)
+    reset(own, "epoch_cache")
+    _crash(state, replica)
+    if features.failed_directory == "dropped":
+        own.failed_directory = True
+    if features.offline_replicas == "unfenced":
+        state.quorum.lost_directories.add(replica)
+    write_checkpoint(own)
+
+
+@action(describe=operations.describe_drop_directory, draws=operations.draw_drop_directory)
+def drop_directory(state: State, replica: Replica) -> None:
+    """An operator stops the broker cleanly and removes the failed directory from log.dirs. Each remaining directory has
+    the mark of a clean shutdown, so the next start counts as clean."""
+    own = state.replicas[replica]
+    require(own.failed_directory, state.quorum.fenced.has(replica))
+    own.failed_directory = False
+    if features.restart == "as-stopped":
+        own.clean = True
+    if features.shutdown == "controlled":
+        state.quorum.shutting_down.remove(replica)
+
+
+# Such a broker keeps sending heartbeats. The controller takes it out of the ISR without fencing it, and may unfence it,
+# add it to the ISR and elect it. After a restart on another directory it is not elected until it has reported that one.
+# The model does not keep the reports. Source: ReplicationControlManager.processBrokerHeartbeat, LeaderAcceptor (4.3.1,
+# run).
+
+
+@action(describe=operations.describe_remove_offline_follower, draws=operations.draw_remove_offline)
+def remove_offline_follower(state: State, replica: Replica) -> None:
+    """A follower reports its failed directory, and leaves the ISR."""
+    require(state.quorum.leader != replica)
+    _report(state, replica)
+
+
+@action(describe=operations.describe_remove_offline_leader, draws=operations.draw_remove_offline)
+def remove_offline_leader(state: State, replica: Replica, successor: Successor) -> None:
+    """The leader reports its failed directory, and the same change elects its successor, if there is one."""
+    require(successor != replica, state.quorum.leader == replica)
+    _report(state, replica)
+    hand_over(state, successor)
+
+
+def _report(state: State, replica: Replica) -> None:
+    quorum = state.quorum
+    require(quorum.lost_directories.has(replica), ~state.replicas[replica].up, quorum.isr.has(replica))
+    store_isr(state, quorum.isr.without(replica))
+
+
+@action(describe=operations.describe_depose_offline_leader, draws=operations.draw_remove_offline)
+def depose_offline_leader(state: State, replica: Replica) -> None:
+    """Some partition change finds that the leader's directory is offline. It stays in the ISR, and nobody leads."""
+    require(state.quorum.leader == replica, ~state.replicas[replica].up, state.quorum.lost_directories.has(replica))
+    leave_leaderless(state, replica)
+
+
+@action(describe=operations.describe_repeat_election, draws=operations.draw_repeat_election)
+def repeat_election(state: State) -> None:
+    """One heartbeat of a leader both begins its shutdown and reports its directory. Each makes the same change."""
+    quorum = state.quorum
+    require(quorum.lost_directories.any(lambda replica: ~state.replicas[replica].up))
+    enter_epoch(state, quorum.leader, quorum.isr)
+
+
+@action(describe=operations.describe_unfence_offline, draws=operations.draw_unfence_offline)
+def unfence_offline(state: State, replica: Replica) -> None:
+    """A heartbeat unfences a broker whose directory has failed, or that has stopped since it sent the heartbeat."""
+    require(state.quorum.fenced.has(replica), ~state.replicas[replica].up)
+    state.quorum.fenced.remove(replica)

@@ -1,0 +1,194 @@
+"""A follower adopts a leader and truncates its log. `fetch` has its fetches, with truncation on a diverging epoch."""
+
+from __future__ import annotations
+
+import functools
+from dataclasses import replace
+from typing import Any, Final
+
+from tidegauge.model.kafka import epoch_cache as caches
+from tidegauge.model.kafka._display import replication as text
+from tidegauge.model.kafka._extension.context import features, rule, rules
+from tidegauge.model.kafka._extension.handlers import Unfinished, event, hook
+from tidegauge.model.kafka._protocol.controller import is_up
+from tidegauge.model.kafka._protocol.leader import (
+    accepts_epoch,
+    follows,
+    forget_leadership,
+    leave_epoch,
+    presumes_leadership,
+)
+from tidegauge.model.kafka.core.rules import TruncationFencing
+from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
+from tidegauge.model.kafka.truncation.whole_logs import diverges
+from tidegauge.model.language import SetValue, Truth, action, copy_of, minimum, require, reset, where
+from tidegauge.model.language._internal.sizeless import in_turn
+from tidegauge.model.language.marks import ActionFunction
+from tidegauge.model.language.scalars import as_truth
+
+
+@action(describe=text.describe_follow, draws=text.draw_follow, fair="weak")
+def follow(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> None:
+    """A broker applies a request that names another leader. If the policy has no epoch to look up, it truncates at
+    once; otherwise its truncation is pending."""
+    _receives_request(state, follower, leader, epoch)
+    require(is_up(state, follower), accepts_epoch(state, follower, epoch))
+    own, policy = state.replicas[follower], rules.truncation_policy
+    if features.empty_epoch == "kept":
+        cache, log_end = copy_of(own.epoch_cache), own.log.length
+    is_silent = policy.is_silent(own)
+    truncate_log(own, where(is_silent, policy.without_answer(own).offset, own.log.length))
+    own.truncating = where(is_silent | ~as_truth(must_truncate(own, leader)), False, True)
+    _adopt(own, leader, epoch, isr_of_follower(state.requests[epoch].isr))
+    leave_epoch(own)
+    rules.deposed(own)
+    start_following(state, follower)
+    if features.empty_epoch == "kept":
+        # Its first fetch then names an epoch without records, and it may truncate in two rounds instead of one.
+        own.epoch_cache = where(own.log.length == log_end, cache, own.epoch_cache)
+
+
+def _receives_request(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> None:
+    require(follower != leader, state.requests[epoch].leader == leader, state.replicas[follower].leader_epoch < epoch)
+
+
+def _adopt(own: ReplicaState, leader: Replica, epoch: Epoch, isr: Any) -> None:
+    own.leader_epoch = epoch
+    own.leader = leader
+    own.isr = isr
+
+
+@rule("asks")
+def must_truncate(own: ReplicaState, leader: Replica) -> Truth | bool:
+    if features.truncates_for == "every-epoch":
+        return True
+    return own.leader != leader  # a mutation: who led before is taken to have the log that it had then
+
+
+@rule("brokers.noted")
+def isr_of_follower(isr: SetValue) -> SetValue | set[Any]:
+    """Under KRaft only a leader has use for the ISR, and a follower's would tell states apart for nothing."""
+    return set() if features.controller == "kraft" else isr
+
+
+@event("become_follower")
+def start_following(state: State, follower: Replica) -> None:
+    own = state.replicas[follower]
+    forget_leadership(own)
+    if features.fetched_epoch == "not-when-idle":
+        own.idle = False
+    if features.min_insync_fencing == "none":
+        # It may read a lower value, and be elected before its log has the value that follows.
+        own.min_insync = minimum(own.min_insync, state.first_min_insync[own.leader_epoch])
+    if features.response_records == "several":
+        reset(own, "fetched_log")
+    hook("become_follower", state, follower)
+
+
+def truncate_log(replica: ReplicaState, to: Any) -> None:
+    """Truncate the log, and with it the high watermark and whatever else depends on its end."""
+    replica.log.truncate(to)
+    replica.high_watermark = minimum(to, replica.high_watermark)
+    finish_truncation(replica)
+
+
+@event("truncate")
+def finish_truncation(own: ReplicaState) -> None:
+    if features.uses_epoch_caches:
+        own.epoch_cache = caches.truncated(own.epoch_cache, own.log.length)
+    if features.flush != "never":
+        own.flushed = minimum(own.flushed, own.log.length)
+    if features.counts_recovered:
+        own.recovered = minimum(own.recovered, own.log.length)
+    hook("truncate", own)
+
+
+# Before Kafka 2.7: OffsetsForLeaderEpoch
+
+
+@action(describe=text.describe_ask_and_truncate, draws=text.draw_ask_and_truncate, fair="weak")
+def ask_and_truncate(state: State, follower: Replica, leader: Replica) -> None:
+    """One round of OffsetsForLeaderEpoch: request, response, truncation. The policy may ask for another round."""
+    _reaches_leader(state, follower, leader)
+    own = state.replicas[follower]
+    require(own.truncating)
+    require(rules.truncation_fencing(state, leader, own.leader_epoch))
+    cut = rules.truncation_policy.round(own, state.replicas[leader])
+    truncate_log(own, cut.offset)
+    own.truncating = where(cut.finished, False, True)
+
+
+def _reaches_leader(state: State, follower: Replica, leader: Replica) -> None:
+    require(follower != leader, presumes_leadership(state, leader), follows(state, follower, leader))
+
+
+def truncation_in_epoch(state: State, leader: Replica, epoch: Epoch) -> Truth:
+    """KIP-320: the leader responds only in the follower's leader epoch."""
+    return presumes_leadership(state, leader) & (state.replicas[leader].leader_epoch == epoch)
+
+
+def truncation_unfenced(_state: State, _leader: Replica, _epoch: Epoch) -> bool:
+    """Before KIP-320: whoever is asked for a truncation point answers."""
+    return True
+
+
+def truncation_not_older(state: State, leader: Replica, epoch: Epoch) -> Truth:
+    """A mutation: a leader of a newer epoch than the follower's answers too."""
+    return presumes_leadership(state, leader) & (state.replicas[leader].leader_epoch >= epoch)
+
+
+TRUNCATION_FENCING: Final[dict[str, TruncationFencing]] = {
+    "none": truncation_unfenced,
+    "leader-epoch": truncation_in_epoch,
+    "not-older": truncation_not_older,
+}
+
+
+def leaving_entries(action: ActionFunction) -> ActionFunction:
+    """The action of a follower with KAFKA-10706, which 2.6.1 and 2.7.0 fixed: a truncation that removes no record
+    leaves the epoch cache alone. If an entry at the log end conflicts with the leader's, the follower asks forever."""
+
+    @functools.wraps(action.function)
+    def act(state: State, follower: Replica, *others: Any, **mechanisms: Any) -> None:
+        own = state.replicas[follower]
+        length, entries = own.log.length, copy_of(own.epoch_cache)
+        with Unfinished() as truncation:
+            action.function(state, follower, *others, **mechanisms)
+        for epoch in in_turn(entries):
+            own.epoch_cache[epoch] = where(own.log.length == length, entries[epoch], own.epoch_cache[epoch])
+        truncation.finish()
+
+    return replace(action, function=act)
+
+
+# The published models, which compare whole logs
+
+
+@action(describe=text.describe_become_follower, draws=text.draw_follow, fair="weak")
+def become_follower(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> None:
+    """A replica applies a request that names another leader, and truncates as the policy says."""
+    _receives_request(state, follower, leader, epoch)
+    require(rules.truncation_fencing(state, leader, epoch))
+    own = state.replicas[follower]
+    point = rules.truncation(own, state.replicas[leader])
+    require(point <= own.log.length)
+    truncate_log(own, point)
+    _adopt(own, leader, epoch, state.requests[epoch].isr)
+    start_following(state, follower)
+
+
+@action(describe=text.describe_adopt_leader, draws=text.draw_follow, fair="weak")
+def adopt_leader(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> None:
+    """A replica applies a request that names another leader, and keeps its log until it detects divergence."""
+    _receives_request(state, follower, leader, epoch)
+    _adopt(state.replicas[follower], leader, epoch, state.requests[epoch].isr)
+    start_following(state, follower)
+
+
+@action(describe=text.describe_truncate, draws=text.draw_truncate, fair="weak")
+def truncate(state: State, follower: Replica, leader: Replica) -> None:
+    """A follower whose last record is not in the leader's log truncates."""
+    _reaches_leader(state, follower, leader)
+    own = state.replicas[follower]
+    require(diverges(own, state.replicas[leader]))
+    truncate_log(own, rules.truncation(own, state.replicas[leader]))

@@ -1,0 +1,108 @@
+"""The initial states. A variable that is not assigned here starts as false, none, empty or zero."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Final
+
+from tidegauge.model.kafka._extension.context import bounds, features, passing, rules, with_rules
+from tidegauge.model.kafka._extension.handlers import event, hook
+from tidegauge.model.kafka._extension.history import announce_epoch_zero, announce_history
+from tidegauge.model.kafka._protocol.controller import enter_epoch
+from tidegauge.model.kafka.core.initial import Initial, InitialReplica
+from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
+from tidegauge.model.language import full_set, none, record
+from tidegauge.model.language._internal.sizeless import in_turn
+
+
+def epoch_zero_led(state: State, leader: Replica) -> None:
+    """An initial state for each leader: everybody has adopted epoch 0, with all replicas in the ISR and empty logs."""
+    _fill_isr(state)
+    everyone = state.quorum.isr
+    with passing({"epochs": 1}):  # so that the guard is true whatever the bounds
+        enter_epoch(state, leader, everyone)
+    for name in in_turn(state.replicas):
+        own = state.replicas[name]
+        own.leader_epoch = 0
+        own.leader = leader
+        own.isr = everyone
+    rules.epoch_cache.elected(state.replicas[leader], state.quorum.leader_epoch)
+    start(state)
+    announce_epoch_zero(state, leader)
+
+
+def nobody_elected(state: State) -> None:
+    """The published initial state: no leader yet, every replica in the ISR, all logs empty, all brokers up."""
+    _fill_isr(state)
+    start(state)
+
+
+STARTS: Final[dict[str, Callable[..., None]]] = {"nobody-elected": nobody_elected, "epoch-0-led": epoch_zero_led}
+
+
+def _fill_isr(state: State) -> None:
+    state.quorum.isr = full_set(state.quorum.isr._domain.element)
+
+
+@event("start")
+def start(state: State) -> None:
+    if features.crash != "none":
+        for replica in in_turn(state.replicas):
+            state.replicas[replica].up = True if rules.initial is None else rules.initial.replicas[replica.position].up
+        state.crashes_left = bounds.crashes
+    if features.limits_losses:
+        state.losses_left = bounds.losses
+    if features.min_insync_change == "any":
+        state.quorum.min_insync = bounds.min_insync
+        state.first_min_insync[state.quorum.leader_epoch] = bounds.min_insync
+        for replica in state.replicas:
+            state.replicas[replica].min_insync = bounds.min_insync
+    hook("start", state)
+
+
+# A given initial state
+
+
+def starting_from(initial: Initial) -> Callable[..., None]:
+    """The function that makes this initial state."""
+
+    def begin(state: State) -> None:
+        replicas = list(state.replicas)
+        for replica, found in zip(replicas, initial.replicas, strict=True):
+            _restore(state.replicas[replica], found, initial.leader_epoch)
+        _register(state, initial, replicas)
+        state.next_record = max(initial.offsets, default=-1) + 1
+        for written in initial.committed:
+            offset = initial.offsets[written]
+            state.acknowledged[written] = offset
+            state.visible[offset] = written
+        with with_rules(initial=initial):
+            start(state)
+        announce_history(state, initial.committed)
+
+    return begin
+
+
+def _restore(own: ReplicaState, found: InitialReplica, leader_epoch: int) -> None:
+    for written, epoch in found.log:
+        own.log.append(record(id=written, epoch=epoch))
+    for epoch, start in found.epoch_cache:
+        own.epoch_cache[epoch] = start
+    own.high_watermark = found.high_watermark
+    if found.up:
+        own.registration = leader_epoch
+    if features.flush != "never":
+        own.flushed = len(found.log)
+    if features.restart == "as-stopped":
+        own.clean = found.clean
+
+
+def _register(state: State, initial: Initial, replicas: list[Replica]) -> None:
+    quorum = state.quorum
+    for field in ("isr", "eligible", "fenced", "removed", "adding"):
+        for member in getattr(initial, field):
+            getattr(quorum, field).add(replicas[member])
+    if initial.last_leader is not None:
+        quorum.last_leader = replicas[initial.last_leader]
+    state.next_epoch = initial.leader_epoch
+    enter_epoch(state, none if initial.leader is None else replicas[initial.leader], quorum.isr)

@@ -1,0 +1,247 @@
+"""The invariants, and the witnesses without which they would hold vacuously."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from itertools import combinations, pairwise
+from typing import Final
+
+from tidegauge.model.kafka._extension.features import Features
+from tidegauge.model.kafka._protocol.leader import is_true_leader, presumes_leadership
+from tidegauge.model.kafka._protocol.logs import WHOLE, Logs, Serves, serves_reads
+from tidegauge.model.kafka._protocol.situations import DIVERGENCE, FAILOVER, LOSS
+from tidegauge.model.kafka.core.rules import Brokers
+from tidegauge.model.kafka.core.state import LogRecord, Replica, ReplicaState, State
+from tidegauge.model.language import (
+    Number,
+    SetValue,
+    Truth,
+    all_of,
+    any_of,
+    implies,
+    invariant,
+    reachable,
+)
+from tidegauge.model.language import SequenceValue as Log
+from tidegauge.model.language._internal.sizeless import all_pairs, listed, numbered
+from tidegauge.model.language.marks import PredicateFunction
+
+
+@invariant(exercised_by=LOSS)
+def durability(state: State, *, _logs: Logs = WHOLE) -> Truth:
+    """Every acknowledged record is in some replica's log, and in the leader's while that is up and has taken over."""
+    is_in_some_log = all_of(
+        implies(is_acknowledged, any_of(_logs.keeps(state, replica, offset, record) for replica in state.replicas))
+        for record in state.acknowledged
+        for offset, is_acknowledged in _logs.cases(state.acknowledged[record], state.visible)
+    )
+    return all_of(is_in_some_log, no_acknowledged_loss(state, _logs=_logs))
+
+
+@invariant(exercised_by=DIVERGENCE)
+def agreement(state: State, *, _logs: Logs = WHOLE) -> Truth:
+    """No two replicas hold different records below both high watermarks."""
+
+    def agree(one: Replica, other: Replica) -> Truth:
+        left, right = state.replicas[one], state.replicas[other]
+        return all_of(
+            implies((at < left.high_watermark) & (at < right.high_watermark), _logs.agree_at(state, one, other, at))
+            for at in left.log.offsets
+        )
+
+    return all_pairs(state.replicas, agree)
+
+
+# Their weaker forms
+
+#: For each of them: what it skips, and the invariant that does not.
+STRONGER: Final = {
+    "NoAcknowledgedLoss": ("states without a working leader", durability.name),
+    "NoDivergenceBelowHighWatermark": ("replicas in different epochs or yet to truncate", agreement.name),
+}
+
+
+@invariant(exercised_by=LOSS)
+def no_acknowledged_loss(state: State, *, _logs: Logs = WHOLE) -> Truth:
+    """Every acknowledged record is in the current leader's log, at its offset."""
+    return all_of(
+        implies(is_true_leader(state, leader) & is_acknowledged, _logs.keeps(state, leader, offset, record))
+        for leader in state.replicas
+        for record in state.acknowledged
+        for offset, is_acknowledged in _logs.cases(state.acknowledged[record], state.visible)
+    )
+
+
+@invariant(exercised_by=DIVERGENCE)
+def no_divergence_below_high_watermark(state: State, *, _logs: Logs = WHOLE) -> Truth:
+    """Two replicas that have truncated for the same leader epoch hold the same records below both high watermarks."""
+    return all_pairs(state.replicas, lambda one, other: _do_not_diverge(state, one, other, _logs))
+
+
+def _do_not_diverge(state: State, one: Replica, other: Replica, logs: Logs) -> Truth:
+    left, right = state.replicas[one], state.replicas[other]
+    same_epoch, ends = left.leader_epoch == right.leader_epoch, (left.high_watermark, right.high_watermark)
+    settled = left.leader_epoch.is_some & same_epoch & ~left.truncating & ~right.truncating
+    agree = numbered(listed(partial(logs.agree_at, state, one, other), left.log.offsets))
+    return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), each)) for offset, each in agree)
+
+
+# What consumers see, and what an epoch says of a record
+
+
+@invariant
+def only_committed_is_read(
+    state: State, *, readable: Callable[[ReplicaState], Number], serves: Serves = serves_reads, _logs: Logs = WHOLE
+) -> Truth:
+    """KIP-392: every record that a leader or follower serves to consumers is the committed record at its offset."""
+    return all_of(
+        implies(
+            _logs.serves(state, replica, offset, readable(state.replicas[replica]), serves),
+            state.replicas[replica].log[offset].id == state.visible[offset],
+        )
+        for replica in state.replicas
+        for offset in state.visible
+    )
+
+
+@invariant(exercised_by=FAILOVER)
+def no_visible_rollback(state: State, *, serves: Serves = serves_reads, _logs: Logs = WHOLE) -> Truth:
+    """A record that consumers could read stays in the current leader's log, and no replica serves another at its
+    offset."""
+
+    def must_keep(replica: Replica, offset: Number, is_visible: Truth) -> Truth:
+        leads, end = is_true_leader(state, replica), state.replicas[replica].high_watermark
+        if _logs.deletes:
+            return leads & is_visible
+        return is_visible & (leads | _logs.serves(state, replica, offset, end, serves))
+
+    stays = all_of(
+        implies(must_keep(replica, offset, is_visible), _logs.keeps(state, replica, offset, record))
+        for replica in state.replicas
+        for offset in state.visible
+        for record, is_visible in _logs.cases(state.visible[offset], state.acknowledged)
+    )
+    if _logs.deletes:  # a follower may lack a record, but not serve another
+        return all_of(stays, only_committed_is_read(state, readable=lambda own: own.high_watermark, _logs=_logs))
+    return stays
+
+
+@invariant(exercised_by=DIVERGENCE)
+def offset_epoch_identifies_record(state: State) -> Truth:
+    """The same offset and epoch never hold two different records."""
+    return all_of(
+        implies(
+            _same_epoch_at(state.replicas[one].log, state.replicas[other].log, offset),
+            state.replicas[one].log[offset].id == state.replicas[other].log[offset].id,
+        )
+        for one, other in combinations(state.replicas, 2)
+        for offset in state.replicas[one].log.offsets
+    )
+
+
+def _same_epoch_at(one: Log[LogRecord], other: Log[LogRecord], offset: Number | int) -> Truth:
+    """Both logs have a record at `offset`, written in the same epoch."""
+    return one.has(offset) & other.has(offset) & (one[offset].epoch == other[offset].epoch)
+
+
+@invariant
+def no_epoch_ahead_of_replica(state: State) -> Truth:
+    """No record was written in an epoch that its replica has not reached; a replica without an assignment is exempt."""
+    return all_of(
+        implies(
+            state.replicas[replica].leader_epoch.is_some & state.replicas[replica].log.has(offset),
+            state.replicas[replica].log[offset].epoch <= state.replicas[replica].leader_epoch,
+        )
+        for replica in state.replicas
+        for offset in state.replicas[replica].log.offsets
+    )
+
+
+@invariant
+def loss_is_certain(state: State, *, _logs: Logs = WHOLE) -> Truth:
+    """Every leader lacks an acknowledged record. For a given initial state, a counterexample is a recovery without
+    loss."""
+    leads, ledger = partial(is_true_leader, state), state.acknowledged
+    return all_of(
+        implies(
+            leads(leader),
+            any_of(ledger[record].is_some & ~_logs.keeps(state, leader, ledger[record], record) for record in ledger),
+        )
+        for leader in state.replicas
+    )
+
+
+# Of the published models
+
+
+@invariant(exercised_by=FAILOVER)
+def weak_isr(state: State, *, brokers: Brokers, _logs: Logs = WHOLE) -> Truth:
+    """Every replica that considers itself leader agrees, below its high watermark, with each live member of its own
+    ISR."""
+    return all_of(_agrees_with(state, leader, state.replicas[leader].isr, brokers, _logs) for leader in state.replicas)
+
+
+@invariant(exercised_by=FAILOVER)
+def strong_isr(state: State, *, brokers: Brokers, _logs: Logs = WHOLE) -> Truth:
+    """Every replica that considers itself leader agrees, below its high watermark, with each live member of the
+    controller's ISR."""
+    return all_of(_agrees_with(state, leader, state.quorum.isr, brokers, _logs) for leader in state.replicas)
+
+
+@invariant
+def leader_in_isr(state: State) -> Truth:
+    """The controller's leader, if there is one, is in the ISR."""
+    return implies(state.quorum.leader.is_some, state.quorum.isr.has(state.quorum.leader))
+
+
+def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers, logs: Logs) -> Truth:
+    """If the replica leads, every member that is up holds what it counts as committed."""
+    below = listed(partial(logs.has_committed, state, leader), state.replicas[leader].log.offsets)
+
+    def has_all(member: Replica) -> Truth:
+        return all_of(
+            implies(is_committed, logs.has_copy(state, leader, member, offset))
+            for offset, is_committed in numbered(below)
+        )
+
+    leads = presumes_leadership(state, leader)
+    return implies(leads, isr.all(lambda member: implies(brokers.works(state, member), has_all(member))))
+
+
+@reachable
+def record_below_high_watermark(state: State) -> Truth:
+    """A record is committed."""
+    return any_of(state.replicas[replica].high_watermark > 0 for replica in state.replicas)
+
+
+@reachable
+def second_election(state: State) -> Truth:
+    """A second leader is elected."""
+    epochs = list(state.requests)
+    return any_of(
+        state.requests[later].leader.is_some
+        & (state.requests[later].leader != state.requests[before].leader)
+        & any_of(state.requests[epoch].leader.is_some for epoch in epochs if epoch <= before)
+        for before, later in pairwise(epochs)
+    )
+
+
+@reachable
+def epochs_used_up(state: State) -> Truth:
+    """The last leader epoch was reached by a broker."""
+    last = list(state.requests)[-1]
+    return any_of(state.replicas[replica].leader_epoch == last for replica in state.replicas)
+
+
+PUBLISHED: Final = (leader_in_isr, weak_isr, strong_isr)
+
+
+def invariants(features: Features) -> Iterator[PredicateFunction]:
+    """Those that can be stated of a variant, with the witnesses. `Durability` and `Agreement` come on request."""
+    yield from (*PUBLISHED, record_below_high_watermark, second_election, epochs_used_up)
+    if features.uses_epoch_caches and features.acks != "unobserved":
+        yield from (no_acknowledged_loss, no_divergence_below_high_watermark, no_visible_rollback)
+        yield from (offset_epoch_identifies_record, no_epoch_ahead_of_replica)
+        if features.controller == "kraft":
+            yield loss_is_certain

@@ -1,0 +1,150 @@
+"""Once failures stop, the partition recovers: invariants of quiescent states, and properties of runs.
+
+In a quiescent state no fair action (fetch, election, restart) would change anything. The runs in question eventually
+have no more crashes, writes or preferred elections. An exhausted bound must not look like a protocol bug, so nothing is
+required where no leader can be elected, for lack of candidates or leader epochs.
+"""
+
+from __future__ import annotations
+
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.features import Features
+from tidegauge.model.kafka._protocol.checks import for_every_follower
+from tidegauge.model.kafka._protocol.controller import is_active
+from tidegauge.model.kafka._protocol.leader import is_true_leader
+from tidegauge.model.kafka._protocol.logs import WHOLE, Logs
+from tidegauge.model.kafka.core.rules import Brokers, Succession
+from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.language import (
+    Truth,
+    all_of,
+    any_of,
+    eventually_always,
+    implies,
+    invariant,
+    progress,
+    quiet,
+    reachable,
+    terminal,
+)
+from tidegauge.model.language.marks import PredicateFunction
+from tidegauge.model.language.runs import Claim
+
+
+@invariant
+def quiet_replicas_agree(state: State, *, brokers: Brokers, _logs: Logs = WHOLE) -> Truth:
+    """In a quiescent state, every live replica has the leader's log and high watermark."""
+
+    def has_caught_up(state: State, follower: Replica, leader: Replica) -> Truth:
+        leads = is_true_leader(state, leader) if _logs.deletes else _leads(state, leader, brokers)
+        return implies(leads & takes_part(state, follower, brokers), _logs.are_equal(state, follower, leader))
+
+    return implies(quiet(), for_every_follower(state, has_caught_up))
+
+
+@invariant
+def quiet_means_answered(state: State, *, brokers: Brokers, epochs: int) -> Truth:
+    """In a quiescent state with a leader, no live replica has a truncation pending or, while leader epochs are left, an
+    AlterPartition request."""
+    return implies(
+        quiet() & somebody_leads(state, brokers),
+        all_of(
+            implies(takes_part(state, replica, brokers), ~_waits(state, replica, epochs)) for replica in state.replicas
+        ),
+    )
+
+
+@invariant
+def quiet_means_led(state: State, *, brokers: Brokers, succession: Succession, epochs: int) -> Truth:
+    """In a quiescent state with a candidate and a leader epoch left, the partition has a leader."""
+    return implies(quiet() & can_elect(state, brokers, succession, epochs), somebody_leads(state, brokers))
+
+
+@reachable
+def quiet_with_a_record(state: State, *, brokers: Brokers) -> Truth:
+    """A quiescent state in which the leader has committed a record."""
+    return quiet() & any_of(
+        _leads(state, leader, brokers) & (state.replicas[leader].high_watermark > 0) for leader in state.replicas
+    )
+
+
+@terminal
+def no_epoch_left(state: State, *, epochs: int) -> Truth:
+    """The bound on leader epochs is reached, so the partition may stay leaderless."""
+    return state.next_epoch == epochs
+
+
+def _leads(state: State, replica: Replica, brokers: Brokers) -> Truth:
+    return is_true_leader(state, replica) & brokers.works(state, replica)
+
+
+def somebody_leads(state: State, brokers: Brokers) -> Truth:
+    return any_of(_leads(state, replica, brokers) for replica in state.replicas)
+
+
+def can_elect(state: State, brokers: Brokers, succession: Succession, epochs: int) -> Truth:
+    """There is a leader epoch left, and somebody who could lead in it."""
+    could_lead = (
+        takes_part(state, replica, brokers) & succession.follows(state, replica) for replica in state.replicas
+    )
+    return (state.next_epoch < epochs) & any_of(could_lead)
+
+
+def takes_part(state: State, replica: Replica, brokers: Brokers) -> Truth:
+    return is_active(state, replica) & brokers.works(state, replica)
+
+
+def _waits(state: State, replica: Replica, epochs: int) -> Truth:
+    own = state.replicas[replica]
+    if features.isr_change != "in-flight":
+        return own.truncating
+    return own.truncating | (~own.proposal.isr.is_empty & (state.next_epoch < epochs))
+
+
+def quiet_invariants(variant: Features) -> tuple[PredicateFunction, ...]:
+    """Those that can be stated of a variant. In the published models a follower hears of a high watermark only with a
+    record, so that it may lag behind for ever; and where answers may be late, followers never stop fetching."""
+    if not variant.uses_epoch_caches or variant.fetch_answers == "may-be-late":
+        return ()
+    return (quiet_replicas_agree, quiet_means_answered, quiet_means_led)
+
+
+@progress
+def truncation_ends(state: State, *, brokers: Brokers) -> Claim:
+    """While there is a leader, every follower eventually completes its truncation (KAFKA-10706)."""
+    asks = any_of(brokers.works(state, replica) & state.replicas[replica].truncating for replica in state.replicas)
+    return eventually_always(~asks | ~somebody_leads(state, brokers), undisturbed=True)
+
+
+@progress
+def replicas_rejoin(state: State, *, brokers: Brokers, succession: Succession, epochs: int) -> Claim:
+    """Once failures stop, every live replica eventually stays in the ISR."""
+    back = _all_in_sync(state, brokers)
+    return eventually_always(back | ~can_elect(state, brokers, succession, epochs), undisturbed=True)
+
+
+@progress
+def acknowledged_is_readable(state: State, *, brokers: Brokers, succession: Succession, epochs: int) -> Claim:
+    """Once failures stop, every acknowledged record eventually stays readable at the leader."""
+    shown = any_of(is_true_leader(state, leader) & _shows_all(state, leader) for leader in state.replicas)
+    return eventually_always(shown | ~can_elect(state, brokers, succession, epochs), undisturbed=True)
+
+
+def _all_in_sync(state: State, brokers: Brokers) -> Truth:
+    isr = state.quorum.isr
+    return all_of(implies(takes_part(state, replica, brokers), isr.has(replica)) for replica in state.replicas)
+
+
+def _shows_all(state: State, leader: Replica) -> Truth:
+    end = state.replicas[leader].high_watermark
+    return all_of(
+        implies(state.acknowledged[record].is_some, state.acknowledged[record] < end) for record in state.acknowledged
+    )
+
+
+def liveness_properties(variant: Features) -> tuple[PredicateFunction, ...]:
+    """Those that can be stated of a variant."""
+    if not variant.uses_epoch_caches:
+        return ()
+    on_records = (acknowledged_is_readable,) if variant.acks != "unobserved" else ()
+    return (truncation_ends, replicas_rejoin, *on_records)

@@ -1,0 +1,241 @@
+"""What an operator does to a partition: reassign its replicas, and change min.insync.replicas.
+
+The model does not store the target of a reassignment: any replica may be the one to go, at once or later.
+
+Source: KIP-455, KIP-570; PartitionReassignmentReplicas.maybeCompleteReassignment before and after KAFKA-19975,
+PartitionReassignmentRevert, PartitionChangeBuilder.build, TopicDelta.localChanges (4.2.1 and 4.3.1, read and run).
+"""
+
+from __future__ import annotations
+
+from typing import TypeAlias
+
+from tidegauge.model.kafka._display import controller
+from tidegauge.model.kafka._display import operations as text
+from tidegauge.model.kafka._extension.context import features, rule
+from tidegauge.model.kafka._extension.handlers import as_step_of
+from tidegauge.model.kafka._protocol.controller import (
+    Successor,
+    elect,
+    enter_epoch,
+    hand_over,
+    has_successor,
+    is_up,
+    new_partition_epoch,
+    store_isr,
+)
+from tidegauge.model.kafka._protocol.failures import forget_view, write_checkpoint
+from tidegauge.model.kafka._protocol.follower import truncate_log
+from tidegauge.model.kafka._protocol.isr_changes import admits, is_valid
+from tidegauge.model.kafka._protocol.leader import is_true_leader, presumes_leadership
+from tidegauge.model.kafka._protocol.restarts import outdate_earlier_life
+from tidegauge.model.kafka.core.state import Epoch, Replica, State
+from tidegauge.model.language import (
+    Number,
+    SetValue,
+    Truth,
+    action,
+    all_of,
+    any_of,
+    minimum,
+    none,
+    require,
+    where,
+)
+
+MinInsync: TypeAlias = Number
+
+# A replica is added
+
+
+@action(describe=controller.describe_assign_replica, draws=controller.draw_assign_replica)
+def assign_replica(state: State, replica: Replica) -> None:
+    """The replica is assigned again, outside the ISR and with whatever log it still has."""
+    _assign(state, replica)
+    require((state.quorum.leader != none) | ~has_successor(state))
+
+
+@action(describe=controller.describe_assign_replica, draws=controller.draw_assign_replica)
+def assign_replica_and_elect(state: State, replica: Replica) -> None:
+    """The replica is assigned to a leaderless partition and elected, with whatever log it still has."""
+    require(state.quorum.leader == none)
+    _assign(state, replica)
+    elect(state, replica)
+
+
+def _assign(state: State, replica: Replica) -> None:
+    require(state.quorum.removed.has(replica))
+    store_isr(state, state.quorum.isr)
+    state.quorum.removed.remove(replica)
+    state.quorum.adding.add(replica)
+    outdate_earlier_life(state, replica)
+    outdate_deletion(state, replica)
+
+
+@rule("late_deletion")
+def outdate_deletion(state: State, replica: Replica) -> None:
+    if features.reassignment == "fenced":  # KIP-570: the request to delete has an older leader epoch
+        state.quorum.deleting.remove(replica)
+
+
+# A replica is removed
+
+
+@action(describe=controller.describe_remove_replica, draws=controller.draw_remove_replica)
+def remove_replica(state: State, replica: Replica) -> None:
+    """A reassignment ends: the replica leaves the partition, and is to delete its log."""
+    quorum, isr = state.quorum, state.quorum.isr.without(replica)
+    is_taken_back = quorum.adding.has(replica) & ~quorum.isr.has(replica)
+    if features.reassignment_completes == "all-in-sync":  # up to Kafka 4.2
+        require(is_taken_back | _has_all_others(state, isr, replica))
+    require(quorum.leader != replica, quorum.leader != none, ~quorum.removed.has(replica))
+    require(is_taken_back | _has_all_added(state, isr) | _has_all_others(state, isr, replica))
+    _unassign(state, isr, replica)
+    enter_epoch(state, quorum.leader, quorum.isr)
+    quorum.adding = set()
+
+
+@action(describe=text.describe_cancel_reassignment, draws=text.draw_cancel_reassignment)
+def cancel_reassignment(state: State, replica: Replica) -> None:
+    """An operator cancels a reassignment whose new replica is already in the ISR. It is to delete its log."""
+    quorum = state.quorum
+    require(quorum.leader != replica, quorum.leader != none, quorum.adding.has(replica), quorum.isr.has(replica))
+    with as_step_of("remove_replica", state, replica):
+        _unassign(state, quorum.isr.without(replica), replica)
+        enter_epoch(state, quorum.leader, quorum.isr)
+        quorum.adding.remove(replica)
+
+
+@action(describe=text.describe_complete_reassignment, draws=text.draw_complete_reassignment)
+def complete_reassignment(state: State, added: Replica, replica: Replica, successor: Successor) -> None:
+    """The controller accepts a request to add a follower to the ISR, and removes a replica in the same change. The
+    leader ignores the response, which names a new leader epoch."""
+    quorum = state.quorum
+    require(added != replica, successor != replica)
+    require(~quorum.isr.has(added), _is_asked_for(state, added))
+    require(admits(state, quorum.isr.including(added)))
+    isr = quorum.isr.including(added).without(replica)  # never with both, so it may stay too small to clear the ELR
+    require(_is_complete(state, isr, replica))
+    _unassign(state, isr, replica)
+    quorum.adding = set()
+    hand_over(state, successor)
+
+
+@action(describe=text.describe_remove_and_elect, draws=text.draw_remove_and_elect)
+def remove_replica_and_elect(state: State, replica: Replica, successor: Successor) -> None:
+    """A reassignment is cancelled, or complete as it stands, and the leader cannot stay."""
+    quorum, isr = state.quorum, state.quorum.isr.without(replica)
+    is_cancelled = quorum.adding.has(replica)
+    require(successor != replica, (quorum.leader != successor) | (quorum.leader == none), ~isr.is_empty)
+    require(is_cancelled | _is_complete(state, isr, replica))
+    _unassign(state, isr, replica)
+    quorum.adding = where(is_cancelled, quorum.adding.without(replica), set())
+    hand_over(state, successor)
+
+
+def _is_asked_for(state: State, added: Replica) -> Truth:
+    """A request to add it is valid, or a late copy of one. A refused request may have been sent again."""
+    asked = [is_valid(state, each) & state.replicas[each].proposal.isr.has(added) for each in state.replicas]
+    if features.isr_messages == "separate":
+        is_pending = (state.replicas[each].isr_response == "pending" for each in state.replicas)
+        return any_of(state.quorum.late_copies.has(added), *map(all_of, zip(asked, is_pending, strict=True)))
+    return any_of(asked)
+
+
+def _is_complete(state: State, isr: SetValue, replica: Replica) -> Truth:
+    """For the ISR that would remain without the replica."""
+    is_in_sync = _has_all_others(state, isr, replica)
+    if features.reassignment_completes == "added-in-sync":
+        is_in_sync = is_in_sync | _has_all_added(state, isr)
+    return ~state.quorum.removed.has(replica) & is_in_sync
+
+
+def _has_all_added(state: State, isr: SetValue) -> Truth:
+    return ~state.quorum.adding.is_empty & state.quorum.adding.minus(isr).is_empty
+
+
+def _has_all_others(state: State, isr: SetValue, replica: Replica) -> Truth:
+    return all_of((other == replica) | state.quorum.removed.has(other) | isr.has(other) for other in state.replicas)
+
+
+def _unassign(state: State, isr: SetValue, replica: Replica) -> None:
+    store_isr(state, isr)
+    state.quorum.removed.add(replica)
+    state.quorum.deleting.add(replica)
+    finish_removal(state, replica)
+
+
+@rule("removed")
+def finish_removal(state: State, replica: Replica) -> None:
+    if features.has_eligible_replicas and features.removal == "leaves-isr-and-elr":
+        state.quorum.eligible.remove(replica)
+    if features.log_deletion == "when-read":
+        state.removal_epochs = state.removal_epochs.mapped(
+            lambda epoch, replicas: where(epoch == state.next_epoch, replicas.including(replica), replicas)
+        )
+
+
+@action(describe=controller.describe_delete_log, draws=controller.draw_delete_log, fair="weak")
+def delete_log(state: State, replica: Replica) -> None:
+    """The broker deletes its replica, and neither leads nor follows until it gets new metadata."""
+    require(state.quorum.deleting.has(replica))
+    require(is_up(state, replica))
+    state.quorum.deleting.remove(replica)
+    own = state.replicas[replica]
+    truncate_log(own, 0)
+    forget_view(own)
+    if features.has_broker_epochs:
+        own.registration = state.quorum.leader_epoch
+    write_checkpoint(own)
+
+
+@action(describe=text.describe_delete_log_late, draws=text.draw_delete_log_late)
+def delete_log_late(state: State, replica: Replica, epoch: Epoch) -> None:
+    """A broker reads of its removal in that epoch and deletes its replica, although it may be assigned again by now."""
+    own, removals = state.replicas[replica], state.removal_epochs
+    require(removals[epoch].has(replica), own.up, own.leader_epoch < epoch, own.registration < epoch)
+    is_last = all_of(~removals[later].has(replica) for later in removals if later > epoch)
+    state.quorum.deleting = where(is_last, state.quorum.deleting.without(replica), state.quorum.deleting)
+    truncate_log(own, 0)
+    forget_view(own)
+    own.registration = epoch
+    write_checkpoint(own)
+
+
+# min.insync.replicas. The controller uses a new value at once, and brokers read it later. `own.min_insync` is the
+# lowest value that a leader may still use. A lower value only allows more commits, so the current leader is taken to
+# know of a reduction at once. A deposed one reads of its successor first.
+# Source: ConfigurationControlManager.createClearElrRecordsAsNeeded, PartitionChangeBuilder.maybePopulateTargetElr,
+# BrokerMetadataPublisher.onMetadataUpdate, Partition.maybeIncrementLeaderHW (4.3.1, read; the loss was run).
+
+
+@action(describe=text.describe_set_min_insync, draws=text.draw_set_min_insync)
+def set_min_insync(state: State, value: MinInsync) -> None:
+    """The topic gets a value, even the same, and the controller forgets the ELR and the last known leader."""
+    quorum, epoch = state.quorum, state.quorum.leader_epoch
+    quorum.min_insync = value
+    if features.has_eligible_replicas:
+        quorum.eligible = set()
+    if features.has_last_leader:
+        quorum.last_leader = none
+    require(epoch != none)  # always, under KRaft
+    state.first_min_insync[epoch] = minimum(state.first_min_insync[epoch], value)
+    for slot in state.unread[epoch]:
+        state.unread[epoch][slot].min_insync = minimum(state.unread[epoch][slot].min_insync, value)
+    for replica in state.replicas:
+        own = state.replicas[replica]
+        own.min_insync = where(is_true_leader(state, replica), minimum(own.min_insync, value), own.min_insync)
+    if features.min_insync_fencing == "none":
+        for replica in state.replicas:  # a follower may read a reduction, and be elected before it reads the next value
+            own = state.replicas[replica]
+            own.min_insync = where(presumes_leadership(state, replica), own.min_insync, minimum(own.min_insync, value))
+    else:
+        new_partition_epoch(state)  # a proposed fix
+
+
+@action(describe=text.describe_read_min_insync, draws=text.draw_read_min_insync, fair="weak")
+def leader_reads_min_insync(state: State, leader: Replica) -> None:
+    """The leader's metadata reaches the current value."""
+    own = state.replicas[leader]
+    require(is_true_leader(state, leader), own.min_insync != state.quorum.min_insync)
+    own.min_insync = state.quorum.min_insync

@@ -1,0 +1,231 @@
+"""Brokers shut down cleanly, restart, and register with a new broker epoch.
+
+Source: KAFKA-1120, KIP-380 (broker epochs), KIP-841, KIP-903, KIP-966; ReplicationControlManager, Kafka 3.9 to 4.x;
+BrokerServer.shutdown, LogLoader.load (4.3.1, read).
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.model.kafka._display import failures as text
+from tidegauge.model.kafka._display import operations
+from tidegauge.model.kafka._extension.context import features, rule
+from tidegauge.model.kafka._extension.handlers import announce, as_step_of, event, hook
+from tidegauge.model.kafka._protocol.controller import (
+    decide,
+    elect,
+    has_successor,
+    is_active,
+    leave_leaderless,
+    store_isr,
+)
+from tidegauge.model.kafka._protocol.failures import drop_beyond_end, go_down, write_checkpoint
+from tidegauge.model.kafka._protocol.isr_changes import delayed_fetches
+from tidegauge.model.kafka._protocol.leader import counts_earlier_life, is_true_leader
+from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.language import action, none, require, where
+from tidegauge.model.language._internal.sizeless import in_turn
+
+# Controlled shutdown
+
+
+@action(describe=text.describe_begin_shutdown, draws=text.draw_begin_shutdown)
+def begin_shutdown(state: State, replica: Replica) -> None:
+    """A follower begins a controlled shutdown, and leaves the ISR without a new leader epoch."""
+    quorum = state.quorum
+    if features.controller == "kraft":
+        require(quorum.leader != replica)
+        _shut_down(state, replica)
+    else:
+        require(state.replicas[replica].up, ~quorum.shutting_down.has(replica), quorum.leader != replica)
+        require(~quorum.isr.is_just(replica), quorum.leader_epoch != none)
+        quorum.shutting_down.add(replica)
+        store_isr(state, quorum.isr.without(replica))
+        state.requests[quorum.leader_epoch].isr = quorum.isr  # for brokers that have yet to apply this epoch
+        for leader in in_turn(state.replicas):
+            own = state.replicas[leader]
+            own.isr = where(is_true_leader(state, leader), own.isr.without(replica), own.isr)
+
+
+@action(describe=text.describe_begin_shutdown, draws=text.draw_begin_shutdown)
+def begin_shutdown_and_elect(state: State, replica: Replica, successor: Replica) -> None:
+    """The leader begins a controlled shutdown, and the same change elects its successor."""
+    require(replica != successor, state.quorum.leader == replica)
+    _shut_down(state, replica)
+    elect(state, successor)
+
+
+@action(describe=operations.describe_last_leader_shutdown, draws=text.draw_begin_shutdown)
+def begin_shutdown_of_last_leader(state: State, replica: Replica) -> None:
+    """A leader without a successor begins a controlled shutdown, and the partition has no leader."""
+    require(state.quorum.leader == replica)
+    _shut_down(state, replica)
+    leave_leaderless(state, replica)
+
+
+def _shut_down(state: State, replica: Replica) -> None:
+    require(state.replicas[replica].up, is_active(state, replica))
+    state.quorum.shutting_down.add(replica)
+    store_isr(state, state.quorum.isr.without(replica))
+
+
+@action(describe=text.describe_stop, draws=text.draw_stop, fair="weak")
+def stop(state: State, replica: Replica) -> None:
+    """The broker stops, having written everything to disk."""
+    write_checkpoint(state.replicas[replica])
+    require(state.quorum.shutting_down.has(replica))
+    go_down(state, replica)
+    if features.controller == "kraft":
+        state.quorum.shutting_down.remove(replica)
+        state.quorum.fenced.add(replica)
+    finish_stop(state, replica)
+
+
+@action(describe=operations.describe_stop_unannounced, draws=text.draw_stop)
+def stop_unannounced(state: State, replica: Replica) -> None:
+    """A broker stops cleanly without the controller's consent: it is fenced already, or its shutdown times out."""
+    write_checkpoint(state.replicas[replica])
+    require(~state.quorum.shutting_down.has(replica))
+    with as_step_of("stop", state, replica):
+        go_down(state, replica)
+        finish_stop(state, replica)
+
+
+@event("stop")
+def finish_stop(state: State, replica: Replica) -> None:
+    if features.restart == "as-stopped":
+        state.replicas[replica].clean = True
+    if features.empty_epoch == "kept" and features.shutdown == "controlled":
+        drop_beyond_end(state, replica)
+    hook("stop", state, replica)
+
+
+# Under KRaft, a registration waits until the previous broker epoch is fenced
+
+
+@action(describe=text.describe_register, draws=text.draw_register, fair="weak")
+def register_uncleanly(state: State, replica: Replica) -> None:
+    """KIP-966: without the file of a clean shutdown the broker may have lost records, and is no longer eligible."""
+    _register_uncleanly(state, replica)
+    require((state.quorum.leader != none) | ~has_successor(state))
+
+
+@action(describe=text.describe_register, draws=text.draw_register, fair="weak")
+def register_uncleanly_and_elect(state: State, replica: Replica, successor: Replica) -> None:
+    """An unclean restart empties the ELR, and the same change elects a waiting replica."""
+    require(replica != successor, state.quorum.leader == none)
+    _register_uncleanly(state, replica)
+    elect(state, successor)
+
+
+def _register_uncleanly(state: State, replica: Replica) -> None:
+    require(state.quorum.fenced.has(replica))
+    if features.restart == "as-stopped":
+        require(~state.replicas[replica].clean)
+    store_isr(state, state.quorum.isr.without(replica))
+    state.quorum.eligible.remove(replica)
+    come_up(state, replica)
+
+
+@action(describe=text.describe_register, draws=text.draw_register, fair="weak")
+def register_cleanly(state: State, replica: Replica) -> None:
+    """After a clean shutdown, a broker registers and stays in the ELR."""
+    require(state.replicas[replica].clean)
+    register(state, replica)
+
+
+@action(describe=text.describe_register, draws=text.draw_register, fair="weak")
+def register(state: State, replica: Replica) -> None:
+    """A restarted broker registers. It stays in the ELR, whether or not its shutdown was clean."""
+    require(state.quorum.fenced.has(replica))
+    come_up(state, replica)
+
+
+def come_up(state: State, replica: Replica) -> None:
+    own = state.replicas[replica]
+    require(~own.up)
+    own.up = True
+    outdate_earlier_life(state, replica)
+    finish_restart(state, replica)
+
+
+@rule("brokers.registered")
+def outdate_earlier_life(state: State, replica: Replica) -> None:
+    """KIP-903: no offset or request of the replica's earlier broker epoch can take it into the ISR."""
+    if features.has_kip_903:
+        if features.isr_messages == "separate":
+            state.quorum.late_copies.remove(replica)
+        for leader in in_turn(state.replicas):
+            own = state.replicas[leader]
+            if features.isr_messages == "separate":
+                # A leader that has not yet heard that the follower left the ISR still counts its offset.
+                counts = counts_earlier_life(state, leader, replica)
+                own.positions[replica] = where(counts, own.positions[replica], none)
+            else:
+                own.positions[replica] = none
+            if features.isr_change == "in-flight":
+                own.proposal.stands = own.proposal.stands & ~own.proposal.isr.has(replica)
+
+
+@event("restart")
+def finish_restart(state: State, replica: Replica) -> None:
+    own = state.replicas[replica]
+    if features.has_broker_epochs:
+        own.registration = state.quorum.leader_epoch
+    if features.restart == "as-stopped":
+        own.clean = False
+    if features.shutdown == "controlled":
+        state.quorum.shutting_down.remove(replica)
+    if features.has_kip_903 and features.fetch_requests == "may-be-late":
+        for fetch in delayed_fetches(own):
+            fetch.restarted = fetch.epoch.is_some
+    if features.has_kip_903 and features.fetch_recording == "after-check":
+        for leader in in_turn(state.replicas):
+            stalled = state.replicas[leader].stalled_fetches
+            stalled[replica] = where(counts_earlier_life(state, leader, replica), stalled[replica], none)
+    if features.failed_directory == "dropped":
+        own.failed_directory = False  # the disk was replaced
+    hook("restart", state, replica)
+
+
+# Under ZooKeeper
+
+
+@action(describe=text.describe_restart, draws=text.draw_restart, fair="weak")
+def restart_uncleanly(state: State, replica: Replica) -> None:
+    """KIP-966: an unclean restart removes the broker from the ISR and the ELR."""
+    require(state.quorum.leader != replica, ~state.quorum.isr.has(replica))
+    state.quorum.eligible.remove(replica)
+    come_up(state, replica)
+
+
+@action(describe=text.describe_restart, draws=text.draw_restart, fair="weak")
+def restart_after_fencing(state: State, replica: Replica) -> None:
+    """A broker restarts once the controller has removed it as leader and, unless it is the only member, from the
+    ISR."""
+    require(state.quorum.leader != replica, ~state.quorum.isr.has(replica) | state.quorum.isr.is_just(replica))
+    come_up(state, replica)
+
+
+@action(describe=text.describe_restart, draws=text.draw_restart, fair="weak")
+def restart_in_new_epoch(state: State, replica: Replica) -> None:
+    """The controller sees a new registration: the old leadership ends, but the broker stays in the ISR."""
+    leads = state.quorum.leader == replica
+    decide(state, where(leads, none, state.quorum.leader), state.quorum.isr)
+    announce("leaderless", state, replica, when=leads)
+    come_up(state, replica)
+
+
+@action(describe=text.describe_restart, draws=text.draw_restart, fair="weak")
+def restart_unnoticed(state: State, replica: Replica) -> None:
+    """KAFKA-1120: the broker is back before the controller has seen that it was gone."""
+    come_up(state, replica)
+
+
+RESTARTS: Final = {
+    "unnoticed": restart_unnoticed,
+    "new-epoch": restart_in_new_epoch,
+    "leaves-isr": restart_after_fencing,
+    "leaves-isr-and-elr": restart_uncleanly,
+}

@@ -1,0 +1,64 @@
+"""Situations that exercise the invariants: a report says if none of them is reachable.
+
+They read only what reductions preserve: logs, high watermarks, the ledger and the controller's leader.
+"""
+
+from __future__ import annotations
+
+from itertools import combinations, permutations
+from typing import Final
+
+from tidegauge.model.kafka.core.rules import Brokers
+from tidegauge.model.kafka.core.state import State
+from tidegauge.model.language import (
+    Truth,
+    any_of,
+    none,
+    situation,
+)
+
+
+@situation(bound="replicas")
+def two_replicas(state: State) -> bool:
+    """There is a second replica."""
+    return len(list(state.replicas)) > 1
+
+
+@situation(bound="records")
+def two_records(_state: State, *, records: int) -> bool:
+    """There are two records for logs to disagree on."""
+    return records > 1
+
+
+@situation(bound="epochs")
+def logs_conflict(state: State) -> Truth:
+    """Two replicas hold different records at one offset."""
+    logs = [state.replicas[replica].log for replica in state.replicas]
+    return any_of(
+        one.has(offset) & other.has(offset) & (one[offset].id != other[offset].id)
+        for one, other in combinations(logs, 2)
+        for offset in one.offsets
+    )
+
+
+@situation(bound="replicas")
+def acknowledgement(state: State) -> Truth:
+    """A record is acknowledged."""
+    return any_of(state.acknowledged[record].is_some for record in state.acknowledged)
+
+
+@situation(bound="epochs")
+def leader_changes_after_commit(state: State, *, brokers: Brokers) -> Truth:
+    """The leader changes after a record is committed."""
+    leader, replicas = state.quorum.leader, state.replicas
+    is_vacant = (leader == none) & any_of(replicas[replica].high_watermark > 0 for replica in replicas)
+    # Followers learn the high watermark from the leader, so only a new leader can be behind another replica.
+    return is_vacant | any_of(
+        (leader == new) & brokers.works(state, new) & (replicas[new].high_watermark < replicas[old].high_watermark)
+        for new, old in permutations(replicas, 2)
+    )
+
+
+DIVERGENCE: Final = (two_replicas, two_records, logs_conflict)
+FAILOVER: Final = (leader_changes_after_commit,)
+LOSS: Final = (acknowledgement, *FAILOVER)

@@ -1,1 +1,0 @@
-"""KRaft, elections, ISR changes and reassignment."""

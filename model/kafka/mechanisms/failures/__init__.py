@@ -1,1 +1,0 @@
-"""Crashes, restarts, shutdowns and flushing."""

@@ -1,1 +1,0 @@
-"""What leaders and followers keep between fetches, and responses in flight."""
