@@ -15,7 +15,7 @@ import pytest
 from browser import Browser, running_browser
 from hypothesis import HealthCheck, settings
 from required_tests import pytest_addoption, pytest_configure  # noqa: F401  # hooks
-from slow import pytest_collection_modifyitems  # noqa: F401  # a hook
+from slow import pytest_collection_modifyitems, pytest_ignore_collect  # noqa: F401  # hooks
 from source_tree import ROOT
 
 from tidegauge.checker.cli import WORTH_COLLECTING

@@ -20,7 +20,7 @@ from tidegauge.model.errors import TidegaugeError
 
 def stored_specs() -> list[Spec]:
     """Specs in slow/ repeat others at larger bounds, and traces of the examples need their code."""
-    return [spec for spec in load_shipped() if not spec.name.startswith(("slow/", "examples/"))]
+    return [spec for spec in load_shipped(is_trusted=True) if not spec.name.startswith(("slow/", "examples/"))]
 
 
 def expected_files(spec: Spec, folder: Path) -> dict[str, Path]:

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
+from shipped import KAFKA_SPECS
 
 import tidegauge
 from tidegauge.checker.certify._internal.all_sizes import SMALL, certify_all_sizes
@@ -23,7 +24,7 @@ from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.report.certify import certify_report
 from tidegauge.checker.run import check
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
-from tidegauge.checker.spec.load import load_shipped, load_spec
+from tidegauge.checker.spec.load import load_spec
 from tidegauge.checker.suite.proofs import judge_proof
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
 from tidegauge.model.kafka._assembly import replication
@@ -170,9 +171,7 @@ def violated(spec):
     return [name for name, expected in spec.expect.items() if expected.steps is not None]
 
 
-@pytest.mark.parametrize(
-    "name", [pytest.param(each.name, marks=THOROUGH) for each in load_shipped(is_trusted=True) if violated(each)]
-)
+@pytest.mark.parametrize("name", [pytest.param(each.name, marks=THOROUGH) for each in KAFKA_SPECS if violated(each)])
 def test_no_expected_violation_is_proved(name, record_property):
     spec = load_spec(name)
     try:

@@ -5,13 +5,14 @@ from dataclasses import replace
 
 import pytest
 from mutant_models import mutated
+from shipped import ALL_SPECS
 
 from tidegauge.checker.certify.run import certificates, certify
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import check_protocol
-from tidegauge.checker.spec.load import load_examples, load_shipped, load_spec
+from tidegauge.checker.spec.load import load_spec
 from tidegauge.model.errors import ModelFault
 
 
@@ -24,12 +25,12 @@ def marks(is_sample):
     return [pytest.mark.slow] if is_sample else [pytest.mark.slow, pytest.mark.thorough]
 
 
-SPECS = [*load_shipped(is_trusted=True), *load_examples(is_trusted=True)]
 SAMPLE = ("elected-again", "last-known-leader", "stale-high", "late-", "kafka-6361", "lock-service", "published/")
 
 
 @pytest.mark.parametrize(
-    "name", [pytest.param(s.name, marks=marks(any(part in s.name for part in SAMPLE))) for s in SPECS if violated(s)]
+    "name",
+    [pytest.param(s.name, marks=marks(any(part in s.name for part in SAMPLE))) for s in ALL_SPECS if violated(s)],
 )
 @pytest.mark.sampled(4)
 def test_no_expected_violation_is_proved(name):

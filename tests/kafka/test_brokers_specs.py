@@ -7,12 +7,13 @@ from __future__ import annotations
 from functools import cache
 
 import pytest
+from shipped import ALL_SPECS
 from slow import every, slow_unless
 
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.run import check
-from tidegauge.checker.spec import Expectation, Spec, load_spec
+from tidegauge.checker.spec import Expectation, Spec
 from tidegauge.checker.spec.shipped import (
     EXAMPLES,
     reading_order,
@@ -21,8 +22,9 @@ from tidegauge.checker.spec.shipped import (
 from tidegauge.model.kafka import NAMED_VARIANTS
 from tidegauge.model.language import expr as ex
 
-SPECS = {name: load_spec(name) for name in shipped_specs()}
-SHIPPED = [name for name, spec in SPECS.items() if spec.counts]  # test_presets.py has the others
+SPECS = {spec.name: spec for spec in ALL_SPECS}
+BY_PATH = {spec.path: spec for spec in ALL_SPECS}
+SHIPPED = [name for name in shipped_specs() if SPECS[name].counts]  # test_presets.py has the others
 SLOW = [name for name in SHIPPED if name.startswith("slow/")]
 BROKERS = [name for name in SHIPPED if name.startswith(("kraft/", "brokers/"))]
 
@@ -46,10 +48,10 @@ def small(name: str) -> bool:
 
 
 def soon(name: str) -> bool:
-    """Each needs machine code of its own, so the ordinary tests look at every sixth one, and at all published ones."""
+    """`make gate` checks the verdicts and counts of all, so the ordinary tests search only the published ones."""
     counts = SPECS[name].counts
     few = counts is not None and (counts.orbits or counts.distinct or 0) <= MOST_ORBITS
-    return few and (name.startswith("published/") or SHIPPED.index(name) % 6 == 0)
+    return few and name.startswith("published/")
 
 
 def individuals(spec: Spec) -> int:
@@ -59,7 +61,7 @@ def individuals(spec: Spec) -> int:
 
 def base_of(spec: Spec) -> Spec:
     """The spec that this one extends."""
-    return next(base for base in SPECS.values() if base.path == spec.files[1])
+    return BY_PATH[spec.document.files[1]]
 
 
 @cache
@@ -106,12 +108,17 @@ def test_a_spec_finds_what_it_expects(name: str) -> None:
     spec = SPECS[name]
     outcome = check(spec)
     assert_as_expected(spec, outcome)
-    assert [each.name for each in spec.protocol().invariants if each.expr is ex.TRUE] == [], "these cannot fail"
     assert spec.counts is not None
     if spec.counts.orbits is not None:  # none where replicas differ from the beginning, or runs are looked for
         assert (outcome.symmetry.group, outcome.symmetry.proved) == (f"Sym({individuals(spec)})", True)
     stored = spec.counts.orbits or spec.counts.distinct
     assert (outcome.explored.distinct, outcome.explored.depth) == (stored, spec.counts.depth)
+
+
+@pytest.mark.parametrize("name", every(6, SHIPPED))
+@pytest.mark.sampled(3)
+def test_no_invariant_is_true_by_its_form(name: str) -> None:
+    assert [each.name for each in SPECS[name].protocol().invariants if each.expr is ex.TRUE] == []
 
 
 @pytest.mark.parametrize("name", every(8, [name for name in SHIPPED if small(name)]))

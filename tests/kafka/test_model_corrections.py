@@ -5,9 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from shipped import KAFKA_SPECS
 
 import tidegauge
-from tidegauge.checker.spec import load_shipped, load_spec
+from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.kafka._build import build
 from tidegauge.model.kafka._optional.clients import reads
@@ -26,7 +27,7 @@ def test_a_diverging_fetch_response_carries_no_record():
 
 @pytest.mark.slow
 @pytest.mark.thorough
-@pytest.mark.parametrize("name", [spec.name for spec in load_shipped(is_trusted=True)])
+@pytest.mark.parametrize("name", [spec.name for spec in KAFKA_SPECS])
 def test_every_spec_stays_well_formed_with_two_records(name):
     """A value outside its domain raises; these invariants hold whichever rule is broken."""
     structural = ("LeaderInIsr", "AnswersAreWhole", "FlushedIsInLog", "LeaderHasTruncated", "LastEpochIsInForce")

@@ -7,13 +7,14 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
+from shipped import KAFKA_SPECS
 
 from tidegauge.checker._kafka.overview.entries import Entry, pinned_entries
 from tidegauge.checker._kafka.overview.report import Overview
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import unfinished
 from tidegauge.checker.run import check
-from tidegauge.checker.spec import load_shipped, load_spec
+from tidegauge.checker.spec import load_spec
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.text import text_of
 from tidegauge.checker.verdict import Stopped
@@ -22,7 +23,7 @@ from tidegauge.model.kafka.releases import CURRENT, RELEASES, release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-SPECS = {spec.name: spec for spec in load_shipped(is_trusted=True)}
+SPECS = {spec.name: spec for spec in KAFKA_SPECS}
 LOSS, DIVERGENCE = "NoAcknowledgedLoss", "NoDivergenceBelowHighWatermark"
 
 

@@ -10,13 +10,14 @@ from typing import Final
 
 import pytest
 from command_line import schema, tidegauge
+from shipped import KAFKA_SPECS
 from syrupy.assertion import SnapshotAssertion
 
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.cli.specs import standing_specs
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
-from tidegauge.checker.spec import ExpectedCounts, Spec, load_examples, load_shipped, load_spec
+from tidegauge.checker.spec import ExpectedCounts, Spec, load_examples, load_spec
 from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.model.errors import SpecError, TidegaugeError, UsageError
 
@@ -412,7 +413,7 @@ def test_two_phase_commit_up_to_permutations() -> None:
 def test_the_examples_are_a_section_of_their_own() -> None:
     names = [spec.name for spec in EXAMPLES]
     assert {"examples/lock-service", "examples/raft-election", "examples/two-phase-commit"} <= set(names)
-    assert not {spec.name for spec in load_shipped()} & set(names)
+    assert not {spec.name for spec in KAFKA_SPECS} & set(names)
     output = tidegauge("list").out
     assert all(f"{name} " in output for name in names)
     assert {each["spec"] for each in json.loads(tidegauge("list", "--json", "-").out)["specs"]} >= set(names)

@@ -5,11 +5,12 @@ from dataclasses import replace
 
 import pytest
 from mutant_models import mutated
+from shipped import ALL_SPECS
 
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
-from tidegauge.checker.spec.load import load_examples, load_shipped, load_spec
+from tidegauge.checker.spec.load import load_spec
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelFault
 
@@ -17,7 +18,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 
 AUTO = Options(method="auto")
 THOROUGH = (pytest.mark.slow, pytest.mark.thorough)
-NAMES = [spec.name for spec in (*load_shipped(is_trusted=True), *load_examples(is_trusted=True))]
+NAMES = [spec.name for spec in ALL_SPECS]
 QUICK = ("examples/lock-service-unfenced", "examples/two-phase-commit")
 
 

@@ -5,17 +5,18 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from shipped import KAFKA_SPECS
 
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
-from tidegauge.checker.spec import load_shipped, load_spec
+from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.load import spec_for_trace
 from tidegauge.checker.spec.wording import in_words
 from tidegauge.checker.suite._internal.stretch import raised
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-SPECS = {spec.name: spec for spec in load_shipped(is_trusted=True)}
+SPECS = {spec.name: spec for spec in KAFKA_SPECS}
 QUICK = ("brokers/kafka-6857-broken",)
 THOROUGH = (pytest.mark.slow, pytest.mark.thorough)
 

@@ -13,12 +13,12 @@ from dataclasses import dataclass
 from typing import Final, TypeAlias
 
 from native_calls import Calls
+from shipped import KAFKA_SPECS
 from spec_files import variant_of
 
 from tidegauge.checker.cache import user_cache
 from tidegauge.checker.explore.breadth_first import Exploration, Limits, NativeFunctions, explore
 from tidegauge.checker.prove.group import Component, Group
-from tidegauge.checker.spec import load_shipped
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Variant, kafka
 from tidegauge.model.language.evaluate import successors
@@ -60,10 +60,7 @@ class Model:
 def models() -> list[Model]:
     """No two of them have the same rules."""
     named = [named_model(name) for name in NAMED_VARIANTS]
-    shipped = [
-        Model(f"{spec.name}{'.toml' * (spec.name in NAMED_VARIANTS)}", variant_of(spec))
-        for spec in load_shipped(is_trusted=True)
-    ]
+    shipped = [Model(f"{spec.name}{'.toml' * (spec.name in NAMED_VARIANTS)}", variant_of(spec)) for spec in KAFKA_SPECS]
     found: dict[Variant, Model] = {}
     for model in (*named, *shipped, *map(changed_model, COMBINATIONS)):
         found.setdefault(model.variant, model)

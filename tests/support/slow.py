@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
+from functools import cache
 
 import pytest
+
+#: Marks that few files have, each with the text that such a file contains.
+RARE = {"kafka": "mark.kafka", "cluster": "mark.cluster", "peers": "mark.peers", "hypothesis": "hypothesis"}
 
 
 def slow_unless(soon: bool) -> tuple[pytest.MarkDecorator, ...]:
@@ -18,12 +23,28 @@ def every(step: int, cases: Iterable[object]) -> list[object]:
     return [pytest.param(case, marks=slow_unless(number % step == 0)) for number, case in enumerate(cases)]
 
 
+@cache
+def may_have(path, mark):
+    return RARE[mark] in path.read_text(encoding="utf-8")
+
+
+def pytest_ignore_collect(collection_path, config):
+    """`-m "kafka and not thorough"` imports only the files that may have the mark."""
+    wanted = re.fullmatch(r"(\w+)( and not \w+)*", config.getoption("markexpr"))
+    if wanted and wanted[1] in RARE and collection_path.match("test_*.py") and not may_have(collection_path, wanted[1]):
+        return True
+    return None
+
+
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
 def pytest_collection_modifyitems(items):
     """Under `@pytest.mark.sampled(n)`, n evenly spaced slow cases stay slow and the other slow ones become thorough."""
     tests = {}
     for item in items:
         marks = {mark.name: mark for mark in item.iter_markers()}
+        rare = (RARE.keys() & marks) | ({"hypothesis"} if hasattr(getattr(item, "obj", None), "hypothesis") else set())
+        for mark in (mark for mark in rare if not may_have(item.path, mark)):
+            raise pytest.UsageError(f"-m {mark} would miss {item.nodeid}: its file must contain {RARE[mark]!r}")
         if "sampled" in marks and "slow" in marks and "thorough" not in marks:
             tests.setdefault((item.function, *marks["sampled"].args), []).append(item)
     for (_, size), cases in tests.items():
