@@ -13,6 +13,7 @@ PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # Each target runs only some cases of a test, so the snapshots of the others are not unused.
 SERIAL_PYTEST := $(BIN)/python -m pytest --snapshot-warn-unused
 PYTEST := $(SERIAL_PYTEST) --maxprocesses=4 --dist=worksteal
+UPSTREAM := tests/brokers/conform/test_conform_fixes_upstream.py
 
 NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
 TOO_OLD = tidegauge needs Python 3.11 or later, which '$(PYTHON)' is not; name another: make PYTHON=python3.12
@@ -21,7 +22,7 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
-.PHONY: help install check check-all gate test test-slow test-thorough test-cluster test-kafka test-peers layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples clean
+.PHONY: help install check check-all gate test test-slow test-thorough test-cluster test-kafka test-fixes test-peers layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -70,7 +71,10 @@ test-cluster: $(INSTALLED) ## searches on a Ray cluster of this machine, and ins
 	$(SERIAL_PYTEST) -m "cluster and not thorough" -r s $(ARGS)
 
 test-kafka: $(INSTALLED) ## Kafka's own classes and brokers against the model (Maven fetches them; skipped without a JDK)
-	$(SERIAL_PYTEST) -m "kafka and not thorough" -r s $(ARGS)
+	$(SERIAL_PYTEST) -m "kafka and not thorough" --ignore=$(UPSTREAM) -r s $(ARGS)
+
+test-fixes: $(INSTALLED) ## the patches for Kafka under git apply and Kafka's own tests (needs what test-kafka needs)
+	$(SERIAL_PYTEST) -m "not thorough" $(UPSTREAM) -r s $(ARGS)
 
 test-peers: $(INSTALLED) ## other checkers repeat our work: TLC searches exported specs (needs a JDK; TLA2TOOLS names a jar)
 	@$(PIP) install --constraint constraints.txt --no-build-isolation --editable '.[peers]' || { echo "$(NO_PACKAGES)" >&2; exit 1; }

@@ -11,7 +11,6 @@ without proof of a gap, if a violation has an unexpected cause, or if some kind 
 
 from __future__ import annotations
 
-import importlib
 import json
 import sys
 import tempfile
@@ -23,6 +22,7 @@ import psutil
 
 from tidegauge.checker._operations.conform import against_model, fuzzing, run_files
 from tidegauge.checker._operations.conform.comparison import Ask
+from tidegauge.checker._operations.conform.fixes import output, patches
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker.spec import load_spec
 
@@ -81,9 +81,8 @@ def follow(ask: Ask, rules: str, seed: int, wanted: int) -> bool:
 
 
 def main(rules: str, seed: int, wanted: int = WALKS) -> bool:
-    sys.path.append(str(ROOT / "tests/support"))
     with tempfile.TemporaryDirectory() as folder:
-        classes = importlib.import_module("kafka_fixes").fixed_classes(Path(folder)) if rules == "fixed" else None
+        classes = output.write(patches.load([], DEFAULT), DEFAULT, Path(folder)) if rules == "fixed" else None
         with fuzzing.cluster(DEFAULT, classes, walks=wanted) as ask:
             return follow(ask, rules, seed, wanted)
 

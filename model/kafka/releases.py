@@ -42,8 +42,8 @@ class Evidence:
 class KnownBug:
     """A bug, or another way to lose records that the settings do not suggest.
 
-    `spec` is the shipped spec that shows it, if the model can, and `fix` switches it off there, if a remedy is
-    proposed. `features` switch it on in the release's preset, and are empty if that leaves it out. `failures` says
+    `spec` is the shipped spec that shows it, if the model can, and `fix` switches it off there.
+    `features` switch it on in the release's preset, and are empty if that leaves it out. `failures` says
     what must happen for a loss, and `mitigation` is the precaution that an operator can take. `_faults` counts the
     crashes, failed disks and lost messages that the loss needs, which ranks the precautions."""
 
@@ -160,12 +160,12 @@ _UNFLUSHED_RESTART: Final = KnownBug(
     evidence=Evidence("model", read=("4.3.1",)),
     _faults=2,
 )
-#: No fix is proposed: the patch for `min_insync_fencing=partition-epoch` broke real brokers (docs/losses.md).
 _RAISED_MIN_ISR: Final = KnownBug(
     "raised-min-isr",
     "A leader that has not heard of a higher min.insync.replicas commits alone while its follower enters the ELR",
     "PartitionChangeBuilder.maybePopulateTargetElr, Partition.maybeIncrementLeaderHW",
     "losses/raised-min-isr",
+    fix={"min_insync_fencing": "partition-epoch"},
     needs_elr=True,
     failures="min.insync.replicas is raised from 1 to 2, one election, no crash",
     mitigation="set min ISR only while all replicas are in sync and no metadata lags",
@@ -202,15 +202,15 @@ _PRE_CRASH_FETCH: Final = KnownBug(
     evidence=Evidence("classes", ("4.3.1", "4.4.0")),
 )
 _FUTURE_LOG: Final = KnownBug(
-    "future-log",
+    "abandoned-future-log",
     "A broker restarted during a move between log directories replaces its log with the shorter copy",
     "LogManager.recoverAbandonedFutureLogs",
     failures="a move between log directories, late metadata and clean stops, no crash",
     mitigation="let a move between log directories finish before you stop that broker",
     evidence=Evidence("cluster", ("3.9.2", "4.3.1", "4.4.0")),
 )
-_ELR_SWITCHED_OFF: Final = KnownBug(
-    "elr-switched-off",
+_DISABLED_ELR: Final = KnownBug(
+    "disabled-elr",
     "After ELR is switched off, a broker that restarts uncleanly stays in the ELR and is elected",
     "ReplicationControlManager.handleBrokerShutdown, PartitionChangeBuilder.isValidNewLeader",
     needs_elr=True,
@@ -221,20 +221,12 @@ _ELR_SWITCHED_OFF: Final = KnownBug(
 )
 _REMOVED_LAST_LEADER: Final = KnownBug(
     "removed-last-leader",
-    "A leader removed by a reassignment becomes the last known leader, and is elected with an empty log",
-    "PartitionChangeBuilder.canElectLastKnownLeader, LeaderAcceptor",
+    "A leader removed by a reassignment becomes the last known leader, and is elected with an empty log or makes the "
+    "controller throw",
+    "PartitionChangeBuilder.canElectLastKnownLeader, LeaderAcceptor, PartitionRegistration.directory",
     needs_elr=True,
     needs_reassignment=True,
-    failures="two replaced disks, two reassignments and two process crashes",
-    evidence=Evidence("classes", ("4.3.1", "4.4.0")),
-)
-_CONTROLLER_EXCEPTION: Final = KnownBug(
-    "controller-exception",
-    "A reassignment completes onto a failed disk, and the controller then throws when that broker registers",
-    "PartitionChangeBuilder.canElectLastKnownLeader, PartitionRegistration.directory",
-    needs_elr=True,
-    needs_reassignment=True,
-    failures="min.insync.replicas=1, a reassignment and one failed disk",
+    failures="two replaced disks, two reassignments and two process crashes; one failed disk for the exception",
     evidence=Evidence("classes", ("4.3.1", "4.4.0")),
 )
 
@@ -242,9 +234,9 @@ _ALWAYS: Final = (
     *(_FORGOTTEN_EXPANSION, _OVERTAKEN_REQUEST, _UNFLUSHED_RESTART),
     *(_LATE_OFFSET, _TRIMMED_EPOCH, _PRE_CRASH_FETCH, _FUTURE_LOG),
 )
-_SINCE_ELR: Final = (*_ALWAYS, _DROPPED_DIRECTORY, _CANCELLED_REASSIGNMENT, _RAISED_MIN_ISR, _ELR_SWITCHED_OFF)
+_SINCE_ELR: Final = (*_ALWAYS, _DROPPED_DIRECTORY, _CANCELLED_REASSIGNMENT, _RAISED_MIN_ISR, _DISABLED_ELR)
 #: The further bugs need a reassignment that completes while a target replica is out of sync.
-_SINCE_4_3: Final = (REPLACED_REPLICA, *_SINCE_ELR, _REMOVED_LAST_LEADER, _CONTROLLER_EXCEPTION)
+_SINCE_4_3: Final = (REPLACED_REPLICA, *_SINCE_ELR, _REMOVED_LAST_LEADER)
 
 
 def _by_evidence(bugs: Iterable[KnownBug]) -> tuple[KnownBug, ...]:

@@ -51,9 +51,9 @@ def test_a_single_replica_with_every_output():
     assert (spec.bounds.records, spec.bounds.losses, spec.invariants) == (1, 1, ("NoAcknowledgedLoss",))
 
 
-@pytest.mark.parametrize(("kafka", "with_elr"), [("3.9", []), ("4.0", ["elr-switched-off", "fenced-leader"])])
+@pytest.mark.parametrize(("kafka", "with_elr"), [("3.9", []), ("4.0", ["disabled-elr", "fenced-leader"])])
 def test_every_output_names_the_losses_that_a_passed_gate_does_not_cover(kafka, with_elr):
-    losses = ["trimmed-epoch", "future-log", "pre-crash-fetch", "late-offset"]
+    losses = ["trimmed-epoch", "abandoned-future-log", "pre-crash-fetch", "late-offset"]
     names = [*losses[:2], *with_elr, *losses[2:]]
     ended, group = assessed(
         f"--kafka {kafka} --quick --require elections --report pages --spec s.toml --verbose", "node.id=1"

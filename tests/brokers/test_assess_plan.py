@@ -96,7 +96,7 @@ def test_lines_that_no_change_fits_go_to_precautions():
 def test_the_plan_is_ranked_by_the_failures_that_a_loss_takes(assessed):
     steps = plan(assessed(USUAL, replace(USUAL, acks="1")))
     place = {name: at for at, step in reversed(list(enumerate(steps))) for name in step.against}
-    order = ["elections", "cancelled-reassignment", "power-loss-and-stop", "elr-switched-off", "trimmed-epoch"]
+    order = ["elections", "cancelled-reassignment", "power-loss-and-stop", "disabled-elr", "trimmed-epoch"]
     assert sorted(order, key=place.get) == order
     assert ("acks=all in group 2" in steps[0].text, "acks" in steps[-2].text) == (True, False)
     assert [each.kind for each in shortened(steps)[-2:]] == ["keep", "watch"]

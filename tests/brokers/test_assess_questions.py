@@ -108,8 +108,8 @@ def test_each_bug_says_which_settings_protect(proofs, min_isr, expansions, count
         "re-election": "none",
         **dict.fromkeys(("forgotten-expansion", "overtaken-request"), expansions),
         **dict.fromkeys(("replaced-replica", "cancelled-reassignment", "raised-min-isr"), "no-elr"),
-        **dict.fromkeys(("elr-switched-off", "removed-last-leader", "controller-exception"), "no-elr"),
-        **dict.fromkeys(("late-offset", "trimmed-epoch", "pre-crash-fetch", "future-log"), "unknown"),
+        **dict.fromkeys(("disabled-elr", "removed-last-leader"), "no-elr"),
+        **dict.fromkeys(("late-offset", "trimmed-epoch", "pre-crash-fetch", "abandoned-future-log"), "unknown"),
     }
     assert len(proofs) == count
 

@@ -3,9 +3,9 @@
 from pathlib import Path
 
 import pytest
-from kafka_fixes import FIXES
 from source_tree import ROOT
 
+from tidegauge.checker._operations.conform.fixes import patches
 from tidegauge.model.kafka.releases import CURRENT, RELEASES, KnownBug, release
 
 
@@ -22,10 +22,9 @@ def test_evidence_distinguishes_what_was_run_from_what_was_read_or_inferred():
         "late-offset": ("model", "read"),
         "raised-min-isr": ("cluster", "run"),
         "trimmed-epoch": ("cluster", "run"),
-        "future-log": ("cluster", "run"),
-        "elr-switched-off": ("cluster", "run"),
+        "abandoned-future-log": ("cluster", "run"),
+        "disabled-elr": ("cluster", "run"),
         "removed-last-leader": ("classes", "run"),
-        "controller-exception": ("classes", "run"),
     }
     assert {name for name, (_, how) in unmodelled("4.4").items() if how != "run"} == {
         "unflushed-restart",
@@ -43,9 +42,8 @@ def test_a_release_lists_what_was_run_on_it_and_nothing_that_it_cannot_have(know
     assert all(bug.failures and bool(bug.evidence.run) == (bug.evidence.level != "model") for bug in known.bugs)
 
 
-def test_no_fix_is_proposed_for_a_raised_min_isr():
-    assert [bug.fix for bug in CURRENT.bugs if bug.name == "raised-min-isr"] == [{}]
-    assert "raised-min-isr" not in FIXES
+def test_every_current_bug_has_a_fix():
+    assert {bug.name for bug in CURRENT.bugs} == {*patches.NAMES, *patches.SHARED}
 
 
 def test_a_bug_can_be_made_without_evidence():

@@ -11,6 +11,7 @@ from pages import with_sources
 from source_tree import ROOT
 
 from tidegauge.checker._kafka.spec.vocabulary import SMALLEST
+from tidegauge.checker._operations.conform.fixes import patches
 from tidegauge.checker._show.variables import variables_of
 from tidegauge.checker.cli.application import COMMANDS
 from tidegauge.checker.spec import load_examples, load_shipped
@@ -284,12 +285,14 @@ def loss(bug):
         rows.append(("Model", f"`tidegauge check {spec}`" + (fix and f"; without the loss, add `{fix}`")))
     if run := next((ROOT / "tests/data/kafka-runs").rglob(f"{bug.name}.json"), None):
         rows.append(("Kafka's classes", f"`tidegauge conform replay {run.relative_to(ROOT)}`"))
-    if not spec:
-        return f"{bug.summary}.\n\n{table(('', ''), rows)}"
     if bug.evidence.level == "cluster":
         forced = RELEASES["4.3"].preset if bug is RE_ELECTION else spec
-        command = f"tidegauge lab run {forced.rpartition('/')[2]}-NoAcknowledgedLoss"
-        rows.append(("Real brokers", f"`{command}` ([results and control run](lab.md#results))"))
+        name = f"{forced.rpartition('/')[2]}-NoAcknowledgedLoss" if spec else bug.name
+        rows.append(("Real brokers", f"`tidegauge lab run {name}` ([results and control run](lab.md#results))"))
+    if bug in RELEASES["4.4"].bugs:
+        rows.append(("Patch", f"`tidegauge conform fixes {patches.SHARED.get(bug.name, bug.name)} -o fixes`"))
+    if not spec:
+        return f"{bug.summary}.\n\n{table(('', ''), rows)}"
     trace = ROOT / f"counterexamples/{spec.replace('/', '-')}-NoAcknowledgedLoss.json"
     diagram = printed("export", str(trace), "--format", "mermaid", "-o", "-")
     diagram = re.sub(r"(?m)^ *rect .*\n.*Cause: .*\n *end\n|^ *Note over .* is violated in .*\n", "", diagram)

@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 import re
-import shutil
-import subprocess
 import zipfile
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cache
 from pathlib import Path
 
 import pytest
 
+from tidegauge.checker._operations.conform.fixes import output, patches, sources
 from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
-from tidegauge.checker.cache import user_cache
 from tidegauge.model.errors import MissingError
 
 
@@ -37,37 +35,28 @@ def source(module: str, name: str) -> str:
 
 def fetched(artifact: str) -> Path:
     """A jar from Maven's repository: group, name, version, and then perhaps its type and classifier."""
-    folder = Path(user_cache().directory or "") / "kafka" / f"{jars().name}-sources"
-    _, name, version, *rest = artifact.split(":")
-    archive = folder / f"{'-'.join((name, version, *rest[1:]))}.jar"
-    if not archive.exists():
-        command = ["mvn", "-B", "-q", "dependency:copy", f"-Dartifact={artifact}", f"-DoutputDirectory={folder}"]
-        if shutil.which("mvn") is None or subprocess.run(command, capture_output=True, timeout=600).returncode:
-            pytest.skip(f"Maven cannot fetch {artifact}")
-    return archive
+    try:
+        return sources.fetched(jars(), artifact)
+    except MissingError as error:
+        pytest.skip(str(error))
+
+
+def fixed_classes(folder: Path, names: Iterable[str] = (), version: str = DEFAULT) -> Path:
+    """A folder with the classes that these fixes change, by default all."""
+    jars()
+    return output.write(patches.load(names, version), version, folder)
 
 
 def mutant(folder: Path, module: str, name: str, old: str, new: str) -> Path:
     """A folder with the compiled class, in which `old`, which is there once, is `new`."""
-    path = folder / f"{name.rpartition('.')[2]}.java"
-    path.write_text(replaced(source(module, name), old, new), encoding="utf-8")
-    classes = folder / "classes"
-    compile_with(["javac", "-proc:none", "-nowarn"], classes, [path])
-    return classes
+    text = replaced(source(module, name), old, new)
+    sources.compile_into(folder / "classes", {f"{name.rpartition('.')[2]}.java": text}, jars())
+    return folder / "classes"
 
 
 def replaced(text: str, old: str, new: str) -> str:
     assert text.count(old) == 1, f"{old!r} is there {text.count(old)} times"
     return text.replace(old, new)
-
-
-def compile_with(compiler: list[str], classes: Path, paths: list[Path]) -> None:
-    classes.mkdir(parents=True, exist_ok=True)
-    path = ":".join(map(str, jars().glob("*.jar")))
-    compiled = subprocess.run(
-        [*compiler, "-d", str(classes), "-cp", path, *map(str, paths)], capture_output=True, text=True
-    )
-    assert compiled.returncode == 0, compiled.stdout + compiled.stderr
 
 
 def scala_mutants(folder: Path, mutants: Mapping[str, tuple[str, str, str]]) -> Path:
@@ -81,17 +70,6 @@ def scala_mutants(folder: Path, mutants: Mapping[str, tuple[str, str, str]]) -> 
         text = texts.get(of) or source("kafka_2.13", of)
         switched = f"{before}(if ({is_there}) {new} else {old}){after}"
         texts[of] = replaced(text, f"{before}{old}{after}", switched)
-    paths = []
-    for of, text in texts.items():
-        paths.append(folder / f"{of.rpartition('.')[2]}.scala")
-        paths[-1].write_text(text, encoding="utf-8")
-    compile_scala(folder / "classes", paths)
+    files = {f"{of.rpartition('.')[2]}.scala": text for of, text in texts.items()}
+    sources.compile_into(folder / "classes", files, jars())
     return folder / "classes"
-
-
-def compile_scala(classes: Path, paths: list[Path]) -> None:
-    version = next(jars().glob("scala-library-*.jar")).stem.rpartition("-")[2]
-    compiler = fetched(f"org.scala-lang:scala-compiler:{version}")
-    options = ["-Xss8m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
-    scala = ["java", *options, "-cp", f"{compiler}:{jars()}/*", "scala.tools.nsc.Main", "-nowarn"]
-    compile_with(scala, classes, paths)

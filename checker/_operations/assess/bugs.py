@@ -31,7 +31,7 @@ TRIGGERS: Final = {
     ),
     releases._RAISED_MIN_ISR: Trigger("min-isr-change", {"min_insync_fencing": "none"}),
 }
-#: No fix is proposed for these, so every verdict counts them.
+#: These are scenarios of their own, so every verdict counts them.
 _ORDINARY: Final = (releases._DROPPED_DIRECTORY, releases._UNFLUSHED_RESTART)
 #: Both let a follower join the ISR that the leader does not wait for.
 EXPANSIONS: Final = (releases._FORGOTTEN_EXPANSION, releases._OVERTAKEN_REQUEST)

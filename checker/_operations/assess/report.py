@@ -13,7 +13,7 @@ from tidegauge.checker._operations.assess.bugs import TRIGGERS, bugs_of, not_ass
 from tidegauge.checker._operations.assess.decide import Answer
 from tidegauge.checker._operations.assess.fixes import costs, instructions
 from tidegauge.checker._operations.assess.report_plan import HEADING, hanging, in_groups, plan, plan_lines, step_text
-from tidegauge.checker._operations.assess.report_summary import assumption_text, bug_texts, verdict_texts
+from tidegauge.checker._operations.assess.report_summary import ASSUMPTIONS, bug_texts, verdict_texts
 from tidegauge.checker._operations.assess.report_table import (
     RULES,
     WORDS,
@@ -73,7 +73,7 @@ def _summary(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
     yield from wrapped(f"Known bugs of Kafka {found.release.checked} (docs/losses.md)", width, Style.HEADING)
     for text in bug_texts(found):
         yield from hanging("- ", text, width)
-    yield from wrapped(assumption_text(found), width)
+    yield from wrapped(ASSUMPTIONS, width)
     where = f" Counterexamples are in {_folder(lost)}." if (lost := _lost(found, stored)) else ""
     yield from wrapped(f"--verbose adds commands and evidence.{where}", width, Style.FAINT)
 

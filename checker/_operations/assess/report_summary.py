@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import Final
 
 from tidegauge.checker._operations.assess.assessment import (
     RAISING,
@@ -15,7 +16,7 @@ from tidegauge.checker._operations.assess.assessment import (
 from tidegauge.checker._operations.assess.bugs import TRIGGERS, not_assessed
 from tidegauge.checker._operations.assess.fixes import costs
 from tidegauge.checker._operations.assess.report_plan import in_groups, plan, shortened
-from tidegauge.checker._operations.assess.report_words import extended, pairs, switched_off, unpatched_text
+from tidegauge.checker._operations.assess.report_words import extended, pairs
 from tidegauge.checker._operations.assess.settings import EPOCHS, RECORDS
 from tidegauge.checker.report.check import STYLE_OF
 from tidegauge.checker.text import Style, listed
@@ -80,10 +81,8 @@ def _protection(result: GroupResult, each: BugResult) -> str:
     return ("Lose data" if lost else "Not ruled out") + where
 
 
-def assumption_text(found: Assessment) -> str:
-    names = switched_off(found.release, (cell for each in found.groups for cell in each.cells))
-    return (
-        f'"No loss" is about a model: {RECORDS} records, {EPOCHS} leader epochs, one scenario (one power loss or '
-        "failed disk, or two crashes), no delayed fetch, nothing that is not assessed. So are the plan's settings, "
-        f"which assume the bugs fixed. No release has the fixes{unpatched_text(names)}."
-    )
+ASSUMPTIONS: Final = (
+    f'"No loss" is about a model: {RECORDS} records, {EPOCHS} leader epochs, one scenario (one power loss or '
+    "failed disk, or two crashes), no delayed fetch, nothing that is not assessed. So are the plan's settings, "
+    "which assume the bugs fixed. No release has the fixes; see `tidegauge conform fixes`."
+)

@@ -12,11 +12,11 @@ from tidegauge.checker._operations.assess.fixes import costs
 from tidegauge.checker._operations.assess.settings import ELR
 from tidegauge.checker.text import listed, steps_text
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.kafka.releases import _DROPPED_DIRECTORY, _ELR_SWITCHED_OFF, _RAISED_MIN_ISR, Release
+from tidegauge.model.kafka.releases import _DISABLED_ELR, _DROPPED_DIRECTORY, Release
 
 _WITHOUT_ELR: Final = (
     f"a setting protects against each bug above that needs ELR: {ELR}=0, but then one failed disk can lose data; "
-    f"{_ELR_SWITCHED_OFF.mitigation}"
+    f"{_DISABLED_ELR.mitigation}"
 )
 
 
@@ -157,20 +157,15 @@ def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
             advice = "; ".join(filter(None, (advice, _replacement_text(result))))
         unsafe.setdefault(advice, []).append(Row(extended(cell.scenario.title, cell), cell, advice))
     yield from (row for rows in unsafe.values() for row in rows)
-    names = switched_off(release, result.cells)
-    fixed = ", ".join(names) + unpatched_text(names)
+    fixed = ", ".join(_switched_off(release, result.cells))
     advice = f'assumes fixes that no release has ({fixed}), and that nothing under "Not assessed" happens'
     yield from _safe_rows(result.cells, advice=advice)
 
 
-def switched_off(release: Release, cells: Iterable[Cell]) -> list[str]:
+def _switched_off(release: Release, cells: Iterable[Cell]) -> list[str]:
     """The bugs that the cells without a loss take as fixed."""
     found = filter(None, (assumptions(release, cell) for cell in cells))
     return list(dict.fromkeys(name for each in found for name in each["fixed"]))
-
-
-def unpatched_text(names: Iterable[str]) -> str:
-    return f"; none is proposed for {_RAISED_MIN_ISR.name}" if _RAISED_MIN_ISR.name in names else ""
 
 
 def _replacement_text(result: GroupResult) -> str:

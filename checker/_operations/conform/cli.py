@@ -19,6 +19,7 @@ from tidegauge.checker._operations.conform import (
     run_files,
 )
 from tidegauge.checker._operations.conform.difference_file import difference_document, stored_differences
+from tidegauge.checker._operations.conform.fixes.cli import command as fixes_command
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.conform.report import conform_document, conform_lines, exit_code, replay_lines
 from tidegauge.checker._operations.conform.rings import QUICK, ask_again, compare
@@ -92,6 +93,9 @@ def command(
         quiet,
     )
     return exit_code(comparisons)
+
+
+command.add_command(fixes_command)
 
 
 def _refuse_options(context: click.Context) -> None:

@@ -94,7 +94,7 @@ def _copy_jars(maven: str, version: str, space: Workspace, name: str, *options: 
     command += ["dependency:copy-dependencies", f"-DoutputDirectory={jars}", f"-Dkafka.version={version}"]
     try:
         status, output = run_guarded(command, space, timeout=PATIENCE)
-        reason = _reason_for_failure(output) if status else ""
+        reason = reason_for_failure(output) if status else ""
     except subprocess.TimeoutExpired:
         reason = f"It has not finished after {PATIENCE} seconds"
     if reason or not jars.is_dir():
@@ -116,7 +116,7 @@ def _are_intact(version: str, jars: Path) -> bool:
     return True
 
 
-def _reason_for_failure(output: str) -> str:
+def reason_for_failure(output: str) -> str:
     """Maven's first error, without its preamble; or why its JVM did not start."""
     output = re.sub(r"\x1b\[[0-9;]*m", "", output)  # some versions reset the colour even in batch mode
     first = next((line for line in output.splitlines() if line.startswith("[ERROR]")), None)

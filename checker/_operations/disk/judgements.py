@@ -125,7 +125,7 @@ NOWHERE: Final = _kind(
     "no given log has the acknowledged {offsets}",
 )
 FUTURE_LOG: Final = _kind(
-    "future-log",
+    "abandoned-future-log",
     Weight.WORRY,
     "An unfinished move between log directories will delete records",
     "when {brokers} starts, it replaces its log with {file}, which lacks {detail}",
@@ -246,7 +246,7 @@ BEHIND_DAMAGE: Final = _kind(
     "{file} has {offsets} behind the damage, which no given replica has and which may have been acknowledged",
 )
 LEFTOVER_ELR: Final = _kind(
-    "elr-switched-off",
+    "disabled-elr",
     Weight.INCONCLUSIVE,
     "The ELR feature was switched off while in use",
     "{detail}",

@@ -6,11 +6,11 @@ import json
 
 import pytest
 from command_line import schema, tidegauge
-from kafka_fixes import FIXES, fixed_classes
-from kafka_sources import jars, mutant
+from kafka_sources import fixed_classes, jars, mutant
 from source_tree import ROOT
 
 from tidegauge.checker._operations.conform import fuzzing, run_files
+from tidegauge.checker._operations.conform.fixes import patches
 from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.checker._operations.conform.report_fuzz import run_lines
 from tidegauge.checker.text import text_of
@@ -55,7 +55,6 @@ DELETED_OFFSET_REUSED = """fence A, metadata C, set-min-isr A, metadata B, write
 REASSIGNED_BELOW_MIN_ISR = """fence C, reassign B 0, reassign B 2, preferred-election, metadata B, write B, metadata A,
     metadata D, fetch-request A, fetch-response A, fetch-request A, fetch-request D, fetch-response D, fetch-request D,
     alter-request B, fence A, reassign A 0, power-loss D, fence D, restart D, heartbeat D, metadata D"""
-FIXED_BY = {**{fix: fix for fix in FIXES}, "cancelled-reassignment": "replaced-replica"}
 
 
 @pytest.fixture(scope="class")
@@ -270,10 +269,15 @@ def test_electing_the_last_known_leader_does_not_explain_the_loss_of_a_later_rec
     assert (violation.invariant, violation.cause) == ("NoAcknowledgedLoss", run_files.UNKNOWN)
 
 
+TRADE_OFFS = ("last-known-leader", "last-replica-standing")
+
+
 def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
     with fuzzing.cluster(DEFAULT, fixed_classes(tmp_path)) as ask:
-        assert causes(ask) == {name: "caught-up" if name in FIXED_BY else name for name in RUNS}
-        assert unattributed(ask) == UNATTRIBUTED
+        for path in (ROOT / "tests/data/kafka-runs").rglob("*.json"):
+            run = run_files.replay(ask, run_files.stored_run(json.loads(path.read_bytes()), path)[1])
+            ending = run.violation.cause if run.violation else run.recovery
+            assert ending == (path.stem if path.stem in TRADE_OFFS else "caught-up"), path
         assert run_files.replay(ask, events_of(COMMITTED_WHEN_DEPOSED)).recovery == "caught-up"
         assert run_files.replay(ask, events_of(FORGOTTEN_WHEN_ANSWERED)).recovery == "caught-up"
         assert scripted(ask, REASSIGNED_BELOW_MIN_ISR).violation.cause == "last-known-leader"
@@ -283,7 +287,8 @@ def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
 
 
 @pytest.mark.thorough
-@pytest.mark.parametrize("fix", FIXES)
+@pytest.mark.parametrize("fix", patches.NAMES)
 def test_each_fix_cures_the_runs_that_are_attributed_to_its_bug(fix, tmp_path):
     with fuzzing.cluster(DEFAULT, fixed_classes(tmp_path, [fix])) as ask:
-        assert causes(ask) == {name: "caught-up" if FIXED_BY.get(name) == fix else name for name in RUNS}
+        cured = {fix, *(name for name, by in {**patches.SHARED, "re-election": "late-offset"}.items() if by == fix)}
+        assert causes(ask) == {name: "caught-up" if name in cured else name for name in RUNS}

@@ -82,7 +82,7 @@ def test_a_shorter_future_log_must_not_lead(name, needs_election):
     current, future = moving(name)
     findings, found = diagnosed()
     assert (findings.exit_code, found.leading[1].lost) == (1, ((end_of(future), WRITTEN),))
-    assert [each.files for each in found.judgements if each.kind.name == "future-log"] == [(future, current)]
+    assert [each.files for each in found.judgements if each.kind.name == "abandoned-future-log"] == [(future, current)]
     assert (2,) in [each.brokers for each in found.losing_starts]
     assert steps(findings.plan)[0] == (1, needs_election)
     assert (findings.plan.losses, findings.plan.undecided, findings.repair) == ((), (), None)
@@ -133,7 +133,7 @@ def test_a_diverging_future_log_loses_records_despite_its_length():
     (future.parent / "replication-offset-checkpoint").write_text(checkpoint([("lab", 0, 1)]))
     findings, found = diagnosed()
     assert (findings.exit_code, found.leading[1].lost) == (1, ((1, WRITTEN),))
-    assert "future-log" in kinds(found)
+    assert "abandoned-future-log" in kinds(found)
     assert (findings.repair or findings.plan).losses == ()
     assert {current, future} <= set((findings.repair or findings.plan).backups)
 
@@ -155,7 +155,7 @@ def test_a_worse_current_log_is_not_copied_over_the_only_good_copy(damage):
         (future.parent / "replication-offset-checkpoint").write_text(checkpoint([("lab", 0, WRITTEN)]))
     findings, found = diagnosed()
     plan = findings.repair or findings.plan
-    assert ("future-log" in kinds(found), plan.losses, current in plan.backups) == (True, (), True)
+    assert ("abandoned-future-log" in kinds(found), plan.losses, current in plan.backups) == (True, (), True)
     assert future not in [each.target for each in plan.copies]
 
 
@@ -217,7 +217,7 @@ def test_a_failed_directory_does_not_keep_a_future_log_from_leading(failed):
 def test_an_unreadable_topic_id_does_not_make_a_future_log_harmless():
     _, future = moving()
     (future / "partition.metadata").write_bytes(b"\xff")
-    assert kinds(diagnosed()[1]) == {"future-log", "unreadable-file"}
+    assert kinds(diagnosed()[1]) == {"abandoned-future-log", "unreadable-file"}
 
 
 def test_a_move_in_an_archive_is_finished_in_the_unpacked_copy():
@@ -242,7 +242,7 @@ def test_a_leftover_elr_elects_a_broker_that_lost_its_tail():
     findings, found = diagnosed()
     (start,) = found.losing_starts
     assert (findings.exit_code, start.brokers, start.elected[0].how.name) == (1, (2,), "ELIGIBLE")
-    assert "elr-switched-off" in kinds(found)
+    assert "disabled-elr" in kinds(found)
     assert steps(findings.plan) == [(1, True), (2, False), (3, False)]
     assert (findings.plan.losses, findings.plan.unconfirmed, findings.plan.undecided) == ((), (), ())
 
@@ -266,7 +266,7 @@ def switched_off(ends, isr=(), elr=(), unfenced=()):
 @pytest.mark.parametrize("elr", [(2, 3), ()], ids=["left", "cleared"])
 def test_after_clean_stops_nothing_is_at_risk_but_the_plan_must_elect(elr):
     findings, found = switched_off((1, 2, 2), elr=elr)
-    assert (findings.exit_code, found.losing_starts, kinds(found)) == (3, (), {"elr-switched-off"})
+    assert (findings.exit_code, found.losing_starts, kinds(found)) == (3, (), {"disabled-elr"})
     assert (findings.plan.steps[0], findings.plan.undecided) == (Step(2, ("t-0",)), ())
     assert json.loads(tidegauge("disk", str(ROOT), "--json", "-").out)["plan"]["losses"] == []
 
@@ -282,7 +282,7 @@ def test_after_clean_stops_nothing_is_at_risk_but_the_plan_must_elect(elr):
 )
 def test_a_member_of_a_leftover_elr_can_start_before_the_only_isr_member_is_fenced(ends, isr, unfenced, code):
     findings, found = switched_off(ends, isr=isr, elr=(2,), unfenced=unfenced)
-    assert (findings.exit_code, "elr-switched-off" in kinds(found)) == (code, bool(code))
+    assert (findings.exit_code, "disabled-elr" in kinds(found)) == (code, bool(code))
     assert (bool(findings.plan.steps), findings.plan.unfenced) == (bool(code), unfenced)
 
 

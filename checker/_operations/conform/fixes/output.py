@@ -1,0 +1,44 @@
+"""Writes the patches and the compiled classes of some fixes into a folder."""
+
+from __future__ import annotations
+
+import functools
+import json
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._internal.writing import write_together
+from tidegauge.checker._operations.children import temporary_folder
+from tidegauge.checker._operations.conform.fixes import patches, sources
+from tidegauge.checker._operations.conform.jars import kafka_jars
+from tidegauge.checker.files import require_folder
+from tidegauge.model.errors import OutputError
+
+#: In a folder of classes, it names their release and their fixes. Only a folder that has it is replaced.
+MANIFEST: Final = "tidegauge-fixes.json"
+
+
+def write(fixes: Sequence[patches.Fix], version: str, folder: Path) -> Path:
+    """Write NAME.patch for each fix, and return the folder with their classes. Nothing is written if one fails."""
+    classes = folder / "classes"
+    require_folder(classes)
+    if classes.exists() and any(classes.iterdir()) and not (classes / MANIFEST).exists():
+        raise OutputError(f"{classes} was not written by conform fixes", instead="Remove it, or name another folder")
+    jars = kafka_jars(version)
+    read = functools.cache(functools.partial(sources.read, jars))
+    texts = {f"{fix.name}.patch": patches.patch(fix, read) for fix in fixes}
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        with temporary_folder(".classes.", folder.absolute()) as space:
+            new = space.folder / "new"
+            sources.compile_into(new, patches.without_tests(patches.edited(fixes, read)), jars)
+            manifest = {"kafka": version, "fixes": [fix.name for fix in fixes]}
+            (new / MANIFEST).write_text(json.dumps(manifest), encoding="utf-8")
+            write_together(folder, texts)
+            if classes.exists():
+                classes.rename(space.folder / "old")
+            new.rename(classes)
+    except OSError as error:
+        raise OutputError(f"{folder} cannot be written: {error.strerror or error}") from error
+    return classes

@@ -1,0 +1,74 @@
+"""Kafka's sources from Maven, and the compilers for them."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import zipfile
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._operations.children import run_guarded, temporary_folder
+from tidegauge.checker._operations.conform.jars import PATIENCE, reason_for_failure
+from tidegauge.checker._operations.conform.java import tool
+from tidegauge.checker._operations.jvm import failure_reason, jvm_environment
+from tidegauge.model.errors import MissingError
+
+_SHORT_RUN: Final = ("-Xss8m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
+
+
+def fetched(jars: Path, artifact: str) -> Path:
+    """A jar from Maven, kept beside a release's `jars`. `artifact` is `group:name:version[:jar:classifier]`."""
+    _, name, version, *rest = artifact.split(":")
+    archive = jars.with_name(f"{jars.name}-sources") / f"{'-'.join((name, version, *rest[1:]))}.jar"
+    if not archive.exists():
+        maven = tool("mvn", "Maven, which fetches Kafka's sources")
+        command = [maven, "--batch-mode", "--quiet", "--strict-checksums", "dependency:copy", f"-Dartifact={artifact}"]
+        with temporary_folder(f".{name}.", jars.parent) as space:
+            try:
+                status, output = run_guarded([*command, f"-DoutputDirectory={space.folder}"], space, timeout=PATIENCE)
+            except subprocess.TimeoutExpired:
+                status, output = 1, f"It has not finished after {PATIENCE} seconds"
+            if status:
+                instead = "Check the mirrors in Maven's settings.xml"
+                raise MissingError(f"Maven cannot fetch {artifact}", why=reason_for_failure(output), instead=instead)
+            archive.parent.mkdir(exist_ok=True)
+            (space.folder / archive.name).replace(archive)
+    return archive
+
+
+def read(jars: Path, file: str) -> str | None:
+    """A file of the release, by its path in Kafka's repository; none if there is no such file."""
+    project, _, kind, _, member = file.split("/", 4)
+    module = "kafka_2.13" if project == "core" else f"kafka-{project}"
+    classifier = "sources" if kind == "main" else "test-sources"
+    archive = fetched(jars, f"org.apache.kafka:{module}:{jars.name}:jar:{classifier}")
+    try:
+        with zipfile.ZipFile(archive) as opened:
+            return opened.read(member).decode() if member in opened.namelist() else None
+    except zipfile.BadZipFile as error:
+        raise MissingError(f"{archive} is damaged", instead="Remove it") from error
+
+
+def compile_into(classes: Path, texts: Mapping[str, str], jars: Path, libraries: Sequence[Path] = ()) -> None:
+    """Compile Java and Scala files, given by their paths, against a release and further jars."""
+    javac, java = (tool(name, "a JDK, version 17 or later") for name in ("javac", "java"))
+    class_path = os.pathsep.join(str(each.absolute()) for each in (classes, *sorted(jars.glob("*.jar")), *libraries))
+    classes.mkdir(parents=True, exist_ok=True)
+    for suffix in (".java", ".scala"):
+        files = {Path(file).name: text for file, text in texts.items() if file.endswith(suffix)}
+        if not files:
+            continue
+        compiler = [javac, *(f"-J{each}" for each in _SHORT_RUN), "-proc:none", "--release", "17"]
+        if suffix == ".scala":
+            version = next(jars.glob("scala-library-*.jar")).stem.rpartition("-")[2]
+            scala = fetched(jars, f"org.scala-lang:scala-compiler:{version}").absolute()
+            compiler = [java, *_SHORT_RUN, "-cp", f"{scala}{os.pathsep}{jars.absolute()}/*", "scala.tools.nsc.Main"]
+        with temporary_folder("tidegauge-") as space:
+            for name, text in files.items():
+                (space.folder / name).write_text(text, encoding="utf-8")
+            options = ["-nowarn", "-encoding", "UTF-8", "-d", str(classes.absolute()), "-cp", class_path]
+            status, output = run_guarded([*compiler, *options, *files], space, jvm_environment())
+        if status:
+            raise MissingError(f"the edited sources cannot be compiled with {jars.name}", why=failure_reason(output))

@@ -1,0 +1,102 @@
+"""The patches as Kafka's maintainers would judge them: by `git apply` and by Kafka's own tests. `make test-fixes`."""
+
+from __future__ import annotations
+
+import functools
+import subprocess
+from types import SimpleNamespace
+
+import kafka_tests
+import pytest
+from command_line import tidegauge
+from kafka_sources import fixed_classes
+
+from tidegauge.checker._operations.conform.fixes import patches, sources
+from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
+from tidegauge.model.errors import MissingError
+
+pytestmark = [pytest.mark.slow, pytest.mark.kafka]
+
+CONTROLLER, LOG = "org.apache.kafka.controller", "org.apache.kafka.storage.internals.log"
+CLOSEST = [
+    "kafka.cluster.PartitionTest",
+    "org.apache.kafka.server.replica.ReplicaTest",
+    *(f"{CONTROLLER}.{name}Test" for name in ("ReplicationControlManager", "ConfigurationControlManager")),
+    f"{CONTROLLER}.PartitionChangeBuilderTest",
+]
+FURTHER = [
+    *(f"kafka.cluster.{name}Test" for name in ("AssignmentState", "PartitionLock")),
+    *(f"kafka.server.{name}Test" for name in ("ReplicaManager", "ReplicaManagerConcurrency", "IsrExpiration")),
+    *(f"kafka.server.{name}Test" for name in ("ReplicaAlterLogDirsThread", "ReplicaFetcherThread")),
+    *(f"{CONTROLLER}.{name}Test" for name in ("QuorumController", "ClusterControlManager", "FeatureControlManager")),
+    *(f"{LOG}.{name}Test" for name in ("UnifiedLog", "LogManager")),
+]
+ONLY_IN = {
+    "4.3.1": [f"kafka.log.{name}Test" for name in ("LogLoader", "LogManager", "UnifiedLog")],
+    "4.4.0": [f"{LOG}.LogLoaderTest"],
+}
+
+
+@pytest.fixture(scope="module", params=[DEFAULT, pytest.param("4.4.0", marks=pytest.mark.thorough)])
+def kafka(request, tmp_path_factory):
+    version, folder = request.param, tmp_path_factory.mktemp("fixes")
+    fixes = patches.load([], version)
+    try:
+        jars = kafka_jars(version)
+        read = functools.cache(functools.partial(sources.read, jars))
+        texts = patches.edited(fixes, read)
+    except MissingError as error:
+        pytest.skip(str(error))
+    ended = tidegauge("conform", "fixes", "--kafka", version, "-o", str(folder))
+    assert ended.code == 0, ended.err
+    tests = kafka_tests.compile_tests(folder / "tests", fixes, jars)
+    patched = [tests, folder / "classes"]
+    return SimpleNamespace(fixes=fixes, jars=jars, read=read, texts=texts, folder=folder, tests=tests, patched=patched)
+
+
+def run_regression_tests(folder, kafka, first, fixes):
+    tests = set().union(*map(kafka_tests.regression_tests, fixes))
+    results = kafka_tests.run(folder, kafka.jars, first, {of for of, _ in tests}, {name for _, name in tests})
+    assert results.keys() == tests
+    return kafka_tests.failures(results)
+
+
+def test_the_patches_apply_alone_and_together(kafka, tmp_path):
+    def applied(fixes):
+        for file in kafka.texts:
+            (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
+            (tmp_path / file).write_text(kafka.read(file), encoding="utf-8")
+        for fix in fixes:
+            command = ["git", "apply", "--whitespace=error", kafka.folder / f"{fix.name}.patch"]
+            subprocess.run(command, cwd=tmp_path, check=True)
+        return {file: (tmp_path / file).read_text(encoding="utf-8") for file in kafka.texts}
+
+    subprocess.run(["git", "init", "--quiet", tmp_path], check=True)
+    for fix in kafka.fixes:
+        assert patches.edited([fix], kafka.read).items() <= applied([fix]).items()
+    # Each pair of patches meets in both orders.
+    assert applied(kafka.fixes) == applied(reversed(kafka.fixes)) == kafka.texts
+
+
+def test_each_regression_test_fails_on_the_release_and_passes_with_the_fixes(kafka, tmp_path):
+    failures = run_regression_tests(tmp_path / "released", kafka, [kafka.tests], kafka.fixes)
+    assert failures.keys() == set().union(*map(kafka_tests.regression_tests, kafka.fixes))
+    assert all(text.startswith("org.opentest4j.Assertion") or "is not assigned" in text for text in failures.values())
+    assert run_regression_tests(tmp_path / "patched", kafka, kafka.patched, kafka.fixes) == {}
+
+
+@pytest.mark.parametrize("group", ["closest", pytest.param("further", marks=pytest.mark.thorough)])
+def test_kafkas_tests_pass_with_the_fixes(group, kafka, tmp_path, record_property):
+    classes = CLOSEST if group == "closest" else [*FURTHER, *ONLY_IN[kafka.jars.name]]
+    results = kafka_tests.run(tmp_path / "patched", kafka.jars, kafka.patched, classes)
+    record_property("cases", sum(map(len, results.values())))
+    assert {of for of, _ in results} == set(classes)
+    assert kafka_tests.failures(results) == {}
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", patches.NAMES)
+def test_each_fix_alone_passes_its_regression_tests(name, kafka, tmp_path):
+    classes = fixed_classes(tmp_path, [name], kafka.jars.name)
+    fixes = patches.load([name], kafka.jars.name)
+    assert run_regression_tests(tmp_path / "run", kafka, [kafka.tests, classes], fixes) == {}
