@@ -48,8 +48,8 @@ def store(outcome: against_model.Outcome, name: str) -> None:
 def follow(ask: Ask, rules: str, seed: int, wanted: int) -> bool:
     model = against_model.Model(load_spec(ROOT / "benchmarks/specs" / SPECS[rules]))
     comparison = against_model.Comparison(DEFAULT, seed, model, fuzzing.GROUPS)
-    if comparison.left_out:
-        sys.exit(f"The spec leaves out {', '.join(comparison.left_out)}.")
+    if model.outside:
+        sys.exit(f"The spec leaves out {', '.join(model.outside)}.")
     endings, kinds, causes = Counter[str](), Counter[str](), Counter[str]()
     acknowledged = elections = 0
     warm = 0.0
@@ -68,7 +68,7 @@ def follow(ask: Ask, rules: str, seed: int, wanted: int) -> bool:
         if endings["counted"] == wanted:
             break
     jvm = next(each for each in psutil.Process().children(recursive=True) if each.name() == "java")
-    rarest = min(run_files.KINDS, key=kinds.__getitem__)
+    rarest = min((kind for kind in run_files.KINDS if kind not in comparison.left_out), key=kinds.__getitem__)
     print(f"{rules}, seed {seed}: {endings.total():,} walks: {dict(endings)}")
     print(f"counted: {kinds.total():,} events, {acknowledged:,} acknowledgements, {elections:,} elections")
     print(f"rarest event: {rarest}, {kinds[rarest]:,} times; followed to a violation: {dict(causes)}")

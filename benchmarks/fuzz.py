@@ -1,18 +1,19 @@
 """Speed and yield of `tidegauge conform fuzz`. It needs a JDK and Maven.
 
-    python benchmarks/fuzz.py speed           events per CPU second, in a new and in a warm JVM
-    python benchmarks/fuzz.py losses SEED...  events and CPU time to the first loss of each cause
-    python benchmarks/fuzz.py fixes SEED...   20 million events in all, with the proposed fixes
+    python benchmarks/fuzz.py speed                       events per CPU second, in a new and in a warm JVM
+    python benchmarks/fuzz.py losses SEED...              events and CPU time to the first loss of each cause
+    python benchmarks/fuzz.py fixes CLASSES SEED...       20 million events in all, with the classes of `conform fixes`
+    python benchmarks/fuzz.py controller CLASSES SEED...  whether walks still recover if only the controller has them
 
 The walks are those of the command with the same seed, but known losses are not shrunk. Times are the JVM's, with its
 compilers and garbage collector. All searches of one call share a JVM, so the first pays for warming it up.
-`losses` and `fixes` exit 1 if they miss their goal.
+All but `speed` exit 1 if they miss their goal.
 """
 
 from __future__ import annotations
 
-import importlib
 import json
+import shutil
 import sys
 import tempfile
 from collections import Counter
@@ -25,13 +26,16 @@ import psutil
 from tidegauge.checker._operations.conform import fuzzing, run_files
 from tidegauge.checker._operations.conform.comparison import Ask
 from tidegauge.checker._operations.conform.jars import DEFAULT
+from tidegauge.model.kafka.releases import release
 
-ROOT = Path(__file__).resolve().parent.parent
 MOST_EVENTS, MILLION, BATCH = 20_000_000, 1_000_000, 50
+WALKS_FOR_CONTROLLER, CONTROLLER = 2_500, "org/apache/kafka/controller"
+#: The figures of `speed` and `losses` are for these kinds, whose walks are the same in every release.
+FIRST_GROUPS = fuzzing.GROUPS[:8]
 FOR_EACH_SEED = {"forgotten-expansion", "re-election"}
 FOR_SOME_SEED = {"overtaken-request", "cancelled-reassignment"}
-WITHOUT_A_FIX = {"last-known-leader", "dropped-directory", "raised-min-isr"}
-EXPLAINED = {*FOR_EACH_SEED, *FOR_SOME_SEED, *WITHOUT_A_FIX, "replaced-replica", "elr-unassigned"}
+WITHOUT_A_FIX = {*fuzzing.TRADE_OFFS, "dropped-directory"}
+EXPLAINED = {*WITHOUT_A_FIX, *(bug.name for bug in release(DEFAULT).bugs), "elr-unassigned", "elr-disabled"}
 
 
 class Search:
@@ -66,11 +70,7 @@ class Search:
             print(f"seed {self.seed}: {name} after {self.events:,} events, {self.seconds():.1f} s", flush=True)
         if self.endings[name] == 1 and name not in self.expected:
             (shrunk,) = self.ask([{"do": "shrink", "events": walk["events"]}])
-            path = Path("tidegauge-out", f"benchmark-{self.seed}-{name}.json")
-            path.parent.mkdir(exist_ok=True)
-            document = {"schema": run_files.SCHEMA, "kafka": DEFAULT, "events": shrunk["events"]}
-            path.write_text(json.dumps(document), encoding="utf-8")
-            print(f"seed {self.seed}: unexpected {name}, stored in {path}", flush=True)
+            store(f"{self.seed}-{name}", shrunk["events"])
 
     def report(self) -> None:
         cost = f"{self.seconds():.0f} s, {self.events / self.seconds():,.0f} a second, {self.peak >> 20} MiB"
@@ -79,18 +79,29 @@ class Search:
         print(f"seed {self.seed}: {self.endings.total():,} walks: {endings}", flush=True)
 
 
+def store(name: str, events: Sequence[Mapping[str, Any]]) -> None:
+    path = Path("tidegauge-out", f"benchmark-{name}.json")
+    path.parent.mkdir(exist_ok=True)
+    path.write_text(json.dumps({"schema": run_files.SCHEMA, "kafka": DEFAULT, "events": events}), encoding="utf-8")
+    print(f"unexpected: {path}", flush=True)
+
+
 def ending(ask: Ask, walk: Mapping[str, Any]) -> str:
     """The cause of a violation, the known reason why there is no leader, or else the outcome of the recovery."""
     if walk["violation"]:
         return str(walk["violation"]["cause"])
     if walk["recovery"] == "leaderless" and not (state := walk["controller"])["isr"]:
-        # Only setting min.insync.replicas clears both. A later cancellation may record -1 as the last known leader.
+        # Setting min.insync.replicas clears both, and enabling ELR while offline records neither.
+        # A later cancellation may record -1 as the last known leader.
         if not state["elr"] and state["last_known_elr"] in ([], [-1]):
             return "elr-cleared"
         if state["elr"] and set(state["elr"]).isdisjoint(state["replicas"]):
             return "elr-unassigned"
-        if has_late_directory(ask, [run_files.Event(**each) for each in walk["events"]]):
-            return "late-directory"
+        switches = [each["event"] for each in walk["events"] if each["event"] in ("disable-elr", "enable-elr")]
+        if not state["elr"] and switches[-1:] == ["disable-elr"]:
+            return "elr-disabled"
+    if walk["recovery"] == "leaderless" and has_late_directory(ask, [run_files.Event(**e) for e in walk["events"]]):
+        return "late-directory"
     return str(walk["recovery"])
 
 
@@ -100,13 +111,14 @@ def has_late_directory(ask: Ask, events: Sequence[run_files.Event]) -> bool:
     if run.recovery != "caught-up":
         return False
     leader = run.steps[-1].state["controller"]["leader"]
-    own = [each.event for each in events if each.broker == leader and each.event in ("heartbeat", "assign-directory")]
-    return own[-1:] == ["assign-directory"]
+    reports = ("assign-directory", "late-directory")
+    own = [each.event for each in events if each.broker == leader and each.event in ("heartbeat", *reports)]
+    return bool(own) and own[-1] in reports
 
 
 def speed() -> None:
     with fuzzing.cluster(DEFAULT, walks=MOST_EVENTS) as ask:
-        for kinds, warm_up in (("network", 5 * MILLION), ("all", 3 * MILLION)):
+        for kinds, warm_up in (("network", 5 * MILLION), (",".join(FIRST_GROUPS), 3 * MILLION)):
             search = Search(ask, 0, fuzzing.event_groups(kinds), EXPLAINED)
             search.walk(warm_up)
             events, seconds = search.events, search.seconds()
@@ -121,7 +133,7 @@ def losses(seeds: Sequence[int]) -> bool:
     found: list[set[str]] = []
     with fuzzing.cluster(DEFAULT, walks=MOST_EVENTS) as ask:
         for seed in seeds:
-            search = Search(ask, seed, fuzzing.GROUPS, EXPLAINED)
+            search = Search(ask, seed, FIRST_GROUPS, EXPLAINED)
             missing = FOR_SOME_SEED.difference(*found) if seed == seeds[-1] else set()
             search.walk(MOST_EVENTS, until=FOR_EACH_SEED | missing)
             search.report()
@@ -129,26 +141,44 @@ def losses(seeds: Sequence[int]) -> bool:
     return set.intersection(*found) >= FOR_EACH_SEED and set.union(*found) >= FOR_SOME_SEED
 
 
-def fixes(seeds: Sequence[int]) -> bool:
-    sys.path.append(str(ROOT / "tests/support"))
+def fixes(classes: Path, seeds: Sequence[int]) -> bool:
     is_quiet = True
-    with tempfile.TemporaryDirectory() as folder:
-        classes = importlib.import_module("kafka_fixes").fixed_classes(Path(folder))
-        with fuzzing.cluster(DEFAULT, classes, walks=MOST_EVENTS) as ask:
-            for seed in seeds:
-                search = Search(ask, seed, fuzzing.GROUPS, WITHOUT_A_FIX)
-                search.walk(MOST_EVENTS // len(seeds))
-                search.report()
-                is_quiet &= search.endings.keys() <= search.expected
+    with fuzzing.cluster(DEFAULT, classes, walks=MOST_EVENTS) as ask:
+        for seed in seeds:
+            search = Search(ask, seed, fuzzing.GROUPS, WITHOUT_A_FIX)
+            search.walk(MOST_EVENTS // len(seeds))
+            search.report()
+            is_quiet &= search.endings.keys() <= search.expected
     return is_quiet
+
+
+def controller(classes: Path, seeds: Sequence[int]) -> bool:
+    """Repeats the walks that recover on the release with only the controller's classes patched."""
+    endings = Counter[str]()
+    with tempfile.TemporaryDirectory() as folder:
+        shutil.copytree(classes / CONTROLLER, Path(folder, CONTROLLER))
+        with fuzzing.cluster(DEFAULT) as released, fuzzing.cluster(DEFAULT, Path(folder)) as patched:
+            for seed in seeds:
+                released([{"do": "start", "seed": seed, "groups": fuzzing.GROUPS}])
+                for number in range(WALKS_FOR_CONTROLLER):
+                    (walk,) = released([{"do": "walk", "with_events": True}])
+                    if walk["recovery"] == "caught-up":
+                        (again,) = patched([{"do": "recover", "events": walk["events"]}])
+                        endings[name := ending(patched, again)] += 1
+                        if name != "caught-up":
+                            store(f"{seed}-{number}-{name}", walk["events"])
+    print(f"{endings.total():,} walks recover on the release; with the patched controller: {dict(endings)}")
+    return endings.keys() == {"caught-up"}
 
 
 if __name__ == "__main__":
     match sys.argv[1:]:
         case ["speed"]:
             speed()
-        case ["losses" | "fixes" as goal, *numbers] if numbers and all(map(str.isdecimal, numbers)):
-            is_met = (losses if goal == "losses" else fixes)([int(each) for each in numbers])
+        case ["losses", *numbers] if numbers and all(map(str.isdecimal, numbers)):
+            sys.exit(0 if losses([int(each) for each in numbers]) else "The goal was missed.")
+        case ["fixes" | "controller" as goal, patch, *numbers] if numbers and all(map(str.isdecimal, numbers)):
+            is_met = (fixes if goal == "fixes" else controller)(Path(patch), [int(each) for each in numbers])
             sys.exit(0 if is_met else "The goal was missed.")
         case _:
             sys.exit(__doc__)

@@ -33,6 +33,7 @@ import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.EligibleLeaderReplicasVersion;
 import org.apache.kafka.server.common.MetadataVersion;
+import org.apache.kafka.server.config.ConfigSynonym;
 import org.apache.kafka.timeline.SnapshotRegistry;
 
 /** The managers of a controller with one partition, wired as QuorumController wires them, without Raft or threads. */
@@ -58,7 +59,8 @@ public class Managers {
         configuration = new ConfigurationControlManager.Builder()
             .setSnapshotRegistry(registry)
             .setFeatureControl(features)
-            .setKafkaConfigSchema(new KafkaConfigSchema(Map.of(ConfigResource.Type.TOPIC, settings), Map.of()))
+            .setKafkaConfigSchema(new KafkaConfigSchema(Map.of(ConfigResource.Type.TOPIC, settings, ConfigResource.Type.BROKER, settings),
+                Map.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, List.of(new ConfigSynonym(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG)))))
             .build();
         cluster = new ClusterControlManager.Builder()
             .setClusterId("cluster")

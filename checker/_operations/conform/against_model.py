@@ -11,7 +11,7 @@ from typing import Final, Literal
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker._operations.conform.comparison import NOBODY, Ask
 from tidegauge.checker._operations.conform.follow import Follower, Stuck
-from tidegauge.checker._operations.conform.mapping import extra_epochs, observations, outside
+from tidegauge.checker._operations.conform.mapping import UNMODELLED, extra_epochs, observations, outside
 from tidegauge.checker._operations.conform.run_files import GROUP_OF, KINDS, Event, Replay, Step, replay_of
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.spec import Spec
@@ -130,7 +130,7 @@ class Model:
             if needed > largest:
                 return length, size, "bounds"
             # Recorder.java adds these two to avoid a case, and by themselves they change nothing.
-            if kind in self.outside and kind not in ("fetch-disconnect", "checkpoint"):
+            if kind in UNMODELLED or (kind in self.outside and kind not in ("fetch-disconnect", "checkpoint")):
                 return length, size, "left-out"
             size = needed
         if run.violation and run.violation.exception:
@@ -200,9 +200,9 @@ class Comparison:
 
     @property
     def left_out(self) -> list[str]:
-        """What the spec lacks, and the kinds that `--events` did not ask for."""
+        """What the spec lacks, the kinds that `--events` did not ask for, and those that every spec lacks."""
         unwanted = (kind for kind, group in GROUP_OF.items() if group not in self.groups)
-        return list(dict.fromkeys((*self.model.outside, *unwanted)))
+        return list(dict.fromkeys((*self.model.outside, *unwanted, *UNMODELLED)))
 
 
 def outcomes(ask: Ask, comparison: Comparison, walks: int) -> Iterator[Outcome]:

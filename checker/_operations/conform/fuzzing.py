@@ -13,18 +13,29 @@ from typing import Any, Final, Literal
 from tidegauge.checker._operations.conform.comparison import Ask
 from tidegauge.checker._operations.conform.jars import TESTED, kafka_jars
 from tidegauge.checker._operations.conform.java import running_program
-from tidegauge.checker._operations.conform.run_files import OPTIONAL_KINDS, UNKNOWN, Event, Replay, Violation, replay
+from tidegauge.checker._operations.conform.run_files import (
+    GROUP_OF,
+    OPTIONAL_KINDS,
+    UNKNOWN,
+    Event,
+    Replay,
+    Violation,
+    replay,
+)
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import release
 
 #: What `--events` can add to the basic events, which every walk has.
-GROUPS: Final = ("network", "shutdown", "crash", "power-loss", "reassign", "min-isr", "directory", "delete-records")
+GROUPS: Final = tuple(dict.fromkeys(GROUP_OF.values()))
 #: Each has a folder with its Release.java.
 SUPPORTED: Final = ("4.3", "4.4")
 #: Losses that Kafka accepts by design.
 TRADE_OFFS: Final = {
-    "last-known-leader": "With no replica left in the ISR or ELR, the last known leader is elected despite lost records"
+    "last-known-leader": (
+        "With no replica left in the ISR or ELR, the last known leader is elected despite lost records"
+    ),
+    "last-replica-standing": "Without ELR, the last member of the ISR is elected despite lost records",
 }
 #: Each violation without a known cause is shrunk, which takes far longer than a walk. The search stops at this many.
 MOST_UNKNOWN: Final = 10

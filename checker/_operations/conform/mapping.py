@@ -9,7 +9,7 @@ from typing import Any, Final, TypeAlias
 
 from tidegauge.checker._operations.conform.comparison import NOBODY
 from tidegauge.checker._operations.conform.moves import Move, Moves, log_end
-from tidegauge.checker._operations.conform.run_files import BROKERS, Event, Replay
+from tidegauge.checker._operations.conform.run_files import BROKERS, GROUP_OF, Event, Replay
 
 #: Values of the model's cells, by their paths. A path that the model lacks is ignored, unless it is in `CONSTANTS`.
 Values: TypeAlias = "dict[tuple[str, ...], int]"
@@ -42,6 +42,9 @@ _NEEDS: Final[dict[str, Callable[[Mapping[str, str]], bool]]] = {
     "fail-directory": lambda has: has["failed_directory"] != "none",
     "delete-records": lambda has: has["retention"] != "none",
 }
+
+#: The kinds of event that no spec has a feature for.
+UNMODELLED: Final = tuple(kind for kind in GROUP_OF if kind not in _NEEDS)
 
 
 def outside(features: Mapping[str, str]) -> tuple[str, ...]:

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from tidegauge.checker._operations.conform.against_model import Comparison, Model, Outcome
 from tidegauge.checker._operations.conform.comparison import NOBODY
-from tidegauge.checker._operations.conform.mapping import Values, extra_epochs
+from tidegauge.checker._operations.conform.mapping import UNMODELLED, Values, extra_epochs
 from tidegauge.checker._operations.conform.report_fuzz import steps_lines
 from tidegauge.checker._operations.conform.run_files import BROKERS
 from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, seconds_text, wrapped
@@ -85,7 +85,8 @@ def comparison_lines(comparison: Comparison, stored: Mapping[str, Path], seconds
         yield from labelled("violated", f"in Kafka, in {comparison.violations:,} of the followed walks", width)
     cut = (f"{count_text(count, 'walks')}: {_REASONS[why]}" for why, count in sorted(comparison.cut_short.items()))
     yield from labelled("cut short", "; ".join(cut), width, Style.WARNING)
-    yield from labelled("left out", ", ".join(comparison.left_out), width)
+    yield from labelled("left out", ", ".join(each for each in comparison.left_out if each not in UNMODELLED), width)
+    yield from labelled("in no model", f"and so left out: {', '.join(UNMODELLED)}", width)
     if bounds := comparison.model.bounds:
         size = f"{bounds.replicas} replicas, {bounds.records} records, {bounds.epochs} epochs"
         yield from labelled("bounds", f"up to {size}", width)

@@ -53,6 +53,12 @@ _EVENTS: Final = {
     "set-min-isr": "min.insync.replicas is set",
     "fail-directory": "{broker}'s log directory fails",
     "delete-records": "{broker} receives DeleteRecords",
+    "start-without-elr": "The cluster starts without ELR",
+    "disable-elr": "ELR is disabled",
+    "enable-elr": "ELR is enabled",
+    "set-cluster-min-isr": "The cluster's default min.insync.replicas is set to {size}",
+    "delay-directory": "{broker} reports its replica's directory, but the request is delayed",
+    "late-directory": "{broker}'s delayed report of its directory arrives",
 }
 
 
@@ -174,9 +180,11 @@ def _event_text(step: Step, before: Mapping[str, Any]) -> str:
     event = step.event
     others = [each for each in range(len(BROKERS)) if each != event.broker]
     target = [event.broker, *(each for place, each in enumerate(others) if place != event.value)]
-    text = _EVENTS[event.event].format(broker=BROKERS[event.broker], target=f"[{_names(target)}]")
+    text = _EVENTS[event.event].format(broker=BROKERS[event.broker], target=f"[{_names(target)}]", size=event.value + 1)
     if event.event == "restart" and before["brokers"][event.broker]["failed_directory"]:
         text += " without its failed directory" if event.value else " with a new disk"
+    elif event.event == "start-without-elr" and event.value:
+        text += ", and with a static min.insync.replicas of 1 on the brokers only"
     elif event.event == "metadata" and event.value:
         text += f", except for the last {count_text(event.value, 'changes')}"
     return text if step.error == "NONE" else f"{text}: {step.error}"

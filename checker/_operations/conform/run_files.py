@@ -25,6 +25,9 @@ GROUP_OF: Final = {
     "set-min-isr": "min-isr",
     "fail-directory": "directory",
     "delete-records": "delete-records",
+    **dict.fromkeys(("start-without-elr", "disable-elr", "enable-elr"), "elr"),
+    "set-cluster-min-isr": "cluster-min-isr",
+    **dict.fromkeys(("delay-directory", "late-directory"), "late-directory"),
 }
 OPTIONAL_KINDS: Final = tuple(GROUP_OF)
 KINDS: Final = (

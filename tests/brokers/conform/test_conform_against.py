@@ -151,6 +151,7 @@ def test_walks_that_are_cut_short_do_not_count_as_followed(monkeypatch):
     assert document["cut_short"] == {"bounds": 1, "exception": 1, "left-out": 1}
     assert {"delete-records", "power-loss", "delayed-fetch-response"} <= set(document["left_out"])
     assert "crash" not in document["left_out"]
+    assert {"disable-elr", "set-cluster-min-isr", "late-directory"} <= set(document["left_out"])
     assert "holds" not in ended.out
 
 
@@ -171,8 +172,9 @@ def test_a_spec_of_another_cluster_is_refused_before_java_is_needed(spec, monkey
     assert (ended.code, ended.out) == (2, "")
 
 
-def test_every_optional_event_needs_a_feature():
-    assert set(run_files.OPTIONAL_KINDS) <= mapping._NEEDS.keys()
+def test_every_optional_event_needs_a_feature_or_is_in_no_model():
+    without_one = {group for kind, group in run_files.GROUP_OF.items() if kind not in mapping._NEEDS}
+    assert without_one == {"elr", "cluster-min-isr", "late-directory"}
     assert moves.ACTIONS.keys() <= {"start", *run_files.KINDS}
 
 

@@ -56,9 +56,9 @@ def test_walks_have_every_kind_of_event_that_is_not_left_out(kafka):
         asked = [{"do": "record-walk", "seed": 1, "number": number, "left_out": left_out} for number in range(count)]
         return [[step["event"] for step in walk["steps"]] for walk in kafka(asked)]
 
-    walks = kinds([], 150)
-    assert {kind for walk in walks for kind in walk} == set(run_files.KINDS)
-    assert kinds([], 3) == walks[:3]
+    walks = kinds(mapping.UNMODELLED, 150)
+    assert {kind for walk in walks for kind in walk} == set(run_files.KINDS) - set(mapping.UNMODELLED)
+    assert kinds(mapping.UNMODELLED, 3) == walks[:3]
     assert {kind for walk in kinds(run_files.OPTIONAL_KINDS, 20) for kind in walk}.isdisjoint(run_files.OPTIONAL_KINDS)
 
 
@@ -78,6 +78,9 @@ def stored(kafka, name):
 def test_the_model_with_every_operation_follows_each_stored_loss(kafka):
     runs = {path.stem: stored(kafka, path.stem) for path in (ROOT / "tests/data/kafka-runs").glob("*.json")}
     released = model(RELEASED)
+    for name, length in (("disabled-elr", 9), ("last-replica-standing", 0)):
+        outcome = released.compare(runs.pop(name))
+        assert (outcome.stuck, outcome.cut_short, outcome.length) == (None, "left-out", length)
     released.prepare(list(runs.values()), against_model.SIZES[-1])
     outcomes = {name: released.compare(run) for name, run in runs.items()}
     endings = {name: (each.stuck, each.length, each.run.violation.cause) for name, each in outcomes.items()}

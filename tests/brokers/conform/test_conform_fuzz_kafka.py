@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import contextlib
+import hashlib
 import json
 
 import pytest
 from command_line import schema, tidegauge
-from kafka_sources import fixed_classes, jars, mutant
+from kafka_sources import compile_with, fixed_classes, jars, mutant, replaced, source
 from source_tree import ROOT
 
 from tidegauge.checker._operations.conform import fuzzing, run_files
@@ -23,10 +25,13 @@ RUNS = {
     path.stem: run_files.stored_run(json.loads(path.read_text(encoding="utf-8")), path)[1]
     for path in sorted((ROOT / "tests/data/kafka-runs").glob("*.json"))
 }
-UNATTRIBUTED = {
-    "controller-exception": "NoException",
-    "removed-last-leader": "NoAcknowledgedLoss",
-    "trimmed-epoch": "NoDivergenceBelowHighWatermark",
+#: Further routes to the same causes.
+MORE = {
+    "cluster-min-isr": ("NoAcknowledgedLoss", "raised-min-isr"),
+    "controller-exception": ("NoException", "removed-last-leader"),
+    "enabled-elr": ("NoAcknowledgedLoss", "raised-min-isr"),
+    "lowered-without-elr": ("NoAcknowledgedLoss", "disabled-elr"),
+    "raised-before-elr": ("NoAcknowledgedLoss", "raised-min-isr"),
 }
 SEED, WALKS = 301, 160
 #: As the release table has it: from 1 to 2, with one election. The stored run needs makeLeader to see the old value.
@@ -69,17 +74,17 @@ def causes(ask):
     return {name: run.violation.cause if run.violation else run.recovery for name, run in replays.items()}
 
 
-def unattributed(ask):
-    """What each stored run without a known cause violates, with none of its events skipped."""
-    paths = (ROOT / "tests/data/kafka-runs/unattributed").glob("*.json")
+def more(ask):
+    """What each further run violates and why, with none of its events skipped."""
+    paths = (ROOT / "tests/data/kafka-runs/more").glob("*.json")
     runs = {
         path.stem: run_files.replay(ask, run_files.stored_run(json.loads(path.read_bytes()), path)[1]) for path in paths
     }
-    return {name: run.violation.invariant for name, run in runs.items() if not run.skipped}
+    return {name: (run.violation.invariant, run.violation.cause) for name, run in runs.items() if not run.skipped}
 
 
-def walks(ask, count, seed=1):
-    start = {"do": "start", "seed": seed, "groups": fuzzing.GROUPS}
+def walks(ask, count, seed=1, groups=fuzzing.GROUPS):
+    start = {"do": "start", "seed": seed, "groups": groups}
     return ask([start, *[{"do": "walk", "with_events": True}] * count])[1:]
 
 
@@ -110,7 +115,7 @@ def is_lost(state):
 
 
 class TestAsReleased:
-    @pytest.mark.parametrize("cause", RUNS)
+    @pytest.mark.parametrize("cause", sorted(RUNS.keys() - {"trimmed-epoch"}))
     def test_a_stored_run_loses_a_record_at_its_last_event(self, cause, kafka):
         run = run_files.replay(kafka, RUNS[cause])
         assert (run.violation.invariant, run.violation.cause) == ("NoAcknowledgedLoss", cause)
@@ -118,7 +123,50 @@ class TestAsReleased:
         assert [is_lost(step.state) for step in run.steps] == [False] * (len(run.steps) - 1) + [True]
 
     def test_the_constructed_runs_end_in_their_violations(self, kafka):
-        assert unattributed(kafka) == UNATTRIBUTED
+        assert more(kafka) == MORE
+
+    def test_replay_names_the_cause_of_a_divergence_after_a_deletion(self, kafka, monkeypatch):
+        monkeypatch.setattr(fuzzing, "cluster", lambda *_: contextlib.nullcontext(kafka))
+        ended = tidegauge("conform", "replay", str(ROOT / "tests/data/kafka-runs/trimmed-epoch.json"))
+        assert ended.code == 1
+        assert "NoDivergenceBelowHighWatermark" in ended.out
+        assert "trimmed-epoch (known bug)" in ended.out
+
+    @pytest.mark.parametrize(
+        ("before", "after"), [("start-without-elr A 0", ""), ("start-without-elr A 1", "metadata A,")]
+    )
+    def test_enabling_elr_is_safe_if_the_leader_has_the_controllers_min_isr(self, before, after, kafka):
+        text = f"""{before}, fence C, metadata A, enable-elr, {after} write A, clock, isr-timer A, alter-request A,
+            alter-response A, fence A, metadata B"""
+        run = scripted(kafka, text)
+        assert (run.recovery, run.steps[-1].state["acknowledged"]) == ("caught-up", [])
+
+    def test_the_topics_min_isr_overrides_the_clusters(self, kafka):
+        run = scripted(
+            kafka, "set-cluster-min-isr A 2, metadata A, set-min-isr A 0, set-cluster-min-isr A 1, metadata A"
+        )
+        states = [step.state for step in run.steps]
+        assert [state["controller"]["min_isr"] for state in states] == [3, 3, 1, 1, 1]
+        assert [state["brokers"][0]["replica"]["min_isr"] for state in states] == [2, 3, 3, 3, 1]
+
+    def test_a_failed_directory_counts_only_once_its_late_report_arrives(self, kafka):
+        run = scripted(
+            kafka,
+            """reassign D 2, metadata D, delay-directory D, metadata A, fetch-request D, alter-request A,
+            fail-directory D, heartbeat D, late-directory D""",
+        )
+        assert [3 in step.state["controller"]["isr"] for step in run.steps[-3:]] == [True, True, False]
+
+    @pytest.mark.parametrize(
+        "text",
+        [
+            "fence C, fence B, fence A, disable-elr, heartbeat C",
+            "start-without-elr, fence C, fence B, crash A, fence A, enable-elr, restart A",
+        ],
+    )
+    def test_switching_elr_while_offline_can_leave_no_candidate(self, text, kafka):
+        assert scripted(kafka, text).recovery == "leaderless"
+        assert scripted(kafka, text.replace("disable-elr,", "").replace("enable-elr,", "")).recovery == "caught-up"
 
     def test_raising_min_isr_loses_a_record_with_one_election(self, kafka):
         run = scripted(kafka, RAISED_BY_ONE)
@@ -187,6 +235,11 @@ class TestAsReleased:
         assert walks(kafka, 30) == first[:30]
         assert walks(kafka, 1, seed=2) != first[:1]
 
+    def test_a_seed_keeps_the_walks_of_release_2d996a79_with_its_kinds(self, kafka):
+        groups = fuzzing.event_groups("network,shutdown,crash,power-loss,reassign,min-isr,directory,delete-records")
+        events = json.dumps([walk["events"] for walk in walks(kafka, 30, groups=groups)])
+        assert hashlib.sha256(events.encode()).hexdigest()[:16] == "dc27121f7247d236"
+
     def test_a_walk_replays_with_the_same_outcome(self, kafka):
         for walk in walks(kafka, 10):
             run = run_files.replay(kafka, [run_files.Event(**event) for event in walk["events"]])
@@ -212,7 +265,7 @@ def test_the_stored_runs_lose_the_same_on_4_4():
         pytest.skip(str(error))
     with fuzzing.cluster("4.4.0") as ask:
         assert causes(ask) == {name: name for name in RUNS}
-        assert unattributed(ask) == UNATTRIBUTED
+        assert more(ask) == MORE
         assert scripted(ask, RAISED_BY_ONE).violation.cause == "raised-min-isr"
 
 
@@ -253,6 +306,34 @@ def test_a_new_bug_that_resembles_a_known_one_does_not_get_its_name(tmp_path):
     assert found == dict.fromkeys(runs, run_files.UNKNOWN)
 
 
+def test_a_wrong_election_is_not_blamed_on_deletion_or_on_the_lack_of_elr(tmp_path):
+    """A controller that may elect any replica, and throws at a last known leader that is one."""
+    builder = ("kafka-metadata", "org.apache.kafka.controller.PartitionChangeBuilder")
+    throws = "private boolean canElectLastKnownLeader() {"
+    text = replaced(source(*builder), "(targetIsr.isEmpty() && targetElr.contains(replica))", "true")
+    text = replaced(
+        text, throws, f"{throws} if (partition.lastKnownElr.length > 0) throw new IllegalArgumentException();"
+    )
+    (tmp_path / "PartitionChangeBuilder.java").write_text(text, encoding="utf-8")
+    compile_with(["javac", "-proc:none"], tmp_path / "classes", [tmp_path / "PartitionChangeBuilder.java"])
+    committed = "fence C, metadata A, write A, fetch-request B, fetch-response B, fetch-request B"
+    returns = "power-loss B, fence B, restart B, heartbeat B, fence A, metadata B"
+    runs = {
+        "last-replica-standing": events_of(f"start-without-elr, {committed}, {returns}"),
+        "disabled-elr": events_of(f"{committed}, disable-elr, {returns}"),
+        "trimmed-epoch": [
+            *events_of("set-min-isr A 0"),
+            *(each for each in RUNS["trimmed-epoch"] if each.event != "alter-request"),
+        ],
+        "removed-last-leader": events_of("fence C, fence B, crash A, fence A, restart A"),
+    }
+    with fuzzing.cluster(DEFAULT, tmp_path / "classes") as ask:
+        found = {name: run_files.replay(ask, events).violation for name, events in runs.items()}
+    assert {name: violation and violation.cause for name, violation in found.items()} == dict.fromkeys(
+        runs, run_files.UNKNOWN
+    )
+
+
 @pytest.mark.thorough
 def test_electing_the_last_known_leader_does_not_explain_the_loss_of_a_later_record(tmp_path):
     """A controller that keeps a broker in an ELR of two after an unclean shutdown."""
@@ -269,15 +350,12 @@ def test_electing_the_last_known_leader_does_not_explain_the_loss_of_a_later_rec
     assert (violation.invariant, violation.cause) == ("NoAcknowledgedLoss", run_files.UNKNOWN)
 
 
-TRADE_OFFS = ("last-known-leader", "last-replica-standing")
-
-
 def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
     with fuzzing.cluster(DEFAULT, fixed_classes(tmp_path)) as ask:
         for path in (ROOT / "tests/data/kafka-runs").rglob("*.json"):
             run = run_files.replay(ask, run_files.stored_run(json.loads(path.read_bytes()), path)[1])
             ending = run.violation.cause if run.violation else run.recovery
-            assert ending == (path.stem if path.stem in TRADE_OFFS else "caught-up"), path
+            assert ending == (path.stem if path.stem in fuzzing.TRADE_OFFS else "caught-up"), path
         assert run_files.replay(ask, events_of(COMMITTED_WHEN_DEPOSED)).recovery == "caught-up"
         assert run_files.replay(ask, events_of(FORGOTTEN_WHEN_ANSWERED)).recovery == "caught-up"
         assert scripted(ask, REASSIGNED_BELOW_MIN_ISR).violation.cause == "last-known-leader"

@@ -74,6 +74,8 @@ final class Broker {
     int configured;
     /** Null unless the broker is running and has an online replica. */
     Partition partition;
+    /** The directory that its delayed AssignReplicasToDirs request names, or null. It sends no other meanwhile. */
+    Uuid lateDirectory;
 
     Broker(int id, Cluster cluster) throws IOException {
         this.id = id;
@@ -113,11 +115,12 @@ final class Broker {
         cache = new KRaftMetadataCache(id, () -> KRaftVersion.KRAFT_VERSION_1);
         newPartition = process.get();
         read = 0;
+        // The controller would refuse its broker epoch.
+        lateDirectory = null;
         if (!Replicas.contains(cluster.quorum.partition().replicas, id)) {
             disk.erase(Disk.Loss.UNASSIGNED);
         }
         disk.reopen();
-        disk.log.updateConfig(CONFIG_BY_MIN_ISR.get(cluster.quorum.minIsr() - 1));
         configured = cluster.quorum.log.size();
         readMetadata(cluster.quorum.log.size());
     }
@@ -154,13 +157,17 @@ final class Broker {
         link.close();
     }
 
-    /** In the publisher's order: the cache, then the replica, then the topic's configuration. */
+    /** In the publisher's order: the cache, then the replica, then the configuration. Logs are loaded with theirs. */
     void readMetadata(int end) {
         MetadataDelta delta = new MetadataDelta.Builder().setImage(cache.currentImage()).build();
         List<Quorum.Entry> entries = cluster.quorum.log.subList(read, end);
         entries.forEach(entry -> entry.records().forEach(delta::replay));
+        boolean isFirst = read == 0;
         read = end;
         cache.setImage(delta.apply(new MetadataProvenance(entries.get(entries.size() - 1).offset(), 0, 0, true)));
+        if (isFirst) {
+            configure();
+        }
         if (delta.topicsDelta() != null && !disk.hasFailed) {
             LocalReplicaChanges changes = delta.topicsDelta().localChanges(id);
             if (!changes.deletes().isEmpty()) {
@@ -172,10 +179,15 @@ final class Broker {
             changes.followers().values().forEach(change -> follow(change.partition()));
         }
         if (delta.configsDelta() != null) {
-            String size = cache.config(Quorum.TOPIC_CONFIG).getProperty(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, "" + Quorum.MIN_ISR);
-            disk.log.updateConfig(CONFIG_BY_MIN_ISR.get(Integer.parseInt(size) - 1));
+            configure();
         }
         configured = end;
+    }
+
+    private void configure() {
+        String name = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
+        String inherited = cache.config(Quorum.CLUSTER_CONFIG).getProperty(name, "" + cluster.staticMinIsr);
+        disk.log.updateConfig(CONFIG_BY_MIN_ISR.get(Integer.parseInt(cache.config(Quorum.TOPIC_CONFIG).getProperty(name, inherited)) - 1));
     }
 
     private void lead(PartitionRegistration state) {
@@ -212,10 +224,10 @@ final class Broker {
         return (folder, name) -> Optional.of(disk.checkpointedHighWatermark);
     }
 
-    /** Whether the broker knows of its replica's directory and the controller does not. */
+    /** Whether the broker knows of its replica's directory and has yet to tell the controller. */
     boolean owesDirectory() {
         PartitionRegistration state = cluster.quorum.partition();
-        return partition != null && Replicas.contains(state.replicas, id) && !state.directory(id).equals(disk.directory());
+        return partition != null && Replicas.contains(state.replicas, id) && !state.directory(id).equals(disk.directory()) && lateDirectory == null;
     }
 
     /** Returns Kafka's response if that is immediate. */

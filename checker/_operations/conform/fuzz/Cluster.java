@@ -20,6 +20,8 @@ final class Cluster {
     final List<Event> run = new ArrayList<>();
     Quorum quorum;
     Ledger ledger;
+    /** The brokers' min.insync.replicas where neither the topic nor the cluster has one. */
+    int staticMinIsr;
     /** The first violation of the run, or null. */
     Violation violation;
     /** The error code in the response that the last event made or delivered. */
@@ -35,11 +37,16 @@ final class Cluster {
 
     /** Broker 0 leads epoch 0 with ISR {0, 1, 2} and empty logs, and every broker knows it. */
     void reset() {
-        clock.reset();
         run.clear();
+        begin(true, Quorum.MIN_ISR);
+    }
+
+    private void begin(boolean hasElr, int minIsr) {
+        clock.reset();
+        staticMinIsr = minIsr;
         violation = null;
         error = Errors.NONE;
-        quorum = new Quorum();
+        quorum = new Quorum(hasElr);
         ledger = new Ledger(this);
         for (Broker broker : brokers) {
             broker.halt();
@@ -77,7 +84,8 @@ final class Cluster {
             case ALTER_DISCONNECT -> once(broker.channel.proposal != null);
             case LATE_ALTER -> broker.channel.late.size();
             case HEARTBEAT -> once(runs && ((broker.status == Status.UP) == quorum.isFenced(id) || disk.hasFailed && quorum.isOnline(id, disk.directory())));
-            case ASSIGN_DIRECTORY -> once(broker.owesDirectory());
+            case ASSIGN_DIRECTORY, DELAY_DIRECTORY -> once(broker.owesDirectory());
+            case LATE_DIRECTORY -> once(broker.lateDirectory != null);
             case WRITE -> once(broker.leads() && ledger.written < Ledger.MOST_WRITES);
             case ISR_TIMER -> once(broker.leads());
             case CLOCK -> 2;
@@ -91,7 +99,10 @@ final class Cluster {
             case RESTART -> runs || !quorum.isFenced(id) ? 0 : disk.hasFailed ? 2 : 1;
             case REASSIGN -> brokers.length - 1;
             case CANCEL_REASSIGNMENT -> once(ledger.partition.addingReplicas.length + ledger.partition.removingReplicas.length > 0);
-            case SET_MIN_ISR -> 3;
+            case SET_MIN_ISR, SET_CLUSTER_MIN_ISR -> 3;
+            case START_WITHOUT_ELR -> run.isEmpty() ? 2 : 0;
+            case DISABLE_ELR -> once(quorum.hasElr());
+            case ENABLE_ELR -> once(!quorum.hasElr());
             case FAIL_DIRECTORY -> once(broker.partition != null && disk.directories.size() > 1 && !broker.owesDirectory());
             case DELETE_RECORDS -> broker.leads() ? (int) disk.log.highWatermark() - disk.start : 0;
         };
@@ -115,7 +126,7 @@ final class Cluster {
             settle();
             violation = ledger.violation();
         } catch (RuntimeException thrown) {
-            violation = Violation.of(thrown);
+            violation = Violation.of(thrown, ledger.causeOf(thrown));
         }
         return true;
     }
@@ -144,6 +155,11 @@ final class Cluster {
             case HEARTBEAT -> quorum.heartbeat(
                 broker.id, broker.read, broker.status == Status.STOPPING, broker.disk.hasFailed ? List.of(broker.disk.directory()) : List.of());
             case ASSIGN_DIRECTORY -> quorum.assignDirectory(broker.id, broker.disk.directory());
+            case DELAY_DIRECTORY -> broker.lateDirectory = broker.disk.directory();
+            case LATE_DIRECTORY -> {
+                quorum.assignDirectory(broker.id, broker.lateDirectory);
+                broker.lateDirectory = null;
+            }
             case WRITE -> error = broker.write();
             case ISR_TIMER -> broker.partition.maybeShrinkIsr();
             case CLOCK -> clock.sleep(Broker.LAG / (value + 1) + 1);
@@ -155,7 +171,10 @@ final class Cluster {
             case RESTART -> restart(broker, value == 0);
             case REASSIGN -> quorum.reassign(assignment(broker.id, value));
             case CANCEL_REASSIGNMENT -> quorum.reassign(null);
-            case SET_MIN_ISR -> quorum.setMinIsr(value + 1);
+            case SET_MIN_ISR -> quorum.setMinIsr(Quorum.TOPIC_CONFIG, value + 1);
+            case SET_CLUSTER_MIN_ISR -> quorum.setMinIsr(Quorum.CLUSTER_CONFIG, value + 1);
+            case START_WITHOUT_ELR -> begin(false, Quorum.MIN_ISR - value);
+            case DISABLE_ELR, ENABLE_ELR -> quorum.setElr(kind == Kind.ENABLE_ELR);
             case FAIL_DIRECTORY -> broker.failDirectory();
             case DELETE_RECORDS -> broker.deleteRecords(broker.disk.log.highWatermark() - value);
         }

@@ -1,5 +1,6 @@
 package tidegauge.fuzz;
 
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,12 @@ final class Corpus {
     /** How far a leader's exchange with the controller has come. Each of Kafka's error codes leads to other code. */
     private record Exchange(Errors lastError, boolean isProposing, boolean isAnswered, boolean hasValidLateCopy) { }
 
+    /** Whom the controller could elect. */
+    private record Candidates(boolean hasElr, boolean hasLeader, boolean hasIsr, boolean hasEligible, boolean hasUnassignedLastLeader) { }
+
+    /** A replica with uncommitted records at offsets that are committed, and that a third replica has not deleted. */
+    private record Divergence(boolean endsAtLogStart, boolean isUnchecked, boolean isInIsr, boolean leads, int isrSize) { }
+
     static final class Entry {
         List<Event> prefix;
         List<String> groups;
@@ -29,7 +36,12 @@ final class Corpus {
 
     /** Ordered, so that ties are broken in the same way in every JVM. */
     private final Map<Record, Entry> entries = new LinkedHashMap<>();
+    private final boolean hasLaterKinds;
     private int walk;
+
+    Corpus(List<String> groups) {
+        hasLaterKinds = Arrays.stream(Kind.values()).anyMatch(kind -> kind.isLater() && groups.contains(kind.group));
+    }
 
     /** If the walk is to continue an earlier one, returns the least visited state; otherwise null. */
     Entry beginWalk(boolean continues) {
@@ -46,6 +58,9 @@ final class Corpus {
 
     /** A run counts only once it has something to lose. */
     void visit(Cluster cluster, List<String> groups) {
+        if (hasLaterKinds && cluster.violation == null && cluster.ledger.acknowledged != 0) {
+            visitLater(cluster, groups);
+        }
         if (cluster.violation != null || (cluster.ledger.acknowledged & ~cluster.ledger.deleted) == 0) {
             return;
         }
@@ -56,6 +71,27 @@ final class Corpus {
                 Channel channel = broker.channel;
                 reach(view, cluster.run, groups);
                 reach(new Exchange(channel.lastError, view.isProposing, channel.response != null, view.hasValidLateCopy), cluster.run, groups);
+            }
+        }
+    }
+
+    private void visitLater(Cluster cluster, List<String> groups) {
+        Ledger ledger = cluster.ledger;
+        PartitionRegistration facts = ledger.partition;
+        reach(new Candidates(cluster.quorum.hasElr(), facts.hasLeader(), facts.isr.length > 0, facts.elr.length > 0, ledger.hasUnassignedLastLeader()),
+            cluster.run, groups);
+        Broker leader = cluster.currentLeader();
+        if (leader == null || !groups.contains("delete-records")) {
+            return;
+        }
+        for (Broker broker : cluster.brokers) {
+            Disk disk = broker.disk;
+            long divergent = disk.held & ~ledger.committed;
+            boolean isUnchecked = (divergent & ledger.unchecked[broker.id]) != 0;
+            if ((isUnchecked || divergent != 0 && disk.end == leader.disk.log.highWatermark()) && Arrays.stream(cluster.brokers).anyMatch(
+                    other -> other != leader && other.disk.start < disk.end && other.disk.log.highWatermark() >= disk.end)) {
+                reach(new Divergence(disk.end == leader.disk.start, isUnchecked, Replicas.contains(facts.isr, broker.id), broker == leader,
+                    facts.isr.length), cluster.run, groups);
             }
         }
     }

@@ -19,6 +19,7 @@ import tidegauge.Common;
  * <li>`walk` takes its next walk. The response has counts and any violation, and the events if `with_events` is set
  *     or the walk failed. It also has them, and the `controller`'s last state, unless every replica caught up.
  * <li>`shrink` shortens `events` that end in a violation.
+ * <li>`recover` takes `events` and a recovery, and responds as `walk` does.
  * <li>`replay` takes `events`, and reports the state at the start and after each.
  * <li>`record-walk` and `record` do so for a comparison with the model: see Recorder.
  * </ul>
@@ -39,8 +40,9 @@ public final class Fuzz {
     private JsonNode respond(JsonNode request) {
         return switch (request.get("do").asText()) {
             case "start" -> start(request);
-            case "walk" -> walk(request);
+            case "walk" -> ending(nextWalk(), request);
             case "shrink" -> shrink(events(request));
+            case "recover" -> ending(recover(events(request)), request);
             case "replay" -> replay(events(request));
             case "record-walk" -> new Recorder(cluster, request).walk(request.get("seed").asLong(), request.get("number").asLong());
             case "record" -> new Recorder(cluster, request).replay(events(request));
@@ -52,7 +54,7 @@ public final class Fuzz {
         groups.clear();
         request.get("groups").forEach(group -> groups.add(group.asText()));
         random = new SplittableRandom(request.get("seed").asLong());
-        corpus = new Corpus();
+        corpus = new Corpus(groups);
         return JSON.createObjectNode();
     }
 
@@ -66,8 +68,7 @@ public final class Fuzz {
         return new Walk(cluster, corpus, used, random).fromStart();
     }
 
-    private JsonNode walk(JsonNode request) {
-        Recovery.Outcome outcome = nextWalk();
+    private JsonNode ending(Recovery.Outcome outcome, JsonNode request) {
         ObjectNode response = outcome(outcome).put("length", cluster.run.size())
             .put("acknowledged", Long.bitCount(cluster.ledger.acknowledged))
             .put("elections", cluster.ledger.leaders.stream().skip(1).filter(leader -> leader != Common.NOBODY).count());
@@ -85,11 +86,14 @@ public final class Fuzz {
         return withEvents(outcome(null));
     }
 
+    private Recovery.Outcome recover(List<Event> events) {
+        cluster.replay(events);
+        return Recovery.of(cluster);
+    }
+
     /** An event that cannot happen, as after a fix, is skipped. The steps of the recovery follow those of the run. */
     private JsonNode replay(List<Event> events) {
-        cluster.replay(events);
-        Recovery.Outcome outcome = Recovery.of(cluster);
-        ObjectNode response = outcome(outcome);
+        ObjectNode response = outcome(recover(events));
         List<Event> whole = List.copyOf(cluster.run);
         cluster.reset();
         response.set("initial", States.of(cluster));

@@ -48,7 +48,17 @@ enum Kind {
     SET_MIN_ISR("min-isr", true),
     FAIL_DIRECTORY("directory", true),
     /** Deletes the records below the high watermark, except for the last `value`. */
-    DELETE_RECORDS("delete-records", true);
+    DELETE_RECORDS("delete-records", true),
+    /** Only as the first event. With value 1, the brokers' static min.insync.replicas is 1; the controller's is always 2. */
+    START_WITHOUT_ELR("elr", true),
+    /** The feature eligible.leader.replicas.version becomes 0, or 1. */
+    DISABLE_ELR("elr", true),
+    ENABLE_ELR("elr", true),
+    /** The cluster's default min.insync.replicas becomes `value` + 1. */
+    SET_CLUSTER_MIN_ISR("cluster-min-isr", true),
+    /** The broker sends AssignReplicasToDirs, which is held up. Its directory may fail before the request arrives. */
+    DELAY_DIRECTORY("late-directory", false),
+    LATE_DIRECTORY("late-directory", true);
 
     /** The name in `--events` that allows it. */
     final String group;
@@ -61,7 +71,15 @@ enum Kind {
     }
 
     boolean hasBroker() {
-        return this != CLOCK && this != PREFERRED_ELECTION && this != CANCEL_REASSIGNMENT && this != SET_MIN_ISR;
+        return switch (this) {
+            case CLOCK, PREFERRED_ELECTION, CANCEL_REASSIGNMENT, SET_MIN_ISR, START_WITHOUT_ELR, DISABLE_ELR, ENABLE_ELR, SET_CLUSTER_MIN_ISR -> false;
+            default -> true;
+        };
+    }
+
+    /** Released seeds must keep their walks, so later kinds may change only the searches that ask for them. */
+    boolean isLater() {
+        return compareTo(DELETE_RECORDS) > 0;
     }
 
     static Kind of(String label) {

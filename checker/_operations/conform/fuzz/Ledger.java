@@ -25,6 +25,7 @@ final class Ledger {
     static final String UNKNOWN = "unknown";
     static final String FORGOTTEN_EXPANSION = "forgotten-expansion";
     static final String OVERTAKEN_REQUEST = "overtaken-request";
+    private static final String REMOVED_LAST_LEADER = "removed-last-leader";
 
     /**
      * The leader's view when its high watermark passed a record. `missedMinIsr` is the highest setting that it had yet to
@@ -44,6 +45,16 @@ final class Ledger {
         String unassignedBy;
         /** The records that it lacked when it was elected as the last known leader. */
         long forfeited;
+        /** Whether it had been the last known leader without being a replica when that election came. */
+        boolean wasRemoved;
+        /** The records that it lacked when it restarted as the only member of the ISR, with ELR disabled. */
+        long lostAlone;
+        /** The records that it lacked when it restarted uncleanly and stayed in the ELR, with ELR disabled. */
+        long lostWhileEligible;
+        /** Whether it stayed in the ELR when min.insync.replicas was lowered, with ELR disabled. */
+        boolean outlastedMinIsr;
+        /** The divergent records with which it joined the ISR. */
+        long divergent;
     }
 
     int written;
@@ -56,6 +67,8 @@ final class Ledger {
     final int[][] fetchEpochs = new int[Quorum.BROKERS][Quorum.BROKERS];
     /** By leader and follower, the highest broker epoch of a recorded fetch. */
     final long[][] brokerEpochs = new long[Quorum.BROKERS][Quorum.BROKERS];
+    /** By follower, the records that it held below a leader's log start, in place of those that the leader had deleted. */
+    final long[] unchecked = new long[Quorum.BROKERS];
     /** The leader of each epoch. */
     final List<Integer> leaders = new ArrayList<>();
 
@@ -68,6 +81,10 @@ final class Ledger {
     private final TreeMap<Integer, Term> terms = new TreeMap<>();
     /** A bit for each broker that has left the ISR and the ELR although it should have remained a candidate. */
     private int overlooked;
+    /** Whether the last known leader has been outside the assignment since it was recorded. */
+    private boolean isLastLeaderRemoved;
+    /** The controller's, before the current event. */
+    private int minIsr = Quorum.MIN_ISR;
 
     Ledger(Cluster cluster) {
         this.cluster = cluster;
@@ -85,6 +102,11 @@ final class Ledger {
                 candidacies[member] = new Candidacy();
             }
         }
+    }
+
+    /** The leader has counted a fetch from its log start, below which it has no epochs left to compare. */
+    void noteFetchAtLogStart(Broker follower, long start) {
+        unchecked[follower.id] = follower.disk.below(Math.min(start, follower.disk.end)) & ~deleted;
     }
 
     void noteCommits(Broker leader) {
@@ -144,6 +166,10 @@ final class Ledger {
             partition = cluster.quorum.partition();
             observeController(before);
         }
+        if (!cluster.quorum.hasElr()) {
+            observeWithoutElr(cluster.run.get(cluster.run.size() - 1));
+        }
+        minIsr = cluster.quorum.minIsr();
         for (Broker broker : cluster.brokers) {
             if (broker.leads()) {
                 observeLeader(broker, broker.partition.getLeaderEpoch());
@@ -167,12 +193,16 @@ final class Ledger {
         Event event = cluster.run.get(cluster.run.size() - 1);
         for (int id = 0; id < candidacies.length; id++) {
             if (id == partition.leader && isLastKnownLeaderElected(before, event)) {
-                long existing = written == MOST_WRITES ? -1L : (1L << written) - 1;
-                candidacies[id].forfeited = existing & ~cluster.brokers[id].disk.held;
+                candidacies[id].forfeited = missing(id);
+                candidacies[id].wasRemoved = isLastLeaderRemoved;
             } else if (isCandidate(partition, id) && !isCandidate(before, id)) {
                 candidacies[id] = new Candidacy();
             }
+            if (id != partition.leader && Replicas.contains(partition.isr, id) && !Replicas.contains(before.isr, id)) {
+                candidacies[id].divergent = unchecked[id];
+            }
         }
+        isLastLeaderRemoved = hasUnassignedLastLeader() || isLastLeaderRemoved && Arrays.equals(before.lastKnownElr, partition.lastKnownElr);
         for (int id = 0; id < candidacies.length; id++) {
             if (isCandidate(partition, id) || mayLeave(id, event)) {
                 overlooked &= ~(1 << id);
@@ -193,6 +223,29 @@ final class Ledger {
         }
     }
 
+    /** These events would have ended a candidacy with ELR enabled. They leave the partition as it is. */
+    private void observeWithoutElr(Event event) {
+        int id = event.broker();
+        if (isUncleanRestart(event, id) && Replicas.contains(partition.elr, id)) {
+            candidacies[id].lostWhileEligible = missing(id);
+        } else if (event.kind() == Kind.RESTART && Arrays.equals(partition.isr, new int[] {id})) {
+            candidacies[id].lostAlone = missing(id);
+        }
+        for (int member : partition.elr) {
+            candidacies[member].outlastedMinIsr |= cluster.quorum.minIsr() < minIsr;
+        }
+    }
+
+    /** Of the records written so far. */
+    private long missing(int id) {
+        return (written == MOST_WRITES ? -1L : (1L << written) - 1) & ~cluster.brokers[id].disk.held;
+    }
+
+    boolean hasUnassignedLastLeader() {
+        return partition.lastKnownElr.length == 1 && partition.lastKnownElr[0] != Common.NOBODY
+            && !Replicas.contains(partition.replicas, partition.lastKnownElr[0]);
+    }
+
     private static boolean isCandidate(PartitionRegistration state, int id) {
         return Replicas.contains(state.isr, id) || Replicas.contains(state.elr, id);
     }
@@ -200,7 +253,14 @@ final class Ledger {
     /** The reasons for which a broker may cease to be a candidate. */
     private boolean mayLeave(int id, Event event) {
         return partition.isr.length >= cluster.quorum.minIsr() || event.kind() == Kind.SET_MIN_ISR
-            || !Replicas.contains(partition.replicas, id) || isUncleanRestart(event, id);
+            || event.kind() == Kind.SET_CLUSTER_MIN_ISR || !cluster.quorum.hasElr()
+            || !Replicas.contains(partition.replicas, id) || isKnownDamaged(event, id);
+    }
+
+    /** Whether the event tells the controller that the broker may have lost records: by a crash, or with a dropped directory. */
+    private boolean isKnownDamaged(Event event, int id) {
+        boolean isReport = (event.kind() == Kind.ASSIGN_DIRECTORY || event.kind() == Kind.LATE_DIRECTORY) && event.broker() == id;
+        return isUncleanRestart(event, id) || isReport && cluster.brokers[id].disk.directories.size() == 1;
     }
 
     private boolean isUncleanRestart(Event event, int id) {
@@ -214,7 +274,7 @@ final class Ledger {
         }
         int previous = leaders.stream().filter(id -> id != Common.NOBODY).reduce((first, second) -> second).orElseThrow();
         return partition.leader == previous && Arrays.stream(partition.replicas)
-            .noneMatch(id -> isCandidate(before, id) && !isUncleanRestart(event, id));
+            .noneMatch(id -> isCandidate(before, id) && !isKnownDamaged(event, id));
     }
 
     /** Why the broker could become leader without the record. */
@@ -224,8 +284,16 @@ final class Ledger {
         Disk.Loss loss = broker.disk.losses[record];
         Channel.Proposal next = acceptedByEpoch.get(commit.partitionEpoch);
         boolean wasAwaited = commit.awaited.contains(broker.id);
-        if ((candidacy.forfeited & 1L << record) != 0 && loss != Disk.Loss.NONE && loss != Disk.Loss.UNASSIGNED) {
+        boolean isDamaged = loss != Disk.Loss.NONE && loss != Disk.Loss.UNASSIGNED;
+        if ((candidacy.forfeited & 1L << record) != 0 && isDamaged) {
             return "last-known-leader";
+        } else if ((candidacy.forfeited & 1L << record) != 0 && loss == Disk.Loss.UNASSIGNED && candidacy.wasRemoved) {
+            return REMOVED_LAST_LEADER;
+        } else if ((candidacy.lostAlone & 1L << record) != 0 && isDamaged) {
+            return "last-replica-standing";
+        } else if ((candidacy.lostWhileEligible & 1L << record) != 0 && isDamaged
+                || candidacy.outlastedMinIsr && !wasAwaited && commit.isr.size() < candidacy.eligibleUnder) {
+            return "disabled-elr";
         } else if (loss == Disk.Loss.DROPPED && candidacy.eligibleUnder > 0) {
             return "dropped-directory";
         } else if (loss == Disk.Loss.UNASSIGNED && candidacy.unassignedBy != null) {
@@ -238,15 +306,18 @@ final class Ledger {
             return "pre-crash-fetch";
         } else if (!wasAwaited && commit.minIsr <= commit.isr.size() && commit.isr.size() < Math.min(commit.missedMinIsr, candidacy.eligibleUnder)) {
             return "raised-min-isr";
+        } else if (commit.offset >= broker.disk.start && commit.offset < broker.disk.end
+                && (candidacy.divergent & 1L << broker.disk.records[commit.offset]) != 0 && (deleted & 1L << record) != 0) {
+            return "trimmed-epoch";
         }
         return commit.offset < broker.disk.start ? causeOfReuse(record) : UNKNOWN;
     }
 
     /** A broker that has deleted a record never fetches another that a leader without it wrote at the same offset. */
     private String causeOfReuse(int record) {
-        for (int earlier = 0; earlier < record; earlier++) {
-            if ((deleted & 1L << earlier) != 0 && causes[earlier] != null && commits[earlier].offset == commits[record].offset) {
-                return causes[earlier];
+        for (int other = 0; other < written; other++) {
+            if ((deleted & 1L << other) != 0 && causes[other] != null && commits[other].offset == commits[record].offset) {
+                return causes[other];
             }
         }
         return UNKNOWN;
@@ -286,6 +357,12 @@ final class Ledger {
             }
         }
         return null;
+    }
+
+    /** The controller throws when it looks up the directory of a last known leader that is no replica. */
+    String causeOf(RuntimeException thrown) {
+        boolean isElecting = Arrays.stream(thrown.getStackTrace()).anyMatch(frame -> frame.getMethodName().equals("canElectLastKnownLeader"));
+        return thrown instanceof IllegalArgumentException && isElecting && hasUnassignedLastLeader() ? REMOVED_LAST_LEADER : UNKNOWN;
     }
 
     private String causeOf(int record) {

@@ -147,6 +147,9 @@ final class Link {
             if (updatesState && read.divergingEpoch().isEmpty()) {
                 long[] highest = cluster.ledger.brokerEpochs[fetch.leader.id];
                 highest[own.id] = Math.max(highest[own.id], fetch.brokerEpoch);
+                if (fetch.data.fetchOffset == read.logStartOffset()) {
+                    cluster.ledger.noteFetchAtLogStart(own, read.logStartOffset());
+                }
             }
             read.divergingEpoch().ifPresent(data::setDivergingEpoch);
             data.setHighWatermark(read.highWatermark()).setLogStartOffset(read.logStartOffset()).setRecords(Follower.inMemory(read.fetchedData().records));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
+import org.apache.kafka.server.common.EligibleLeaderReplicasVersion;
 import tidegauge.fuzz.Clock;
 import tidegauge.fuzz.Release;
 
@@ -30,6 +32,7 @@ public final class Quorum extends Managers {
     public static final int BROKERS = 4;
     public static final int MIN_ISR = 2;
     public static final ConfigResource TOPIC_CONFIG = new ConfigResource(ConfigResource.Type.TOPIC, "t");
+    public static final ConfigResource CLUSTER_CONFIG = ConfigurationControlManager.DEFAULT_NODE;
 
     /** The records of one decision, and the offset of the last. */
     public record Entry(List<ApiMessage> records, long offset) { }
@@ -40,14 +43,14 @@ public final class Quorum extends Managers {
     private final TreeMap<Integer, Integer> minIsrs = new TreeMap<>();
     private int minIsr = MIN_ISR;
 
-    public Quorum() {
-        this(new Clock());
+    public Quorum(boolean hasElr) {
+        this(new Clock(), hasElr);
     }
 
-    private Quorum(Clock clock) {
+    private Quorum(Clock clock, boolean hasElr) {
         super(Release.snapshotRegistry(), clock, MIN_ISR, false);
         this.clock = clock;
-        List<ApiMessage> records = featureLevels(true);
+        List<ApiMessage> records = featureLevels(hasElr);
         for (int broker = 0; broker < BROKERS; broker++) {
             records.add(new RegisterBrokerRecord().setBrokerId(broker).setBrokerEpoch(broker + 1).setIncarnationId(new Uuid(1, broker))
                 .setLogDirs(firstDirectories(broker)).setFenced(false));
@@ -68,6 +71,10 @@ public final class Quorum extends Managers {
 
     public int minIsr() {
         return minIsr;
+    }
+
+    public boolean hasElr() {
+        return features.isElrFeatureEnabled();
     }
 
     /** The highest value set after the first `read` entries of the log, or 0. */
@@ -120,9 +127,20 @@ public final class Quorum extends Managers {
         commit(replication.alterPartitionReassignments(new AlterPartitionReassignmentsRequestData().setTopics(List.of(topic))));
     }
 
-    public void setMinIsr(int value) {
+    public void setMinIsr(ConfigResource of, int value) {
         var change = Map.of(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, Map.entry(AlterConfigOp.OpType.SET, Integer.toString(value)));
-        commit(configuration.incrementalAlterConfig(TOPIC_CONFIG, change, false, false));
+        configure(configuration.incrementalAlterConfigs(Map.of(of, change), false, false));
+    }
+
+    /** Enabling it also makes the controller's static min.insync.replicas the cluster's default, if there is none. */
+    public void setElr(boolean isOn) {
+        String name = EligibleLeaderReplicasVersion.FEATURE_NAME;
+        UpgradeType type = isOn ? UpgradeType.UPGRADE : UpgradeType.SAFE_DOWNGRADE;
+        configure(configuration.updateFeatures(Map.of(name, (short) (isOn ? 1 : 0)), Map.of(name, type), false, 0));
+    }
+
+    private void configure(ControllerResult<?> result) {
+        commit(result);
         minIsr = replication.getTopicEffectiveMinIsr("t");
         minIsrs.put(log.size() - 1, minIsr);
     }

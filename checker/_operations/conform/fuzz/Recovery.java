@@ -10,7 +10,7 @@ final class Recovery {
 
     private static final int MOST_ROUNDS = 20;
     /** Directories first: unfencing a broker starts an election, but learning of its new directory does not. */
-    private static final List<Kind> DELIVERIES = List.of(Kind.ASSIGN_DIRECTORY, Kind.HEARTBEAT, Kind.METADATA,
+    private static final List<Kind> DELIVERIES = List.of(Kind.LATE_DIRECTORY, Kind.ASSIGN_DIRECTORY, Kind.HEARTBEAT, Kind.METADATA,
         Kind.ALTER_REQUEST, Kind.ALTER_RESPONSE, Kind.FETCH_REQUEST, Kind.FETCH_RESPONSE);
 
     private Recovery() { }

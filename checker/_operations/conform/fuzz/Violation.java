@@ -4,9 +4,9 @@ import java.util.List;
 
 /** `brokers` are the leader that lacks `record`, or two that differ at `offset`. `exception` is empty for those. */
 record Violation(String invariant, String cause, List<Integer> brokers, int record, int offset, String exception) {
-    static Violation of(RuntimeException thrown) {
+    static Violation of(RuntimeException thrown, String cause) {
         StackTraceElement[] stack = thrown.getStackTrace();
-        return new Violation("NoException", Ledger.UNKNOWN, List.of(), -1, -1, thrown + (stack.length > 0 ? " at " + stack[0] : ""));
+        return new Violation("NoException", cause, List.of(), -1, -1, thrown + (stack.length > 0 ? " at " + stack[0] : ""));
     }
 
     boolean isLike(Violation other) {

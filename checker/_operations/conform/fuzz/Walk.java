@@ -15,6 +15,7 @@ final class Walk {
     private static final int LENGTH = 400;
     private static final int SHORTEST_EPISODE = 32;
     private static final int MOST_ELECTIONS_FORCED = 3;
+    private static final int ROUNDS_TO_CATCH_UP = 4;
     private static final double SHARE_STALLED = 0.3;
     /** Factors of a rate. */
     private static final double WHILE_STALLED = 0.01;
@@ -55,6 +56,9 @@ final class Walk {
     /** Leaves the events and any violation in the cluster, and returns the outcome of the last recovery. */
     Recovery.Outcome fromStart() {
         cluster.reset();
+        if (groups.contains("elr") && random.nextBoolean()) {
+            cluster.take(new Event(Kind.START_WITHOUT_ELR, 0, random.nextInt(2)));
+        }
         Recovery.Outcome outcome;
         do {
             episode(SHORTEST_EPISODE << random.nextInt(4));
@@ -74,6 +78,9 @@ final class Walk {
         drawRates();
         for (int step = 0; step < length && cluster.violation == null; step++) {
             cluster.take(next(step));
+            if (groups.contains("late-directory") && isHandingOver() && random.nextInt(SHORTEST_EPISODE) == 0) {
+                admitFailed(cluster.ledger.partition.addingReplicas[0], cluster.ledger.partition.leader);
+            }
             if (isOfflineForGood()) {
                 return;
             }
@@ -84,6 +91,25 @@ final class Walk {
                     elect(broker.id);
                 }
             }
+        }
+    }
+
+    /** Whether a reassignment is replacing the only member of the ISR. */
+    private boolean isHandingOver() {
+        PartitionRegistration state = cluster.ledger.partition;
+        return state.isr.length == 1 && state.addingReplicas.length > 0 && Replicas.contains(state.removingReplicas, state.leader);
+    }
+
+    /** Tries to let its directory fail just before it joins the ISR, a moment that chance alone rarely hits. */
+    private void admitFailed(int id, int leader) {
+        for (int round = 0; round < ROUNDS_TO_CATCH_UP && admission(id) == null; round++) {
+            List.of(Kind.HEARTBEAT, Kind.METADATA, Kind.LATE_DIRECTORY, Kind.ASSIGN_DIRECTORY).forEach(kind -> cluster.take(kind, id));
+            List.of(Kind.ALTER_REQUEST, Kind.ALTER_RESPONSE, Kind.METADATA).forEach(kind -> cluster.take(kind, leader));
+            List.of(Kind.FETCH_RESPONSE, Kind.FETCH_REQUEST).forEach(kind -> cluster.take(kind, id));
+        }
+        if (admission(id) != null && cluster.take(Kind.FAIL_DIRECTORY, id)) {
+            cluster.take(Kind.HEARTBEAT, id);
+            cluster.take(Kind.ALTER_REQUEST, leader);
         }
     }
 
@@ -98,9 +124,13 @@ final class Walk {
         meanStall = 16 << random.nextInt(3);
         int brokers = groups.contains("reassign") ? Quorum.BROKERS : Quorum.BROKERS - 1;
         for (Kind kind : Kind.values()) {
-            double rate = StrictMath.pow(10, kind.disturbs ? -0.7 - random.nextDouble() : -0.7 * random.nextDouble());
             // An operator restarts a broker to get rid of its failed directory.
-            boolean isUsed = kind.group.equals("basic") || groups.contains(kind.group) || kind == Kind.BEGIN_SHUTDOWN && groups.contains("directory");
+            boolean isUsed = kind.group.equals("basic") || groups.contains(kind.group)
+                || (kind == Kind.FAIL_DIRECTORY || kind == Kind.BEGIN_SHUTDOWN) && (groups.contains("directory") || groups.contains("late-directory"));
+            if (kind.isLater() && !isUsed) {
+                continue;
+            }
+            double rate = StrictMath.pow(10, kind.disturbs ? -0.7 - random.nextDouble() : -0.7 * random.nextDouble());
             for (int broker = 0; isUsed && broker < (kind.hasBroker() ? brokers : 1); broker++) {
                 sources.add(new Source(kind, broker, rate));
             }
@@ -168,6 +198,7 @@ final class Walk {
         if (admission != null) {
             cluster.take(admission);
         }
+        cluster.take(Kind.LATE_DIRECTORY, id);
         cluster.take(Kind.ASSIGN_DIRECTORY, id);
         for (int other = 0; other < Quorum.BROKERS && cluster.ledger.partition.leader != id; other++) {
             if (other != id) {
