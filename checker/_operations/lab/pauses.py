@@ -144,17 +144,22 @@ class Pauser(RunningCluster):
 
     def resume_a(self) -> None:
         self._resume(self._a)
-        self._wait("a response to the producer", lambda: self._writes[_RECORD].acknowledged() is not None)
+        self._await_leadership(self._a)
+        if self._wait("a read from the leader", lambda: self._read(self._a)).high_watermark:  # a patched one stays at 0
+            self._wait("a response to the producer", lambda: self._writes[_RECORD].acknowledged() is not None)
 
     def kill_a(self) -> None:
         self._in_session.remove(self._a)
         self._nodes.kill(self._a)
         self._resume(self._b)
         self.await_fencing(self._a)
-        self._wait(f"{name_of(self._b)} to lead", lambda: not isinstance(self._own_epoch_end(self._b), str))
+        self._await_leadership(self._b)
 
-    def _own_epoch_end(self, broker: int) -> tuple[int, int] | str:
-        return self.epoch_end(broker, self.partition().leader_epoch, 0)
+    def _await_leadership(self, broker: int) -> None:
+        def leads() -> bool:
+            return not isinstance(self.epoch_end(broker, self.partition().leader_epoch, 0), str)
+
+        self._wait(f"{name_of(broker)} to lead", leads)
 
     def recover(self) -> tuple[str, ...]:
         self._in_session.clear()

@@ -208,7 +208,7 @@ def _take(plan: Plan, move: Move, driver: RunningCluster, on_trace: bool) -> Ste
     predicted = None if plan._is_scenario else view_of(move.state)
     for operation in move.operations:
         operation(driver)
-    if predicted and on_trace:  # responses to producers are the one effect that no operation waits for
+    if predicted and on_trace and plan.settings._has_relay:  # no operation of `Driver` waits for acknowledgements
         driver.poll(lambda: set(predicted.acknowledged) <= set(driver.acknowledged()))
     driver.mark()
     driver._read_everywhere()
