@@ -18,4 +18,20 @@
     <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>5.20.0</version></dependency>
     <dependency><groupId>org.apache.directory.api</groupId><artifactId>api-util</artifactId><version>1.0.2</version></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <!-- Since 4.4, the helpers of the tests have jars of their own. -->
+      <id>fixtures</id>
+      <activation><property><name>kafka</name><value>4.4.0</value></property></activation>
+      <dependencies>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka}</version><classifier>test-fixtures</classifier></dependency>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka}</version><classifier>test-fixtures</classifier></dependency>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka}</version><classifier>test-fixtures</classifier></dependency>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>${kafka}</version><classifier>test-fixtures</classifier></dependency>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka}</version><classifier>test-fixtures</classifier></dependency>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka}</version><classifier>test-fixtures</classifier></dependency>
+        <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka}</version><classifier>test-fixtures</classifier></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
