@@ -28,6 +28,8 @@ from tidegauge.checker.spec import load_spec
 
 ROOT = Path(__file__).resolve().parent.parent
 SPECS = {"released": "all-operations.toml", "fixed": "all-operations-fixed.toml"}
+#: Those that the fixed spec has.
+FIXES = ("re-election", "forgotten-expansion", "overtaken-request", "pre-crash-fetch", "replaced-replica")
 WITHOUT_A_FIX = {"last-known-leader", "dropped-directory", "raised-min-isr"}
 WALKS, FEWEST_EVENTS, WARM_UP = 10_000, 100, 500
 
@@ -82,7 +84,7 @@ def follow(ask: Ask, rules: str, seed: int, wanted: int) -> bool:
 
 def main(rules: str, seed: int, wanted: int = WALKS) -> bool:
     with tempfile.TemporaryDirectory() as folder:
-        classes = output.write(patches.load([], DEFAULT), DEFAULT, Path(folder)) if rules == "fixed" else None
+        classes = output.write(patches.load(FIXES, DEFAULT), DEFAULT, Path(folder)) if rules == "fixed" else None
         with fuzzing.cluster(DEFAULT, classes, walks=wanted) as ask:
             return follow(ask, rules, seed, wanted)
 

@@ -8,11 +8,11 @@ import json
 
 import pytest
 from command_line import schema, tidegauge
-from kafka_sources import compile_with, fixed_classes, jars, mutant, replaced, source
+from kafka_sources import fixed_classes, jars, mutant, replaced, source
 from source_tree import ROOT
 
 from tidegauge.checker._operations.conform import fuzzing, run_files
-from tidegauge.checker._operations.conform.fixes import patches
+from tidegauge.checker._operations.conform.fixes import patches, sources
 from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.checker._operations.conform.report_fuzz import run_lines
 from tidegauge.checker.text import text_of
@@ -314,8 +314,7 @@ def test_a_wrong_election_is_not_blamed_on_deletion_or_on_the_lack_of_elr(tmp_pa
     text = replaced(
         text, throws, f"{throws} if (partition.lastKnownElr.length > 0) throw new IllegalArgumentException();"
     )
-    (tmp_path / "PartitionChangeBuilder.java").write_text(text, encoding="utf-8")
-    compile_with(["javac", "-proc:none"], tmp_path / "classes", [tmp_path / "PartitionChangeBuilder.java"])
+    sources.compile_into(tmp_path / "classes", {"PartitionChangeBuilder.java": text}, jars())
     committed = "fence C, metadata A, write A, fetch-request B, fetch-response B, fetch-request B"
     returns = "power-loss B, fence B, restart B, heartbeat B, fence A, metadata B"
     runs = {
