@@ -13,8 +13,6 @@ from command_line import schema, tidegauge
 from shipped import KAFKA_SPECS
 from syrupy.assertion import SnapshotAssertion
 
-from tidegauge.checker.cli.options import ModelChoice
-from tidegauge.checker.cli.specs import standing_specs
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import ExpectedCounts, Spec, load_examples, load_spec
@@ -417,8 +415,6 @@ def test_the_examples_are_a_section_of_their_own() -> None:
     output = tidegauge("list").out
     assert all(f"{name} " in output for name in names)
     assert {each["spec"] for each in json.loads(tidegauge("list", "--json", "-").out)["specs"]} >= set(names)
-    standing = standing_specs((), ModelChoice({}, {}, ()))
-    assert not {spec.name for spec in standing} & set(names)
 
 
 @pytest.mark.parametrize("path", sorted((specs_folder() / "examples").glob("*.py")), ids=lambda path: path.stem)

@@ -11,6 +11,8 @@ import pytest
 from spec_files import BASE, assert_names, bounds_of, message, variant_of, written
 
 from tidegauge.checker._kafka.spec.size import estimate
+from tidegauge.checker.cli.options import ModelChoice
+from tidegauge.checker.cli.specs import standing_specs
 from tidegauge.checker.spec import Expectation, ExpectedCounts, Spec, load_shipped, load_spec, spec_for_trace
 from tidegauge.checker.spec import shipped as data
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS
@@ -34,6 +36,8 @@ def test_the_published_specs_are_shipped_in_reading_order() -> None:
     published = [spec.name for spec in shipped if spec.name.startswith("published/")]
     assert published == list(NAMED_VARIANTS)[:5]
     assert shipped == load_shipped(is_trusted=True)
+    # Here, because it needs the same protocols staged.
+    assert {spec.name for spec in standing_specs((), ModelChoice({}, {}, ()))} <= {spec.name for spec in shipped}
 
 
 @pytest.mark.parametrize("name", data.shipped_specs())
