@@ -347,8 +347,8 @@ def send_fetch(state: State, follower: Replica, leader: Replica) -> None:
 def send_diverging_fetch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader finds that the logs diverge, and responds with the diverging epoch and its end offset."""
     fetches_diverging(state, follower, leader)
-    own, policy = state.replicas[follower], rules.truncation_policy
-    end = policy.answered_by(state.replicas[leader], policy.epoch_asked_by(own))
+    own = state.replicas[follower]
+    end = rules.truncation_policy.answered_by(state.replicas[leader], rules.truncation_policy.epoch_asked_by(own))
     answer = own.answers[leader]
     answer.fetched_from = own.log.length
     answer.high_watermark = 0

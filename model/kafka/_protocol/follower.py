@@ -33,12 +33,12 @@ def follow(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> No
     once; otherwise its truncation is pending."""
     _receives_request(state, follower, leader, epoch)
     require(is_up(state, follower), accepts_epoch(state, follower, epoch))
-    own, policy = state.replicas[follower], rules.truncation_policy
+    own = state.replicas[follower]
     if features.empty_epoch == "kept":
         cache, log_end = copy_of(own.epoch_cache), own.log.length
-    is_silent = policy.is_silent(own)
-    truncate_log(own, where(is_silent, policy.without_answer(own).offset, own.log.length))
-    own.truncating = where(is_silent | ~as_truth(must_truncate(own, leader)), False, True)
+    has_no_epoch = rules.truncation_policy.is_silent(own)
+    truncate_log(own, where(has_no_epoch, rules.truncation_policy.without_answer(own).offset, own.log.length))
+    own.truncating = where(has_no_epoch | ~as_truth(must_truncate(own, leader)), False, True)
     _adopt(own, leader, epoch, isr_of_follower(state.requests[epoch].isr))
     leave_epoch(own)
     rules.deposed(own)

@@ -269,7 +269,7 @@ def leader_learns_isr(state: State, leader: Replica) -> None:
     if features.isr_messages == "separate":
         require(own.isr_response == "accepted")
         with as_step_of("leader_replays_partition", state, leader):
-            _adopt(state, leader, own.proposal.isr)
+            _adopt_isr(state, leader, own.proposal.isr)
             if features.known_metadata == "drops-request":
                 own.known_record = True
     else:
@@ -295,7 +295,7 @@ def leader_replays_partition(state: State, leader: Replica) -> None:
         if features.min_insync_change == "any" and features.min_insync_fencing == "partition-epoch":
             own.min_insync = unread(state, leader)[0].min_insync
         require(presumes_leadership(state, leader), has_unread(state, leader))  # deposed or not
-        _adopt(state, leader, unread(state, leader)[0].isr)
+        _adopt_isr(state, leader, unread(state, leader)[0].isr)
         if features.known_metadata == "drops-request":
             own.known_record = False
     else:
@@ -319,7 +319,7 @@ def leader_replays_known_change(state: State, leader: Replica) -> None:
         own.known_record = False
 
 
-def _adopt(state: State, leader: Replica, isr: SetValue) -> None:
+def _adopt_isr(state: State, leader: Replica, isr: SetValue) -> None:
     """The leader is past its oldest unread record. A follower that leaves the ISR must fetch again to join."""
     own = state.replicas[leader]
     left = own.isr.minus(isr)

@@ -54,7 +54,7 @@ class Policy:
 
     def epoch_asked_by(self, follower: ReplicaState) -> Any:
         """The epoch that the follower asks about, or UNDEFINED."""
-        return _epoch(self.asked, _called(self.asked, _read_only(follower.epoch_cache)))
+        return self._asked(follower.epoch_cache)
 
     def is_silent(self, follower: ReplicaState) -> Any:
         """The follower has nothing to ask about."""
@@ -78,14 +78,20 @@ class Policy:
         """What a follower does that has nothing to ask about; nothing if it asks nevertheless."""
         return Cut(follower.log.length, False) if self.asks_without_epoch else self.cut_by(follower, NOT_KNOWN)
 
+    def cut_by(self, follower: ReplicaState, answer: EpochEnd) -> Cut:
+        """What a follower does with such an answer."""
+        return self._cut(follower.epoch_cache, follower.log.length, follower.high_watermark, answer)
+
+    # Each of these three calls the function of that name, and checks its result.
+
+    def _asked(self, cache: MapValue) -> Any:
+        return _epoch(self.asked, _called(self.asked, _read_only(cache)))
+
     def _answer(self, cache: MapValue, log_end: Number | int, epoch: Number | int) -> EpochEnd:
         return _epoch_end(self.answer, _called(self.answer, _read_only(cache), log_end, epoch))
 
-    def cut_by(self, follower: ReplicaState, answer: EpochEnd) -> Cut:
-        """What a follower does with such an answer."""
-        log_end = follower.log.length
-        given = (_read_only(follower.epoch_cache), log_end, follower.high_watermark, answer)
-        cut = _cut(self.cut, _called(self.cut, *given))
+    def _cut(self, cache: MapValue, log_end: Number, high_watermark: Number, answer: EpochEnd) -> Cut:
+        cut = _cut(self.cut, _called(self.cut, _read_only(cache), log_end, high_watermark, answer))
         if is_symbolic(log_end):  # which has no range
             return _inside(cut, log_end)
         low, high = _range_of(cut.offset)

@@ -211,10 +211,11 @@ def deletes_whole_batches(state: State, replica: Replica, offset: Offset, *, _is
 
 
 def unless_torn(usual: IsStored) -> IsStored:
-    return lambda state, replica, offset: (
-        usual(state, replica, offset)
-        & implies(is_half(FIRST, state, replica, offset), is_inside_batch(state, replica, offset + 1))
-    )
+    def is_untorn(state: State, replica: Replica, offset: Number | int) -> Truth:
+        is_stored = usual(state, replica, offset)
+        return is_stored & implies(is_half(FIRST, state, replica, offset), is_inside_batch(state, replica, offset + 1))
+
+    return is_untorn
 
 
 # Properties and reductions

@@ -68,10 +68,10 @@ def write_keyed(state: State, leader: Replica, key: Key, tombstone: YesNo, *, wr
     """The leader appends a tombstone, or a value for another key."""
     require(tombstone | (key > 0))
     written = state.next_record
-    with Unfinished() as write:
+    with Unfinished() as writing:
         run_handler(write_one, state, leader)
     state.keyed_records[written] = record(key=key, tombstone=tombstone)
-    write.finish()
+    writing.finish()
 
 
 @action(describe=text.describe_clean)
@@ -164,9 +164,11 @@ def keep_cleaned(state: State, replica: Replica, kept: Offset) -> None:
 
 
 def unless_compacted(usual: IsStored) -> IsStored:
-    return lambda state, replica, offset: (
-        usual(state, replica, offset) & (state.replicas[replica].compacted.get(offset, INTACT) == INTACT)
-    )
+    def is_uncompacted(state: State, replica: Replica, offset: Number | int) -> Truth:
+        is_intact: Truth = state.replicas[replica].compacted.get(offset, INTACT) == INTACT
+        return usual(state, replica, offset) & is_intact
+
+    return is_uncompacted
 
 
 # Properties and reductions

@@ -204,7 +204,11 @@ def recover_log_start(state: State, replica: Replica) -> None:
 
 
 def from_log_start(usual: IsStored) -> IsStored:
-    return lambda state, replica, offset: usual(state, replica, offset) & (state.replicas[replica].log_start <= offset)
+    def is_from_log_start(state: State, replica: Replica, offset: Number | int) -> Truth:
+        is_kept: Truth = state.replicas[replica].log_start <= offset
+        return usual(state, replica, offset) & is_kept
+
+    return is_from_log_start
 
 
 # Properties and reductions
