@@ -9,7 +9,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 from typing import Final
 
-from tidegauge.checker._show.functions import runs_custom_code
+from tidegauge.checker._show.calls import runs_custom_code
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options

@@ -1,50 +1,32 @@
-"""The functions that an action or property runs, found by staging it again and watching the calls.
-
-So the listing cannot differ from what is checked: a rule or handler that the spec does not select is never called.
-"""
+"""The source of the functions that actions and properties run."""
 
 from __future__ import annotations
 
 import ast
 import re
-import sys
 import textwrap
-from collections.abc import Callable, Iterator
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache
 from importlib.util import decode_source
 from pathlib import Path
-from types import CodeType, FrameType
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._show.calls import Called, Key, calls
 from tidegauge.model.errors import SourceLocation, UsageError
-from tidegauge.model.language._internal.source_location import is_the_authors
 from tidegauge.model.language.marks import Role
 from tidegauge.model.text_files import decode_text, read_bytes
 
-#: Our modules that pass calls on to rules and handlers, and are no part of any protocol.
-_PLUMBING: Final = (
-    "checker/",
-    "compat",
-    "model/user_code.py",
-    "model/errors.py",
-    "model/kafka/hooks.py",
-    "model/kafka/_extension/",
-)
-
-#: Likewise in other modules: what calls a truncation policy and checks its results, and what gives custom handlers the
-#: events that led to an initial state.
-_FORWARDING: Final = {
-    "model/kafka/truncation/policy.py": r"_\w+|\w+_by|fetch_check|lambda",
-    "model/kafka/core/initial.py": r"_announce_\w+|_adopt_epoch_zero|_is_shipped|_?recall\w*",
-}
+#: Our modules that pass calls on, and are no part of any protocol.
+_PLUMBING: Final = ("checker/", "compat", "model/user_code.py", "model/errors.py")
 
 _MARKS: Final = ("@action", *(each.value for each in Role))
 
-_CACHED: Final = type(lru_cache(len))
-
-_Definition: TypeAlias = ast.FunctionDef | ast.Lambda
+Definition: TypeAlias = ast.FunctionDef | ast.Lambda
+#: The functions that one call comes to, in order, each with the number of arguments that it gets if not all.
+Runs: TypeAlias = list[tuple[Any, int | None]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,78 +36,103 @@ class Function:
     name: str
     place: SourceLocation
     lines: tuple[str, ...]
-
-    def contains(self, other: Function) -> bool:
-        within = range(self.place.line, self.place.line + len(self.lines))
-        return self is not other and self.place.file == other.place.file and other.place.line in within
-
-
-def functions_run_by(stage: Callable[[], object]) -> list[Function]:
-    """In the order of their first calls. One of ours that does nothing, or one inside another, is left out."""
-    found = list(dict.fromkeys(filter(None, map(_function_of, _calls(stage)))))
-    return [each for each in found if not any(other.contains(each) and other.name != "lambda" for other in found)]
+    needs: tuple[Key, ...] = ()  # what it calls, even where staging does not get there
+    types: tuple[Function, ...] = ()
+    is_needless: bool = False  # it does nothing, or its callers have its text
 
 
-def runs_custom_code(stage: Callable[[], object] | None) -> bool:
-    """Whether it calls a function of the user's. Generated code, such as a dataclass's, is in the file `<string>`."""
-    files = {code.co_filename for code in _calls(stage)} - {"<string>"} if stage else ()
-    return not all(SourceLocation(file, 0).is_ours for file in files)
+class Printer:
+    """Prints one function as it is written. A subclass may rewrite the files that it knows."""
+
+    def __init__(self, listing: Listing, called: Called, node: Definition) -> None:
+        self.listing, self.called, self.definition = listing, called, node
+
+    @staticmethod
+    def rewrites(_file: str) -> bool:
+        return False
+
+    @staticmethod
+    def is_plumbing(key: Key) -> bool:
+        place = SourceLocation(key[0], 0)
+        return place.is_ours and place.portable_file.startswith(_PLUMBING)
+
+    @classmethod
+    def runs(cls, function: Any) -> Runs:
+        return [(function, None)]
+
+    def printed(self) -> Function:
+        node, file = self.definition, self.called.code.co_filename
+        start = min([node.lineno, *(each.lineno for each in _wrappers(node))])
+        source = textwrap.dedent("\n".join(parsed(file, text_of(file))[0][start - 1 : node.end_lineno]))
+        return Function(getattr(node, "name", "lambda"), SourceLocation(file, start), tuple(source.split("\n")))
 
 
-def _calls(stage: Callable[[], object]) -> Iterator[CodeType]:
-    called: dict[tuple[str, int, str], CodeType] = {}  # equal code in two files compares equal
+class Listing:
+    """The `functions` of each part of a protocol in the order of their first calls, and the `types` that they make.
+    A function has one text, which holds for all these parts. One inside another is left out."""
 
-    def observe(frame: FrameType, event: str, _: object) -> None:
-        if event == "call":
-            code = frame.f_code
-            if (key := (code.co_filename, code.co_firstlineno, code.co_name)) not in called:
-                called[key] = code
-                if _is_protocol(code.co_filename):
-                    _forget_results(frame)
+    def __init__(self, stagers: Mapping[str, Callable[[], object]], printer: type[Printer]) -> None:
+        self._stagers, self._printer = stagers, printer
+        self.called: dict[Key, Called] = {}
+        ran = {name: self._watch(stage) for name, stage in stagers.items()}
+        observed = set(self.called)
+        self.has_custom_code = not all(SourceLocation(file, 0).is_ours for file, _, _ in observed)
+        self.names: Counter[str] = Counter()
+        for _ in range(2):  # the first round finds the names that are ambiguous
+            self._printed: dict[Key, Function | None] = {}
+            found = {name: list(self._with_needs(keys, set(observed))) for name, keys in ran.items()}
+            every = dict.fromkeys(each for functions in found.values() for each in functions)
+            self.names = Counter(each.name for each in every if not each.is_needless)
+        code = "\n".join(line for each in every if not each.is_needless for line in each.lines[1:])
+        kept = {each for each in every if not each.is_needless or re.search(rf"\b{each.name}\(", code)}
+        self.functions = {
+            name: [each for each in functions if each in kept or each.name == name] for name, functions in found.items()
+        }
+        self.types = list(dict.fromkeys(each for function in every for each in function.types))
 
-    observer: Any = sys.getprofile()
-    sys.setprofile(observe)
-    try:
-        stage()
-    finally:
-        sys.setprofile(observer if callable(observer) else None)
-    return (code for code in called.values() if _is_protocol(code.co_filename))
+    def calls_of(self, action: str, arguments: Sequence[str]) -> list[str]:
+        """The calls that make up a step: those of the action and of the handlers before and after it, if it has any."""
+        stager: Any = self._stagers[action]
+        runs = self._printer.runs(stager.args[-1].function)
+        return [f"{each.__code__.co_name}({', '.join(arguments[:n])})" for each, n in runs if runs[1:]]
+
+    def function(self, key: Key) -> Function | None:
+        if key not in self._printed:
+            self._printed[key] = None  # it may call itself
+            if node := definition(key):
+                self._printed[key] = self._printer(self, self.called[key], node).printed()
+        return self._printed[key]
+
+    def _watch(self, stage: Callable[[], object]) -> list[Key]:
+        found = calls(stage, self._printer.rewrites)
+        nodes = {key: node for key in found if not self._printer.is_plumbing(key) and (node := definition(key))}
+        inner = {each for node in nodes.values() for each in ast.walk(node) if each is not node}
+        keys = [key for key, node in nodes.items() if node not in inner]
+        for key in keys:
+            self.called.setdefault(key, Called(found[key].code, found[key].module)).contexts.extend(found[key].contexts)
+        return keys
+
+    def _with_needs(self, keys: Iterable[Key], seen: set[Key]) -> Iterator[Function]:
+        for function in filter(None, map(self.function, keys)):
+            yield function
+            missing = [key for key in dict.fromkeys(function.needs) if key not in seen]
+            seen.update(missing)
+            yield from self._with_needs(missing, seen)
 
 
-def _forget_results(frame: FrameType) -> None:
-    """Empty the caches of the user's helpers that a function names, or they would not run a second time."""
-    for name in frame.f_code.co_names:
-        helper: Any = frame.f_globals.get(name)
-        if isinstance(helper, _CACHED) and not helper.__module__.startswith("tidegauge."):
-            helper.cache_clear()
+def definition(key: Key) -> Definition | None:
+    file, line, name = key
+    return parsed(file, text_of(file))[1].get((name.strip("<>"), line))
 
 
-def _is_protocol(file: str) -> bool:
-    place = SourceLocation(file, 0)
-    return is_the_authors(file) and not (place.is_ours and place.portable_file.startswith(_PLUMBING))
-
-
-def _function_of(code: CodeType) -> Function | None:
-    name = "lambda" if code.co_name == "<lambda>" else code.co_name
-    lines, definitions = _parsed(code.co_filename, _text(code.co_filename))
-    node = definitions.get((name, code.co_firstlineno))
-    file = SourceLocation(code.co_filename, 0)
-    forwards = re.fullmatch(_FORWARDING.get(file.portable_file, ""), name)
-    if node is None or (file.is_ours and (forwards or _does_nothing(node))):
-        return None
-    start = min([node.lineno, *(each.lineno for each in _wrappers(node))])
-    source = textwrap.dedent("\n".join(lines[start - 1 : node.end_lineno]))
-    return Function(name, SourceLocation(code.co_filename, start), tuple(source.split("\n")))
-
-
-def _wrappers(node: _Definition) -> Iterator[ast.expr]:
+def _wrappers(node: Definition) -> Iterator[ast.expr]:
     """The decorators that may change what a function does: all but the language's marks."""
     for each in node.decorator_list if isinstance(node, ast.FunctionDef) else ():
         if f"@{ast.unparse(each).partition('(')[0]}" not in _MARKS:
             yield each
 
 
-def _text(file: str) -> str:
+def text_of(file: str) -> str:
     with suppress(UsageError):  # generated code, such as a dataclass's, has no file
         content = read_bytes(Path(file))
         with suppress(SyntaxError, UnicodeDecodeError):
@@ -135,21 +142,12 @@ def _text(file: str) -> str:
 
 
 @lru_cache(maxsize=64)
-def _parsed(file: str, text: str) -> tuple[list[str], dict[tuple[str, int], _Definition]]:
+def parsed(file: str, text: str) -> tuple[list[str], dict[tuple[str, int], Definition]]:
     """A file's lines, and its functions by name and by the line at which their code begins: that of the first mark."""
-    definitions: dict[tuple[str, int], _Definition] = {}
+    definitions: dict[tuple[str, int], Definition] = {}
     for node in ast.walk(ast.parse(text, file)):
         if isinstance(node, ast.FunctionDef):
             definitions[node.name, min([node.lineno, *(each.lineno for each in node.decorator_list)])] = node
         elif isinstance(node, ast.Lambda):
             definitions["lambda", node.lineno] = node
     return text.expandtabs(4).split("\n"), definitions
-
-
-def _does_nothing(node: _Definition) -> bool:
-    if isinstance(node, ast.Lambda):
-        return isinstance(node.body, ast.Constant) and node.body.value is None
-    return all(
-        isinstance(each, ast.Pass) or (isinstance(each, ast.Expr) and isinstance(each.value, ast.Constant))
-        for each in node.body
-    )

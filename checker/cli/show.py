@@ -31,7 +31,7 @@ def command(
     spec: str, action: str | None, model: ModelChoice, form: str = "text", output: str | None = None
 ) -> ExitCode:
     """Print the protocol of SPEC as it is checked: its variables, and the source of each action and property with the
-    rules and handlers that SPEC selects.
+    branches, rules and handlers that SPEC selects.
 
     ACTION, the name of an action or a property, prints that one alone.
 
@@ -51,7 +51,7 @@ def command(
         elif action is None:
             lines = list(protocol_report(subject, subject.window().full_protocol(), console.width))
         else:
-            lines = list(part_report(subject.window().full_protocol()._including([action]), action, console.width))
+            lines = list(part_report(subject, subject.window().full_protocol(), action, console.width))
     console.show(lines)
     return ExitCode.PASSED
 

@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Final
 
+from tidegauge.checker._kafka.printer import KafkaPrinter
 from tidegauge.checker._kafka.spec.initial import initial_text
 from tidegauge.checker._kafka.spec.mechanisms import UserMechanisms
 from tidegauge.checker._kafka.spec.settings import split_settings
@@ -55,6 +56,7 @@ class CustomTraits(Traits):
     """A protocol that calls `kafka()` has its invariants, and may have fallen back to merged steps."""
 
     stronger = STRONGER
+    printer = KafkaPrinter
 
     def fallback(self) -> dict[str, str]:
         with suppress(TidegaugeError), sized_for_proofs(), prints_aside():  # its file may have changed since

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import chain, groupby
 
-from tidegauge.checker._show.functions import Function, functions_run_by
+from tidegauge.checker._show.functions import Function, Listing
 from tidegauge.checker._show.variables import Variable, domain_text, variables_of
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.wording import within_and_source
 from tidegauge.checker.text import BLANK, Line, Style, line, wrapped
 from tidegauge.model.errors import UsageError, nearest
@@ -35,18 +36,27 @@ def protocol_report(spec: Spec, protocol: Protocol, width: int) -> Iterator[Line
             yield line(title, Style.HEADING)
             yield from wrapped(", ".join(names), width, margin="  ")
     yield from (*_rule("Variables", width), *_variables(protocol, variables, width))
-    shown: set[Function] = set()
-    for name in chain([INITIAL], *sections.values()):
-        if name in protocol._stagers:  # NoDeadlock has no source, nor has the default initial state
-            yield from (*_rule(_signature(protocol, name), width), *_sources(protocol, name, shown, width))
+    # NoDeadlock has no source, nor has the default initial state.
+    yield from _parts(
+        spec, protocol, [n for n in chain([INITIAL], *sections.values()) if n in protocol._stagers], width
+    )
 
 
-def part_report(protocol: Protocol, name: str, width: int) -> Iterator[Line]:
+def part_report(spec: Spec, protocol: Protocol, name: str, width: int) -> Iterator[Line]:
     """One action or property with everything that it runs. Raises `UsageError` for an unknown name."""
+    protocol = protocol._including([name])
     if name not in protocol._stagers:
         raise UsageError(f"there is no action or property {name!r}", instead=nearest(name, protocol._stagers))
-    yield from _rule(_signature(protocol, name), width)[1:]
-    yield from _sources(protocol, name, set(), width)
+    yield from list(_parts(spec, protocol, [name], width))[1:]
+
+
+def _parts(spec: Spec, protocol: Protocol, names: Sequence[str], width: int) -> Iterator[Line]:
+    listing = Listing({name: protocol._stagers[name] for name in names}, traits_of(spec.protocol_source).printer)
+    shown: set[Function] = set()
+    for name in names:
+        yield from (*_rule(_signature(protocol, name), width), *_sources(protocol, name, listing, shown, width))
+    if listing.types:
+        yield from (*_rule("Types", width), *chain.from_iterable(map(_source, listing.types)))
 
 
 def _grouped(variables: Sequence[Variable]) -> list[str]:
@@ -78,15 +88,19 @@ def _rule(title: str, width: int) -> list[Line]:
     return [BLANK, *wrapped(f"== {title}", width, Style.HEADING)]
 
 
-def _sources(protocol: Protocol, name: str, shown: set[Function], width: int) -> Iterator[Line]:
-    functions = functions_run_by(protocol._stagers[name])
+def _sources(protocol: Protocol, name: str, listing: Listing, shown: set[Function], width: int) -> Iterator[Line]:
+    functions = listing.functions[name]
     if name in protocol.action_named and not any(step.action == name for step in protocol.steps):
         yield line("It is never possible at these bounds, so its source may be incomplete.", Style.WARNING)
     if (action := protocol.action_named.get(name)) and action.fairness:
         yield line(f"Fairness: {action.fairness.value}", Style.FAINT)
+    if action and (calls := listing.calls_of(name, ["state", *(each.name for each in action.parameters)])):
+        yield from (line("Each step runs:"), *(line(each, margin=_MARGIN) for each in calls))
     above = dict.fromkeys(each.name for each in functions if each in shown)
     yield from wrapped(f"Shown above: {', '.join(above)}" if above else "", width, Style.FAINT)
-    for each in (each for each in functions if each not in shown):
-        yield line(f"# {each.place.portable}", Style.FAINT)
-        yield from map(line, filter(str.strip, each.lines))
+    yield from chain.from_iterable(_source(each) for each in functions if each not in shown)
     shown.update(functions)
+
+
+def _source(function: Function) -> list[Line]:
+    return [line(f"# {function.place.portable}", Style.FAINT), *map(line, filter(str.strip, function.lines))]

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from typing import TYPE_CHECKING, ClassVar, Final, TypeAlias
 
+from tidegauge.checker._show.functions import Printer
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, vocabulary_of
 from tidegauge.model.errors import SourceLocation, UsageError
 
@@ -25,6 +26,8 @@ class Traits:
     stronger: ClassVar[Mapping[str, tuple[str, str]]] = {}
     #: The features that 0.2.0 lacks.
     later_features: ClassVar[Collection[str]] = ()
+    #: How `show` prints a function.
+    printer: ClassVar[type[Printer]] = Printer
 
     def __init__(self, source: ProtocolSource) -> None:
         self.source = source
