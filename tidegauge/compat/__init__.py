@@ -204,7 +204,7 @@ def exported_names(module: str) -> list[str]:
 
 class _Alias(ModuleType):
     def __dir__(self) -> list[str]:
-        return exported_names(self.__name__)
+        return sorted({*exported_names(self.__name__), *(name for name in vars(self) if not name.startswith("_"))})
 
     def __getattr__(self, name: str) -> Any:
         if name == "__all__":
