@@ -187,7 +187,8 @@ def fence_leader(state: State, replica: Replica) -> None:
 @action(describe=text.describe_fence, draws=text.draw_fence, fair="weak", fair_where=leader_is_down)
 def fence_leader_and_elect(state: State, replica: Replica, successor: Replica) -> None:
     """The leader's session expires, and the same change elects its successor."""
-    require(replica != successor, state.quorum.leader == replica)
+    require(replica != successor)
+    require(state.quorum.leader == replica)
     _fence(state, replica)
     elect(state, successor)
 
@@ -217,7 +218,8 @@ def unfence_and_elect(state: State, replica: Replica) -> None:
 @action(describe=text.describe_unfence, draws=text.draw_unfence, fair="weak")
 def unfence_and_elect_another(state: State, replica: Replica, successor: Replica) -> None:
     """A broker is unfenced, which lets the controller elect another one, such as that with the longest log."""
-    require(replica != successor, state.quorum.leader == none)
+    require(replica != successor)
+    require(state.quorum.leader == none)
     _unfence(state, replica)
     require(~rules.succession.follows(state, replica))
     store_isr(state, state.quorum.isr)
@@ -236,7 +238,9 @@ def _unfence(state: State, replica: Replica) -> None:
 @action(describe=text.describe_elect_preferred, draws=text.draw_controller_elects)
 def elect_preferred(state: State, replica: Replica) -> None:
     """A preferred leader election moves the leadership within the ISR."""
-    require(state.quorum.leader != none, state.quorum.leader != replica, state.quorum.isr.has(replica))
+    require(state.quorum.leader != none)
+    require(state.quorum.leader != replica)
+    require(state.quorum.isr.has(replica))
     store_isr(state, state.quorum.isr)
     elect(state, replica)
 
@@ -253,7 +257,9 @@ def elect_when_possible(state: State, replica: Replica) -> None:
 def elect_by_hand(state: State, replica: Replica) -> None:
     """No replica can be elected, and an operator runs `kafka-leader-election --election-type UNCLEAN`. Starting only
     one broker decides which is elected."""
-    require(state.quorum.leader == none, is_active(state, replica), ~has_successor(state))
+    require(state.quorum.leader == none)
+    require(is_active(state, replica))
+    require(~has_successor(state))
     alone = state.quorum.isr.just(replica)
     state.quorum.isr = set()
     if features.has_eligible_replicas:
@@ -435,7 +441,8 @@ def controller_shrinks_isr(state: State, replica: Replica) -> None:
 )
 def elect_from_isr(state: State, replica: Replica) -> None:
     """A clean election of any ISR member other than the current leader."""
-    require(state.quorum.isr.has(replica), state.quorum.leader != replica)
+    require(state.quorum.isr.has(replica))
+    require(state.quorum.leader != replica)
     _appoint(state, replica, state.quorum.isr)
 
 
@@ -450,7 +457,8 @@ def elect_any(state: State, replica: Replica) -> None:
 @action(describe=text.describe_controller_elects_eligible, draws=text.draw_controller_elects_eligible, fair="weak")
 def elect_eligible(state: State, replica: Replica) -> None:
     """KIP-966: with the ISR empty, an eligible leader replica holds everything that was committed."""
-    require(state.quorum.isr.is_empty, state.quorum.eligible.has(replica))
+    require(state.quorum.isr.is_empty)
+    require(state.quorum.eligible.has(replica))
     _appoint(state, replica, state.quorum.isr.just(replica))
 
 

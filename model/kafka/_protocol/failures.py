@@ -261,7 +261,9 @@ def _report(state: State, replica: Replica) -> None:
 @action(describe=operations.describe_depose_offline_leader, draws=operations.draw_remove_offline)
 def depose_offline_leader(state: State, replica: Replica) -> None:
     """Some partition change finds that the leader's directory is offline. It stays in the ISR, and nobody leads."""
-    require(state.quorum.leader == replica, ~state.replicas[replica].up, state.quorum.lost_directories.has(replica))
+    require(state.quorum.leader == replica)
+    require(~state.replicas[replica].up)
+    require(state.quorum.lost_directories.has(replica))
     leave_leaderless(state, replica)
 
 

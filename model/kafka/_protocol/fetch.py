@@ -32,7 +32,9 @@ FetchSlot: TypeAlias = Number
 
 def fetches(state: State, follower: Replica, leader: Replica) -> None:
     """A fetch from the follower's log end reaches the leader, and is not fenced."""
-    require(follower != leader, state.replicas[leader].leader == leader, state.replicas[follower].leader == leader)
+    require(follower != leader)
+    require(state.replicas[leader].leader == leader)
+    require(state.replicas[follower].leader == leader)
     require(may_fetch(state, follower, leader))
 
 
@@ -164,7 +166,8 @@ def fetch_record(state: State, follower: Replica, leader: Replica) -> None:
     fetches(state, follower, leader)
     own, source = state.replicas[follower], state.replicas[leader]
     offset = own.log.length
-    require(~own.truncating, source.log.has(offset))
+    require(~own.truncating)
+    require(source.log.has(offset))
     serve(state, follower, leader)
     apply(state, follower, leader, read(source, offset))
 
@@ -174,7 +177,8 @@ def fetch_nothing(state: State, follower: Replica, leader: Replica) -> None:
     """A follower fetches at the leader's log end: only the fetch offset and the high watermark are exchanged."""
     fetches(state, follower, leader)
     own, source = state.replicas[follower], state.replicas[leader]
-    require(~own.truncating, own.log.length == source.log.length)
+    require(~own.truncating)
+    require(own.log.length == source.log.length)
     serve(state, follower, leader)
     apply(state, follower, leader, read(source))
 
@@ -204,7 +208,8 @@ def fetch_out_of_range(state: State, follower: Replica, leader: Replica) -> None
     """OFFSET_OUT_OF_RANGE: the follower fetches beyond the leader's log end, and truncates to it."""
     fetches(state, follower, leader)
     own, source = state.replicas[follower], state.replicas[leader]
-    require(~own.truncating, source.log.length < own.log.length)
+    require(~own.truncating)
+    require(source.log.length < own.log.length)
     truncate_log(own, source.log.length)
 
 
@@ -224,9 +229,11 @@ def _validate(state: State, follower: Replica, leader: Replica) -> None:
 @action(describe=text.describe_replicate, draws=text.draw_fetch_record, fair="weak")
 def replicate(state: State, follower: Replica, leader: Replica) -> None:
     """A follower fetches one record, and the leader's high watermark with it."""
-    require(follower != leader, presumes_leadership(state, leader))
+    require(follower != leader)
+    require(presumes_leadership(state, leader))
     source, offset = state.replicas[leader], state.replicas[follower].log.length
-    require(is_caught_up(state, follower, leader, offset), source.log.has(offset))
+    require(is_caught_up(state, follower, leader, offset))
+    require(source.log.has(offset))
     finish_serving(state, follower, leader)
     apply(state, follower, leader, read(source, offset))
 
@@ -289,7 +296,8 @@ def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> Non
         fetch.superseded = False
     require(is_accepted)
     check = rules.truncation_policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset)
-    require(check.served, fetch.offset <= source.log.length)
+    require(check.served)
+    require(fetch.offset <= source.log.length)
     _record(source, follower, fetch.offset)
     reset(fetch, "epoch", "offset", "last_epoch", "restarted")
 
@@ -362,7 +370,8 @@ def receive_record(state: State, follower: Replica, leader: Replica) -> None:
     """The follower appends the record in the response, and adopts its high watermark."""
     own = state.replicas[follower]
     answer = own.answers[leader]
-    require(is_awaited(state, follower, leader), answer.record != none)
+    require(is_awaited(state, follower, leader))
+    require(answer.record != none)
     entry = Entry(own.log.length, record(id=answer.record, epoch=answer.epoch), answer.epoch)
     apply(state, follower, leader, _received(answer, entry))
     if features.response_records == "several":
@@ -388,7 +397,9 @@ def receive_one_of_several(state: State, follower: Replica, leader: Replica) -> 
 def receive_nothing(state: State, follower: Replica, leader: Replica) -> None:
     """The response has only a high watermark."""
     answer = state.replicas[follower].answers[leader]
-    require(is_awaited(state, follower, leader), answer.record == none, answer.diverges_at == none)
+    require(is_awaited(state, follower, leader))
+    require(answer.record == none)
+    require(answer.diverges_at == none)
     apply(state, follower, leader, _received(answer))
 
 
@@ -397,7 +408,8 @@ def receive_divergence(state: State, follower: Replica, leader: Replica) -> None
     """The response is a diverging epoch, and the follower truncates."""
     own = state.replicas[follower]
     answer = own.answers[leader]
-    require(is_awaited(state, follower, leader), answer.diverges_at != none)
+    require(is_awaited(state, follower, leader))
+    require(answer.diverges_at != none)
     truncate_log(own, rules.truncation_policy.cut_by(own, EpochEnd(answer.epoch, answer.diverges_at)).offset)
     forget_answer(answer)
 

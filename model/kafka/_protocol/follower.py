@@ -49,7 +49,9 @@ def follow(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> No
 
 
 def _receives_request(state: State, follower: Replica, leader: Replica, epoch: Epoch) -> None:
-    require(follower != leader, state.requests[epoch].leader == leader, state.replicas[follower].leader_epoch < epoch)
+    require(follower != leader)
+    require(state.requests[epoch].leader == leader)
+    require(state.replicas[follower].leader_epoch < epoch)
 
 
 def _adopt(own: ReplicaState, leader: Replica, epoch: Epoch, isr: Any) -> None:

@@ -42,7 +42,8 @@ ReplicaSet: TypeAlias = SetValue
 @action(describe=text.describe_propose_isr, draws=text.draw_propose_isr, fair="weak")
 def propose_shrink(state: State, leader: Replica, follower: Replica) -> None:
     """The leader asks the controller to remove a follower from the ISR; one request at a time."""
-    require(follower != leader, presumes_leadership(state, leader))
+    require(follower != leader)
+    require(presumes_leadership(state, leader))
     require(may_leave(state, leader, follower))
     _propose(state, leader, state.replicas[leader].isr.without(follower))
 
@@ -50,7 +51,9 @@ def propose_shrink(state: State, leader: Replica, follower: Replica) -> None:
 @action(describe=messages.describe_propose_shrink_of_several, draws=messages.draw_propose_shrink_of_several)
 def propose_shrink_of_several(state: State, leader: Replica, followers: ReplicaSet) -> None:
     """One request removes all followers that lag, so that they may enter the ELR together."""
-    require(followers.size > 1, ~followers.has(leader), presumes_leadership(state, leader))
+    require(followers.size > 1)
+    require(~followers.has(leader))
+    require(presumes_leadership(state, leader))
     require(followers.all(lambda follower: may_leave(state, leader, follower)))
     with ExitStack() as steps:
         if has_handlers("propose_shrink"):
@@ -67,7 +70,8 @@ def adds_active_follower(state: State, leader: Replica, follower: Replica) -> Tr
 @action(describe=text.describe_propose_isr, draws=text.draw_propose_isr, fair="weak", fair_where=adds_active_follower)
 def propose_expansion(state: State, leader: Replica, follower: Replica) -> None:
     """The leader asks the controller to add a follower to the ISR."""
-    require(follower != leader, presumes_leadership(state, leader))
+    require(follower != leader)
+    require(presumes_leadership(state, leader))
     require(may_join(state, leader, follower))
     _propose(state, leader, state.replicas[leader].isr.including(follower))
     if features.fetch_requests == "may-be-late" and features.isr_messages == "separate" and features.has_kip_903:
@@ -273,7 +277,8 @@ def leader_learns_isr(state: State, leader: Replica) -> None:
             if features.known_metadata == "drops-request":
                 own.known_record = True
     else:
-        require(is_true_leader(state, leader), ~own.proposal.isr.is_empty)
+        require(is_true_leader(state, leader))
+        require(~own.proposal.isr.is_empty)
         require(~(is_valid(state, leader) & admits(state, own.proposal.isr)))  # it was accepted or refused
         own.isr = state.quorum.isr
         forget_request(own)
@@ -301,7 +306,8 @@ def leader_replays_partition(state: State, leader: Replica) -> None:
     else:
         # The response and all records are one step.
         is_answered = ~own.proposal.isr.is_empty & ~(is_valid(state, leader) & admits(state, own.proposal.isr))
-        require(is_true_leader(state, leader), is_answered | (own.isr != state.quorum.isr))
+        require(is_true_leader(state, leader))
+        require(is_answered | (own.isr != state.quorum.isr))
         own.isr = state.quorum.isr
         rules.positions.learned(own)
         forget_request(own)
@@ -347,7 +353,8 @@ def _drop_request(own: ReplicaState) -> None:
 @action(describe=replication.describe_leader_shrinks_isr, draws=replication.draw_leader_changes_isr, fair="weak")
 def leader_shrinks_isr(state: State, leader: Replica, follower: Replica) -> None:
     """The leader removes a follower that has not reached its log end from the ISR."""
-    require(follower != leader, is_true_leader(state, leader))
+    require(follower != leader)
+    require(is_true_leader(state, leader))
     require(may_leave(state, leader, follower))
     state.replicas[leader].isr.remove(follower)
     store_isr(state, state.replicas[leader].isr)
@@ -356,7 +363,8 @@ def leader_shrinks_isr(state: State, leader: Replica, follower: Replica) -> None
 @action(describe=replication.describe_leader_expands_isr, draws=replication.draw_leader_changes_isr, fair="weak")
 def leader_expands_isr(state: State, leader: Replica, follower: Replica) -> None:
     """The leader adds a follower that has reached its high watermark to the ISR."""
-    require(follower != leader, is_true_leader(state, leader))
+    require(follower != leader)
+    require(is_true_leader(state, leader))
     require(may_join(state, leader, follower))
     state.replicas[leader].isr.add(follower)
     store_isr(state, state.replicas[leader].isr)

@@ -79,7 +79,8 @@ def follows(state: State, follower: Replica, leader: Replica) -> Truth:
 def become_leader(state: State, leader: Replica, epoch: Epoch) -> None:
     """A replica applies a request that makes it leader. Its log and high watermark do not change."""
     request, own = state.requests[epoch], state.replicas[leader]
-    require(request.leader == leader, own.leader_epoch < epoch)
+    require(request.leader == leader)
+    require(own.leader_epoch < epoch)
     require(is_up(state, leader), accepts_epoch(state, leader, epoch))
     leave_epoch(own)
     own.leader_epoch = epoch
@@ -215,7 +216,9 @@ def write(state: State, leader: Replica) -> None:
     """The leader appends a produced record in its own leader epoch."""
     own = state.replicas[leader]
     offset, written = own.log.length, state.next_record
-    require(presumes_leadership(state, leader), ~own.log.is_full, written < bounds.records)
+    require(presumes_leadership(state, leader))
+    require(~own.log.is_full)
+    require(written < bounds.records)
     require(rules.producer.admits(state, own.isr, bounds.min_insync))
     own.log.append(record(id=written, epoch=own.leader_epoch))
     rules.epoch_cache.appended(own, own.leader_epoch, offset)
@@ -230,7 +233,8 @@ def advance_high_watermark(state: State, leader: Replica) -> None:
     """The leader commits one more record, which every replica that it waits for has fetched."""
     own = state.replicas[leader]
     offset = own.high_watermark
-    require(presumes_leadership(state, leader), offset < own.log.length)
+    require(presumes_leadership(state, leader))
+    require(offset < own.log.length)
     require(rules.commitment.allowed(state, leader, bounds.min_insync))
     waits_for = rules.commitment.waits_for(state, leader)
     require(waits_for.all(lambda follower: is_caught_up(state, follower, leader, offset + 1)))

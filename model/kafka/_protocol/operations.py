@@ -88,7 +88,9 @@ def remove_replica(state: State, replica: Replica) -> None:
     is_taken_back = quorum.adding.has(replica) & ~quorum.isr.has(replica)
     if features.reassignment_completes == "all-in-sync":  # up to Kafka 4.2
         require(is_taken_back | _has_all_others(state, isr, replica))
-    require(quorum.leader != replica, quorum.leader != none, ~quorum.removed.has(replica))
+    require(quorum.leader != replica)
+    require(quorum.leader != none)
+    require(~quorum.removed.has(replica))
     require(is_taken_back | _has_all_added(state, isr) | _has_all_others(state, isr, replica))
     _unassign(state, isr, replica)
     enter_epoch(state, quorum.leader, quorum.isr)
@@ -99,7 +101,10 @@ def remove_replica(state: State, replica: Replica) -> None:
 def cancel_reassignment(state: State, replica: Replica) -> None:
     """An operator cancels a reassignment whose new replica is already in the ISR. It is to delete its log."""
     quorum = state.quorum
-    require(quorum.leader != replica, quorum.leader != none, quorum.adding.has(replica), quorum.isr.has(replica))
+    require(quorum.leader != replica)
+    require(quorum.leader != none)
+    require(quorum.adding.has(replica))
+    require(quorum.isr.has(replica))
     with as_step_of("remove_replica", state, replica):
         _unassign(state, quorum.isr.without(replica), replica)
         enter_epoch(state, quorum.leader, quorum.isr)
@@ -112,7 +117,8 @@ def complete_reassignment(state: State, added: Replica, replica: Replica, succes
     leader ignores the response, which names a new leader epoch."""
     quorum = state.quorum
     require(added != replica, successor != replica)
-    require(~quorum.isr.has(added), _is_asked_for(state, added))
+    require(~quorum.isr.has(added))
+    require(_is_asked_for(state, added))
     require(admits(state, quorum.isr.including(added)))
     isr = quorum.isr.including(added).without(replica)  # never with both, so it may stay too small to clear the ELR
     require(_is_complete(state, isr, replica))

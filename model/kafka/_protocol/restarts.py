@@ -38,8 +38,11 @@ def begin_shutdown(state: State, replica: Replica) -> None:
         require(quorum.leader != replica)
         _shut_down(state, replica)
     else:
-        require(state.replicas[replica].up, ~quorum.shutting_down.has(replica), quorum.leader != replica)
-        require(~quorum.isr.is_just(replica), quorum.leader_epoch != none)
+        require(state.replicas[replica].up)
+        require(~quorum.shutting_down.has(replica))
+        require(quorum.leader != replica)
+        require(~quorum.isr.is_just(replica))
+        require(quorum.leader_epoch != none)
         quorum.shutting_down.add(replica)
         store_isr(state, quorum.isr.without(replica))
         state.requests[quorum.leader_epoch].isr = quorum.isr  # for brokers that have yet to apply this epoch
@@ -51,7 +54,8 @@ def begin_shutdown(state: State, replica: Replica) -> None:
 @action(describe=text.describe_begin_shutdown, draws=text.draw_begin_shutdown)
 def begin_shutdown_and_elect(state: State, replica: Replica, successor: Replica) -> None:
     """The leader begins a controlled shutdown, and the same change elects its successor."""
-    require(replica != successor, state.quorum.leader == replica)
+    require(replica != successor)
+    require(state.quorum.leader == replica)
     _shut_down(state, replica)
     elect(state, successor)
 
@@ -65,7 +69,8 @@ def begin_shutdown_of_last_leader(state: State, replica: Replica) -> None:
 
 
 def _shut_down(state: State, replica: Replica) -> None:
-    require(state.replicas[replica].up, is_active(state, replica))
+    require(state.replicas[replica].up)
+    require(is_active(state, replica))
     state.quorum.shutting_down.add(replica)
     store_isr(state, state.quorum.isr.without(replica))
 
@@ -114,7 +119,8 @@ def register_uncleanly(state: State, replica: Replica) -> None:
 @action(describe=text.describe_register, draws=text.draw_register, fair="weak")
 def register_uncleanly_and_elect(state: State, replica: Replica, successor: Replica) -> None:
     """An unclean restart empties the ELR, and the same change elects a waiting replica."""
-    require(replica != successor, state.quorum.leader == none)
+    require(replica != successor)
+    require(state.quorum.leader == none)
     _register_uncleanly(state, replica)
     elect(state, successor)
 
@@ -195,7 +201,8 @@ def finish_restart(state: State, replica: Replica) -> None:
 @action(describe=text.describe_restart, draws=text.draw_restart, fair="weak")
 def restart_uncleanly(state: State, replica: Replica) -> None:
     """KIP-966: an unclean restart removes the broker from the ISR and the ELR."""
-    require(state.quorum.leader != replica, ~state.quorum.isr.has(replica))
+    require(state.quorum.leader != replica)
+    require(~state.quorum.isr.has(replica))
     state.quorum.eligible.remove(replica)
     come_up(state, replica)
 
@@ -204,7 +211,8 @@ def restart_uncleanly(state: State, replica: Replica) -> None:
 def restart_after_fencing(state: State, replica: Replica) -> None:
     """A broker restarts once the controller has removed it as leader and, unless it is the only member, from the
     ISR."""
-    require(state.quorum.leader != replica, ~state.quorum.isr.has(replica) | state.quorum.isr.is_just(replica))
+    require(state.quorum.leader != replica)
+    require(~state.quorum.isr.has(replica) | state.quorum.isr.is_just(replica))
     come_up(state, replica)
 
 
