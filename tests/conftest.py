@@ -19,7 +19,7 @@ from slow import pytest_collection_modifyitems, pytest_ignore_collect  # noqa: F
 from source_tree import ROOT
 
 from tidegauge.checker.cli import WORTH_COLLECTING
-from tidegauge.model.kafka._build import build
+from tidegauge.model.kafka._staging import build
 
 gc.set_threshold(WORTH_COLLECTING)
 build.staged_once = lru_cache(maxsize=500)(build._staged)

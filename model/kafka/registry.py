@@ -1,4 +1,4 @@
-"""The shipped features by name, and the modules that install them."""
+"""The public names of the shipped features, and of the modules that install them."""
 
 from tidegauge.model.kafka._assembly.features import MODULES, SHIPPED_FEATURES
 

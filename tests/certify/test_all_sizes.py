@@ -28,7 +28,7 @@ from tidegauge.checker.spec.load import load_spec
 from tidegauge.checker.suite.proofs import judge_proof
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
 from tidegauge.model.kafka._assembly import replication
-from tidegauge.model.kafka._build import build
+from tidegauge.model.kafka._staging import build
 from tidegauge.model.language._internal import draft
 from tidegauge.model.language._symbolic import Refused
 from tidegauge.model.language._symbolic import draft as symbolic_draft

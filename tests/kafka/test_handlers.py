@@ -9,7 +9,7 @@ from source_tree import ROOT
 from tidegauge.checker.prove.induction import prove_inductive
 from tidegauge.checker.spec.load import load_shipped
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, kafka
-from tidegauge.model.kafka._build.build import stage
+from tidegauge.model.kafka._staging.build import stage
 from tidegauge.model.kafka.core.initial import InitialReplica
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language._internal.draft import draft_of

@@ -3,8 +3,8 @@ change no invariant's value."""
 
 import tidegauge
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds
-from tidegauge.model.kafka._build.build import stage
 from tidegauge.model.kafka._optional.storage.deletion import allow_deletion
+from tidegauge.model.kafka._staging.build import stage
 from tidegauge.model.kafka.protocol import assemble, marked
 from tidegauge.model.language import invariant
 from tidegauge.model.language.marks import Role

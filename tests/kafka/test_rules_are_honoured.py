@@ -13,8 +13,8 @@ from tidegauge.checker.spec._internal.meaning import spec_warnings
 from tidegauge.checker.spec.render import spec_text
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-from tidegauge.model.kafka._build.templates import MECHANISMS
 from tidegauge.model.kafka._protocol.initial import STARTS
+from tidegauge.model.kafka._staging.templates import MECHANISMS
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language import protocol
 from tidegauge.model.language.evaluate import apply, enabled

@@ -75,7 +75,7 @@ KAFKA = "tidegauge.model.kafka"
 # The folders and files of the Kafka model, lowest first.
 KAFKA_ORDER = """
 bounds core epoch_cache truncation _extension _display _protocol _proofs _optional _assembly hooks registry variant
-releases _build protocol
+releases _staging protocol
 """
 
 KAFKA_ROOMS = ("model/kafka", "checker/_kafka", "checker/_operations")
@@ -89,7 +89,7 @@ COMPOSITION = {
     ("checker.cli.specs", "checker._kafka.spec.missing_features"),
     # Released: the types of `Spec.variant` and `Spec.bounds`, and how a custom protocol called `kafka()` in 0.3.0.
     ("checker.spec.spec", "model.kafka"),
-    ("checker.spec.user_protocol", "model.kafka._build.fallback"),
+    ("checker.spec.user_protocol", "model.kafka._staging.fallback"),
 }
 
 

@@ -13,7 +13,7 @@ from tidegauge.checker.prove._all_sizes import audit, solver
 from tidegauge.checker.prove._all_sizes.proof import Induction
 from tidegauge.checker.prove.induction import IN_DOMAINS
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka._build.symbolic import LEAST
+from tidegauge.model.kafka._staging.symbolic import LEAST
 from tidegauge.model.kafka.bounds import Bounds
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -40,8 +40,8 @@ from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.search import Candidate, share
 from tidegauge.checker.suite import result_cache
 from tidegauge.checker.suite.gate import check_one
-from tidegauge.model.kafka._build.build import _staged
 from tidegauge.model.kafka._extension import loader
+from tidegauge.model.kafka._staging.build import _staged
 from tidegauge.model.kafka.truncation.policy import Cut
 
 POLICY = "from tidegauge.model.kafka.truncation.policies.kip_279 import cut\n"
@@ -181,7 +181,7 @@ def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_becom
         return _cutting_to_the_high_watermark(found) if name == "kip-279" else found
 
     monkeypatch.setattr("tidegauge.model.kafka._assembly.replication.load_policy", changed)
-    monkeypatch.setattr("tidegauge.model.kafka._build.build.staged_once", _staged)
+    monkeypatch.setattr("tidegauge.model.kafka._staging.build.staged_once", _staged)
     uses = {spec.name for spec in specs if spec.all_features()["truncation"] == "kip-279"}
     assert uses
     assert {name for name, kept in checked().items() if not kept} == uses

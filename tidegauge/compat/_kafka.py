@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import inspect
+import sys
 from collections.abc import Callable
 from dataclasses import asdict, replace
 from typing import Any, Final
@@ -23,30 +24,31 @@ from tidegauge.compat._kafka_rules import (
     the_same_isr,
 )
 from tidegauge.compat._names import FEATURES_BY_MODULE
+from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka import _protocol
 from tidegauge.model.kafka._assembly import replication as _replication
 from tidegauge.model.kafka._assembly.features import SHIPPED_FEATURES
 from tidegauge.model.kafka._extension.assembly import Model
-from tidegauge.model.kafka._extension.context import SELECTED, Selected, passing, selected
+from tidegauge.model.kafka._extension.context import SELECTED, Selected
 from tidegauge.model.kafka._extension.features import Choices
 from tidegauge.model.kafka._extension.order import PROPERTY_ORDER
-from tidegauge.model.kafka._extension.released import takes, with_keywords
+from tidegauge.model.kafka._extension.released import as_imported, takes
 from tidegauge.model.kafka._optional.clients import ledger as _ledger
 from tidegauge.model.kafka._optional.clients.reads import latest_offset_never_back
 from tidegauge.model.kafka._protocol import checks as _checks
 from tidegauge.model.kafka._protocol import initial as _initial
 from tidegauge.model.kafka._protocol import invariants as _invariants
 from tidegauge.model.kafka._protocol.follower import leaving_entries
-from tidegauge.model.kafka._protocol.isr_changes import accept_request
 from tidegauge.model.kafka._protocol.liveness import quiet_invariants
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
 from tidegauge.model.kafka.core.rules import Brokers, always, nothing
-from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
+from tidegauge.model.kafka.core.state import ReplicaState
 from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.kafka.protocol import assemble, marked
 from tidegauge.model.kafka.variant import Variant
-from tidegauge.model.language import Number, Record, declares, require
+from tidegauge.model.language import Map, Number, Record, declares
+from tidegauge.model.language._internal.source_location import in_user_code
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
 
 _ROLES: Final = "controller leader follower fetch isr_changes failures restarts operations"
@@ -54,51 +56,10 @@ _TODAY: Final = {name: each for role in _ROLES.split() for name, each in vars(ge
 
 # Actions
 
-#: An imported action did not have the effects of these features: only the one in the model did.
-_WITHOUT: Final = {
-    "propose_expansion": "fetch_requests",
-    "leader_learns_isr": "isr_messages",
-    "leader_replays_partition": "isr_messages",
-    "follow": "empty_epoch",
-    "send_fetch": "response_records",
-    "receive_record": "response_records",
-    "remove_replica": "reassignment_completes",
-    "delete_log": "checkpoint",
-    "stop": "checkpoint",
-    "crash": "page_cache",
-    "flush": "page_cache",
-}
 
-
-def _controller_alters_isr(state: State, leader: Replica) -> None:
-    accept_request(state, leader)
-
-
-def _controller_expands_isr(state: State, leader: Replica) -> None:
-    require(state.quorum.isr.minus(state.replicas[leader].proposal.isr).is_empty)
-    accept_request(state, leader)
-
-
-def _controller_shrinks_isr_in_new_epoch(state: State, leader: Replica) -> None:
-    require(~state.quorum.isr.minus(state.replicas[leader].proposal.isr).is_empty)
-    accept_request(state, leader)
-    _TODAY["enter_epoch"](state, leader, state.quorum.isr)
-
-
-@functools.cache
-def _released(name: str) -> ActionFunction:
-    action: ActionFunction = _protocol.actions.MERGED.get(name, _TODAY[name])
-    body = globals().get(f"_{name}", action.function)
-
-    @functools.wraps(action.function)
-    def as_released(*arguments: Any, **parameters: Any) -> None:
-        features = selected()
-        if name in _WITHOUT:
-            features = features.changed(_WITHOUT[name], SHIPPED_FEATURES[_WITHOUT[name]].choices[0])
-        with passing({SELECTED: features}):
-            body(*arguments, **parameters)
-
-    return with_keywords(replace(action, function=as_released))
+def _released(name: str, controller: str = "kraft") -> ActionFunction:
+    action = _protocol.actions.MERGED.get(name, _TODAY[name])
+    return as_imported(action, controller if name in ("begin_shutdown", "stop") else "")
 
 
 def _actions(names: str) -> tuple[ActionFunction, ...]:
@@ -107,6 +68,8 @@ def _actions(names: str) -> tuple[ActionFunction, ...]:
 
 globals().update({name: _released(name) for name, each in _TODAY.items() if isinstance(each, ActionFunction)})
 
+zookeeper_begin_shutdown: Final = _released("begin_shutdown", "zookeeper")
+zookeeper_stop: Final = _released("stop", "zookeeper")
 ZOOKEEPER_ELECTIONS: Final = {
     "clean": _actions("elect_from_isr"),
     "unclean": _actions("elect_from_isr elect_any"),
@@ -154,15 +117,19 @@ def _taking(name: str, parameters: str) -> Function:
     old = inspect.Signature(
         [inspect.Parameter(each, inspect.Parameter.POSITIONAL_OR_KEYWORD) for each in parameters.split()]
     )
-    passes, own = takes()(today), inspect.signature(today).parameters
+    passes, own = takes(*old.parameters, "truncation_policy")(today), inspect.signature(today).parameters
 
     @functools.wraps(today)
     def call(*arguments: Any, **keywords: Any) -> Any:
-        given = old.bind(*arguments, **{key: each for key, each in keywords.items() if key in old.parameters}).arguments
+        try:
+            given = old.bind(*arguments, **{key: keywords[key] for key in keywords if key in old.parameters}).arguments
+        except TypeError as error:
+            where = in_user_code(sys._getframe(1))
+            raise ModelError(f"{name}: {error}", where=where, instead=f"Call {name}{old}") from error
         rules = {"truncation_policy" if key == "policy" else key: each for key, each in given.items() if key not in own}
         return passes(*(given[key] for key in own), **rules)
 
-    vars(call)["__signature__"] = old
+    vars(call)["__signature__"], call.__module__ = old, __name__  # so that it can be pickled
     return call
 
 
@@ -208,19 +175,24 @@ globals().update(
 # A protocol that uses Kafka's actions without `Model` has the features whose variables it declares
 
 _SIGNS: Final = """
-    fenced:controller=kraft eligible:election=eligible last_leader:election=last-known
-    shutting_down:shutdown=controlled removed:reassignment=fenced epoch_cache:truncates=by-asking
-    positions:synchrony=position proposal:isr_change=in-flight idle:fetched_epoch=not-when-idle
-    answers:fetch_answers=may-be-late log_start:retention=delete batched_records:batches=up-to-two up:crash=process
-    losses_left:crash=power flushed:flush=background clean:restart=as-stopped waiting:acknowledges=by-offset
-    late_copies:isr_messages=separate first_min_insync:min_insync_change=any
+    quorum.fenced:controller=kraft quorum.eligible:election=eligible quorum.last_leader:election=last-known
+    quorum.shutting_down:shutdown=controlled quorum.removed:reassignment=fenced quorum.late_copies:isr_messages=separate
+    replica.epoch_cache:truncates=by-asking replica.positions:synchrony=position replica.proposal:isr_change=in-flight
+    replica.idle:fetched_epoch=not-when-idle replica.answers:fetch_answers=may-be-late replica.up:crash=process
+    replica.log_start:retention=delete replica.flushed:flush=background replica.clean:restart=as-stopped
+    replica.waiting:acknowledges=by-offset state.losses_left:crash=power state.batched_records:batches=up-to-two
+    state.first_min_insync:min_insync_change=any
 """
 
 
-def _declared(variables: Record) -> set[str]:
-    fields: Any = variables.fields
-    parts = (fields.get("quorum"), getattr(fields.get("replicas"), "value", None))
-    return {name for record in (variables, *parts) if isinstance(record, Record) for name in record.fields}
+def _declared(domain: object, name: str = "") -> set[str]:
+    """The fields of each state, quorum and replica, however deep a protocol nests them."""
+    if not isinstance(domain, Record):
+        return _declared(domain.value, name) if isinstance(domain, Map) else set()
+    fields = domain.fields
+    is_replica = name == "replicas" or {"log", "high_watermark"} <= fields.keys()
+    kind = "replica" if is_replica else "quorum" if name == "quorum" else "state"
+    return {f"{kind}.{each}" for each in fields}.union(*(_declared(part, each) for each, part in fields.items()))
 
 
 @functools.lru_cache(maxsize=8)
@@ -229,7 +201,10 @@ def features_of(variables: Record) -> Selected:
     signs = (each.replace("=", ":").split(":") for each in _SIGNS.split())
     choices = {feature: choice for name, feature, choice in signs if name in declared}
     features = Selected(Choices(asdict(Variant()) | choices), losses=1)
-    features.has_broker_epochs, features.limits_losses = "registration" in declared, "losses_left" in declared
+    features.has_broker_epochs, features.limits_losses = (
+        "replica.registration" in declared,
+        "state.losses_left" in declared,
+    )
     return features
 
 
@@ -245,9 +220,9 @@ def handlers_for(hook: str, subject: Any) -> list[Function]:  # noqa: ARG001  # 
 def client_handlers(hook: str, variables: Record) -> list[Function]:
     declared = _declared(variables)
     handlers: dict[str, Function] = {}
-    if "waiting" in declared:
+    if "replica.waiting" in declared:
         handlers |= {"produce": _ledger.delay_response, "forget": _ledger.wait_no_more}
-    if "eligible" in declared and "fenced" not in declared:
+    if "quorum.eligible" in declared and "quorum.fenced" not in declared:
         handlers["elect"] = leave_eligible
     return [handlers[hook]] if hook in handlers else []
 

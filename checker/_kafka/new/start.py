@@ -18,7 +18,7 @@ from typing import Final
 from tidegauge.checker._kafka.new import skeleton
 from tidegauge.checker.files import work_tree, write_folder, write_text
 from tidegauge.model.errors import OutputError, UsageError, nearest
-from tidegauge.model.kafka._build.templates import MECHANISMS, rule_text
+from tidegauge.model.kafka._staging.templates import MECHANISMS, rule_text
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 
 #: What becomes of each text.

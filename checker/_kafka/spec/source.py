@@ -30,11 +30,11 @@ from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
 from tidegauge.model.kafka._assembly.features import HIDEABLE, MESSAGES, Inherited
 from tidegauge.model.kafka._assembly.initial import want_possible
-from tidegauge.model.kafka._build.build import fitting
-from tidegauge.model.kafka._build.fallback import MERGED, Fallback, optional_messages, ruled_out
 from tidegauge.model.kafka._extension.assembly import name_of
 from tidegauge.model.kafka._extension.features import is_user_rule, user_file
 from tidegauge.model.kafka._extension.loader import rephrase
+from tidegauge.model.kafka._staging.build import fitting
+from tidegauge.model.kafka._staging.fallback import MERGED, Fallback, optional_messages, ruled_out
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.kafka.variant import named_variant
 from tidegauge.model.language._internal import in_place

@@ -19,10 +19,10 @@ from tidegauge.checker.spec._internal.traits import Change, Place, Traits
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside, sized_for_proofs
 from tidegauge.model.errors import TidegaugeError, UsageError
 from tidegauge.model.kafka._assembly.features import HIDEABLE
-from tidegauge.model.kafka._build.fallback import MERGED, Misfit, extensions_of, fallback_text, first_fitting
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka._proofs.assumption import assumption
 from tidegauge.model.kafka._protocol.invariants import STRONGER
+from tidegauge.model.kafka._staging.fallback import MERGED, Misfit, extensions_of, fallback_text, first_fitting
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant, named_variant
@@ -126,7 +126,7 @@ class KafkaTraits(CustomTraits):
     def symbolic_form(
         self, fixed: Collection[str], requested: Collection[str], place: Place
     ) -> tuple[Form, dict[str, int]]:
-        from tidegauge.model.kafka._build.symbolic import symbolic_kafka, unknown_bounds
+        from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
 
         if self.has_initial():
             what = "a spec with [initial] has no symbolic form"

@@ -11,10 +11,10 @@ from typing import Final
 
 from tidegauge.checker.spec.protocol_source import Vocabulary, vocabulary_of
 from tidegauge.model.kafka import Bounds, Variant, kafka
-from tidegauge.model.kafka._build.build import fitting
 from tidegauge.model.kafka._extension.loader import DEFAULT
 from tidegauge.model.kafka._protocol.controller import is_active
 from tidegauge.model.kafka._protocol.leader import follows, is_true_leader, presumes_leadership
+from tidegauge.model.kafka._staging.build import fitting
 from tidegauge.model.kafka.truncation.whole_logs import holds_the_same
 from tidegauge.model.user_code import SUFFIX
 

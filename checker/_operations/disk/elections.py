@@ -13,7 +13,7 @@ from typing import Final, NamedTuple
 
 from tidegauge.checker._operations.disk.metadata_records import NO_LEADER
 from tidegauge.model.kafka import Bounds, Variant, kafka
-from tidegauge.model.kafka._build.fallback import MERGED
+from tidegauge.model.kafka._staging.fallback import MERGED
 from tidegauge.model.kafka.releases import CURRENT
 from tidegauge.model.language.domains import individual_name
 from tidegauge.model.language.evaluate import apply, enabled

@@ -10,7 +10,7 @@ from typing import Any
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._extension.assembly import Model, name_of
-from tidegauge.model.kafka._extension.context import SELECTED, SHIPPED_RULES, passing
+from tidegauge.model.kafka._extension.context import SELECTED, passing
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka._extension.handlers import run_handler
 from tidegauge.model.kafka._extension.released import with_keywords
@@ -134,7 +134,7 @@ def _is_usual(inputs: set[str] | None) -> bool:
 
 def _add_optional(model: Model, *actions: ActionFunction) -> None:
     missing = [each for each in actions if name_of(each) not in map(name_of, model.parts)]
-    model.add(*map(with_keywords, missing))
+    model.add(*(with_keywords(each, model.rules[SELECTED]) for each in missing))
     model.optional.update(map(name_of, actions))
 
 
@@ -164,10 +164,10 @@ def _add_elections(model: Model, original: object) -> None:
 
 
 def fit_to_messages(model: Model) -> None:
-    features = model.features
+    features, store, fetch_fencing = model.features, model.rule("membership.store"), model.rule("fetch_fencing")
 
     def record_custom_changes() -> None:
-        if model.rule("membership.store") is not SHIPPED_RULES["membership.store"]:
+        if model.rule("membership.store") is not store:
             model.wrap("membership.store", _recording_changes)
 
     def refuse_bypassed(feature: str, rule: str, shipped: object) -> None:
@@ -178,7 +178,7 @@ def fit_to_messages(model: Model) -> None:
 
     def check_fetches() -> None:
         if features.fetch_requests == "may-be-late":
-            fencing = None if is_user_rule(features.fetch_fencing) else SHIPPED_RULES["fetch_fencing"]
+            fencing = None if is_user_rule(features.fetch_fencing) else fetch_fencing
             refuse_bypassed("fetch_requests=may-be-late", "fetch_fencing", fencing)
             refuse_bypassed("fetch_requests=may-be-late", "positions.fetched", fetched)
         if features.fetch_recording == "after-check":

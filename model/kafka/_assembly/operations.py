@@ -30,7 +30,9 @@ def install(model: Model) -> None:
     features = model.rules[SELECTED]
     state.declare_messages(model, features)
     state.declare_operations(model, features)
-    model.add(*map(with_keywords, (*actions.of_messages(features), *actions.of_operations(features))))
+    model.add(
+        *(with_keywords(each, features) for each in (*actions.of_messages(features), *actions.of_operations(features)))
+    )
     present = {name_of(part) for part in model.parts}
     model.optional |= present.intersection(_OPTIONAL.split())
     if features.isr_messages == "separate":

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from tidegauge.model.kafka._assembly import custom_rules
 from tidegauge.model.kafka._extension.assembly import Model
-from tidegauge.model.kafka._extension.context import SELECTED, SHIPPED_RULES, Selected
+from tidegauge.model.kafka._extension.context import SELECTED, SHIPPED_RULES, Selected, shipped_rule
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.kafka._extension.released import with_keywords
@@ -49,33 +49,35 @@ def _provide_rules(model: Model, features: Selected) -> None:
         if each.custom
         and (getattr(features, each.name) in each.custom.rules or is_user_rule(getattr(features, each.name)))
     }
+    chosen["min_insync"] = model.bounds.min_insync
+    shipped = {name: shipped_rule(name, features) for name in SHIPPED_RULES}
+
+    def parts_of(bundle: str) -> dict[str, Any]:
+        return {name.partition(".")[2]: each for name, each in shipped.items() if name.startswith(f"{bundle}.")}
+
     model.provide(
-        **{name: shipped for name, shipped in SHIPPED_RULES.items() if "." not in name and name != "asks"},
+        **{name: each for name, each in shipped.items() if "." not in name and name != "asks"},
         **{name: chosen[name] for name in ("truncation_fencing", "recovery", "checkpoint")},
-        brokers=Brokers(**_shipped("brokers")),
-        membership=Membership(last_stays=not features.has_eligible_replicas, **_shipped("membership")),
-        succession=Succession(chosen["election"], **_shipped("succession")),
+        brokers=Brokers(**parts_of("brokers")),
+        membership=Membership(last_stays=not features.has_eligible_replicas, **parts_of("membership")),
+        succession=Succession(chosen["election"], **parts_of("succession")),
         commitment=Commitment(chosen["commit_allowed"], chosen["commit_waits_for"]),
         flushing=features.flush != "never",
     )
     if features.uses_epoch_caches:
-        model.provide(truncation_policy=load_policy(features.truncation), asks=SHIPPED_RULES["asks"])
+        model.provide(truncation_policy=load_policy(features.truncation), asks=shipped["asks"])
         model.provide(positions=chosen["positions"], epoch_cache=chosen["epoch_cache"])
     else:
         model.provide(truncation=TRUNCATION[features.truncation], positions=OBSERVED, epoch_cache=EPOCH_CACHES["none"])
 
 
-def _shipped(bundle: str) -> dict[str, Any]:
-    return {name.partition(".")[2]: each for name, each in SHIPPED_RULES.items() if name.startswith(f"{bundle}.")}
-
-
 def _add_actions(model: Model, features: Selected) -> None:
     def add(*shipped: ActionFunction) -> None:
-        model.add(*(with_keywords(each, features.isr_messages == "separate") for each in shipped))
+        model.add(*(with_keywords(each, features) for each in shipped))
 
     def add_chosen(name: str) -> None:
         action = features.chosen[name]
-        model.provide(**{name: action if is_user_rule(getattr(features, name)) else with_keywords(action)})
+        model.provide(**{name: action if is_user_rule(getattr(features, name)) else with_keywords(action, features)})
         model.add(model.rule(name))
 
     add(*actions.of_controller(features), *actions.of_leader(features), *actions.of_follower(features))

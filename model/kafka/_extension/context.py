@@ -11,6 +11,7 @@ from typing import Any, Final, TypeVar, cast
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.kafka._extension.features import Choices, Features, is_user_rule
+from tidegauge.model.kafka._extension.loader import PASSED
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core import rules as types
 from tidegauge.model.kafka.core.initial import Initial
@@ -20,9 +21,8 @@ from tidegauge.model.language._internal.draft import draft_of
 
 Shipped = TypeVar("Shipped", bound=Callable[..., Any])
 
-# Entries of `Model.rules` that no parameter can request, and no mechanism can provide.
+#: An entry of `Model.rules` that no parameter can request, and no mechanism can provide.
 SELECTED: Final = "selected features"
-PASSED: Final = "passed rules"
 
 #: The shipped function of each `@rule`.
 SHIPPED_RULES: Final[dict[str, Callable[..., Any]]] = {}
@@ -36,6 +36,17 @@ class Selected(Choices):
 
     def __init__(self, choices: Features, losses: int) -> None:
         super().__init__(vars(choices) if isinstance(choices, Choices) else asdict(cast(Any, choices)))
+        # Which variables the state has. A user's mechanism may declare them too: see `released.adopt_variables`.
+        self.has_fencing = self.controller == "kraft"
+        self.has_shutdowns = self.shutdown == "controlled"
+        self.has_removals = self.reassignment != "none"
+        self.has_elr = self.has_eligible_replicas
+        self.has_crashes = self.crash != "none"
+        self.has_clean_mark = self.restart == "as-stopped"
+        self.has_proposals = self.isr_change == "in-flight"
+        self.has_idle_fetchers = self.fetched_epoch == "not-when-idle"
+        self.has_flushed_offset = self.flush != "never"
+
         self.has_broker_epochs = self.crash != "none" and self.request_fencing == "registration"
         # Released specs with a custom crash had to leave `losses` at 0, which therefore sets no limit on one.
         self.limits_losses = self.takes_losses and not (is_user_rule(self.crash) and losses == 0)
@@ -46,10 +57,10 @@ class Selected(Choices):
         self.elects_from_isr_only: Callable[[], bool] = bool  # asked of a custom election rule
         self.chosen: dict[str, Any] = {}
 
-    def changed(self, feature: str, choice: str) -> Selected:
-        """A copy with one other choice, which need not fit the rest."""
+    def changed(self, choices: Mapping[str, str]) -> Selected:
+        """A copy with other choices, which need not fit the rest."""
         other = copy.copy(self)
-        setattr(other, feature, choice)
+        vars(other).update(choices)
         return other
 
     @property
@@ -76,17 +87,19 @@ class Rules:
     truncation: Truncation
     truncation_policy: Policy
     truncation_fencing: types.TruncationFencing
+    flushing: bool
     deposed: Callable[..., None]
     initial: Initial | None
     _receive_record: Callable[..., None]
 
 
 class Chosen:
-    """The choices of features that are only a part of a rule."""
+    """What the variant has chosen, before any mechanism changes a rule."""
 
     synchrony: types.CaughtUp
     isr_expansion: types.IsrExpansion
     fetch_fencing: types.FetchFencing
+    min_insync: int  # the bound, which a mechanism can override for brokers only
 
 
 class _Lookup:
@@ -111,7 +124,9 @@ def _rule(name: str) -> Any:
     if name in (passed := known.get(PASSED, ())):
         return passed[name]
     if name not in known and name != "initial":
-        raise ModelError(f"the protocol has no mechanism {name!r}", instead=nearest(name, known))
+        raise ModelError(
+            f"the protocol has no mechanism {name!r}", instead=nearest(name, filter(str.isidentifier, known))
+        )
     return known.get(name)
 
 
@@ -130,15 +145,26 @@ def rule(name: str) -> Callable[[Shipped], Shipped]:
 
         @functools.wraps(shipped)
         def call(*arguments: Any) -> Any:
-            current = getattr(_rule(bundle), part) if part else _rule(bundle)
-            result = current(*arguments)
-            if result is None and current is not shipped:
-                draft_of(name).allow_overwriting()
-            return result
+            return (getattr(_rule(bundle), part) if part else _rule(bundle))(*arguments)
 
         return cast(Shipped, call)
 
     return mark
+
+
+def shipped_rule(name: str, variant: Selected) -> Callable[..., Any]:
+    """The rule as a `Model` has it: it goes by that variant, whoever calls it."""
+    shipped = SHIPPED_RULES[name]
+
+    @functools.wraps(shipped)
+    def call(*arguments: Any) -> Any:
+        known = draft_of(name).mechanisms
+        if known.get(SELECTED) is variant and not known.get(PASSED):
+            return shipped(*arguments)
+        with with_rules(**{SELECTED: variant, PASSED: {}}):
+            return shipped(*arguments)
+
+    return call
 
 
 @contextmanager
@@ -154,5 +180,7 @@ def with_rules(**changed: object) -> Iterator[None]:
 
 def passing(passed: Mapping[str, object]) -> AbstractContextManager[None]:
     """Inside, these rules apply to shipped functions, but not to the handlers that they reach."""
-    outer: Any = draft_of("a shipped function").mechanisms.get(PASSED, {})
-    return with_rules(**{PASSED: {**outer, **passed}})
+    known: Any = draft_of("a shipped function").mechanisms
+    outer = known.get(PASSED, {})
+    other = {name: each for name, each in passed.items() if outer.get(name, known.get(name)) is not each}
+    return with_rules(**{PASSED: {**outer, **other}} if other else {})

@@ -11,8 +11,8 @@ from contextlib import contextmanager, nullcontext
 from typing import Any, Final, cast
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.kafka._extension.context import PASSED, Shipped, with_rules
-from tidegauge.model.kafka._extension.loader import is_custom
+from tidegauge.model.kafka._extension.context import Shipped, with_rules
+from tidegauge.model.kafka._extension.loader import PASSED, is_custom
 from tidegauge.model.language._internal.conditional import only_if, unless_it_needs_its_guard
 from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language._internal.sizeless import is_false

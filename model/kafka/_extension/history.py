@@ -77,7 +77,7 @@ def announce_history(state: State, committed: Collection[int]) -> None:
         for replica, own in ((each, state.replicas[each]) for each in state.replicas):
             is_up = bool(own.up)
             recall("forget", own)
-            recall("stop" if features.restart == "as-stopped" and own.clean else "crash", state, replica)
+            recall("stop" if features.has_clean_mark and own.clean else "crash", state, replica)
             recall("restart", state, replica, when=is_up)
         for replica in state.replicas:
             recall("elect", state, replica, when=state.quorum.leader == replica)

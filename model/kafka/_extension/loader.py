@@ -10,7 +10,8 @@ import ast
 import dataclasses
 import functools
 import inspect
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Final
@@ -29,9 +30,13 @@ from tidegauge.model.kafka.truncation.policies import (
 from tidegauge.model.kafka.truncation.policies import none as no_truncation  # `import *` must not hide the value
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import Number, SetValue, Truth
+from tidegauge.model.language._internal.draft import current_draft
 from tidegauge.model.language.marks import ActionFunction, Function
 from tidegauge.model.language.scalars import as_truth
 from tidegauge.model.user_code import Kind, definition, parsed, run, written_in_language
+
+#: While a step is staged, the entry of its rules that has those which a caller passed in place of the model's.
+PASSED: Final = "passed rules"
 
 #: What a rule may return, by what the mechanism asks for, and how messages call it.
 CONDITION: Final = ((Truth, bool), "a condition")
@@ -125,6 +130,21 @@ def is_custom(function: object) -> bool:
     return inspect.isfunction(function) and not function.__module__.startswith("tidegauge.")
 
 
+@contextmanager
+def _apart_from_caller() -> Iterator[None]:
+    """A user's rule has the model's rules, not those passed to the action, which may overwrite what it assigns."""
+    draft = current_draft()
+    if draft is None:  # the rule `lanes`
+        yield
+        return
+    usual, draft.mechanisms = draft.mechanisms, {**draft.mechanisms, PASSED: {}}
+    try:
+        yield
+    finally:
+        draft.mechanisms = usual
+    draft.allow_overwriting()
+
+
 class Usage:
     """Finds custom functions that staging never calls: a verdict would say nothing about them."""
 
@@ -142,7 +162,8 @@ class Usage:
         @functools.wraps(rule)
         def called(*arguments: Any, **rules: Any) -> Any:
             self._uncalled.pop(called, None)
-            return rule(*arguments, **rules)
+            with _apart_from_caller():
+                return rule(*arguments, **rules)
 
         self._uncalled[called] = name
         return called

@@ -7,11 +7,16 @@ from __future__ import annotations
 
 import functools
 import inspect
-from collections.abc import Callable
+import sys
+from collections.abc import Callable, Collection
 from dataclasses import replace
 from typing import Any, Final
 
-from tidegauge.model.kafka._extension.context import passing
+from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.kafka._extension.context import SELECTED, Selected, passing, selected
+from tidegauge.model.kafka._extension.features import Features
+from tidegauge.model.language._internal.draft import draft_of
+from tidegauge.model.language._internal.source_location import in_user_code
 from tidegauge.model.language.marks import ActionFunction, Function
 
 _ACTIONS_BY_KEYWORDS: Final = {
@@ -58,11 +63,70 @@ _ACTIONS_BY_KEYWORDS: Final = {
 _KEYWORDS: Final = {name: key.split() for key, names in _ACTIONS_BY_KEYWORDS.items() for name in names.split()}
 
 
-def with_keywords(action: ActionFunction, separate: bool = False) -> ActionFunction:
-    """The action as it was released. With `separate` ISR messages, two had other keywords."""
+#: With these choices of a feature, the model's action did more than the imported one, which acts as with the last.
+_PATCHED: Final = {
+    "controller_alters_isr controller_expands_isr controller_shrinks_isr_in_new_epoch": "isr_messages separate merged",
+    "leader_learns_isr leader_replays_partition": "isr_messages separate merged",
+    "propose_expansion": "fetch_requests may-be-late arrive",
+    "follow": "empty_epoch kept dropped",
+    "replicate": "truncates by-asking on-fetch lazily",
+    "send_fetch receive_record": "response_records several one",
+    "remove_replica": "reassignment_completes all-in-sync added-in-sync",
+    "delete_log stop": "checkpoint periodic exact",
+    "crash flush": "page_cache survives lost-or-flushed",
+}
+_PATCHES: Final = {name: patch.split() for names, patch in _PATCHED.items() for name in names.split()}
+
+#: Shipped code used these variables wherever they were declared. Each has its flag in `Selected`.
+_FLAGS: Final = {
+    "quorum.fenced": "has_fencing",
+    "quorum.shutting_down": "has_shutdowns",
+    "quorum.removed": "has_removals",
+    "quorum.eligible": "has_elr",
+    "replicas.up": "has_crashes",
+    "replicas.clean": "has_clean_mark",
+    "replicas.proposal": "has_proposals",
+    "replicas.idle": "has_idle_fetchers",
+    "replicas.flushed": "has_flushed_offset",
+}
+
+
+def adopt_variables(features: Selected, custom: Collection[str]) -> None:
+    """A mechanism may build a feature itself, from such a variable and imported actions."""
+    vars(features).update({flag: True for path, flag in _FLAGS.items() if path in custom})
+
+
+def _undoing(name: str, features: Features) -> dict[str, str]:
+    """The choice with which an action does no more than the imported one; empty if it has that."""
+    feature, *patched, plain = _PATCHES.get(name, ("controller", ""))
+    return {feature: plain} if getattr(features, feature) in patched else {}
+
+
+def with_keywords(action: ActionFunction, features: Features) -> ActionFunction:
+    """The action as a model has it: if it does no more, the very one that custom code imports."""
     name = action.function.__name__
-    is_other = separate and name in ("leader_learns_isr", "leader_replays_partition")
+    if not _undoing(name, features):
+        return as_imported(action, features.controller if name in ("begin_shutdown", "stop") else "")
+    is_other = name in ("leader_learns_isr", "leader_replays_partition")
     return replace(action, function=takes(*(["positions"] if is_other else _KEYWORDS.get(name, ())))(action.function))
+
+
+@functools.cache
+def as_imported(action: ActionFunction, controller: str) -> ActionFunction:
+    """Each `controller` had actions of its own for a shutdown."""
+    name = action.function.__name__
+
+    @functools.wraps(action.function)
+    def imported(*arguments: Any, **parameters: Any) -> Any:
+        features = selected()
+        other = _undoing(name, features) | (
+            {} if controller in ("", features.controller) else {"controller": controller}
+        )
+        with passing({SELECTED: features.changed(other)} if other else {}):
+            return action.function(*arguments, **parameters)
+
+    function = imported if controller or name in _PATCHES else action.function
+    return replace(action, function=takes(*_KEYWORDS.get(name, ()))(function))
 
 
 def takes(*keywords: str) -> Callable[[Function], Function]:
@@ -72,8 +136,15 @@ def takes(*keywords: str) -> Callable[[Function], Function]:
         own = inspect.signature(function).parameters
 
         def passes(*arguments: Any, **rules: Any) -> Any:
+            draft = draft_of(function.__name__)
+            for name in rules.keys() - {*own, *keywords} - draft.mechanisms.keys():
+                what, where = f"{function.__name__} takes no rule {name!r}", in_user_code(sys._getframe(1))
+                raise ModelError(what, where=where, instead=nearest(name, keywords))
+            draft.allow_overwriting()
             with passing({name: rule for name, rule in rules.items() if name not in own}):
-                return function(*arguments, **{name: rule for name, rule in rules.items() if name in own})
+                result = function(*arguments, **{name: rule for name, rule in rules.items() if name in own})
+            draft.allow_overwriting()
+            return result
 
         return requesting(function, passes, *keywords)
 

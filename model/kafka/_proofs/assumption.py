@@ -1,6 +1,6 @@
 """The assumption on unclean stops. No protocol keeps a record whose every copy is destroyed, so `Durability` needs one.
 
-It is a guard in `failures.note_unclean_stop`, and so allows less than Kafka does. Every verdict that depends on it
+It is a guard in `failures.limit_unclean_stops`, and so allows less than Kafka does. Every verdict that depends on it
 names it.
 """
 

@@ -5,7 +5,8 @@ Besides the language, these files use:
 
 - `features` and `bounds`: those of the variant being staged. Kafka's current behaviour is the first branch of an `if`.
 - `@rule(name)`: a function that a user's mechanism may wrap or replace under that name.
-- `rules` and `chosen`: a function that a feature selects from the table below it, or takes from a user's file.
+- `rules` and `chosen`: what a feature selects from several functions, such as those of `FOLLOWS`, or from a user's
+  file. `_assembly/replication.py` makes the choice.
 - `hook(name, ...)`: where the handlers of users' mechanisms and of the storage and client features run.
 - `@event(name)`: the function that `fire(name, ...)` runs for a user's action.
 """

@@ -30,7 +30,8 @@ MERGED: Final = {
     "leader_learns_isr": replace(isr_changes.leader_learns_isr, **_AS_ONE_STEP),
     "leader_replays_partition": replace(isr_changes.leader_replays_partition, **_AS_ONE_STEP),
 }
-TRUNCATING: Final = (follower.follow, follower.ask_and_truncate, fetch.fetch_diverging, fetch.receive_divergence)
+_TRUNCATING: Final = (follower.follow, follower.ask_and_truncate, fetch.fetch_diverging, fetch.receive_divergence)
+_WITH_KAFKA_10706: Final = {each: follower.leaving_entries(each) for each in _TRUNCATING}
 
 
 def of_controller(features: Features) -> Iterator[ActionFunction]:
@@ -71,8 +72,7 @@ def of_leader(features: Features) -> Iterator[ActionFunction]:
 
 def of_follower(features: Features) -> Iterator[ActionFunction]:
     for each in _following(features):
-        has_kafka_10706 = features.cache_cleaning == "with-records" and each in TRUNCATING
-        yield follower.leaving_entries(each) if has_kafka_10706 else each
+        yield _WITH_KAFKA_10706.get(each, each) if features.cache_cleaning == "with-records" else each
 
 
 def _following(features: Features) -> Iterator[ActionFunction]:

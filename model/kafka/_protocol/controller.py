@@ -1,7 +1,8 @@
 """The controller: it stores the ISR and the ELR, fences brokers whose heartbeats stop, and elects leaders.
 
 Under KRaft, one partition change both removes a broker from the ISR and elects its successor. A change that keeps the
-leader has only a new partition epoch. Kafka only compares those, so the model keeps the results instead of numbers:
+leader has only a new partition epoch. Kafka only compares those, so the model keeps the results of comparing.
+With separate ISR messages:
 
 - A request names the controller's partition epoch while `proposal.stands`, or while it is in `quorum.late_copies`.
 - A leader is at the controller's partition epoch while it has no `unread` record.
@@ -21,7 +22,7 @@ from itertools import zip_longest
 from typing import Any, Final, TypeAlias
 
 from tidegauge.model.kafka._display import controller as text
-from tidegauge.model.kafka._extension.context import bounds, features, rule, rules
+from tidegauge.model.kafka._extension.context import bounds, chosen, features, rule, rules
 from tidegauge.model.kafka._extension.handlers import announce, event, hook
 from tidegauge.model.kafka.core.state import Epoch, LogRecord, Replica, State
 from tidegauge.model.kafka.epoch_cache import UNDEFINED
@@ -57,15 +58,15 @@ def is_up(state: State, replica: Replica) -> Truth | bool:
 def is_active(state: State, replica: Replica) -> Truth:
     """For the controller the broker has the partition, and neither is fenced nor shuts down."""
     return all_of(
-        ~state.quorum.fenced.has(replica) if features.controller == "kraft" else True,
-        ~state.quorum.shutting_down.has(replica) if features.shutdown == "controlled" else True,
-        ~state.quorum.removed.has(replica) if features.reassignment != "none" else True,
+        ~state.quorum.fenced.has(replica) if features.has_fencing else True,
+        ~state.quorum.shutting_down.has(replica) if features.has_shutdowns else True,
+        ~state.quorum.removed.has(replica) if features.has_removals else True,
     )
 
 
 def is_down(state: State, replica: Replica) -> Truth | bool:
     """A controller may fence any broker, but fairness demands it only for one that is down."""
-    return ~state.replicas[replica].up if features.crash != "none" else False
+    return ~state.replicas[replica].up if features.has_crashes else False
 
 
 def leader_is_down(state: State, replica: Replica, successor: Replica) -> Truth | bool:
@@ -85,7 +86,7 @@ def store_isr(state: State, isr: SetValue) -> None:
     if features.keeps_elr:
         # KIP-966: below min ISR the high watermark is frozen, so whoever leaves then has everything committed.
         kept = quorum.eligible.union(before.minus(isr)).minus(isr)
-        quorum.eligible = where(is_enough(state, isr, bounds.min_insync), set(), kept)
+        quorum.eligible = where(is_enough(state, isr, chosen.min_insync), set(), kept)
         quorum.isr = isr
     elif features.controller == "kraft":
         quorum.isr = where(isr.is_empty, before, isr)  # the last member stays
@@ -101,7 +102,7 @@ def store_isr(state: State, isr: SetValue) -> None:
 def is_enough(state: State, isr: SetValue, min_insync: int) -> Truth:
     """The ISR has min.insync.replicas members, or all assigned replicas if those are fewer."""
     wanted = state.quorum.min_insync if features.min_insync_change == "any" else min_insync
-    if features.reassignment != "none":  # ReplicationControlManager.getTopicEffectiveMinIsr
+    if features.has_removals:  # ReplicationControlManager.getTopicEffectiveMinIsr
         wanted = minimum(wanted, key_count(state.replicas) - state.quorum.removed.size)
     return isr.size >= wanted
 
@@ -262,7 +263,7 @@ def elect_by_hand(state: State, replica: Replica) -> None:
     require(~has_successor(state))
     alone = state.quorum.isr.just(replica)
     state.quorum.isr = set()
-    if features.has_eligible_replicas:
+    if features.has_elr:
         state.quorum.eligible = set()
     store_isr(state, alone)
     enter_epoch(state, replica, state.quorum.isr)
@@ -377,7 +378,7 @@ def from_longest_log_of_all(state: State, replica: Replica) -> Truth:
     """KIP-966, not in Kafka yet (Balanced): as before, but the controller waits until all that are assigned have
     answered. The proposal waits for the last known eligible replicas, which may be fewer."""
     everybody = all_of(
-        any_of(state.quorum.removed.has(each) if features.reassignment != "none" else False, _answers(state, each))
+        any_of(state.quorum.removed.has(each) if features.has_removals else False, _answers(state, each))
         for each in state.replicas
     )
     is_longest = _nobody_is_eligible(state) & everybody & _has_longest_log(state, replica)

@@ -32,17 +32,17 @@ def lose_power(state: State, replica: Replica, kept: Offset) -> None:
     """The machine dies, and any suffix of the log that was not flushed is gone."""
     own = state.replicas[replica]
     require(kept <= own.log.length)
-    if features.flush != "never":
+    if rules.flushing:
         require(own.flushed <= kept)
         own.flushed = kept
-    lose_page_cache(state, replica, kept)
+    count_power_loss(state, replica, kept)
     own.log.truncate(kept)
     rules.recovery(state, replica)
     _crash(state, replica)
 
 
 @event("power_loss")
-def lose_page_cache(state: State, replica: Replica, kept: Offset) -> None:
+def count_power_loss(state: State, replica: Replica, kept: Offset) -> None:
     if features.limits_losses and features.crash == "power":
         count_loss(state, kept < state.replicas[replica].log.length)
     if features.counts_recovered:
@@ -72,11 +72,11 @@ def _crash(state: State, replica: Replica) -> None:
     require(state.crashes_left > 0)
     state.crashes_left = state.crashes_left - 1
     go_down(state, replica)
-    note_unclean_stop(state, replica)
+    limit_unclean_stops(state, replica)
 
 
 @event("crash")
-def note_unclean_stop(state: State, replica: Replica) -> None:
+def limit_unclean_stops(state: State, replica: Replica) -> None:
     if features.unclean_stops == "below-min-isr":
         # The assumption: fewer than min.insync.replicas brokers are recovering at any time.
         state.recovering.add(replica)
@@ -225,16 +225,16 @@ def drop_directory(state: State, replica: Replica) -> None:
     own = state.replicas[replica]
     require(own.failed_directory, state.quorum.fenced.has(replica))
     own.failed_directory = False
-    if features.restart == "as-stopped":
+    if features.has_clean_mark:
         own.clean = True
-    if features.shutdown == "controlled":
+    if features.has_shutdowns:
         state.quorum.shutting_down.remove(replica)
 
 
-# Such a broker keeps sending heartbeats. The controller takes it out of the ISR without fencing it, and may unfence it,
-# add it to the ISR and elect it. After a restart on another directory it is not elected until it has reported that one.
-# The model does not keep the reports. Source: ReplicationControlManager.processBrokerHeartbeat, LeaderAcceptor (4.3.1,
-# run).
+# With offline_replicas=unfenced, a broker with a failed directory keeps sending heartbeats. The controller takes it out
+# of the ISR without fencing it, and may unfence it, add it to the ISR and elect it. After a restart on another
+# directory it can join the ISR, but is not elected until it has reported that one. The model does not keep the reports.
+# Source: ReplicationControlManager.processBrokerHeartbeat, LeaderAcceptor (4.3.1, run).
 
 
 @action(describe=operations.describe_remove_offline_follower, draws=operations.draw_remove_offline)

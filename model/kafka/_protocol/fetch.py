@@ -2,8 +2,8 @@
 
 Most actions take these four parts in one step. Others keep the request or the response in the state between two steps.
 
-Source: Partition.fetchRecords, readRecords and updateFollowerFetchState, Replica.updateFetchStateOrThrow,
-KRaftMetadataCache.getAliveBrokerEpoch, ReplicaFetcherThread.processPartitionData (4.3.1, read and run);
+Source: Partition.readRecords, ReplicaFetcherThread.processPartitionData (4.3.1, read and run); Partition.fetchRecords
+and updateFollowerFetchState, Replica.updateFetchStateOrThrow, KRaftMetadataCache.getAliveBrokerEpoch (4.3.1, read);
 AbstractFetcherThread.processFetchRequest (3.9.2 to 4.3.1, read, and before KAFKA-18991).
 """
 
@@ -67,7 +67,7 @@ def checked(state: State, follower: Replica, leader: Replica) -> FetchCheck:
     """The leader's comparison of the follower's last epoch and log end with its own cache."""
     own, source = state.replicas[follower], state.replicas[leader]
     last_epoch = rules.truncation_policy.epoch_asked_by(own)
-    if features.fetched_epoch == "not-when-idle":
+    if features.has_idle_fetchers:
         last_epoch = where(own.idle, UNDEFINED, last_epoch)  # KAFKA-15510
     return rules.truncation_policy.fetch_check(source.epoch_cache, source.log.length, last_epoch, own.log.length)
 
@@ -140,12 +140,12 @@ def finish_fetch(state: State, follower: Replica, leader: Replica, has_record: b
     hook("fetch_response", state, follower, leader, has_record, _log_start=log_start)
 
 
-# In one step. Since Kafka 2.7 a fetch carries the last fetched epoch, and the response may be a diverging epoch.
+# All four parts in one step
 
 
 @action(describe=text.describe_fetch_record, draws=text.draw_fetch_record, fair="weak")
 def fetch_record_if_matching(state: State, follower: Replica, leader: Replica) -> None:
-    """The leader finds that the logs agree, which completes the follower's truncation, and serves one record."""
+    """Since Kafka 2.7 a fetch carries its last epoch. The leader finds that the logs agree, and serves one record."""
     require(checked(state, follower, leader).served)
     state.replicas[follower].truncating = False
     fetch_record(state, follower, leader)
@@ -199,7 +199,7 @@ def fetches_diverging(state: State, follower: Replica, leader: Replica) -> None:
 
 @rule("diverging")
 def note_divergence(state: State, leader: Replica, follower: Replica) -> None:
-    if features.diverging_fetch == "counted":
+    if features.diverging_fetch == "counted":  # a mutation: the offset of a log that does not match
         rules.positions.fetched(state, leader, follower)
 
 
@@ -261,7 +261,7 @@ def _delay(state: State, follower: Replica, fetch: Any) -> None:
     require(own.leader != none, own.leader != follower)
     last_epoch = rules.truncation_policy.epoch_asked_by(own)
     is_unknown = last_epoch == UNDEFINED
-    if features.fetched_epoch == "not-when-idle":
+    if features.has_idle_fetchers:
         is_unknown = is_unknown | own.idle
     fetch.epoch = own.leader_epoch
     fetch.offset = own.log.length
@@ -289,8 +289,9 @@ def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> Non
     require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)
     is_accepted = ~fetch.restarted | may_wait_for(state, leader, follower)
     if features.stale_broker_epoch == "accepted-if-fenced":
-        # Kafka checks no broker epoch of a follower that its metadata cache shows as fenced. A deposed leader has seen
-        # only what was fenced during its epoch, when the fetch could have arrived as well.
+        # Kafka checks no broker epoch of a follower that its metadata cache shows as fenced. The model takes the
+        # controller's fenced brokers for the cache's. A deposed leader has seen only what was fenced during its epoch,
+        # when the fetch could have arrived as well.
         is_unchecked = state.quorum.fenced.has(follower) & (source.leader_epoch == state.quorum.leader_epoch)
         is_accepted = where(fetch.superseded, is_unchecked, is_accepted)
         fetch.superseded = False

@@ -91,9 +91,9 @@ def _restore(own: ReplicaState, found: InitialReplica, leader_epoch: int) -> Non
     own.high_watermark = found.high_watermark
     if found.up:
         own.registration = leader_epoch
-    if features.flush != "never":
+    if features.has_flushed_offset:
         own.flushed = len(found.log)
-    if features.restart == "as-stopped":
+    if features.has_clean_mark:
         own.clean = found.clean
 
 

@@ -80,7 +80,7 @@ def propose_expansion(state: State, leader: Replica, follower: Replica) -> None:
             is_stale = fetch.restarted & (fetch.epoch == state.replicas[leader].leader_epoch)
             if features.stale_broker_epoch == "accepted-if-fenced":
                 fetch.superseded = fetch.superseded | is_stale
-            else:
+            else:  # a proposed fix: such a fetch is always refused
                 for name, blank in (("epoch", none), ("offset", 0), ("last_epoch", none), ("restarted", False)):
                     setattr(fetch, name, where(is_stale, blank, getattr(fetch, name)))
 
@@ -103,6 +103,7 @@ def may_ask(state: State, leader: Replica) -> Truth | bool:
     """Under KRaft, the model leaves out requests with a stale partition epoch, which only block their leader."""
     if features.isr_messages == "separate":
         if features.min_insync_change == "any" and features.min_insync_fencing == "partition-epoch":
+            # A proposed fix: the change has its own partition epoch, so a leader must have read it.
             has_read: Truth = state.replicas[leader].min_insync == state.quorum.min_insync
             return is_current(state, leader) & has_read
         return is_current(state, leader)
@@ -203,9 +204,10 @@ def controller_expands_isr(state: State, leader: Replica) -> None:
 
 @action(describe=text.describe_controller_alters_isr, draws=text.draw_controller_alters_isr, fair="weak")
 def controller_shrinks_isr_in_new_epoch(state: State, leader: Replica) -> None:
-    """Before metadata version 3.6 the leader that has a follower removed leads a new epoch then."""
+    """Before metadata version 3.6 the leader that has a follower removed leads a new epoch then. It ignores the
+    response, which names that epoch."""
     own = state.replicas[leader]
-    if features.isr_messages == "separate":  # it ignores the response, which names another leader epoch
+    if features.isr_messages == "separate":
         require(own.isr_response == "pending")
     require(~state.quorum.isr.minus(own.proposal.isr).is_empty)
     accept_request(state, leader)

@@ -3,7 +3,8 @@
 It learns how far a follower has come from the offset of its fetch, and so one fetch late. The published models look
 into the followers' logs instead.
 
-Source: Partition.makeLeader, makeFollower and maybeIncrementLeaderHW, Replica.resetReplicaState (4.3.1, read and run).
+Source: Partition.makeLeader, makeFollower, Replica.resetReplicaState (4.3.1, read and run);
+Partition.maybeIncrementLeaderHW (4.3.1, read).
 """
 
 from __future__ import annotations
@@ -49,12 +50,12 @@ def is_true_leader(state: State, replica: Replica) -> Truth:
 
 
 def is_up_to_date(state: State, leader: Replica) -> Truth:
-    """It also has the controller's ISR."""
+    """It is the controller's leader, and has the controller's ISR."""
     return is_true_leader(state, leader) & (state.replicas[leader].isr == state.quorum.isr)
 
 
 def is_current(state: State, leader: Replica) -> Truth:
-    """It is also at the controller's partition epoch."""
+    """It is the controller's leader, and at the controller's partition epoch."""
     return is_up_to_date(state, leader) & ~has_unread(state, leader)
 
 
@@ -98,7 +99,7 @@ def accepts_epoch(state: State, replica: Replica, epoch: Epoch) -> Truth | bool:
     accepts = epoch >= state.replicas[replica].registration if features.has_broker_epochs else True
     if features.reassignment != "none":
         is_removed = state.quorum.removed.has(replica)
-        accepts = accepts & (~is_removed | state.quorum.deleting.has(replica))
+        accepts = accepts & (~is_removed | state.quorum.deleting.has(replica))  # until it reads of its removal
         if features.reassignment_cancels == "any-time" or features.has_late_fetches:
             # It reads of its removal before the current epoch. Otherwise it could fetch before it is added again.
             accepts = ~(is_removed & (state.quorum.leader_epoch == epoch)) & accepts
@@ -128,7 +129,7 @@ def start_leading(state: State, leader: Replica) -> None:
         _forget_response(own)
     if features.min_insync_change == "any":
         value = state.first_min_insync[own.leader_epoch]
-        # As released, a batch of metadata updates the log's configuration after the partition.
+        # In Kafka, a batch of metadata updates the log's configuration after the partition.
         own.min_insync = minimum(own.min_insync, value) if features.min_insync_fencing == "none" else value
     if features.response_records == "several":
         reset(own, "fetched_log")
@@ -158,7 +159,7 @@ def forget_followers(own: ReplicaState) -> None:
 
 def forget_request(own: ReplicaState) -> None:
     """Its AlterPartition request is answered, or is of an earlier epoch and will be refused."""
-    if features.isr_change == "in-flight":
+    if features.has_proposals:
         own.proposal.isr = set()
         own.proposal.stands = False
 
@@ -193,7 +194,7 @@ def forget_outsiders(leader: ReplicaState) -> None:
     leader.positions = leader.positions.mapped(lambda follower, offset: where(members.has(follower), offset, none))
 
 
-def counts_earlier_life(state: State, leader: Replica, follower: Replica) -> Truth:
+def keeps_stale_offset(state: State, leader: Replica, follower: Replica) -> Truth:
     """Whether an offset from the follower's earlier broker epoch is kept. Kafka keeps all of them, but they cannot take
     a follower into the ISR (KIP-903), so the model drops those that could serve for nothing else."""
     if features.isr_messages == "separate":
@@ -247,7 +248,7 @@ def advance_high_watermark(state: State, leader: Replica) -> None:
 def is_enough_for(state: State, leader: Replica, isr: SetValue, min_insync: int) -> Truth:
     """The ISR has min.insync.replicas members, as far as the leader knows."""
     wanted = state.replicas[leader].min_insync if features.min_insync_change == "any" else min_insync
-    if features.reassignment != "none":
+    if features.has_removals:
         # Partition.effectiveMinIsr. A deposed leader goes by the full assignment, unlike Kafka's.
         return (isr.size >= wanted) | (is_true_leader(state, leader) & is_enough(state, isr, min_insync))
     return isr.size >= wanted

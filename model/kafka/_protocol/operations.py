@@ -2,8 +2,9 @@
 
 The model does not store the target of a reassignment: any replica may be the one to go, at once or later.
 
-Source: KIP-455, KIP-570; PartitionReassignmentReplicas.maybeCompleteReassignment before and after KAFKA-19975,
-PartitionReassignmentRevert, PartitionChangeBuilder.build, TopicDelta.localChanges (4.2.1 and 4.3.1, read and run).
+Source: KIP-455, KIP-570; PartitionReassignmentReplicas.maybeCompleteReassignment before and after KAFKA-19975
+(4.2.1 and 4.3.1, read); PartitionReassignmentRevert, PartitionChangeBuilder.build, TopicDelta.localChanges (4.3.1, read
+and run).
 """
 
 from __future__ import annotations
@@ -28,7 +29,7 @@ from tidegauge.model.kafka._protocol.failures import forget_view, write_checkpoi
 from tidegauge.model.kafka._protocol.follower import truncate_log
 from tidegauge.model.kafka._protocol.isr_changes import admits, is_valid
 from tidegauge.model.kafka._protocol.leader import is_true_leader, presumes_leadership
-from tidegauge.model.kafka._protocol.restarts import outdate_earlier_life
+from tidegauge.model.kafka._protocol.restarts import outdate_progress_of
 from tidegauge.model.kafka.core.state import Epoch, Replica, State
 from tidegauge.model.language import (
     Number,
@@ -68,7 +69,7 @@ def _assign(state: State, replica: Replica) -> None:
     store_isr(state, state.quorum.isr)
     state.quorum.removed.remove(replica)
     state.quorum.adding.add(replica)
-    outdate_earlier_life(state, replica)
+    outdate_progress_of(state, replica)
     outdate_deletion(state, replica)
 
 
@@ -173,7 +174,7 @@ def _unassign(state: State, isr: SetValue, replica: Replica) -> None:
 
 @rule("removed")
 def finish_removal(state: State, replica: Replica) -> None:
-    if features.has_eligible_replicas and features.removal == "leaves-isr-and-elr":
+    if features.has_elr and features.removal == "leaves-isr-and-elr":
         state.quorum.eligible.remove(replica)
     if features.log_deletion == "when-read":
         state.removal_epochs = state.removal_epochs.mapped(
@@ -220,7 +221,7 @@ def set_min_insync(state: State, value: MinInsync) -> None:
     """The topic gets a value, even the same, and the controller forgets the ELR and the last known leader."""
     quorum, epoch = state.quorum, state.quorum.leader_epoch
     quorum.min_insync = value
-    if features.has_eligible_replicas:
+    if features.has_elr:
         quorum.eligible = set()
     if features.has_last_leader:
         quorum.last_leader = none

@@ -22,7 +22,7 @@ from tidegauge.model.kafka._protocol.controller import (
 )
 from tidegauge.model.kafka._protocol.failures import drop_beyond_end, go_down, write_checkpoint
 from tidegauge.model.kafka._protocol.isr_changes import delayed_fetches
-from tidegauge.model.kafka._protocol.leader import counts_earlier_life, is_true_leader
+from tidegauge.model.kafka._protocol.leader import is_true_leader, keeps_stale_offset
 from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.language import action, none, require, where
 from tidegauge.model.language._internal.sizeless import in_turn
@@ -53,7 +53,8 @@ def begin_shutdown(state: State, replica: Replica) -> None:
 
 @action(describe=text.describe_begin_shutdown, draws=text.draw_begin_shutdown)
 def begin_shutdown_and_elect(state: State, replica: Replica, successor: Replica) -> None:
-    """The leader begins a controlled shutdown, and the same change elects its successor."""
+    """The leader begins a controlled shutdown, and the same change elects its successor. Without one, it keeps
+    leading, unless clean_stops=any."""
     require(replica != successor)
     require(state.quorum.leader == replica)
     _shut_down(state, replica)
@@ -77,7 +78,7 @@ def _shut_down(state: State, replica: Replica) -> None:
 
 @action(describe=text.describe_stop, draws=text.draw_stop, fair="weak")
 def stop(state: State, replica: Replica) -> None:
-    """The broker stops, having written everything to disk."""
+    """The broker stops, having written everything to disk. The KRaft controller then fences it."""
     write_checkpoint(state.replicas[replica])
     require(state.quorum.shutting_down.has(replica))
     go_down(state, replica)
@@ -102,7 +103,7 @@ def finish_stop(state: State, replica: Replica) -> None:
     if features.restart == "as-stopped":
         state.replicas[replica].clean = True
     if features.empty_epoch == "kept" and features.shutdown == "controlled":
-        drop_beyond_end(state, replica)
+        drop_beyond_end(state, replica)  # as the cache will be when it is loaded again
     hook("stop", state, replica)
 
 
@@ -127,7 +128,7 @@ def register_uncleanly_and_elect(state: State, replica: Replica, successor: Repl
 
 def _register_uncleanly(state: State, replica: Replica) -> None:
     require(state.quorum.fenced.has(replica))
-    if features.restart == "as-stopped":
+    if features.has_clean_mark:
         require(~state.replicas[replica].clean)
     store_isr(state, state.quorum.isr.without(replica))
     state.quorum.eligible.remove(replica)
@@ -152,13 +153,13 @@ def come_up(state: State, replica: Replica) -> None:
     own = state.replicas[replica]
     require(~own.up)
     own.up = True
-    outdate_earlier_life(state, replica)
+    outdate_progress_of(state, replica)
     finish_restart(state, replica)
 
 
 @rule("brokers.registered")
-def outdate_earlier_life(state: State, replica: Replica) -> None:
-    """KIP-903: no offset or request of the replica's earlier broker epoch can take it into the ISR."""
+def outdate_progress_of(state: State, replica: Replica) -> None:
+    """KIP-903: once a replica registers or is assigned again, no earlier offset or request takes it into the ISR."""
     if features.has_kip_903:
         if features.isr_messages == "separate":
             state.quorum.late_copies.remove(replica)
@@ -166,11 +167,11 @@ def outdate_earlier_life(state: State, replica: Replica) -> None:
             own = state.replicas[leader]
             if features.isr_messages == "separate":
                 # A leader that has not yet heard that the follower left the ISR still counts its offset.
-                counts = counts_earlier_life(state, leader, replica)
+                counts = keeps_stale_offset(state, leader, replica)
                 own.positions[replica] = where(counts, own.positions[replica], none)
             else:
                 own.positions[replica] = none
-            if features.isr_change == "in-flight":
+            if features.has_proposals:
                 own.proposal.stands = own.proposal.stands & ~own.proposal.isr.has(replica)
 
 
@@ -189,7 +190,7 @@ def finish_restart(state: State, replica: Replica) -> None:
     if features.has_kip_903 and features.fetch_recording == "after-check":
         for leader in in_turn(state.replicas):
             stalled = state.replicas[leader].stalled_fetches
-            stalled[replica] = where(counts_earlier_life(state, leader, replica), stalled[replica], none)
+            stalled[replica] = where(keeps_stale_offset(state, leader, replica), stalled[replica], none)
     if features.failed_directory == "dropped":
         own.failed_directory = False  # the disk was replaced
     hook("restart", state, replica)

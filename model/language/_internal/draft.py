@@ -213,6 +213,10 @@ def require(*conditions: Any) -> None:
         drafts[-1].require(as_truth(condition))
 
 
+def current_draft() -> Draft | None:
+    return drafts[-1] if drafts else None
+
+
 def draft_of(what: str) -> Draft:
     """The draft being staged, for `what` makes no sense without one."""
     if not drafts:

@@ -19,7 +19,7 @@ from tidegauge.checker._operations.conform.report import difference_lines
 from tidegauge.checker._operations.conform.rings import compare
 from tidegauge.checker.text import text_of
 from tidegauge.model.kafka import epoch_cache
-from tidegauge.model.kafka._build import build
+from tidegauge.model.kafka._staging import build
 from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.kafka.mechanisms.controller import elections as succession
 from tidegauge.model.kafka.mechanisms.controller import eligible, kraft

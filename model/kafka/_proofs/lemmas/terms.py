@@ -11,7 +11,7 @@ from typing import NamedTuple, Protocol
 from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._protocol.checks import electable
 from tidegauge.model.kafka._protocol.controller import records_of
-from tidegauge.model.kafka._protocol.leader import counts_earlier_life, is_enough_for, presumes_leadership
+from tidegauge.model.kafka._protocol.leader import is_enough_for, keeps_stale_offset, presumes_leadership
 from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.kafka.epoch_cache import EpochEnd
 from tidegauge.model.kafka.truncation.policy import Policy
@@ -285,7 +285,7 @@ class Broker:
         follower has left the ISR may be of an earlier broker epoch."""
         if features.isr_messages == "merged":
             return True
-        return ~counts_earlier_life(self._state, self._name, follower._name) | follower.may_succeed(self.epoch)
+        return ~keeps_stale_offset(self._state, self._name, follower._name) | follower.may_succeed(self.epoch)
 
 
 def _narrowest(state: State, epoch: Epoch, view: View, is_enough: Callable[[SetValue], Truth], size: int) -> View:

@@ -8,33 +8,26 @@ from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Final
 
-from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka._build.fallback import MERGED
-from tidegauge.model.kafka._build.fallback import fallback_text
-from tidegauge.model.kafka._build.fallback import first_fitting
-from tidegauge.model.kafka._build.fallback import require_no_bypass
+from tidegauge.model.kafka._assembly.features import MODULES
+from tidegauge.model.kafka._assembly.initial import want_possible
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
-from tidegauge.model.kafka._build.whereabouts import whereabouts
-from tidegauge.model.kafka._extension.assembly import Model, Structural
-from tidegauge.model.kafka._build.custom_mechanism import choices_of
-from tidegauge.model.kafka._build.custom_mechanism import load_mechanisms
+from tidegauge.model.kafka._extension.assembly import SHIPPED_VARIABLES, Model, Structural
 from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.features import Choices
 from tidegauge.model.kafka._extension.loader import is_custom
 from tidegauge.model.kafka._extension.order import PROPERTY_ORDER, in_order
+from tidegauge.model.kafka._extension.released import adopt_variables
 from tidegauge.model.kafka._proofs.lemmas import rules_out_divergence
-from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka._extension.assembly import SHIPPED_VARIABLES
-from tidegauge.model.kafka.core.initial import Initial
-from tidegauge.model.kafka._protocol.initial import starting_from
-from tidegauge.model.kafka._assembly.initial import want_possible
-from tidegauge.model.kafka._protocol.initial import STARTS
+from tidegauge.model.kafka._protocol.initial import STARTS, starting_from
 from tidegauge.model.kafka._protocol.state import RESPONSE
-from tidegauge.model.kafka._assembly.features import MODULES
+from tidegauge.model.kafka._staging.custom_mechanism import choices_of, load_mechanisms
+from tidegauge.model.kafka._staging.fallback import first_fitting, require_no_bypass
+from tidegauge.model.kafka._staging.whereabouts import whereabouts
+from tidegauge.model.kafka.bounds import Bounds
+from tidegauge.model.kafka.core.initial import Initial
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol, protocol
-from tidegauge.model.language.domains import Domain
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
 from tidegauge.model.language.reductions import Reduction
 from tidegauge.model.language.staging import adding
@@ -86,6 +79,7 @@ def assemble(
     model.features = Choices(asdict(variant) | chosen)  # a custom feature may hide a shipped one
     for mechanism in custom:
         mechanism.install(model)
+        adopt_variables(model.rules[SELECTED], model._custom_variables)
     return model
 
 

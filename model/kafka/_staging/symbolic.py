@@ -10,9 +10,9 @@ from typing import Final
 
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka._proofs.lemmas import logs
-from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka._protocol.initial import STARTS
-from tidegauge.model.kafka.protocol import assemble, marked
+from tidegauge.model.kafka._staging.build import assemble, marked
+from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language._symbolic import Form, bound
 from tidegauge.model.language.marks import ActionFunction, Role

@@ -8,10 +8,10 @@ from dataclasses import asdict
 from typing import Final, TypeAlias, TypeVar
 
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
+from tidegauge.model.kafka._assembly.features import MESSAGES
 from tidegauge.model.kafka._extension.assembly import Model, name_of
 from tidegauge.model.kafka._extension.handlers import OF_ACTIONS
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
-from tidegauge.model.kafka._assembly.features import MESSAGES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol
 from tidegauge.model.language._internal.source_location import definition

@@ -7,7 +7,7 @@ from typing import Any
 
 from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._protocol.controller import is_down
-from tidegauge.model.language import Number, Protocol, Record, Truth, any_of, declares
+from tidegauge.model.language import Number, Protocol, Record, Truth, any_of
 from tidegauge.model.language._internal.containers import view
 from tidegauge.model.language._internal.draft import Draft, being_staged
 from tidegauge.model.language._internal.records import Whereabouts

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka._extension.loader import load_rule
-from tidegauge.model.kafka._extension.released import with_keywords
+from tidegauge.model.kafka._extension.released import as_imported
 from tidegauge.model.kafka._protocol.controller import is_enough
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
@@ -40,7 +40,7 @@ def rule_of(variant: Variant, feature: str) -> Any:
     if is_user_rule(choice):
         return load_rule(kind, choice)
     shipped = kind.rules[choice]
-    return with_keywords(shipped) if isinstance(shipped, ActionFunction) else shipped
+    return as_imported(shipped, "") if isinstance(shipped, ActionFunction) else shipped
 
 
 def rule_text(feature: str) -> str:
@@ -53,7 +53,7 @@ def rule_text(feature: str) -> str:
     head = f"from {_module(function, feature)} import {function.__name__}"
     doc = f'"""{(inspect.getdoc(function) or feature).splitlines()[0]}"""'
     if isinstance(example, ActionFunction):
-        return _action_text(with_keywords(example), head, doc)
+        return _action_text(as_imported(example, ""), head, doc)
     given = ", ".join(mechanism.takes)
     return f"{head}\n\n\ndef ours({given}):\n    {doc}\n    return {function.__name__}({given})\n"
 
@@ -62,7 +62,9 @@ def _bundle_text(bundle: type, parts: tuple[str, ...], example: Any, feature: st
     functions = {part: getattr(example, part) for part in parts}
     modules = sorted({_module(each, feature) for each in (bundle, *functions.values())})
     known = sorted((bundle, *functions.values()), key=lambda each: (not isinstance(each, type), each.__name__))
-    taken = {module: dict.fromkeys(each.__name__ for each in known if _module(each, feature) == module) for module in modules}
+    taken = {
+        module: dict.fromkeys(each.__name__ for each in known if _module(each, feature) == module) for module in modules
+    }
     imports = [f"from {module} import {', '.join(names)}" for module, names in taken.items()]
     given = "".join(f"    {part}={function.__name__},\n" for part, function in functions.items())
     return "\n".join(imports) + f"\n\nours = {bundle.__name__}(\n{given})\n"

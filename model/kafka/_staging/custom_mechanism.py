@@ -11,10 +11,10 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError, nearest, reason_of
+from tidegauge.model.kafka._assembly.features import HIDEABLE
 from tidegauge.model.kafka._extension.assembly import Model, Part
 from tidegauge.model.kafka._extension.features import WITH, Feature, Features
 from tidegauge.model.kafka.bounds import Bounds
-from tidegauge.model.kafka._assembly.features import HIDEABLE
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.user_code import defined_in, definition, line_in, parsed, run, written_in_language
