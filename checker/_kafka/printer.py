@@ -26,7 +26,7 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka._extension import context, handlers
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import Features
-from tidegauge.model.kafka._extension.loader import is_custom
+from tidegauge.model.kafka._extension.loader import PASSED, is_custom
 from tidegauge.model.kafka._protocol.logs import Logs
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language._internal.draft import drafts
@@ -217,6 +217,9 @@ class KafkaPrinter(Pruner):
         match node:
             case ast.Name(name) if name in self.given:
                 return self.given[name]
+            case ast.Attribute(ast.Name("chosen"), "min_insync") if len(values := self.values(node)) == 1:
+                is_usual = all(each.mechanisms.get("min_insync") == values[0] for each in self.contexts)
+                return "bounds.min_insync" if is_usual else str(values[0])  # a mechanism has changed the brokers' value
             case ast.Name(ctx=ast.Store()) | ast.Attribute(ctx=ast.Store()):
                 return ast.unparse(node)
             case ast.Call(function, arguments) if (runs := self._only(function)) and runs[0][0].__code__ in _INLINED:
@@ -313,7 +316,7 @@ def _distinct(contexts: Iterable[Context], rules: set[str], assigned: set[str]) 
             and (name in rules or is_dataclass(value) or isinstance(value, Logs))
             and _may_be_rule(value)
         }
-        passed = {**each.mechanisms, **each.mechanisms.get(context.PASSED, {})}
+        passed = {**each.mechanisms, **each.mechanisms.get(PASSED, {})}
         key = (
             *(id(value) for value in passed.values() if not isinstance(value, dict | list)),
             *map(id, names.values()),
