@@ -31,8 +31,9 @@ def fetched(jars: Path, artifact: str) -> Path:
             except subprocess.TimeoutExpired:
                 status, output = 1, f"It has not finished after {PATIENCE} seconds"
             if status:
+                why = "Its repository lacks it" if "Unable to find artifact" in output else reason_for_failure(output)
                 instead = "Check the mirrors in Maven's settings.xml"
-                raise MissingError(f"Maven cannot fetch {artifact}", why=reason_for_failure(output), instead=instead)
+                raise MissingError(f"Maven cannot fetch {artifact}", why=why, instead=instead)
             archive.parent.mkdir(exist_ok=True)
             (space.folder / archive.name).replace(archive)
     return archive
