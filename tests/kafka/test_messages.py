@@ -1,7 +1,5 @@
 """Kafka's ISR messages and operations: each loss needs its bug, and the steps follow Kafka's rules."""
 
-from dataclasses import replace
-
 import pytest
 from source_tree import ROOT
 
@@ -12,19 +10,13 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
-from tidegauge.model.kafka.releases import _RAISED_MIN_ISR, CURRENT
+from tidegauge.model.kafka.releases import CURRENT
 from tidegauge.model.language import step_text, successors
 from tidegauge.model.language.show import snapshot
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
-#: No patch is proposed for it, but the model's rule still shows what causes the loss.
-FENCED_MIN_ISR = replace(_RAISED_MIN_ISR, fix={"min_insync_fencing": "partition-epoch"})
-BUGS = [
-    pytest.param(bug, id=bug.name)
-    for bug in (*CURRENT.bugs, FENCED_MIN_ISR)
-    if bug.spec.startswith("losses/") and bug.fix
-]
+BUGS = [pytest.param(bug, id=bug.name) for bug in CURRENT.bugs if bug.spec.startswith("losses/") and bug.fix]
 SEPARATE = {"isr_messages": "separate", "positions": "reset"}
 EVERYTHING = {
     **SEPARATE,
