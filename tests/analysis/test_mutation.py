@@ -238,7 +238,7 @@ def test_the_shipped_explanations_are_in_order() -> None:
 IMPORTANT = {
     "clean elections": ("elect_from_isr", Change.DROPPED, "require(state.quorum.isr.has(replica))"),
     "one leader an epoch": ("become_leader", Change.DROPPED, "require(request.leader == leader)"),
-    "newer requests only": ("become_leader", Change.DROPPED, "require(replica.leader_epoch < epoch)"),
+    "newer requests only": ("become_leader", Change.DROPPED, "require(own.leader_epoch < epoch)"),
     "an entry at election (KAFKA-7415)": (
         "become_leader",
         Change.FORGOTTEN,
@@ -247,7 +247,7 @@ IMPORTANT = {
     "acks=all": (
         "advance_high_watermark",
         Change.DROPPED,
-        "require(waits_for.all(lambda follower: caught_up(state, follower, leader, offset + 1)))",
+        "require(waits_for.all(lambda follower: is_caught_up(state, follower, leader, offset + 1)))",
     ),
     "joining at the high watermark": (
         "leader_expands_isr",
@@ -259,7 +259,7 @@ IMPORTANT = {
         Change.DROPPED,
         "same_epoch = state.replicas[follower].leader_epoch == state.replicas[leader].leader_epoch",
     ),
-    "truncate, then fetch": ("fetch_record", Change.DROPPED, "require(~replica.truncating)"),
+    "truncate, then fetch": ("fetch_record", Change.DROPPED, "require(~own.truncating)"),
     "truncation is fenced": (
         "ask_and_truncate",
         Change.DROPPED,
@@ -299,7 +299,7 @@ BELIEVED = {
         "FlushedIsInLog": (
             "fetch_diverging",
             Change.FORGOTTEN,
-            "replica.flushed = minimum(replica.flushed, replica.log.length)",
+            "own.flushed = minimum(own.flushed, own.log.length)",
         ),
         "CountedIsFlushed": (
             "fetch_record_if_matching",

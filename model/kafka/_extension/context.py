@@ -53,11 +53,12 @@ class Selected(Choices):
         self.has_late_fetches = self.fetch_requests == "may-be-late" or self.fetch_recording == "after-check"
         self.has_kip_841 = self.isr_members == "running" and (self.controller == "kraft" or self.shutdown != "none")
         self.has_expired_records = self.retention != "none" and self.compaction != "none"
+        self.has_isr_responses = self.isr_messages == "separate"
         self.has_kip_903 = self.admission == "this-life"
         self.elects_from_isr_only: Callable[[], bool] = bool  # asked of a custom election rule
         self.chosen: dict[str, Any] = {}
 
-    def changed(self, choices: Mapping[str, str]) -> Selected:
+    def changed(self, choices: Mapping[str, object]) -> Selected:
         """A copy with other choices, which need not fit the rest."""
         other = copy.copy(self)
         vars(other).update(choices)

@@ -14,7 +14,6 @@ from typing import Any, Final
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.kafka._extension.context import SELECTED, Selected, passing, selected
-from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language._internal.source_location import in_user_code
 from tidegauge.model.language.marks import ActionFunction, Function
@@ -64,18 +63,19 @@ _KEYWORDS: Final = {name: key.split() for key, names in _ACTIONS_BY_KEYWORDS.ite
 
 
 #: With these choices of a feature, the model's action did more than the imported one, which acts as with the last.
-_PATCHED: Final = {
-    "controller_alters_isr controller_expands_isr controller_shrinks_isr_in_new_epoch": "isr_messages separate merged",
-    "leader_learns_isr leader_replays_partition": "isr_messages separate merged",
-    "propose_expansion": "fetch_requests may-be-late arrive",
-    "follow": "empty_epoch kept dropped",
-    "replicate": "truncates by-asking on-fetch lazily",
-    "send_fetch receive_record": "response_records several one",
-    "remove_replica": "reassignment_completes all-in-sync added-in-sync",
-    "delete_log stop": "checkpoint periodic exact",
-    "crash flush": "page_cache survives lost-or-flushed",
+_PATCHED: Final[dict[str, tuple[Any, ...]]] = {
+    "controller_alters_isr controller_expands_isr": ("has_isr_responses", True, False),
+    "controller_shrinks_isr_in_new_epoch": ("has_isr_responses", True, False),
+    "leader_learns_isr leader_replays_partition": ("isr_messages", "separate", "merged"),
+    "propose_expansion": ("fetch_requests", "may-be-late", "arrive"),
+    "follow": ("empty_epoch", "kept", "dropped"),
+    "replicate": ("truncates", "by-asking", "on-fetch", "lazily"),
+    "send_fetch receive_record": ("response_records", "several", "one"),
+    "remove_replica": ("reassignment_completes", "all-in-sync", "added-in-sync"),
+    "delete_log stop": ("checkpoint", "periodic", "exact"),
+    "crash flush": ("page_cache", "survives", "lost-or-flushed"),
 }
-_PATCHES: Final = {name: patch.split() for names, patch in _PATCHED.items() for name in names.split()}
+_PATCHES: Final = {name: patch for names, patch in _PATCHED.items() for name in names.split()}
 
 #: Shipped code used these variables wherever they were declared. Each has its flag in `Selected`.
 _FLAGS: Final = {
@@ -96,13 +96,13 @@ def adopt_variables(features: Selected, custom: Collection[str]) -> None:
     vars(features).update({flag: True for path, flag in _FLAGS.items() if path in custom})
 
 
-def _undoing(name: str, features: Features) -> dict[str, str]:
+def _undoing(name: str, features: Selected) -> dict[str, object]:
     """The choice with which an action does no more than the imported one; empty if it has that."""
     feature, *patched, plain = _PATCHES.get(name, ("controller", ""))
     return {feature: plain} if getattr(features, feature) in patched else {}
 
 
-def with_keywords(action: ActionFunction, features: Features) -> ActionFunction:
+def with_keywords(action: ActionFunction, features: Selected) -> ActionFunction:
     """The action as a model has it: if it does no more, the very one that custom code imports."""
     name = action.function.__name__
     if not _undoing(name, features):

@@ -1,4 +1,4 @@
-"""Invariants and witnesses of single features. They check the model itself, and what a KIP promises of its part."""
+"""Invariants and witnesses of single features. They check the model itself, and what a KIP states of its part."""
 
 from __future__ import annotations
 

@@ -183,10 +183,10 @@ ISR_EXPANSION: Final[dict[str, IsrExpansion]] = {
 @action(describe=text.describe_controller_alters_isr, draws=text.draw_controller_alters_isr, fair="weak")
 def controller_alters_isr(state: State, leader: Replica) -> None:
     """The controller applies an AlterPartition request, unless the partition has changed since it was sent."""
-    if features.isr_messages == "separate":
+    if features.has_isr_responses:
         require(state.replicas[leader].isr_response == "pending")
     accept_request(state, leader)
-    if features.isr_messages == "separate":
+    if features.has_isr_responses:
         state.replicas[leader].isr_response = "accepted"
 
 
@@ -194,11 +194,11 @@ def controller_alters_isr(state: State, leader: Replica) -> None:
 def controller_expands_isr(state: State, leader: Replica) -> None:
     """As `controller_alters_isr`, where shrinking takes an epoch of its own."""
     own = state.replicas[leader]
-    if features.isr_messages == "separate":
+    if features.has_isr_responses:
         require(own.isr_response == "pending")
     require(state.quorum.isr.minus(own.proposal.isr).is_empty)
     accept_request(state, leader)
-    if features.isr_messages == "separate":
+    if features.has_isr_responses:
         own.isr_response = "accepted"
 
 
@@ -207,7 +207,7 @@ def controller_shrinks_isr_in_new_epoch(state: State, leader: Replica) -> None:
     """Before metadata version 3.6 the leader that has a follower removed leads a new epoch then. It ignores the
     response, which names that epoch."""
     own = state.replicas[leader]
-    if features.isr_messages == "separate":
+    if features.has_isr_responses:
         require(own.isr_response == "pending")
     require(~state.quorum.isr.minus(own.proposal.isr).is_empty)
     accept_request(state, leader)
