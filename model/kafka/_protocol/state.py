@@ -114,12 +114,18 @@ def declare_messages(model: Model, features: Selected) -> None:
         )
         declare(isr_response=(RESPONSE, "The AlterPartition response that is on its way to the leader."))
     if features.known_metadata == "drops-request":
-        declare(known_record=(Bool(), "The metadata log has yet to bring the change last accepted."))
+        declare(
+            known_record=(Bool(), "The leader has the last accepted change from the response, and has yet to read it.")
+        )
     if features.fetch_requests == "may-be-late":
         epoch = Option(model.epoch)
         flags = {"superseded": Bool()} if features.stale_broker_epoch == "accepted-if-fenced" else {}
         fetch = Record(epoch=epoch, offset=model.offset, last_epoch=epoch, restarted=Bool(), **flags)
-        declare(late_fetch=(fetch, "The follower's delayed fetch request, unless it has no epoch."))
+        meaning = (
+            "The follower's delayed fetch request, unless it has no epoch. The follower may have `restarted` since, "
+            "and the request is `superseded` once the leader knows the new broker epoch."
+        )
+        declare(late_fetch=(fetch, meaning))
         if features.late_fetches == "three":
             slot = model.domains["FetchSlot"] = Range(0, 1)
             declare(further_fetches=(Map(slot, fetch), "Its other delayed fetch requests."))
