@@ -14,7 +14,8 @@ from tidegauge.checker._operations.assess.assessment import assess
 from tidegauge.checker._operations.assess.groups import Group
 from tidegauge.checker._operations.assess.report import assess_document, assess_pages, assess_report
 from tidegauge.checker._operations.assess.report_plan import Step, plan, shortened
-from tidegauge.model.kafka.releases import _LOG_SIGNS, release
+from tidegauge.model.kafka._bugs import LOG_SIGNS
+from tidegauge.model.kafka.releases import release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -136,7 +137,7 @@ def test_the_manual_has_the_precautions_and_log_lines_of_the_table():
     page = (ROOT / "docs/losses.md").read_text(encoding="utf-8")
     assert all(bug.mitigation in page for bug in KAFKA.bugs)
     sample = page.partition("## Signs in the logs")[2].split("```")[1]
-    assert re.search(".*".join(_LOG_SIGNS), sample, re.DOTALL)
+    assert re.search(".*".join(LOG_SIGNS), sample, re.DOTALL)
 
 
 def test_details_are_printed_only_with_verbose():

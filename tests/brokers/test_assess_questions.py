@@ -18,7 +18,8 @@ from tidegauge.checker._operations.assess.settings import SCENARIOS, combined_sc
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.kafka.releases import _DROPPED_DIRECTORY, RE_ELECTION, release
+from tidegauge.model.kafka._bugs import DROPPED_DIRECTORY
+from tidegauge.model.kafka.releases import RE_ELECTION, release
 from tidegauge.model.language.evaluate import apply, enabled, step_text
 
 KAFKA = release("4.3")
@@ -150,4 +151,4 @@ def test_a_loss_says_when_its_model_has_more_replicas_than_the_group():
 def test_a_new_disk_is_advised_where_that_is_safe_or_has_a_fix(min_isr, quick, is_advised):
     (result,) = assess([Group(replace(USUAL, min_isr=min_isr))], KAFKA, quick=quick).groups
     (row,) = (row for row in sections(KAFKA, result)[-1].rows if row.cell.scenario.name == "dropped-directory")
-    assert (_DROPPED_DIRECTORY.mitigation in row.advice) == is_advised
+    assert (DROPPED_DIRECTORY.mitigation in row.advice) == is_advised

@@ -32,7 +32,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 def test_help_lists_every_command_once() -> None:
     ended = tidegauge("--help")
     modules = [path for path in (ROOT / "checker").rglob("*.py") if "\ndef command(" in path.read_text("utf-8")]
-    modules = [path.parent if path.stem == "cli" else path for path in modules]
+    modules = [path.parent if path.stem == "cli" else path for path in modules if "fixes" not in path.parts]
     listed = re.findall(r"^  (\w+)  ", ended.out, flags=re.MULTILINE)
     assert (ended.code, sorted(listed)) == (0, sorted(path.stem for path in modules))
 

@@ -74,8 +74,8 @@ KAFKA = "tidegauge.model.kafka"
 
 # The folders and files of the Kafka model, lowest first.
 KAFKA_ORDER = """
-bounds core epoch_cache truncation _extension _display _protocol _proofs _optional _assembly hooks registry variant
-releases _staging protocol
+_bugs bounds core epoch_cache truncation _extension _display _protocol _proofs _optional _assembly hooks registry
+variant releases _staging protocol
 """
 
 KAFKA_ROOMS = ("model/kafka", "checker/_kafka", "checker/_operations")

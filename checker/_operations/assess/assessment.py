@@ -28,7 +28,8 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ExitCode
-from tidegauge.model.kafka.releases import _RAISED_MIN_ISR, KnownBug, Release
+from tidegauge.model.kafka._bugs import RAISED_MIN_ISR
+from tidegauge.model.kafka.releases import KnownBug, Release
 
 #: The most failures first: one proof then serves for the scenarios with fewer.
 _ORDER: Final = (
@@ -36,7 +37,7 @@ _ORDER: Final = (
     *("rolling-restart", "reassignment", "min-isr-change", "elections"),
 )
 _ELECTIONS: Final = SCENARIOS["elections"]
-RAISING: Final = f"With ELR, raising {MIN_ISR} can itself lose a write ({_RAISED_MIN_ISR.name})."
+RAISING: Final = f"With ELR, raising {MIN_ISR} can itself lose a write ({RAISED_MIN_ISR.name})."
 
 
 @dataclass(frozen=True, slots=True)
@@ -201,7 +202,7 @@ def warnings_of(result: GroupResult, release: Release) -> set[str]:
     notes = set()
     if ELR in changed and (names := ", ".join(bug.name for bug in bugs_of(release) if bug.needs_elr)):
         notes.add(f"The fix {ELR}=1 exposes known bugs: {names}.")
-    if MIN_ISR in changed and result.group.settings.elr and _RAISED_MIN_ISR in release.bugs:
+    if MIN_ISR in changed and result.group.settings.elr and RAISED_MIN_ISR in release.bugs:
         notes.add(RAISING)
     return notes
 

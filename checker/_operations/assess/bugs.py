@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
-from tidegauge.model.kafka import releases
+from tidegauge.model.kafka import _bugs, releases
 from tidegauge.model.kafka.releases import KnownBug, Release
 
 
@@ -23,18 +23,16 @@ _STAYS_ELIGIBLE: Final = releases.REPLACED_REPLICA.features
 TRIGGERS: Final = {
     **{
         bug: Trigger("elections", bug.features)
-        for bug in (releases.RE_ELECTION, releases._FORGOTTEN_EXPANSION, releases._OVERTAKEN_REQUEST)
+        for bug in (releases.RE_ELECTION, _bugs.FORGOTTEN_EXPANSION, _bugs.OVERTAKEN_REQUEST)
     },
     releases.REPLACED_REPLICA: Trigger("reassignment", _STAYS_ELIGIBLE, {"reassignment_cancels": "before-joining"}, 1),
-    releases._CANCELLED_REASSIGNMENT: Trigger(
-        "reassignment", _STAYS_ELIGIBLE, {"reassignment_completes": "all-in-sync"}
-    ),
-    releases._RAISED_MIN_ISR: Trigger("min-isr-change", {"min_insync_fencing": "none"}),
+    _bugs.CANCELLED_REASSIGNMENT: Trigger("reassignment", _STAYS_ELIGIBLE, {"reassignment_completes": "all-in-sync"}),
+    _bugs.RAISED_MIN_ISR: Trigger("min-isr-change", {"min_insync_fencing": "none"}),
 }
 #: These are scenarios of their own, so every verdict counts them.
-_ORDINARY: Final = (releases._DROPPED_DIRECTORY, releases._UNFLUSHED_RESTART)
+_ORDINARY: Final = (_bugs.DROPPED_DIRECTORY, _bugs.UNFLUSHED_RESTART)
 #: Both let a follower join the ISR that the leader does not wait for.
-EXPANSIONS: Final = (releases._FORGOTTEN_EXPANSION, releases._OVERTAKEN_REQUEST)
+EXPANSIONS: Final = (_bugs.FORGOTTEN_EXPANSION, _bugs.OVERTAKEN_REQUEST)
 
 
 def bugs_of(release: Release) -> tuple[KnownBug, ...]:
@@ -45,7 +43,7 @@ def bugs_of(release: Release) -> tuple[KnownBug, ...]:
 
 def not_assessed(release: Release) -> tuple[KnownBug, ...]:
     """The presets delay fetch requests and `assess` does not, so it lacks one of their bugs too."""
-    return releases._by_evidence(bug for bug in release.bugs if bug not in TRIGGERS and bug not in _ORDINARY)
+    return _bugs.by_evidence(bug for bug in release.bugs if bug not in TRIGGERS and bug not in _ORDINARY)
 
 
 def assumed_fixes(features: Mapping[str, str], release: Release, has_elr: bool, scenario: str) -> list[str]:
@@ -54,6 +52,6 @@ def assumed_fixes(features: Mapping[str, str], release: Release, has_elr: bool, 
     return [
         bug.name
         for bug, trigger in TRIGGERS.items()
-        if bug is releases._RAISED_MIN_ISR or (bug in release.bugs and (has_elr or not bug.needs_elr))
+        if bug is _bugs.RAISED_MIN_ISR or (bug in release.bugs and (has_elr or not bug.needs_elr))
         if trigger.scenario in ("elections", scenario) and not trigger.features.items() <= features.items()
     ]

@@ -11,7 +11,7 @@ from tidegauge.checker._operations.assess.report_words import pairs
 from tidegauge.checker._operations.assess.settings import ACKS, ELR, FLUSH, REPLICATION
 from tidegauge.checker._operations.configuration import MIN_ISR
 from tidegauge.checker.text import Line, Style, line, listed, wrap, wrapped
-from tidegauge.model.kafka.releases import _LOG_SIGNS
+from tidegauge.model.kafka._bugs import LOG_SIGNS
 
 HEADING: Final = "Plan, ranked by how little it takes to lose data"
 #: The short plan fits this many lines of this width. It has the same steps at any width.
@@ -31,7 +31,7 @@ def plan(found: Assessment) -> list[Step]:
     """By the number of failures that a loss takes, where an operation at a bad moment counts as one. Among equals,
     settings come first."""
     ranked = sorted((*_changes(found), *_precautions(found)), key=lambda each: each[0])
-    follows, mark, truncates = _LOG_SIGNS
+    follows, mark, truncates = LOG_SIGNS
     watch = (
         f'Watch the logs for "{truncates}" below the "{mark}" in that partition\'s last "{follows}" line. '
         "Their absence proves nothing."

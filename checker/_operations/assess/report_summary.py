@@ -21,7 +21,7 @@ from tidegauge.checker._operations.assess.settings import EPOCHS, RECORDS
 from tidegauge.checker.report.check import STYLE_OF
 from tidegauge.checker.text import Style, listed
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.kafka.releases import _RAISED_MIN_ISR
+from tidegauge.model.kafka._bugs import RAISED_MIN_ISR
 
 
 def verdict_texts(result: GroupResult) -> Iterator[tuple[str, Style]]:
@@ -63,7 +63,7 @@ def bug_texts(found: Assessment) -> Iterator[str]:
     yield f"Not assessed: {', '.join(bug.name for bug in not_assessed(found.release))}."
     shown = {name for step in shortened(plan(found)) for name in step.against}
     for text in sorted({text for each in found.groups for text in warnings_of(each, found.release)}):
-        if text != RAISING or _RAISED_MIN_ISR.name not in shown:
+        if text != RAISING or RAISED_MIN_ISR.name not in shown:
             yield text
 
 

@@ -12,11 +12,12 @@ from tidegauge.checker._operations.assess.fixes import costs
 from tidegauge.checker._operations.assess.settings import ELR
 from tidegauge.checker.text import listed, steps_text
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.kafka.releases import _DISABLED_ELR, _DROPPED_DIRECTORY, Release
+from tidegauge.model.kafka._bugs import DISABLED_ELR, DROPPED_DIRECTORY
+from tidegauge.model.kafka.releases import Release
 
 _WITHOUT_ELR: Final = (
     f"a setting protects against each bug above that needs ELR: {ELR}=0, but then one failed disk can lose data; "
-    f"{_DISABLED_ELR.mitigation}"
+    f"{DISABLED_ELR.mitigation}"
 )
 
 
@@ -153,7 +154,7 @@ def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
     unsafe: dict[str, list[Row]] = {}
     for cell in (cell for cell in result.cells if cell.answer.verdict is not Verdict.HOLDS):
         advice = _fix_text(cell.fix) if cell.fix else cell.answer.reason
-        if cell.scenario.name == _DROPPED_DIRECTORY.name and cell.answer.trace:
+        if cell.scenario.name == DROPPED_DIRECTORY.name and cell.answer.trace:
             advice = "; ".join(filter(None, (advice, _replacement_text(result))))
         unsafe.setdefault(advice, []).append(Row(extended(cell.scenario.title, cell), cell, advice))
     yield from (row for rows in unsafe.values() for row in rows)
@@ -170,7 +171,7 @@ def _switched_off(release: Release, cells: Iterable[Cell]) -> list[str]:
 
 def _replacement_text(result: GroupResult) -> str:
     """Only where a replaced disk is safe, or has a fix."""
-    text = _DROPPED_DIRECTORY.mitigation
+    text = DROPPED_DIRECTORY.mitigation
     cell = next((each for each in result.cells if each.scenario.name == "replaced-disk"), None)
     if cell and cell.fix and cell.fix.answer:
         return f"apply the fix for a replaced disk, and {text}"
