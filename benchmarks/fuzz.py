@@ -108,7 +108,7 @@ def ending(ask: Ask, walk: Mapping[str, Any]) -> str:
 def has_late_directory(ask: Ask, events: Sequence[run_files.Event]) -> bool:
     """Whether a preferred election ends the outage, with a broker that reported its directory once it was unfenced."""
     run = run_files.replay(ask, [*events, run_files.Event("preferred-election")])
-    if run.recovery != "caught-up":
+    if run.recovery != "caught-up" and not (run.violation and run.violation.cause in fuzzing.TRADE_OFFS):
         return False
     leader = run.steps[-1].state["controller"]["leader"]
     reports = ("assign-directory", "late-directory")

@@ -60,6 +60,16 @@ DELETED_OFFSET_REUSED = """fence A, metadata C, set-min-isr A, metadata B, write
 REASSIGNED_BELOW_MIN_ISR = """fence C, reassign B 0, reassign B 2, preferred-election, metadata B, write B, metadata A,
     metadata D, fetch-request A, fetch-response A, fetch-request A, fetch-request D, fetch-response D, fetch-request D,
     alter-request B, fence A, reassign A 0, power-loss D, fence D, restart D, heartbeat D, metadata D"""
+#: The fixes make B the last known leader, because it was the last member of the ISR. A was the last leader.
+NEVER_LED = """write A, fetch-request B, fetch-request C, fetch-response B, fetch-response C, fence B, fetch-request B,
+    fetch-request C, fence C, heartbeat B, fetch-disconnect B, metadata A, fetch-request B, fail-directory B,
+    heartbeat B, alter-request A, disable-elr, fence A, begin-shutdown B, stop B, enable-elr, fence B, restart B,
+    assign-directory B, heartbeat B, metadata B"""
+#: The controller never learns which directory D has dropped, so the fix does not help.
+DROPPED_UNREPORTED = """reassign D 2, metadata D, delay-directory D, metadata A, fetch-request D, alter-request A,
+    metadata A, metadata D, fence B, metadata A, write A, fetch-disconnect D, fetch-request D, fetch-response D,
+    fetch-request D, fail-directory D, begin-shutdown D, stop D, fence D, fence A, restart D 1, assign-directory D,
+    heartbeat D, metadata D"""
 
 
 @pytest.fixture(scope="class")
@@ -140,6 +150,18 @@ class TestAsReleased:
             alter-response A, fence A, metadata B"""
         run = scripted(kafka, text)
         assert (run.recovery, run.steps[-1].state["acknowledged"]) == ("caught-up", [])
+
+    def test_lowering_min_isr_without_elr_does_not_explain_the_loss_of_an_earlier_record(self, kafka):
+        """B's heartbeat both unfences it and reports its failed directory, which makes it lead with an empty ISR."""
+        run = scripted(
+            kafka,
+            """start-without-elr A 1, fence B, fence C, metadata A, write A, heartbeat B, fetch-request B, metadata A,
+            fetch-response B, fetch-request B, alter-request A, begin-shutdown A, heartbeat A, fence B,
+            fail-directory B, enable-elr, heartbeat B, disable-elr, set-cluster-min-isr A, begin-shutdown B,
+            heartbeat B, stop B, restart B 1""",
+        )
+        controller = run.steps[-1].state["controller"]
+        assert (controller["leader"], controller["isr"], run.violation.cause) == (1, [], "dropped-directory")
 
     def test_the_topics_min_isr_overrides_the_clusters(self, kafka):
         run = scripted(
@@ -358,6 +380,8 @@ def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
         assert run_files.replay(ask, events_of(COMMITTED_WHEN_DEPOSED)).recovery == "caught-up"
         assert run_files.replay(ask, events_of(FORGOTTEN_WHEN_ANSWERED)).recovery == "caught-up"
         assert scripted(ask, REASSIGNED_BELOW_MIN_ISR).violation.cause == "last-known-leader"
+        assert scripted(ask, NEVER_LED).violation.cause == "last-known-leader"
+        assert scripted(ask, DROPPED_UNREPORTED).violation.cause == "dropped-directory"
         search = fuzzing.Search(DEFAULT, SEED, ("network",))
         fuzzing.fuzz(ask, search, WALKS)
     assert (search.findings, search.recoveries) == ({}, {"caught-up": WALKS})

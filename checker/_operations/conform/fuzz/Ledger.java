@@ -51,8 +51,8 @@ final class Ledger {
         long lostAlone;
         /** The records that it lacked when it restarted uncleanly and stayed in the ELR, with ELR disabled. */
         long lostWhileEligible;
-        /** Whether it stayed in the ELR when min.insync.replicas was lowered, with ELR disabled. */
-        boolean outlastedMinIsr;
+        /** The records not yet committed when it stayed in the ELR through a lowering of min.insync.replicas, with ELR disabled. */
+        long afterLowering;
         /** The divergent records with which it joined the ISR. */
         long divergent;
     }
@@ -81,6 +81,8 @@ final class Ledger {
     private final TreeMap<Integer, Term> terms = new TreeMap<>();
     /** A bit for each broker that has left the ISR and the ELR although it should have remained a candidate. */
     private int overlooked;
+    /** A bit for each broker that has been in the ISR since the partition lost its leader. */
+    private int inSyncOffline;
     /** Whether the last known leader has been outside the assignment since it was recorded. */
     private boolean isLastLeaderRemoved;
     /** The controller's, before the current event. */
@@ -202,6 +204,7 @@ final class Ledger {
                 candidacies[id].divergent = unchecked[id];
             }
         }
+        inSyncOffline = partition.hasLeader() ? 0 : Arrays.stream(partition.isr).reduce(inSyncOffline, (bits, id) -> bits | 1 << id);
         isLastLeaderRemoved = hasUnassignedLastLeader() || isLastLeaderRemoved && Arrays.equals(before.lastKnownElr, partition.lastKnownElr);
         for (int id = 0; id < candidacies.length; id++) {
             if (isCandidate(partition, id) || mayLeave(id, event)) {
@@ -232,7 +235,7 @@ final class Ledger {
             candidacies[id].lostAlone = missing(id);
         }
         for (int member : partition.elr) {
-            candidacies[member].outlastedMinIsr |= cluster.quorum.minIsr() < minIsr;
+            candidacies[member].afterLowering |= cluster.quorum.minIsr() < minIsr ? ~committed : 0;
         }
     }
 
@@ -273,7 +276,8 @@ final class Ledger {
             return false;
         }
         int previous = leaders.stream().filter(id -> id != Common.NOBODY).reduce((first, second) -> second).orElseThrow();
-        return partition.leader == previous && Arrays.stream(partition.replicas)
+        // Where that one was removed or never recorded, the fixes record a member of the ISR instead.
+        return (partition.leader == previous || (inSyncOffline & 1 << partition.leader) != 0) && Arrays.stream(partition.replicas)
             .noneMatch(id -> isCandidate(before, id) && !isKnownDamaged(event, id));
     }
 
@@ -292,7 +296,7 @@ final class Ledger {
         } else if ((candidacy.lostAlone & 1L << record) != 0 && isDamaged) {
             return "last-replica-standing";
         } else if ((candidacy.lostWhileEligible & 1L << record) != 0 && isDamaged
-                || candidacy.outlastedMinIsr && !wasAwaited && commit.isr.size() < candidacy.eligibleUnder) {
+                || (candidacy.afterLowering & 1L << record) != 0 && !wasAwaited && commit.isr.size() < candidacy.eligibleUnder) {
             return "disabled-elr";
         } else if (loss == Disk.Loss.DROPPED && candidacy.eligibleUnder > 0) {
             return "dropped-directory";
