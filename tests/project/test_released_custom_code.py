@@ -81,3 +81,11 @@ def test_a_wrong_call_is_reported_at_its_line(call, tmp_path):
     with pytest.raises(ModelError) as error:
         kafka(NAMED_VARIANTS["kraft/kafka-4"], SMALL, mechanisms=[file])
     assert (error.value.where.file, error.value.where.line) == (str(file), 6)
+
+
+@pytest.mark.filterwarnings("ignore:.* is deprecated:DeprecationWarning")
+def test_the_shutdown_of_the_first_releases_is_that_under_zookeeper():
+    from tidegauge.model.kafka import broker
+    from tidegauge.model.kafka.mechanisms.failures import kraft_shutdown, shutdown
+
+    assert broker.stop is shutdown.stop is not kraft_shutdown.stop

@@ -9,20 +9,7 @@ from collections.abc import Callable
 from dataclasses import asdict, replace
 from typing import Any, Final
 
-from tidegauge.compat._kafka_rules import (
-    as_it_was,
-    forget_isr,
-    forget_positions_of,
-    forget_registration,
-    is_up,
-    leave_eligible,
-    may_lead,
-    no_isr,
-    of_the_leader,
-    of_this_life,
-    refuse_deletion,
-    the_same_isr,
-)
+from tidegauge.compat import _kafka_rules as _rules
 from tidegauge.compat._names import FEATURES_BY_MODULE
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka import _protocol
@@ -105,9 +92,9 @@ REGISTRATIONS: Final = {
 WAITS: Final = {
     each: _actions("" if each == "leaves-isr" else "register_uncleanly_and_elect") for each in REGISTRATIONS
 }
-REQUEST_CHECKS: Final = {"partition-epoch": as_it_was, "leader-epoch": of_the_leader}
-REMOVALS: Final = {"leaves-isr-and-elr": leave_eligible, "leaves-isr": nothing}
-LATE_DELETIONS: Final = {"none": nothing, "fenced": refuse_deletion, "unfenced": nothing}
+REQUEST_CHECKS: Final = {"partition-epoch": _rules.as_it_was, "leader-epoch": _rules.of_the_leader}
+REMOVALS: Final = {"leaves-isr-and-elr": _rules.leave_eligible, "leaves-isr": nothing}
+LATE_DELETIONS: Final = {"none": nothing, "fenced": _rules.refuse_deletion, "unfenced": nothing}
 
 # Functions that took rules as arguments
 
@@ -223,7 +210,7 @@ def client_handlers(hook: str, variables: Record) -> list[Function]:
     if "replica.waiting" in declared:
         handlers |= {"produce": _ledger.delay_response, "forget": _ledger.wait_no_more}
     if "quorum.eligible" in declared and "quorum.fenced" not in declared:
-        handlers["elect"] = leave_eligible
+        handlers["elect"] = _rules.leave_eligible
     return [handlers[hook]] if hook in handlers else []
 
 
@@ -233,12 +220,14 @@ def client_handlers(hook: str, variables: Record) -> list[Function]:
 def brokers(crash: str, request_fencing: str, admission: str, controller: str) -> Brokers:
     """The rules for brokers that may go down, and for those that never do; with a metadata log, what it replaces is
     forgotten."""
-    accepts = of_this_life if crash != "none" and request_fencing == "registration" else always
-    registered = forget_positions_of if admission == "this-life" else nothing
-    works, electable = (always, always) if crash == "none" else (is_up, may_lead)
+    accepts = _rules.of_this_life if crash != "none" and request_fencing == "registration" else always
+    registered = _rules.forget_positions_of if admission == "this-life" else nothing
+    works, electable = (always, always) if crash == "none" else (_rules.is_up, _rules.may_lead)
     if controller == "kraft":
-        return Brokers(works, electable, accepts, registered, forget_registration, forget_isr, no_isr)
-    return Brokers(works, electable, accepts, registered, nothing, nothing, the_same_isr)
+        return Brokers(
+            works, electable, accepts, registered, _rules.forget_registration, _rules.forget_isr, _rules.no_isr
+        )
+    return Brokers(works, electable, accepts, registered, nothing, nothing, _rules.the_same_isr)
 
 
 def fetches_matching(state: Any, follower: Any, leader: Any, fetch_fencing: Any, positions: Any, policy: Any) -> None:

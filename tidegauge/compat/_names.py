@@ -203,44 +203,19 @@ FIRST_RELEASE: Final = {
 
 #: The Kafka model before it was grouped by mechanism, as `MOVED` but relative to `model.kafka`.
 _KAFKA_MOVED: Final = {
-    "arrows": (
-        "follower controller leader mechanisms.reassignment mechanisms.alter_partition mechanisms.kraft "
-        "mechanisms.restarts mechanisms.on_fetch mechanisms.late_answers mechanisms.crashes "
-        "mechanisms.shutdown phrases mechanisms.ledger"
+    **_each(
+        "*", "_display.replication _display.controller _display.failures _display.clients phrases", "arrows stories"
     ),
-    "beliefs": "mechanisms.late_answers mechanisms.flush mechanisms.positions follower deprecated",
-    "broker": (
-        "mechanisms.crashes mechanisms.restarts mechanisms.kraft mechanisms.shutdown controller "
-        "mechanisms.flush deprecated"
-    ),
-    "controller": "mechanisms.eligible mechanisms.alter_partition mechanisms.shutdown",
-    "follower": "mechanisms.on_fetch deprecated",
-    "invariants": (
-        "mechanisms.reads mechanisms.ledger mechanisms.shutdown mechanisms.crashes mechanisms.kraft follower deprecated"
-    ),
-    "kraft": (
-        "mechanisms.kraft mechanisms.reassignment mechanisms.restarts mechanisms.kraft_shutdown "
-        "mechanisms.alter_partition mechanisms.eligible"
-    ),
-    "late_answers": "mechanisms.late_answers deprecated",
-    "leader": "mechanisms.alter_partition state controller deprecated",
-    "ledger": "mechanisms.ledger deprecated",
-    "leftovers": "mechanisms.cache_cleaning deprecated",
-    "positions": "mechanisms.positions",
-    "protocol": "deprecated",
-    "registration": (
-        "mechanisms.eligible mechanisms.kraft mechanisms.restarts mechanisms.alter_partition "
-        "mechanisms.kraft_shutdown mechanisms.reassignment deprecated"
-    ),
+    **_each("*", "deprecated _protocol.checks", "beliefs registration"),
+    **_each("*", "deprecated", "leftovers protocol"),
+    **_each("*", "mechanisms.* deprecated", "late_answers ledger positions"),
+    "broker": "mechanisms.shutdown mechanisms.crashes controller",
+    "controller": "mechanisms.eligible",
+    "invariants": "mechanisms.reads mechanisms.ledger",
+    "kraft": "mechanisms.kraft",
     "rules": "custom_rule",
     "state": "protocol leader",
-    "stories": (
-        "follower leader controller mechanisms.late_answers phrases mechanisms.kraft "
-        "mechanisms.reassignment mechanisms.alter_partition mechanisms.restarts mechanisms.on_fetch "
-        "mechanisms.crashes mechanisms.shutdown mechanisms.ledger mechanisms.flush"
-    ),
     "succession": "mechanisms.elections",
-    "synchrony": "mechanisms.flush mechanisms.shutdown",
     "variant": "features bounds",
 }
 _OF_CONTROLLER: Final = "alter_partition custom_elections elections eligible kraft reassignment"

@@ -10,17 +10,7 @@ from tidegauge.model.kafka._protocol.controller import has_successor, is_active
 from tidegauge.model.kafka._protocol.fetch import in_epoch_of, is_awaited
 from tidegauge.model.kafka._protocol.leader import is_true_leader, is_up_to_date, presumes_leadership
 from tidegauge.model.kafka.core.state import Answer, Epoch, Replica, State
-from tidegauge.model.language import (
-    SetValue,
-    Truth,
-    all_of,
-    any_of,
-    implies,
-    invariant,
-    minimum,
-    none,
-    reachable,
-)
+from tidegauge.model.language import SetValue, Truth, all_of, any_of, implies, invariant, minimum, none, reachable
 from tidegauge.model.language._internal.sizeless import key_count, listed
 from tidegauge.model.language.marks import PredicateFunction
 

@@ -250,10 +250,7 @@ REPLICATION: Final = (
         KRAFT,
     ),
     Feature(
-        "removal",
-        ("leaves-isr-and-elr", "leaves-isr"),
-        "whether a removed replica also leaves the ELR",
-        _REASSIGNING,
+        "removal", ("leaves-isr-and-elr", "leaves-isr"), "whether a removed replica also leaves the ELR", _REASSIGNING
     ),
 )
 

@@ -13,16 +13,7 @@ from tidegauge.model.kafka._protocol.logs import WHOLE, Logs, Serves, serves_rea
 from tidegauge.model.kafka._protocol.situations import DIVERGENCE, FAILOVER, LOSS
 from tidegauge.model.kafka.core.rules import Brokers
 from tidegauge.model.kafka.core.state import LogRecord, Replica, ReplicaState, State
-from tidegauge.model.language import (
-    Number,
-    SetValue,
-    Truth,
-    all_of,
-    any_of,
-    implies,
-    invariant,
-    reachable,
-)
+from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, implies, invariant, reachable
 from tidegauge.model.language import SequenceValue as Log
 from tidegauge.model.language._internal.sizeless import all_pairs, listed, numbered
 from tidegauge.model.language.marks import PredicateFunction

@@ -7,10 +7,7 @@ from typing import Final, TypeAlias
 
 from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.kafka.truncation.whole_logs import holds_the_same
-from tidegauge.model.language import (
-    Number,
-    Truth,
-)
+from tidegauge.model.language import Number, Truth
 
 Serves: TypeAlias = Callable[[ReplicaState], Truth]
 

@@ -31,18 +31,7 @@ from tidegauge.model.kafka._protocol.isr_changes import admits, is_valid
 from tidegauge.model.kafka._protocol.leader import is_true_leader, presumes_leadership
 from tidegauge.model.kafka._protocol.restarts import outdate_progress_of
 from tidegauge.model.kafka.core.state import Epoch, Replica, State
-from tidegauge.model.language import (
-    Number,
-    SetValue,
-    Truth,
-    action,
-    all_of,
-    any_of,
-    minimum,
-    none,
-    require,
-    where,
-)
+from tidegauge.model.language import Number, SetValue, Truth, action, all_of, any_of, minimum, none, require, where
 
 MinInsync: TypeAlias = Number
 

@@ -10,12 +10,7 @@ from typing import Final
 
 from tidegauge.model.kafka.core.rules import Brokers
 from tidegauge.model.kafka.core.state import State
-from tidegauge.model.language import (
-    Truth,
-    any_of,
-    none,
-    situation,
-)
+from tidegauge.model.language import Truth, any_of, none, situation
 
 
 @situation(bound="replicas")
