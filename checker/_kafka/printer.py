@@ -34,7 +34,7 @@ from tidegauge.model.language._internal.source_location import is_the_authors
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction
 
 #: By file and function, what only passes calls on or checks results.
-_PLUMBING: Final = re.compile(r"model/kafka/(_build/|_extension/|hooks\.py|truncation/policy\.py:[_<])")
+_PLUMBING: Final = re.compile(r"model/kafka/(_staging/|_extension/|hooks\.py|truncation/policy\.py:[_<])")
 #: Methods of a policy that are written out where they are called, so that a fetch reads as one piece.
 _INLINED: Final = (Policy.epoch_asked_by.__code__, Policy.fetch_check.__code__)
 _OF_SPEC: Final = (context.features, context.rules, context.chosen, handlers.has_handlers)
@@ -91,7 +91,7 @@ class KafkaPrinter(Pruner):
             case "Policy._asked" | "Policy._answer" | "Policy._cut":
                 return cls.runs(getattr(function.__self__, function.__name__[1:]))
             case "rule.mark.call":
-                return cls.runs(attrgetter(free["name"])(context.rules))
+                return cls.runs(attrgetter(f"{free['bundle']}.{free['part']}".rstrip("."))(context.rules))
             case "Model.final.call":
                 return cls.runs(free["self"].rule(free["name"]))
             case "Model._as_part.run":

@@ -52,6 +52,12 @@ def leased(usual):
         return usual(state, leader, min_insync) & state.replicas[leader].lease
     return allowed_with_lease
 
+def may_always_join(state, leader, follower):
+    return True
+
+def is_never_down(state, replica):
+    return True
+
 def install(model):
     model.replica_variables(lease=Bool())
     model.on("become_leader", take)
@@ -62,6 +68,8 @@ def install(model):
         model.before(name, has_lease)
         model.after(name, release)
     model.wrap("commitment.allowed", leased)
+    model.override("isr_expansion", may_always_join)
+    model.override("brokers.works", is_never_down)
 """
 OPERATIONS = """shutdown=controlled clean_stops=any restart=as-stopped flush=background reassignment=fenced
     reassignment_cancels=any-time reassignment_ends=with-other-changes log_deletion=when-read min_insync_change=any
