@@ -12,14 +12,17 @@ from importlib import import_module
 from types import SimpleNamespace
 
 import pytest
+from source_tree import ROOT
 
 import tidegauge
 from tidegauge.checker import outcome, verdict
 from tidegauge.checker._operations.disk.inventory import Inventory
 from tidegauge.checker.explore.core.arrays import Bucket
+from tidegauge.checker.options import Options
 from tidegauge.checker.suite._internal.judgement import Kind
 from tidegauge.compat._names import ALIASES
 from tidegauge.model.errors import ExitCode, ModelError
+from tidegauge.model.kafka import NAMED_VARIANTS
 from tidegauge.model.language import action
 
 STOPPED = outcome.unfinished(["Safe"], verdict.Stopped.TIME_LIMIT)
@@ -136,3 +139,11 @@ def test_aliases_exist_if_pytest_starts_after_tidegauge_was_imported(tmp_path):
     environment = {**os.environ, "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTEST_ADDOPTS": ""}
     done = subprocess.run([sys.executable, "-c", code], cwd=tmp_path, env=environment, capture_output=True, text=True)
     assert done.returncode == 0, done.stdout
+
+
+def test_pickles_of_a_release_get_the_fields_that_their_classes_have_gained():
+    old = pickle.loads((ROOT / "tests/data/releases/2d996a79/objects.pickle").read_bytes())
+    assert old == pickle.loads(pickle.dumps(old))
+    assert old["variant"] == NAMED_VARIANTS["kraft/kafka-4"]
+    assert (old["options"], old["outcome"]) == (Options(workers=1), STOPPED)
+    assert old["source"].protocol() == "a protocol"

@@ -28,6 +28,7 @@ from tidegauge.compat._names import (
     FIRST_PARAMETERS,
     FIRST_RELEASE,
     FIRST_RENAMED,
+    GAINED_FIELDS,
     MOVED,
     PREFIXED,
     RENAMED,
@@ -40,7 +41,7 @@ _PACKAGES: Final = ("model", "checker")
 _USED: Final = "__tidegauge_used__"
 _OF_TODAYS_MODEL: Final = {"bounds", "chosen", "event", "features", "hook", "rule", "rules"}
 #: Also the packages that a module has left.
-_ADAPTED: Final = {*ALIASES, *WIDE_STAR, *(old.rpartition(".")[0] for old in MOVED)}
+_ADAPTED: Final = {*ALIASES, *GAINED_FIELDS, *WIDE_STAR, *(old.rpartition(".")[0] for old in MOVED)}
 _ROOT: Final = Path(__file__).parent.parent
 
 
@@ -248,10 +249,23 @@ class _ForwardingLoader(SourceFileLoader):
         vars(module).setdefault("__getattr__", partial(_attribute, module.__name__, warn=True))
         if module.__name__.removeprefix(_PREFIX) in WIDE_STAR:
             vars(module)["__all__"] = [name for name in vars(module) if not name.startswith("_")]
+        for each in vars(module).values() if module.__name__.removeprefix(_PREFIX) in GAINED_FIELDS else ():
+            if isinstance(each, type) and each.__module__ == module.__name__ and "__setstate__" in vars(each):
+                each.__setstate__ = _unpickle  # type: ignore[attr-defined]
         for entry in ALIASES.get(module.__name__.removeprefix(_PREFIX), "").split():
             _add_alias(module, entry)
         if supplied := SUPPLIED.get(module.__name__.removeprefix(_PREFIX)):
             setattr(module, supplied[0], partial(_call, *supplied[1:]))
+
+
+def _unpickle(self: Any, values: list[Any]) -> None:
+    """A pickle lists the values of the fields. An old one lacks the last of them, or in a subclass its base's last."""
+    from dataclasses import MISSING, fields
+
+    own = fields(self)
+    for at, each in enumerate(own if len(values) == len(own) else sorted(own, key=lambda each: bool(each.kw_only))):
+        default = each.default if each.default_factory is MISSING else each.default_factory()
+        object.__setattr__(self, each.name, values[at] if at < len(values) else default)
 
 
 def _call(module: str, name: str, *arguments: Any) -> Any:

@@ -290,6 +290,14 @@ SUPPLIED: Final = {
     "model.user_code": ("_current_imports", "_user_files", "CurrentImports"),
 }
 
+#: Modules with a slotted dataclass that gained a field after a release. Its old pickles get the default.
+GAINED_FIELDS: Final = """
+    model.kafka.releases model.kafka.variant checker.analysis.mutant_results checker.export.formats checker.options
+    checker.export.state_graph checker.outcome checker.spec.protocol_source checker.spec.user_protocol
+    checker.suite._internal.judgement checker.trace._internal.frames checker._operations.disk.findings
+    checker._operations.lab.plan checker._operations.lab.run checker._operations.lab.settings
+""".split()  # noqa: SIM905  # a list would take a line for each
+
 #: Modules that were released without `__all__`. It lists their documented names, and is widened as they load, since
 #: `import *` gave every name.
 WIDE_STAR: Final = (
