@@ -9,7 +9,7 @@ import ast
 import inspect
 import re
 from collections.abc import Callable, Iterable
-from dataclasses import is_dataclass
+from dataclasses import fields, is_dataclass
 from functools import cache, partial
 from itertools import chain, takewhile
 from keyword import iskeyword
@@ -28,6 +28,7 @@ from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.kafka._extension.loader import PASSED, is_custom
 from tidegauge.model.kafka._protocol.logs import Logs
+from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.source_location import is_the_authors
@@ -40,6 +41,9 @@ _INLINED: Final = (Policy.epoch_asked_by.__code__, Policy.fetch_check.__code__)
 _OF_SPEC: Final = (context.features, context.rules, context.chosen, handlers.has_handlers)
 #: Rules that one step passes to its parts, and that so depend on which steps the bounds allow.
 _OF_STEP: Final = ("_is_part", "_log_start")
+_BOUNDS: Final = {each.name for each in fields(Bounds)}
+#: What the initial state passes, to no effect.
+_OF_EPOCH_ZERO: Final = {"epochs": 1}
 _LONGEST: Final = 120
 
 
@@ -217,9 +221,10 @@ class KafkaPrinter(Pruner):
         match node:
             case ast.Name(name) if name in self.given:
                 return self.given[name]
-            case ast.Attribute(ast.Name("chosen"), "min_insync") if len(values := self.values(node)) == 1:
-                is_usual = all(each.mechanisms.get("min_insync") == values[0] for each in self.contexts)
-                return "bounds.min_insync" if is_usual else str(values[0])  # a mechanism has changed the brokers' value
+            case ast.Attribute(ast.Name("chosen"), name) if name in _BOUNDS:
+                return f"bounds.{name}"
+            case ast.Attribute(ast.Name("bounds"), name) | ast.Name(name) if name in _BOUNDS:
+                self._note_override(node, name)
             case ast.Name(ctx=ast.Store()) | ast.Attribute(ctx=ast.Store()):
                 return ast.unparse(node)
             case ast.Call(function, arguments) if (runs := self._only(function)) and runs[0][0].__code__ in _INLINED:
@@ -233,6 +238,15 @@ class KafkaPrinter(Pruner):
             case ast.Name() | ast.Attribute() | ast.Call(ast.Attribute(attr="get")) if options := self.options(node):
                 return self._reference(node, options)
         return super().text(node)
+
+    def _note_override(self, node: ast.expr, bound: str) -> None:
+        """A mechanism may override a bound, or pass another value to an action."""
+        if isinstance(node, ast.Attribute) or bound in (each.arg for each in self.definition.args.kwonlyargs):
+            known = (each.mechanisms for each in self.contexts)
+            rules = [{**each, **each.get(PASSED, {})} for each in known if each.get(PASSED) != _OF_EPOCH_ZERO]
+            if any(each[bound] != each[context.SELECTED].chosen[bound] for each in rules if context.SELECTED in each):
+                values = sorted({str(each[bound]) for each in rules})
+                self.notes.append(f"Custom code sets {ast.unparse(node)} here: it is {_either(values)}.")
 
     def _options(self, node: ast.expr) -> list[Runs]:
         """What it runs in the calls of this function, if it is a function of the protocol."""
@@ -256,10 +270,8 @@ class KafkaPrinter(Pruner):
             code = options[0][0][0].__code__
             is_own = code.co_filename == self.called.code.co_filename and code.co_name == written
             return written if is_own and written not in self.shadows else names[0]
-        if not all(inspect.ismethod(each) for runs in options for each, _ in runs):
-            self.notes.append(
-                f"{written} stands for {' or '.join(names)}{', depending on the step' * (len(names) > 1)}."
-            )
+        if not all(inspect.ismethod(each) and not is_custom(each.__func__) for runs in options for each, _ in runs):
+            self.notes.append(f"{written} stands for {_either(names)}.")
         return written
 
     def _name(self, function: Any) -> str:
@@ -297,6 +309,10 @@ class KafkaPrinter(Pruner):
     def _has_custom_handlers(self) -> bool:
         rules = self.contexts[0].mechanisms
         return bool(rules.get(handlers.OF_ACTIONS)) or any(map(is_custom, chain(*rules.get("hooks", {}).values())))
+
+
+def _either(texts: list[str]) -> str:
+    return " or ".join(texts) + ", depending on the step" * (len(texts) > 1)
 
 
 def _fitted(line: str) -> list[str]:
@@ -337,7 +353,8 @@ def _is_path(node: ast.expr) -> bool:
 
 
 def _plain(function: Any) -> Any:
-    return function.func if isinstance(function, partial) else function
+    function = function.func if isinstance(function, partial) else function
+    return function.__call__ if is_custom(type(function).__call__) else function
 
 
 def _has_name(function: Any) -> bool:

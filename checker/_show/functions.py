@@ -94,7 +94,11 @@ class Listing:
         """The calls that make up a step: those of the action and of the handlers before and after it, if it has any."""
         stager: Any = self._stagers[action]
         runs = self._printer.runs(stager.args[-1].function)
-        return [f"{each.__code__.co_name}({', '.join(arguments[:n])})" for each, n in runs if runs[1:]]
+        lines = []
+        for code, taken in ((each.__code__, taken) for each, taken in runs if runs[1:]):
+            file = f"  # in {SourceLocation(code.co_filename, 0).portable_file}" * (self.names[code.co_name] > 1)
+            lines.append(f"{code.co_name}({', '.join(arguments[:taken])}){file}")
+        return lines
 
     def function(self, key: Key) -> Function | None:
         if key not in self._printed:

@@ -134,6 +134,7 @@ def test_every_called_name_is_defined_and_no_feature_is_tested(kind):
         called = {each.func.id for each in nodes if isinstance(each, ast.Call) and isinstance(each.func, ast.Name)}
         assert called - defined - own - foreign == set(), ast.unparse(tree)
     assert re.findall(r"(?m)^[^#\n]*(?:\bfeatures\.\w|\bchosen\.\w|\bdeclares\b|@rule|@event).*", text) == []
+    assert "Custom code sets" not in text
     # Only the commit of a gap runs a function under another rule.
     assert re.findall(r"(?m)^[^#\n]*\b((?:rules|brokers)\.[\w.]+)\(", text) == ["rules.producer.committed"] * (
         kind == "lifecycle"
@@ -243,3 +244,29 @@ def test_comments_go_with_their_branches():
 
     assert comments() == []
     assert comments("--set", "isr_refusal=new-partition-epoch") == [("# a proposed fix", "")]
+
+
+def shown_with(mechanism, action):
+    Path("m.py").write_text(mechanism)
+    Path("m.toml").write_text(f'title = "M"\nextends = "releases/kafka-4.4"\nmechanisms = ["m.py"]\n{SMALL}')
+    return tidegauge("show", "m.toml", action).out
+
+
+def test_an_overridden_bound_is_noted_where_it_applies():
+    mechanism = 'def install(model):\n    model.override("min_insync", 1)\n'
+    assert re.search(r"# .*bounds.min_insync.* 1\.\n.*is_enough\(", shown_with(mechanism, "write"))
+    controller = shown_with(mechanism, "fence")
+    assert controller == shown_with("def install(model):\n    pass\n", "fence")
+
+
+@pytest.mark.parametrize(("rule", "name"), [("Rule()", "__call__"), ("Rule().holds", "holds")])
+def test_a_rule_that_is_an_object_or_a_method_is_named(rule, name):
+    methods = "".join(f"    def {n}(self, s, f, *_):\n        return s.replicas[f].up\n" for n in ("__call__", "holds"))
+    mechanism = f'class Rule:\n{methods}def install(model):\n    model.override("caught_up", {rule})\n'
+    assert f"is_caught_up stands for {name}." in shown_with(mechanism, "advance_high_watermark")
+
+
+def test_a_handler_with_the_name_of_its_action_is_told_from_it():
+    mechanism = 'def write(state):\n    pass\ndef install(model):\n    model.after("write", write)\n'
+    files = re.findall(r"(?m)^    write\(.*# in (\S+)", shown_with(mechanism, "write"))
+    assert files == ["model/kafka/_protocol/leader.py", "m.py"]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from typing import Any, Final
 
 from tidegauge.model.kafka._assembly import custom_rules
@@ -49,7 +50,7 @@ def _provide_rules(model: Model, features: Selected) -> None:
         if each.custom
         and (getattr(features, each.name) in each.custom.rules or is_user_rule(getattr(features, each.name)))
     }
-    chosen["min_insync"] = model.bounds.min_insync
+    chosen |= asdict(model.bounds)
     shipped = {name: shipped_rule(name, features) for name in SHIPPED_RULES}
 
     def parts_of(bundle: str) -> dict[str, Any]:
