@@ -149,8 +149,9 @@ def _key_of_files(digests: Mapping[str, str]) -> str:
 def _sources() -> Mapping[str, str]:
     """Every module, with a digest of its text."""
     root, found = _ROOT, {}
-    for folder, _, names in chain(os.walk(root / "model"), os.walk(root / "checker")):
-        place = Path(folder).relative_to(root).as_posix()
+    tops = ("model", "checker", "compat", "tidegauge/compat")  # the last in a checkout
+    for folder, _, names in chain.from_iterable(os.walk(root / top) for top in tops):
+        place = Path(folder).relative_to(root).as_posix().removeprefix("tidegauge/")
         for name in names:
             if name.endswith(".py"):
                 found[f"{place}/{name}"] = hashlib.sha256(Path(folder, name).read_bytes()).hexdigest()

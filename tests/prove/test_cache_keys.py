@@ -363,6 +363,13 @@ def test_a_code_hash_has_what_is_imported_late_or_indirectly(module, imported, m
     assert caching.code_hash.__wrapped__(module.__name__) != before
 
 
+def test_the_source_hash_has_the_actions_that_released_mechanisms_import(monkeypatch):
+    before, read = caching.source_hash(), Path.read_bytes
+    monkeypatch.setattr(Path, "read_bytes", lambda path: read(path) + b"\n" * (path.name == "_kafka_rules.py"))
+    monkeypatch.setattr(caching, "_sources", caching._sources.__wrapped__)
+    assert caching.source_hash.__wrapped__() != before
+
+
 @pytest.mark.parametrize(
     "other",
     [
