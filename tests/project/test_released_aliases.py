@@ -10,6 +10,7 @@ from dataclasses import FrozenInstanceError, asdict, replace
 from functools import reduce
 from importlib import import_module
 from types import SimpleNamespace
+from unittest import mock
 
 import pytest
 from source_tree import ROOT
@@ -147,3 +148,18 @@ def test_pickles_of_a_release_get_the_fields_that_their_classes_have_gained():
     assert old["variant"] == NAMED_VARIANTS["kraft/kafka-4"]
     assert (old["options"], old["outcome"]) == (Options(workers=1), STOPPED)
     assert old["source"].protocol() == "a protocol"
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_a_patch_of_a_moved_module_reaches_its_code(monkeypatch):
+    name, today = "tidegauge.checker.spec.kafka_size.estimate", import_module("tidegauge.checker._kafka.spec.size")
+    usual = today.estimate
+    with mock.patch(name) as outer:
+        with mock.patch(name) as inner:
+            assert today.estimate is inner
+        assert today.estimate is outer
+    assert today.estimate is usual
+    monkeypatch.setattr(name, len)
+    assert today.estimate is len
+    monkeypatch.undo()
+    assert today.estimate is usual

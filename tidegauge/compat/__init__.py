@@ -39,6 +39,7 @@ from tidegauge.compat._names import (
 _PREFIX: Final = "tidegauge."
 _PACKAGES: Final = ("model", "checker")
 _USED: Final = "__tidegauge_used__"
+_UNDO: Final = "__tidegauge_undo_"
 _OF_TODAYS_MODEL: Final = {"bounds", "chosen", "event", "features", "hook", "rule", "rules"}
 #: Also the packages that a module has left.
 _ADAPTED: Final = {*ALIASES, *GAINED_FIELDS, *WIDE_STAR, *(old.rpartition(".")[0] for old in MOVED)}
@@ -223,7 +224,17 @@ class _Alias(ModuleType):
             with suppress(AttributeError):
                 if not isinstance(vars(self).get(name) or _attribute(self.__name__, name, warn=False), ModuleType):
                     return
+        elif not name.startswith("_") and (found := current_name(self.__name__, name)) and found[0] != self.__name__:
+            # `mock.patch` must reach the code that moved. It undoes itself by deleting the name.
+            home = sys.modules[found[0]]
+            vars(self).setdefault(_UNDO + name, []).append(partial(setattr, home, found[1], getattr(home, found[1])))
+            setattr(home, found[1], value)
+            return
         super().__setattr__(name, value)
+
+    def __delattr__(self, name: str) -> None:
+        undo = vars(self).get(_UNDO + name)
+        undo.pop()() if undo else super().__delattr__(name)
 
 
 class _AliasLoader(SourceFileLoader):
