@@ -48,7 +48,7 @@ class SourceLocation:
 
     @property
     def portable(self) -> str:
-        """The place as it reads on any machine: `model/kafka/core/leader.py:29` in tidegauge, else the file's name."""
+        """As it reads on any machine: `model/kafka/_protocol/leader.py:29` in tidegauge, else the file's name."""
         return f"{self.portable_file}:{self.line}"
 
     @property
