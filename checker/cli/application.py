@@ -30,13 +30,13 @@ COMPLETION_VARIABLE = "_TIDEGAUGE_COMPLETE"  # the name that click's scripts for
 GROUPS = {
     "Check a model": {
         "overview": "Compare the truncation policies and check current Kafka.",
+        "check": "Check every reachable state of a spec.",
         "list": "List the shipped specs, or those that match a filter.",
         "show": "Print the variables, actions and invariants of a spec.",
-        "check": "Check every reachable state of a spec.",
         "compare": "Check several specs and print a table of results.",
         "simulate": "Run random walks through a spec too large to check.",
         "certify": "Prove invariants by induction, at bounds beyond any search.",
-        "prove": "Prove or refute symmetry and reductions.",
+        "prove": "Prove symmetry and reductions; it checks no invariant.",
     },
     "Study a counterexample": {
         "explain": "Print a trace step by step.",
@@ -137,7 +137,7 @@ def _version(package: str) -> str:
 def application() -> None:
     """An exhaustive model checker for Kafka-style log replication.
 
-    Start with `tidegauge list` and `tidegauge check published/kip-279`.
+    Start with `tidegauge overview` and `tidegauge check losses/forgotten-expansion`.
 
     Exit codes: 0 passed, 1 violated or unexpected, 2 usage or model error, 3 inconclusive, 70 internal error.
     """

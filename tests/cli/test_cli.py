@@ -276,3 +276,20 @@ def test_list(monkeypatch: pytest.MonkeyPatch) -> None:
     assert ended.code == 0
     for name in ("published/kip-101", "published/kip-320", "published/truncate-to-high-watermark"):
         assert sum(line.startswith(f"{name} ") for line in ended.out.splitlines()) == 1
+
+
+def test_the_help_of_check_has_every_option_once_and_the_everyday_ones_first() -> None:
+    from tidegauge.checker.cli.check import command
+
+    listed = re.findall(
+        r"^  (?:-h, )?(--[\w-]+)", tidegauge("check", "--help").out.partition("options:")[2], re.MULTILINE
+    )
+    shown = [each.opts[-1] for each in command.params if each.opts[-1].startswith("--") and not each.hidden]
+    assert sorted(listed) == sorted([*shown, "--help"])
+    assert listed[0] == "--invariant"
+
+
+def test_prove_points_to_certify_and_passes_although_an_invariant_is_violated() -> None:
+    ended = tidegauge("prove", "published/kip-279", "--replicas", "2", "--no-reductions")
+    assert ended.code == 0
+    assert "certify" in ended.out.splitlines()[-1]
