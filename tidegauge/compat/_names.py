@@ -292,7 +292,7 @@ SUPPLIED: Final = {
 
 #: Modules with a slotted dataclass that gained a field after a release. Its old pickles get the default.
 GAINED_FIELDS: Final = """
-    model.kafka.releases model.kafka.variant checker.analysis.mutant_results checker.export.formats checker.options
+    model.kafka._bugs model.kafka.variant checker.analysis.mutant_results checker.export.formats checker.options
     checker.export.state_graph checker.outcome checker.spec.protocol_source checker.spec.user_protocol
     checker.suite._internal.judgement checker.trace._internal.frames checker._operations.disk.findings
     checker._operations.lab.plan checker._operations.lab.run checker._operations.lab.settings

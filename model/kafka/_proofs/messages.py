@@ -18,18 +18,7 @@ from tidegauge.model.kafka._protocol.controller import records_of
 from tidegauge.model.kafka._protocol.isr_changes import delayed_fetches
 from tidegauge.model.kafka._protocol.leader import is_current, is_true_leader, presumes_leadership, unread
 from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
-from tidegauge.model.language import (
-    SetValue,
-    Truth,
-    all_of,
-    any_of,
-    implies,
-    late,
-    lemma,
-    normaliser,
-    require,
-    reset,
-)
+from tidegauge.model.language import SetValue, Truth, all_of, any_of, implies, late, lemma, normaliser, require, reset
 from tidegauge.model.language.reductions import Late
 
 

@@ -23,18 +23,7 @@ from tidegauge.model.kafka._protocol.fetch import Entry, Response, is_awaited
 from tidegauge.model.kafka._protocol.state import forget_answer
 from tidegauge.model.kafka.core.rules import EpochCache
 from tidegauge.model.kafka.core.state import Answer, Replica, State
-from tidegauge.model.language import (
-    Truth,
-    action,
-    any_of,
-    copy_of,
-    first,
-    late,
-    none,
-    reachable,
-    record,
-    require,
-)
+from tidegauge.model.language import Truth, action, any_of, copy_of, first, late, none, reachable, record, require
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.scalars import as_truth
 

@@ -11,15 +11,7 @@ from tidegauge.model.kafka._protocol.checks import electable
 from tidegauge.model.kafka._protocol.controller import is_active, is_enough
 from tidegauge.model.kafka._protocol.leader import is_true_leader, is_up_to_date
 from tidegauge.model.kafka.core.state import Replica, State
-from tidegauge.model.language import (
-    Truth,
-    all_of,
-    count,
-    implies,
-    lemma,
-    minimum,
-    none,
-)
+from tidegauge.model.language import Truth, all_of, count, implies, lemma, minimum, none
 from tidegauge.model.language.domains import leaves
 from tidegauge.model.language.marks import PredicateFunction
 

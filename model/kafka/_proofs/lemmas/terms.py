@@ -15,18 +15,7 @@ from tidegauge.model.kafka._protocol.leader import is_enough_for, keeps_stale_of
 from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.kafka.epoch_cache import EpochEnd
 from tidegauge.model.kafka.truncation.policy import Policy
-from tidegauge.model.language import (
-    Number,
-    SetValue,
-    Truth,
-    all_of,
-    any_of,
-    count,
-    first,
-    maximum,
-    minimum,
-    where,
-)
+from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, count, first, maximum, minimum, where
 from tidegauge.model.language._internal.sizeless import Listed, listed, numbered
 
 
