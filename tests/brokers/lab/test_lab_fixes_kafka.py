@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import time
 from functools import cache
 
 import pytest
@@ -119,3 +120,25 @@ def test_during_an_upgrade_a_follower_rejoins_after_min_isr_was_set(patched, fix
         run.start(B)
         assert run.poll(lambda: B in run.partition().isr)
         assert (run._accepts_writes(), run.acknowledged()) == (True, ("m0",))
+
+
+@pytest.mark.thorough
+def test_a_follower_that_truncates_on_an_idle_partition_rejoins(fixed):
+    """It ignores the log start in the response that makes it truncate, and a fetch session would not repeat it."""
+    with two_brokers(fixed("trimmed-epoch"), "B", elr="1") as run:
+        run._set_min_isr(2)
+        run.commit(A, "m0")
+        run.commit(A, "m1")
+        run._pause(B)
+        time.sleep(1)  # B's waiting fetch expires
+        run.write(A, "m2")
+        run.crash(A)
+        run._resume(B)
+        run.await_fencing(A)
+        assert run.poll(lambda: run._read(B))
+        run._delete_records(B, 1)
+        assert (run.log(A), run.log(B)) == (("m0", "m1", "m2"), ("m1",))
+        run.start(A)
+        assert run.poll(lambda: "m2" not in run.log(A))
+        assert run.poll(lambda: A in run.partition().isr)
+        assert run._accepts_writes()
