@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import zipfile
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -13,6 +12,7 @@ from typing import Any, Final, Literal
 from tidegauge.checker._operations.conform.comparison import Ask
 from tidegauge.checker._operations.conform.jars import TESTED, kafka_jars
 from tidegauge.checker._operations.conform.java import running_program
+from tidegauge.checker._operations.conform.overrides import class_path_entry
 from tidegauge.checker._operations.conform.run_files import (
     GROUP_OF,
     OPTIONAL_KINDS,
@@ -89,21 +89,10 @@ def cluster(version: str, patch: Path | None = None, walks: int = 0) -> Iterator
     if version.rpartition(".")[0] not in SUPPORTED:
         tested = " or ".join(each for each in TESTED if each.rpartition(".")[0] in SUPPORTED)
         raise UsageError(f"walks cannot run on Kafka {version!r}", instead=f"Use --kafka {tested}")
-    if patch is not None and not _has_kafka_classes(patch):
-        instead = "Give --classes the compiler's output directory, which contains kafka/ or org/apache/kafka/"
-        raise UsageError(f"{patch} has no compiled classes of Kafka", instead=instead)
+    if patch is not None:
+        class_path_entry(patch, version)  # refused before Kafka is downloaded
     with running_program("fuzz/Fuzz", kafka_jars(version), patch, is_long=walks >= _LONG_SEARCH) as ask:
         yield ask
-
-
-def _has_kafka_classes(patch: Path) -> bool:
-    """Java silently ignores a class path entry whose packages do not start at its root."""
-    packages = ("kafka/", "org/apache/kafka/")
-    try:
-        with zipfile.ZipFile(patch) as jar:
-            return any(name.startswith(packages) and name.endswith(".class") for name in jar.namelist())
-    except (OSError, zipfile.BadZipFile):
-        return any(any((patch / package).rglob("*.class")) for package in packages)
 
 
 def standing(cause: str, version: str) -> tuple[Literal["known-bug", "trade-off", "new"], str]:

@@ -13,6 +13,7 @@ from typing import IO, Any, Final
 
 from tidegauge.checker._operations.children import Workspace, run_guarded, temporary_folder
 from tidegauge.checker._operations.conform.comparison import Ask, Question
+from tidegauge.checker._operations.conform.overrides import class_path_entry
 from tidegauge.checker._operations.jvm import failed_to_start, failure_reason, jvm_environment
 from tidegauge.model.errors import MissingError
 
@@ -60,10 +61,11 @@ def running(program: str, jars: Path, patch: Path | None = None) -> Iterator[Ask
 
 @contextlib.contextmanager
 def running_program(program: str, jars: Path, patch: Path | None, *, is_long: bool) -> Iterator[Ask]:
+    first = [str(class_path_entry(patch, jars.name))] if patch else []
     javac, java = (tool(name, "a JDK, version 17 or later") for name in ("javac", "java"))
     with temporary_folder("tidegauge-", _folder_in_memory()) as space:
         folder = str(space.folder)
-        classes = os.pathsep.join([*([str(patch.resolve())] if patch else []), f"{jars.absolute()}/*"])
+        classes = os.pathsep.join([*first, f"{jars.absolute()}/*"])
         source, minor = _COMMON.parent / f"{program}.java", jars.name.rpartition(".")[0]
         others = (path for each in _SOURCES.get(program, ()) for path in _COMMON.parent.glob(each.format(minor=minor)))
         command = [javac, "-proc:none", "-d", folder, "-cp", classes, *sorted(map(str, {source, _COMMON, *others}))]

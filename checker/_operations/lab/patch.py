@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import contextlib
 import hashlib
-import json
 import re
 import zipfile
 from collections.abc import Mapping, Sequence
@@ -12,6 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
+from tidegauge.checker._operations.conform.overrides import REBUILD, fixes_in
 from tidegauge.model.errors import UsageError, nearest
 
 _PACKAGES: Final = ("kafka", "org/apache/kafka")
@@ -21,7 +20,6 @@ _LINKAGE_ERROR: Final = re.compile(
     r"java\.lang\.(NoSuchMethod|NoSuchField|AbstractMethod|IllegalAccess|IncompatibleClassChange|ClassFormat|Verify"
     r"|UnsupportedClassVersion)Error.*"
 )
-_REBUILD: Final = "Give --kafka the version that they were compiled for, or compile them again"
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,9 +51,9 @@ class Patch:
         used = {f"{name.decode()}.class" for data in self.files.values() for name in _REFERENCE.findall(data)}
         if missing := used - released - self.files.keys():
             why = f"They use {min(missing).removesuffix('.class').replace('/', '.')}, which it does not have"
-            raise UsageError(f"the classes in {self.folder} are not for Kafka {jars.name}", why=why, instead=_REBUILD)
+            raise UsageError(f"the classes in {self.folder} are not for Kafka {jars.name}", why=why, instead=REBUILD)
         if released.isdisjoint(self.files):
-            raise UsageError(f"no class in {self.folder} replaces one of Kafka {jars.name}", instead=_REBUILD)
+            raise UsageError(f"no class in {self.folder} replaces one of Kafka {jars.name}", instead=REBUILD)
         for name, data in self.files.items():
             (target / name).parent.mkdir(parents=True, exist_ok=True)
             (target / name).write_bytes(data)
@@ -63,7 +61,7 @@ class Patch:
     def require_linked(self, log: str) -> None:
         """Java resolves methods on first use, and Kafka may only log that one is missing."""
         if error := _LINKAGE_ERROR.search(log):
-            raise UsageError(f"the classes in {self.folder} cannot be run", why=error[0][:300], instead=_REBUILD)
+            raise UsageError(f"the classes in {self.folder} cannot be run", why=error[0][:300], instead=REBUILD)
 
 
 def read_patch(given: Path, chosen: Sequence[str], nodes: Mapping[str, int], version: str) -> Patch:
@@ -77,22 +75,9 @@ def read_patch(given: Path, chosen: Sequence[str], nodes: Mapping[str, int], ver
             if any(any((folder / package).rglob("*.class")) for package in _PACKAGES):
                 files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*.class")}
                 patched = {name: node for name, node in nodes.items() if name in names}
-                return Patch(folder, patched, files, _fixes(folder / "tidegauge-fixes.json", version))
+                return Patch(folder, patched, files, fixes_in(folder, version))
     except OSError as error:
         raise UsageError(f"cannot read {error.filename}", why=error.strerror or "") from error
     what = f"{given} has no compiled classes of Kafka" if given.is_dir() else f"{given} is not a directory"
     instead = "Give --classes the output of conform fixes, or a directory that contains kafka/ or org/apache/kafka/"
     raise UsageError(what, instead=instead)
-
-
-def _fixes(manifest: Path, version: str) -> Sequence[str]:
-    if not manifest.exists():
-        return ()
-    with contextlib.suppress(ValueError, RecursionError):
-        match json.loads(manifest.read_bytes()):
-            case {"kafka": str(other)} if other != version:
-                what = f"the classes in {manifest.parent} are for Kafka {other}, not {version}"
-                raise UsageError(what, instead=_REBUILD)
-            case {"kafka": str(), "fixes": list(names)}:
-                return [str(name) for name in names]
-    raise UsageError(f"{manifest} is damaged", instead="Run conform fixes again")

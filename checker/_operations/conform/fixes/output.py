@@ -6,17 +6,14 @@ import functools
 import json
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Final
 
 from tidegauge.checker._internal.writing import write_together
 from tidegauge.checker._operations.children import temporary_folder
 from tidegauge.checker._operations.conform.fixes import patches, sources
 from tidegauge.checker._operations.conform.jars import kafka_jars
+from tidegauge.checker._operations.conform.overrides import MANIFEST
 from tidegauge.checker.files import require_folder
 from tidegauge.model.errors import OutputError
-
-#: In a folder of classes, it names their release and their fixes. Only a folder that has it is replaced.
-MANIFEST: Final = "tidegauge-fixes.json"
 
 
 def write(fixes: Sequence[patches.Fix], version: str, folder: Path) -> Path:

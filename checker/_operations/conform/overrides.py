@@ -1,0 +1,55 @@
+"""What `--classes` names: compiled classes that Java is to load in place of Kafka's own."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import zipfile
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Final
+
+from tidegauge.model.errors import UsageError
+
+#: In a folder of classes that `conform fixes` wrote, it names their release and their fixes.
+MANIFEST: Final = "tidegauge-fixes.json"
+REBUILD: Final = "Give --kafka the version that they were compiled for, or compile them again"
+
+
+def class_path_entry(given: Path, version: str) -> Path:
+    """Raises `UsageError` for classes of another release, and for any that Java would silently ignore."""
+    patch = given / "classes" if (given / "classes" / MANIFEST).is_file() else given
+    if not _has_kafka_classes(patch):
+        instead = "Give --classes the compiler's output directory, which contains kafka/ or org/apache/kafka/"
+        raise UsageError(f"{given} has no compiled classes of Kafka", instead=instead)
+    entry = patch.resolve()
+    if os.pathsep in str(entry):
+        raise UsageError(
+            f"Java cannot load classes from {entry}", instead=f"Move them to a path without {os.pathsep!r}"
+        )
+    fixes_in(patch, version)
+    return entry
+
+
+def fixes_in(folder: Path, version: str) -> Sequence[str]:
+    """Only the output of `conform fixes` names any. Raises `UsageError` if it is for another release."""
+    manifest = folder / MANIFEST
+    if not manifest.exists():
+        return ()
+    with contextlib.suppress(OSError, ValueError, RecursionError):
+        match json.loads(manifest.read_bytes()):
+            case {"kafka": str(other)} if other != version:
+                raise UsageError(f"the classes in {folder} are for Kafka {other}, not {version}", instead=REBUILD)
+            case {"kafka": str(), "fixes": list(names)}:
+                return [str(name) for name in names]
+    raise UsageError(f"{manifest} is damaged or unreadable", instead="Run conform fixes again")
+
+
+def _has_kafka_classes(patch: Path) -> bool:
+    packages = ("kafka/", "org/apache/kafka/")
+    try:
+        with zipfile.ZipFile(patch) as jar:
+            return any(name.startswith(packages) and name.endswith(".class") for name in jar.namelist())
+    except (OSError, zipfile.BadZipFile):
+        return any(any((patch / package).rglob("*.class")) for package in packages)
