@@ -145,7 +145,7 @@ def _fuzz_command(
 
     Exit codes: 1 a violation or gap found, 3 none found, or Java, Maven or Kafka is missing.
     """
-    search = fuzzing.Search(version, seed, fuzzing.event_groups(kinds))
+    search = fuzzing.Search(version, seed, fuzzing.event_groups(kinds), classes=patch)
     require_writable(output, json_file)
     if against is not None:
         comparison = against_model.Comparison(version, seed, against_model.Model(load_spec(against)), search.groups)
@@ -238,7 +238,7 @@ def _replay_run(
             cases = against_model.left_out_cases(ask, model, outcome)
     console = Console()
     if model is None:
-        console.show(report_fuzz.run_lines(version, run, console.width))
+        console.show(report_fuzz.run_lines(version, run, console.width, patch))
         return ExitCode.FAILED if run.violation else ExitCode.PASSED
     console.show(report_against.outcome_lines(version, model, outcome, cases, console.width))
     return ExitCode.FAILED if outcome.gap else ExitCode.INCONCLUSIVE if outcome.cut_short else ExitCode.PASSED

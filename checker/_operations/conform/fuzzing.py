@@ -71,6 +71,7 @@ class Search:
     recoveries: Counter[str] = field(default_factory=Counter)
     findings: dict[object, Finding] = field(default_factory=dict)
     stopped: Literal["interrupted", "too-many-violations"] | None = None
+    classes: Path | None = field(default=None, kw_only=True)
 
 
 def event_groups(text: str) -> tuple[str, ...]:

@@ -72,6 +72,7 @@ def fuzz_document(search: Search, stored: Mapping[str, Path]) -> dict[str, Any]:
     return {
         "schema": SCHEMA,
         "kafka": search.version,
+        "classes": search.classes.as_posix() if search.classes else None,
         "exit_code": int(exit_code(search)),
         "seed": search.seed,
         "kinds": ["basic", *search.groups],
@@ -107,6 +108,7 @@ def fuzz_lines(search: Search, stored: Mapping[str, Path], seconds: float, width
         yield from wrapped(f"Kafka {search.version}: violations in {failed} ({causes}).", width, Style.BAD)
     else:
         yield from wrapped(f"Kafka {search.version}: no violation found in {walks}. This is not a proof.", width)
+    yield from labelled("patched by", str(search.classes or ""), width)
     counts = ((search.events, "events"), (search.acknowledged, "acknowledged records"), (search.elections, "elections"))
     yield from labelled("tried", f"{', '.join(count_text(*each) for each in counts)}; seed {search.seed}", width)
     yield from labelled("kinds", ", ".join(("basic", *search.groups)), width)
@@ -145,7 +147,7 @@ def _finding_lines(finding: Finding, version: str, path: Path | None, width: int
         yield line(str(path), margin="  ")
 
 
-def run_lines(version: str, run: Replay, width: int) -> Iterator[Line]:
+def run_lines(version: str, run: Replay, width: int, classes: Path | None = None) -> Iterator[Line]:
     """A stored run that was taken again."""
     if run.violation:
         kind, summary = standing(run.violation.cause, version)
@@ -156,6 +158,7 @@ def run_lines(version: str, run: Replay, width: int) -> Iterator[Line]:
     else:
         yield line(f"Kafka {version}: no violation in this run.", Style.GOOD)
         yield from labelled("recovery", _RECOVERIES[run.recovery or ""], width)
+    yield from labelled("patched by", str(classes or ""), width)
     if run.skipped:
         yield from labelled("skipped", f"{count_text(run.skipped, 'events')} that could not happen", width)
     yield BLANK

@@ -147,6 +147,14 @@ def test_classes_that_java_would_ignore_are_refused(patch, code, monkeypatch):
     assert tidegauge("conform", "fuzz", "--classes", patch).code == code
 
 
+def test_the_report_says_that_kafka_was_patched(monkeypatch):
+    Scripted(monkeypatch, {})
+    assert fuzzed()[1]["classes"] is None
+    ended, document = fuzzed("--classes", "my-patch")
+    assert document["classes"] == "my-patch"
+    assert "my-patch" in ended.out
+
+
 def test_without_maven_or_a_jdk(monkeypatch):
     monkeypatch.setenv("PATH", "")
     assert tidegauge("conform", "fuzz").code == 3
