@@ -180,7 +180,7 @@ def test_the_compiler_process_ends_when_its_parent_is_gone():
 
 
 class OneNode:
-    version, format_arguments, _two_disks = UNTESTED, (), ()
+    version, format_arguments, _two_disks, _patch = UNTESTED, (), (), None
 
     def properties(self, *_, **__):
         return ""

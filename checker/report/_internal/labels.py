@@ -1,8 +1,13 @@
-"""How the reports of `gate` label a finding."""
+"""How reports label a finding or a place."""
 
 from __future__ import annotations
 
 from tidegauge.checker.suite._internal.judgement import Finding, SpecResult
+
+
+def end_of(place: str, room: int) -> str:
+    """As much of a place as fits, which keeps its file and line."""
+    return place if len(place) <= max(room, 20) else f"…{place[1 - max(room, 20) :]}"
 
 
 def is_warning(judged: SpecResult, finding: Finding) -> bool:
