@@ -70,6 +70,10 @@ DROPPED_UNREPORTED = """reassign D 2, metadata D, delay-directory D, metadata A,
     metadata A, metadata D, fence B, metadata A, write A, fetch-disconnect D, fetch-request D, fetch-response D,
     fetch-request D, fail-directory D, begin-shutdown D, stop D, fence D, fence A, restart D 1, assign-directory D,
     heartbeat D, metadata D"""
+#: A and B have a committed record, and B is in the ELR.
+ELIGIBLE = """fence C, metadata A, write A, fetch-request B, fetch-response B, fetch-request B, fence B, heartbeat B"""
+#: The release elects B from an ELR that could have been stale, and the fixes leave only A.
+LUCKY = f"{ELIGIBLE}, disable-elr, set-min-isr A 0, power-loss A"
 
 
 @pytest.fixture(scope="class")
@@ -382,9 +386,19 @@ def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
         assert scripted(ask, REASSIGNED_BELOW_MIN_ISR).violation.cause == "last-known-leader"
         assert scripted(ask, NEVER_LED).violation.cause == "last-known-leader"
         assert scripted(ask, DROPPED_UNREPORTED).violation.cause == "dropped-directory"
+        assert scripted(ask, f"{ELIGIBLE}, disable-elr, enable-elr, power-loss A").recovery == "caught-up"
+        assert run_files.replay(ask, events_of(LUCKY)).violation.cause == "last-replica-standing"
+        leads_alone = f"heartbeat A, {'metadata A, ' * 9}write A, fence A, heartbeat B"
+        for change in (*(f"set-min-isr A {n}" for n in range(3)), "disable-elr, set-min-isr A 0, enable-elr"):
+            offline = events_of(f"fence C, fence B, fence A, {change}, {leads_alone}")
+            assert run_files.replay(ask, offline).recovery == "caught-up", change
         search = fuzzing.Search(DEFAULT, SEED, ("network",))
         fuzzing.fuzz(ask, search, WALKS)
     assert (search.findings, search.recoveries) == ({}, {"caught-up": WALKS})
+
+
+def test_the_release_can_recover_by_electing_from_an_elr_that_the_fixes_drop(kafka):
+    assert scripted(kafka, LUCKY).recovery == "caught-up"
 
 
 @pytest.mark.thorough
