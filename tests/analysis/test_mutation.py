@@ -290,7 +290,7 @@ BELIEVED = {
         "LeaderHasTruncated": (
             "become_leader",
             Change.FORGOTTEN,
-            "state.replicas[leader].truncating = False  # a leader has no one to ask",
+            "own.truncating = False",
         ),
         "AnsweredInThisEpoch": ("follow", Change.FORGOTTEN, "answer.fetched_from = none"),
         "AnswersAreWhole": ("follow", Change.FORGOTTEN, "answer.record = none"),
@@ -304,7 +304,7 @@ BELIEVED = {
         "CountedIsFlushed": (
             "fetch_record_if_matching",
             Change.DROPPED,
-            "return rule(state, follower, leader) & (_counted(own, _recovers) == own.log.length)",
+            "may = may & (flushed_end(own) == own.log.length)  # KAFKA-10533",
         ),
     },
 }

@@ -90,7 +90,7 @@ def test_the_declaration_printed_for_a_mechanism_restores_late_steps_when_pasted
 @pytest.mark.slow
 def test_prove_prints_the_declaration_and_stores_it_in_json():
     results_of(FLAG, KAFKA)
-    printed = printed_declaration(tidegauge("prove", "own.toml", "--json", "proof.json").out.partition("\nStored")[0])
+    printed = printed_declaration(tidegauge("prove", "own.toml", "--json", "proof.json").out.partition("\nNo inv")[0])
     stored = next(each for each in json.loads(Path("proof.json").read_text())["reductions"] if "suggestion" in each)
     assert stored["suggestion"]["declaration"].strip() == printed.strip()
 
