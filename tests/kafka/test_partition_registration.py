@@ -24,12 +24,12 @@ Rule: TypeAlias = tuple[str, Change, str]
 STANDS_ON: Final[dict[str, dict[str, Rule]]] = {
     "partition-registration": {
         "LastEpochIsInForce": ("fence_leader_and_elect", Change.FORGOTTEN, "state.next_epoch = epoch + 1"),
-        "LedIfPossible": ("fence_leader", Change.DROPPED, "require(~has_successor(state, succession))"),
+        "LedIfPossible": ("fence_leader", Change.DROPPED, "require(~has_successor(state))"),
         "RequestsStandForNow": ("fence", Change.FORGOTTEN, "state.replicas[leader].proposal.stands = False"),
-        "EligibleIfNeeded": ("fence", Change.FORGOTTEN, "state.quorum.isr = isr"),
+        "EligibleIfNeeded": ("fence", Change.FORGOTTEN, "quorum.isr = isr"),
         "EnoughMayLead": ("register_uncleanly", Change.DROPPED, "require(~state.replicas[replica].clean)"),
         "LastLeaderIsKnown": ("fence_leader", Change.FORGOTTEN, "state.quorum.last_leader = replica"),
-        "StoppedMeansFenced": ("stop", Change.FORGOTTEN, "quorum.fenced.add(replica)"),
+        "StoppedMeansFenced": ("stop", Change.FORGOTTEN, "state.quorum.fenced.add(replica)"),
     },
     "partition-registration-kafka-3": {
         "ElectedInThisLife": ("register", Change.DROPPED, "require(state.quorum.fenced.has(replica))"),
