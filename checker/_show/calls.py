@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import sys
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
@@ -58,11 +59,15 @@ def calls(stage: Callable[[], object], wants_contexts: Callable[[str], bool]) ->
                 called[key].contexts.append(Context(drafts[-1].mechanisms, drafts[-1]._variables, dict(frame.f_locals)))
 
     observer: Any = sys.getprofile()
+    was_collecting = gc.isenabled()
+    gc.disable()  # its callbacks and finalisers would look like calls of the protocol
     sys.setprofile(observe)
     try:
         stage()
     finally:
         sys.setprofile(observer if callable(observer) else None)
+        if was_collecting:
+            gc.enable()
     return called
 
 

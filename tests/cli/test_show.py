@@ -1,5 +1,6 @@
 """`tidegauge show` prints the functions that a spec runs, each once, and no others."""
 
+import gc
 import re
 from collections import Counter
 from pathlib import Path
@@ -8,6 +9,7 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._show.calls import runs_custom_code
 from tidegauge.checker._show.variables import variables_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
@@ -194,3 +196,20 @@ def test_a_cached_helper_is_shown_with_what_it_calls():
 def test_terminal_states_are_shown_and_a_lemma_on_request():
     assert {"done", "not_four"} & set(names(counter())) == {"done"}
     assert names(counter("NotFour")) == ["not_four"]
+
+
+def test_what_the_garbage_collector_calls_is_no_part_of_the_protocol():
+    def collecting(_phase, _info):
+        collections.append(1)
+
+    collections, usual = [], gc.get_threshold()
+    stage = load_spec("published/kip-320").protocol()._stagers["write"]
+    gc.callbacks.append(collecting)
+    gc.set_threshold(1)
+    try:
+        is_custom = runs_custom_code(stage)
+    finally:
+        gc.set_threshold(*usual)
+        gc.callbacks.remove(collecting)
+    assert collections
+    assert (is_custom, gc.isenabled()) == (False, True)
