@@ -128,9 +128,12 @@ class KafkaPrinter(Pruner):
             draft: Any = SimpleNamespace(mechanisms=each.mechanisms, _variables=each.variables)
             drafts.append(draft)
             try:
-                value = eval(code, self.called.module, each.names)
-                value = then(value) if then else value
-            except (ModelError, AttributeError, KeyError, TypeError):  # such as a rule that this variant lacks
+                try:
+                    value = eval(code, self.called.module, each.names)
+                except (AttributeError, KeyError, TypeError):  # in a branch that this variant does not take
+                    return []
+                value = then(value) if then else value  # a failure here must not leave the shipped name standing
+            except ModelError:  # a rule that this variant lacks
                 return []
             finally:
                 drafts.pop()
