@@ -14,6 +14,7 @@ from tidegauge.model.errors import UsageError
 
 #: In a folder of classes that `conform fixes` wrote, it names their release and their fixes.
 MANIFEST: Final = "tidegauge-fixes.json"
+PACKAGES: Final = ("kafka/", "org/apache/kafka/")
 REBUILD: Final = "Give --kafka the version that they were compiled for, or compile them again"
 
 
@@ -47,9 +48,8 @@ def fixes_in(folder: Path, version: str) -> Sequence[str]:
 
 
 def _has_kafka_classes(patch: Path) -> bool:
-    packages = ("kafka/", "org/apache/kafka/")
     try:
         with zipfile.ZipFile(patch) as jar:
-            return any(name.startswith(packages) and name.endswith(".class") for name in jar.namelist())
+            return any(name.startswith(PACKAGES) and name.endswith(".class") for name in jar.namelist())
     except (OSError, zipfile.BadZipFile):
-        return any(any((patch / package).rglob("*.class")) for package in packages)
+        return any(any((patch / package).rglob("*.class")) for package in PACKAGES)

@@ -10,10 +10,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker._operations.conform.overrides import REBUILD, fixes_in
+from tidegauge.checker._operations.conform.overrides import PACKAGES, REBUILD, fixes_in
 from tidegauge.model.errors import UsageError, nearest
 
-_PACKAGES: Final = ("kafka", "org/apache/kafka")
 #: A top-level class of Kafka in a constant pool: a constant of its own, or part of a descriptor.
 _REFERENCE: Final = re.compile(rb"(?:\x01..|L)((?:org/apache/)?kafka/[a-z0-9/]*[A-Z]\w*)", re.DOTALL)
 _LINKAGE_ERROR: Final = re.compile(
@@ -72,7 +71,7 @@ def read_patch(given: Path, chosen: Sequence[str], nodes: Mapping[str, int], ver
             raise UsageError(f"--patched: this cluster has no node {name!r}", instead=nearest(name, nodes))
     try:
         for folder in (given / "classes", given):
-            if any(any((folder / package).rglob("*.class")) for package in _PACKAGES):
+            if any(any((folder / package).rglob("*.class")) for package in PACKAGES):
                 files = {path.relative_to(folder).as_posix(): path.read_bytes() for path in folder.rglob("*.class")}
                 patched = {name: node for name, node in nodes.items() if name in names}
                 return Patch(folder, patched, files, fixes_in(folder, version))

@@ -98,7 +98,9 @@ def adopt_variables(features: Selected, custom: Collection[str]) -> None:
 
 def _undoing(name: str, features: Selected) -> dict[str, object]:
     """The choice with which an action does no more than the imported one; empty if it has that."""
-    feature, *patched, plain = _PATCHES.get(name, ("controller", ""))
+    if name not in _PATCHES:
+        return {}
+    feature, *patched, plain = _PATCHES[name]
     return {feature: plain} if getattr(features, feature) in patched else {}
 
 
