@@ -1,5 +1,7 @@
 """Custom code that calls into the shipped protocol stages to the content hash that it had in 2d996a79."""
 
+import pickle
+
 import pytest
 from source_tree import ROOT
 
@@ -89,3 +91,12 @@ def test_the_shutdown_of_the_first_releases_is_that_under_zookeeper():
     from tidegauge.model.kafka.mechanisms.failures import kraft_shutdown, shutdown
 
     assert broker.stop is shutdown.stop is not kraft_shutdown.stop
+
+
+def test_released_functions_can_be_pickled():
+    from tidegauge.model.kafka.core.leader import STARTS
+    from tidegauge.model.kafka.mechanisms.failures.crashes import CHECKPOINTS
+
+    assert pickle.loads(pickle.dumps(STARTS)) == STARTS
+    as_released = b"ctidegauge.model.kafka.mechanisms.failures.crashes\n_last_checkpoint\n."
+    assert pickle.loads(as_released) is CHECKPOINTS["periodic"]

@@ -133,6 +133,7 @@ go_down: Final = _taking("go_down", "state replica checkpoint")
 come_up: Final = _taking("come_up", "state replica brokers")
 nobody_elected: Final = takes("crashes", "losses")(_initial.nobody_elected)
 epoch_zero_led: Final = takes("crashes", "losses", "epoch_cache")(_initial.epoch_zero_led)
+nobody_elected.__module__ = epoch_zero_led.__module__ = __name__  # so that they can be pickled
 STARTS: Final = {"nobody-elected": nobody_elected, "epoch-0-led": epoch_zero_led}
 led_if_possible: Final = replace(
     _checks.led_if_possible, function=takes("succession")(_checks.led_if_possible.function)

@@ -98,6 +98,7 @@ RENAMED: Final[dict[str, str]] = {
     "model.kafka.mechanisms.eligible:leader_candidates": "model.kafka._protocol.checks:electable",
     "model.kafka.core.controller:ELECTIONS": "model.kafka.deprecated:ZOOKEEPER_ELECTIONS",
     **_each("model.kafka.mechanisms.failures.shutdown:*", "model.kafka.deprecated:zookeeper_*", "begin_shutdown stop"),
+    "model.kafka.mechanisms.failures.crashes:_last_checkpoint": "model.kafka._protocol.failures:last_checkpoint",
     "model.kafka.rules:Mechanism": "model.kafka.custom_rule:RuleKind",
     "model.kafka.truncation.policy:load": "model.kafka._extension.loader:load_policy",
     "model.errors:Place": "model.errors:SourceLocation",
