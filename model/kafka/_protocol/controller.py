@@ -91,7 +91,7 @@ def store_isr(state: State, isr: SetValue) -> None:
     elif features.controller == "kraft":
         quorum.isr = where(isr.is_empty, before, isr)  # the last member stays
     else:
-        quorum.isr = isr
+        quorum.isr = isr  # under ZooKeeper
     if features.isr_messages == "separate":
         new_partition_epoch(state, when=quorum.isr != before)
     elif features.isr_change == "in-flight":
