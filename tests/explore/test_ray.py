@@ -216,13 +216,14 @@ class TestOneMachine(WithRay):
         assert not theirs & running()
 
     def test_has_a_sentence_for_the_end_of_ray_itself(self) -> None:
+        before = set(Path(tempfile.gettempdir()).glob("tidegauge-*/session_*"))
         process, _ = under_way()
         (raylet,) = (pid for pid, command in descendants().items() if "/raylet --" in command)
         os.kill(raylet, signal.SIGKILL)
         out, err = process.communicate(timeout=60)
         assert (process.returncode, out) == (3, "")
         assert "lost the cluster: Ray's processes on this machine exited" in err
-        assert not [*Path(tempfile.gettempdir()).glob("tidegauge-*/session_*")]
+        assert set(Path(tempfile.gettempdir()).glob("tidegauge-*/session_*")) <= before
 
 
 def under_way() -> tuple[subprocess.Popen[str], set[int]]:
