@@ -16,11 +16,11 @@ from typing import Final
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.prove.answers import Proved
 from tidegauge.checker.prove.group import Group
-from tidegauge.checker.prove.inductive_step import DOMAINS, Problem, StepPool
+from tidegauge.checker.prove.inductive_step import DOMAINS, Problem, StepPool, lowered
 from tidegauge.checker.prove.normal_form import normal_form
 from tidegauge.checker.prove.prover import symmetry_by_sat
 from tidegauge.checker.prove.sat import BUDGET, SatSolver
-from tidegauge.checker.prove.symbolic import arbitrary
+from tidegauge.checker.prove.symbolic import Symbolic
 from tidegauge.model.errors import InternalError, ModelFault
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
@@ -57,7 +57,8 @@ class Dropped:
 class InductionCertificate:
     """The candidates that hold in every reachable state of the protocol with this content hash. `invariant` is their
     conjunction, with the normal form of sequences if that is proved too. `dropped` is in the order of dropping.
-    `out_of_domain` is a step that is not proved to stay within the domains. Only this module makes certificates."""
+    `out_of_domain` is a step that is not proved to stay within the domains. `now` is the state that the
+    proof was about, so that later proofs need not lower the lemmas again. Only this module makes certificates."""
 
     model_hash: str
     proved: tuple[Predicate, ...]
@@ -67,6 +68,7 @@ class InductionCertificate:
     out_of_domain: Dropped | None
     group: Group
     steps_checked: int
+    now: Symbolic = field(compare=False, repr=False)
     issuer: InitVar[object]
 
     def __post_init__(self, issuer: object) -> None:
@@ -107,11 +109,13 @@ def prove_inductive(
     candidates = tuple(candidates)
     claims, dropped = _true_initially(protocol, (normal, *candidates))
     steps, group = protocol.steps, Group()
+    now = lowered(protocol.cells, (each.expr for each in (known, *claims)))
     if symmetry:
         everything = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
-        group = symmetry_by_sat(everything, budget).group
+        with now.scratch():
+            group = symmetry_by_sat(everything, budget, now).group
         steps = _one_of_each_orbit(protocol, group)
-    with StepPool(Problem.of(protocol.cells, steps, known.expr, claims, budget), workers) as pool:
+    with StepPool(Problem.of(protocol.cells, steps, known.expr, claims, budget), now, workers) as pool:
         kept, broken, escape = _fixed_point(protocol, steps, known.expr, claims, pool, observer)
     lost = (each for each in (*dropped, *broken) if each.name != NORMAL_FORM)
     named = {each.name: each for each in candidates}
@@ -124,6 +128,7 @@ def prove_inductive(
         out_of_domain=escape,
         group=group,
         steps_checked=len(steps),
+        now=now,
         issuer=_ISSUER,
     )
 
@@ -133,8 +138,8 @@ def with_consequences(
 ) -> InductionCertificate:
     """The certificate with those candidates that its invariant implies: one question instead of one for each step."""
     given.require_for(protocol)
-    now = arbitrary(protocol.cells)
-    with SatSolver(now, budget) as solver:
+    now = given.now
+    with now.scratch(), SatSolver(now, budget) as solver:
         solver.assume(now.holds(given.invariant))
         implied = [each for each in candidates if solver.prove_each(now.holds(each.expr)) == Proved()]
     return replace(given, proved=(*given.proved, *implied), issuer=_ISSUER)

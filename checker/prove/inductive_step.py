@@ -6,7 +6,7 @@ Each question starts from the same circuit and a new solver, so its answer is th
 from __future__ import annotations
 
 import pickle
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from typing import Final, Self, TypeAlias
@@ -14,9 +14,9 @@ from typing import Final, Self, TypeAlias
 from tidegauge.checker.limits import Lookout, limited, resident_memory
 from tidegauge.checker.processes import Team
 from tidegauge.checker.prove.answers import Proved, Refuted
-from tidegauge.checker.prove.circuit import TooWide
-from tidegauge.checker.prove.sat import SatSolver
-from tidegauge.checker.prove.symbolic import arbitrary
+from tidegauge.checker.prove.circuit import Literal, TooWide
+from tidegauge.checker.prove.sat import Hypothesis, SatSolver
+from tidegauge.checker.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker.stopping import Stopping
 from tidegauge.model.language.expr import Expr, walk
 from tidegauge.model.language.protocol import Cell, Predicate, State, Step
@@ -56,17 +56,40 @@ class Problem:
         return pickle.dumps((list(walk([self.known, *self.claims, *roots])), self))
 
 
+def lowered(cells: Sequence[Cell], conditions: Iterable[Expr]) -> Symbolic:
+    """An arbitrary state whose circuit has the conditions, and nothing else. Raises `TooWide`."""
+    now = arbitrary(cells)
+    for each in conditions:
+        now.holds(each)
+    return now
+
+
 class _Checker:
-    def __init__(self, problem: Problem) -> None:
-        self.problem = problem
-        self.now = arbitrary(problem.cells)
+    def __init__(self, problem: Problem, now: Symbolic) -> None:
+        self.problem, self.now = problem, now
         self._known = self.now.holds(problem.known)
         self._claims = [self.now.holds(claim) for claim in problem.claims]
+        self._hypotheses: dict[tuple[int, ...], Hypothesis] = {}
 
     def check(self, step: int, kept: tuple[int, ...]) -> Failures:
+        return {} if self._confirms(step, kept, (DOMAINS, *kept)) else self._failures(step, kept)
+
+    def _assumed(self, kept: tuple[int, ...]) -> list[Literal]:
+        return [self._known, *(self._claims[index] for index in kept)]
+
+    def _confirms(self, step: int, kept: tuple[int, ...], goals: Sequence[int]) -> bool:
+        now, (guard, updates) = self.now, self.problem.steps[step]
+        if kept not in self._hypotheses:
+            self._hypotheses = {kept: Hypothesis(now.circuit, self._assumed(kept))}
+        with now.scratch():
+            after, claims = now.after(updates), self.problem.claims
+            wanted = (after.in_domains() if index == DOMAINS else after.holds(claims[index]) for index in goals)
+            return self._hypotheses[kept].confirms(now.holds(guard), wanted, self.problem.budget)
+
+    def _failures(self, step: int, kept: tuple[int, ...]) -> Failures:
         now, (guard, updates) = self.now, self.problem.steps[step]
         with now.scratch(), SatSolver(now, self.problem.budget) as solver:
-            solver.assume(now.holds(guard), self._known, *(self._claims[index] for index in kept))
+            solver.assume(now.holds(guard), *self._assumed(kept))
             after = now.after(updates)
             answers = {DOMAINS: solver.prove_each(after.in_domains())}
             solver.assume(after.in_domains())
@@ -77,10 +100,11 @@ class _Checker:
 
 
 class StepPool:
-    """Answers questions about one problem with up to `workers` processes, which end with the `with` block."""
+    """Answers questions about one problem with up to `workers` processes, which end with the `with` block. `now` is
+    `lowered` with what is known and the claims, as in the other processes."""
 
-    def __init__(self, problem: Problem, workers: int) -> None:
-        self._local = _Checker(problem)
+    def __init__(self, problem: Problem, now: Symbolic, workers: int) -> None:
+        self._local = _Checker(problem, now)
         is_large = len(self._local.now.circuit.gates) * len(problem.steps) >= WORTH_SHARING
         self._workers = min(workers, len(problem.steps)) if is_large else 1
         self._team = Team(_check_in_worker, float("inf"))
@@ -124,7 +148,8 @@ class StepPool:
 
 @lru_cache(maxsize=1)
 def _checker_for(pickled: bytes) -> _Checker:
-    return _Checker(pickle.loads(pickled)[1])
+    problem = pickle.loads(pickled)[1]
+    return _Checker(problem, lowered(problem.cells, (problem.known, *problem.claims)))
 
 
 def _check_in_worker(pickled: bytes, step: int, kept: tuple[int, ...], most_memory: int | None) -> Failures | None:

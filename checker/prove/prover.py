@@ -21,7 +21,7 @@ import json
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from itertools import combinations
-from typing import TypeAlias
+from typing import TYPE_CHECKING, TypeAlias
 
 from tidegauge.checker.cache import NO_CACHE, Cache, code_hash, key_of, version_of
 from tidegauge.checker.prove._internal.seals import SYMMETRY_SEAL
@@ -37,6 +37,9 @@ from tidegauge.checker.prove.group import components, rotation, swap
 from tidegauge.checker.prove.refutation import Refutation, Renaming, is_harm, refutation_of
 from tidegauge.model.language.domains import Scalarset
 from tidegauge.model.language.protocol import Permutation, Protocol
+
+if TYPE_CHECKING:
+    from tidegauge.checker.prove.symbolic import Symbolic
 
 #: z3's resource units for each permutation tried; `releases/kafka-4.3` takes about two million,
 #: and thirty million last about ten seconds.
@@ -73,12 +76,12 @@ def prove_symmetry(
     return _report(protocol, certificate, from_cache=stored is not None)
 
 
-def symmetry_by_sat(protocol: Protocol, budget: int) -> SymmetryCertificate:
+def symmetry_by_sat(protocol: Protocol, budget: int, now: Symbolic | None = None) -> SymmetryCertificate:
     """The same obligations by CaDiCaL, without the normal form of sequences. `budget` is in conflicts for each
-    question. Raises `TooWide`."""
+    question. `now` is an `arbitrary` state whose circuit is to be used. Raises `TooWide`."""
     from tidegauge.checker.prove.sat_equivariance import SatEquivariance
 
-    attempt = SatEquivariance(protocol, budget).attempt
+    attempt = SatEquivariance(protocol, budget, now).attempt
     attempts = tuple(made for scalarset in protocol.scalarsets for made in _attempts(scalarset, attempt))
     return _issued(protocol, normal_form=False, attempts=attempts)
 

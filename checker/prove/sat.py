@@ -1,17 +1,18 @@
-"""An incremental SAT solver over a circuit. The only importer of python-sat, which provides CaDiCaL."""
+"""Incremental SAT solvers over a circuit. The only importer of python-sat, which provides CaDiCaL and MiniSat."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from itertools import chain
 from typing import Final, Self
 
 import pysolvers
-from pysat.solvers import Cadical195
+from pysat.solvers import Cadical195, Minisat22
 
 from tidegauge.checker.limits import want_time
 from tidegauge.checker.prove._internal.clauses import Clauses
 from tidegauge.checker.prove.answers import BUDGET_SPENT, Answer, Proved, Refuted, Unknown
-from tidegauge.checker.prove.circuit import TRUE, Literal
+from tidegauge.checker.prove.circuit import TRUE, Circuit, Literal
 from tidegauge.checker.prove.symbolic import Symbolic
 from tidegauge.model.language.protocol import State
 
@@ -20,6 +21,40 @@ BUDGET: Final = 1_000_000
 
 #: Conflicts between two chances for Python to notice Ctrl-C or the time limit.
 _SLICE: Final = 4_000
+
+#: Conflicts after which a question is too hard for MiniSat.
+_EASY: Final = 20_000
+
+
+class Hypothesis:
+    """Literals that many questions assume, translated to clauses once. It only confirms claims, by MiniSat, which
+    loads and answers easy questions sooner than CaDiCaL."""
+
+    def __init__(self, circuit: Circuit, literals: Iterable[Literal]) -> None:
+        self._circuit, self._clauses = circuit, Clauses(circuit)
+        self._facts = dict.fromkeys(self._parts(literals))
+        self._translated = [clause for each in self._facts for clause in self._clauses.stating(each)]
+
+    def _parts(self, literals: Iterable[Literal]) -> Iterator[Literal]:
+        return chain.from_iterable(map(self._circuit.conjuncts, literals))
+
+    def confirms(self, condition: Literal, claims: Iterable[Literal], budget: int) -> bool:
+        """True if the claims hold wherever the hypothesis and the condition do. False may also mean undecided."""
+        clauses, facts, add = Clauses(self._circuit), {TRUE, *self._facts}, pysolvers.minisat22_add_cl
+        clauses.names.update(self._clauses.names)
+        waiting = [*self._translated, *clauses.stating(condition)]
+        with Minisat22() as solver:
+            handle = solver.minisat
+            for goal in (each for each in self._parts(claims) if each not in facts):
+                for clause in (*waiting, *clauses.below(goal)):
+                    add(handle, clause)
+                want_time()
+                solver.conf_budget(min(_EASY, budget))
+                if budget < 1 or pysolvers.minisat22_solve_lim(handle, [-clauses.names[goal]], 0, 0) is not False:
+                    return False
+                facts.add(goal)
+                waiting = clauses.stating(goal)
+        return True
 
 
 class SatSolver:

@@ -2,23 +2,24 @@
 
 from __future__ import annotations
 
-from tidegauge.checker.prove._internal.order_terms import OrderTerms
+from tidegauge.checker.prove._internal.order_terms import OrderState, OrderTerms
 from tidegauge.checker.prove._internal.symmetry_obligations import Trial
 from tidegauge.checker.prove.answers import Answer, Proved
 from tidegauge.checker.prove.certificate import Attempt, Finding
 from tidegauge.checker.prove.circuit import Literal
 from tidegauge.checker.prove.refutation import Renaming
 from tidegauge.checker.prove.sat import SatSolver
+from tidegauge.checker.prove.symbolic import Symbolic
 from tidegauge.model.language.protocol import Permutation, Protocol
 
 
 class SatEquivariance:
     """Tries permutations of one protocol, over every state within the domains."""
 
-    def __init__(self, protocol: Protocol, budget: int) -> None:
+    def __init__(self, protocol: Protocol, budget: int, now: Symbolic | None = None) -> None:
         self._protocol = protocol
         self._budget = budget
-        self._here = OrderTerms(protocol).arbitrary()
+        self._here = OrderState(OrderTerms(protocol, now.circuit), now) if now else OrderTerms(protocol).arbitrary()
 
     def attempt(self, permutation: Permutation) -> Attempt:
         """The obligations up to the first that is not proved."""

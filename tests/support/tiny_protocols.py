@@ -140,7 +140,8 @@ def distances(protocol):
 
 
 def never_refute(monkeypatch):
-    """From now on CaDiCaL gives up on every false claim, and still proves the true ones."""
-    solve = pysolvers.cadical195_solve_lim
+    """From now on the SAT solvers give up on every false claim, and still prove the true ones."""
+    solve, confirm = pysolvers.cadical195_solve_lim, pysolvers.minisat22_solve_lim
+    monkeypatch.setattr(pysolvers, "minisat22_solve_lim", lambda *given: False if confirm(*given) is False else None)
     monkeypatch.setattr(pysolvers, "cadical195_solve_lim", lambda *arguments: min(0, solve(*arguments)))
     monkeypatch.setattr("tidegauge.checker.prove.sat._SLICE", 10**9)

@@ -41,6 +41,10 @@ class Clauses:
                 clauses.append((out, *[-arg for arg in args]))
         return clauses
 
+    def stating(self, fact: Literal) -> list[tuple[int, ...]]:
+        """The same, and a clause that says that the literal is true."""
+        return [*self.below(fact), (self.names[fact],)]
+
     def state(self, cells: Sequence[Integer], true: Container[int | None]) -> State:
         """The cells' values in a solver's model. Inputs that it never saw are false, which breaks no implication."""
         return tuple(cell.values[sum(self.names.get(each) in true for each in cell.thresholds[1:])] for cell in cells)

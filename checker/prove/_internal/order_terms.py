@@ -17,10 +17,10 @@ from tidegauge.model.language.protocol import Permutation, Protocol, Step
 class OrderTerms:
     """Makes terms of one protocol. Any method that lowers a number may raise `TooWide`."""
 
-    def __init__(self, protocol: Protocol) -> None:
+    def __init__(self, protocol: Protocol, circuit: Circuit | None = None) -> None:
         self.protocol = protocol
         self.places = tuple(sequence_places(protocol))
-        self.circuit = Circuit()
+        self.circuit = circuit or Circuit()
 
     def arbitrary(self) -> OrderState:
         return OrderState(self, arbitrary(self.protocol.cells, self.circuit))

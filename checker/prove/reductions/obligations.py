@@ -28,9 +28,9 @@ class NotProved(Exception):
 class Prover:
     """Proves claims about `state`, which is any state of the protocol within its domains."""
 
-    def __init__(self, protocol: Protocol, group: Group, budget: int) -> None:
+    def __init__(self, protocol: Protocol, group: Group, budget: int, state: Symbolic | None = None) -> None:
         self.protocol, self.group, self.budget = protocol, group, budget
-        self.state = arbitrary(protocol.cells)
+        self.state = state or arbitrary(protocol.cells)
         self.circuit = self.state.circuit
         self.normal_form = normal_form(protocol.cells)
         self.enabled = [step.enabled for step in protocol.steps]

@@ -22,16 +22,16 @@ from tidegauge.model.language.reductions import Declared
 def prove_reductions(protocol: Protocol, declared: Declared, group: Group, budget: int) -> tuple[ReductionResult, ...]:
     """`group` must be proved for the protocol. `budget` is in solver conflicts for each obligation."""
     try:
-        return tuple(_results(Prover(protocol, group, budget), declared))
+        return tuple(_results(protocol, declared, group, budget))
     except TooWide:
         return tuple(_none_proved(declared, "a number with too many values"))
 
 
-def _results(prover: Prover, declared: Declared) -> Iterator[ReductionResult]:
-    protocol = prover.protocol
+def _results(protocol: Protocol, declared: Declared, group: Group, conflicts: int) -> Iterator[ReductionResult]:
     # Refunds count as steps, or a lemma could rest on the very bound that they lift.
     refunds = [step for each in declared.budgets for step in each.passes]
-    lemmas = prove_inductive(_extended(protocol, refunds), declared.lemmas, prover.budget)
+    symmetry = not (group.is_trivial or refunds)  # refunds belong to no action, so they have no twins
+    lemmas = prove_inductive(_extended(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry)
     yield from (ReductionResult(name, "lemma") for name in lemmas.names)
     for each in lemmas.dropped:
         finding = Finding.UNKNOWN if each.reason is Reason.UNKNOWN else Finding.REFUTED
@@ -41,6 +41,7 @@ def _results(prover: Prover, declared: Declared) -> Iterator[ReductionResult]:
         yield from _none_proved(declared, "a value that may leave its domain")
         return
 
+    prover = Prover(protocol, group, conflicts, lemmas.now)
     late = list(_late_steps(prover, declared, lemmas.invariant))
     yield from late
     skips = any(each.is_used for each in late)
