@@ -15,6 +15,7 @@ import pysolvers
 import z3
 
 from tidegauge.checker.prove.induction import prove_inductive
+from tidegauge.checker.prove.sat import Hypothesis
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 
 
@@ -56,7 +57,10 @@ class Shadow:
 def main(log_size: int = 4, epochs: int = 8) -> None:
     protocol = kafka(NAMED_VARIANTS["kraft/kip-966"], Bounds(3, log_size, log_size, epochs, epochs, 2, epochs))
     shadow = Shadow()
-    with patch.multiple(pysolvers, cadical195_add_cl=shadow.add, cadical195_solve_lim=shadow.solve):
+    with (
+        patch.multiple(pysolvers, cadical195_add_cl=shadow.add, cadical195_solve_lim=shadow.solve),
+        patch.object(Hypothesis, "confirms", return_value=False),  # or MiniSat would answer most questions
+    ):
         certificate = prove_inductive(protocol, protocol.lemmas, symmetry=True)
     print(f"{len(certificate.proved)} of {len(protocol.lemmas)} lemmas proved; the solvers agree on every question")
     for name, seconds in shadow.seconds.items():
