@@ -116,8 +116,8 @@ def unstarted_epochs_only_shrink(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def leaders_expect_every_member(state: State, *, rules: Rules) -> Truth:
-    """A leader waits for everyone whom an unread record, a valid request or a late copy has in the ISR. The forgotten
-    expansion and the overtaken request break this."""
+    """A leader's high watermark waits for every replica that the controller has added to the ISR, or may still add
+    because an AlterPartition request is in flight."""
 
     def expects(leader: Replica, awaited: SetValue) -> Truth:
         own = state.replicas[leader]

@@ -226,7 +226,7 @@ def log_start_in_range(state: State) -> Truth:
 
 @lemma
 def log_starts_below_high_watermark(state: State) -> Truth:
-    """As LogStartInRange."""
+    """No log start offset is above its replica's high watermark."""
     return all_of(log_start_in_range(state))
 
 

@@ -23,7 +23,7 @@ def acknowledged_means_committed(state: State) -> Truth:
 
 @lemma
 def high_watermarks_cover_commits(state: State, *, rules: Rules) -> Truth:
-    """Every record below a high watermark, or below one in a response or a checkpoint, is committed."""
+    """Every record below a high watermark is committed, also if that is in a fetch response or a checkpoint file."""
     return all_of(
         implies(entry.exists & (offset < mark), entry.id == state.visible[offset])
         for replica, broker in each_broker(state, rules)
@@ -34,7 +34,8 @@ def high_watermarks_cover_commits(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def candidates_keep_commits(state: State, *, rules: Rules) -> Truth:
-    """Every intact candidate has each committed record, as has every leader that it may still truncate to."""
+    """Every replica that can be elected has each committed record, unless it is down after an unclean stop. So has
+    every leader that could still make that replica truncate."""
     everyone = each_broker(state, rules)
     return all_of(
         implies(broker.intact & broker.is_candidate, keeps)
@@ -65,7 +66,8 @@ def settled_commits(
 
 @lemma
 def joining_takes_every_commit(state: State, *, rules: Rules) -> Truth:
-    """Each committed record is below the current leader's high watermark or epoch start, which joiners must reach."""
+    """A follower must reach the leader's high watermark and epoch start offset to join the ISR, and every committed
+    record is below one of the two."""
     return all_of(
         implies(
             is_true_leader(state, replica) & state.visible[offset].is_some,
@@ -96,7 +98,7 @@ def _can_commit(everyone: list[tuple[Replica, Broker]], ahead: Broker) -> Iterab
 
 @lemma
 def commits_never_conflict(state: State, *, rules: Rules) -> Truth:
-    """A leader that can still commit at an offset has the record that is already committed there, if any."""
+    """No leader can commit a record at an offset where a different record is already committed."""
     everyone = each_broker(state, rules)
     return all_of(
         implies(possible & state.visible[offset].is_some, ahead.log[offset].is_record(state.visible[offset]))
@@ -107,7 +109,8 @@ def commits_never_conflict(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def counted_followers_keep_records(state: State, *, rules: Rules) -> Truth:
-    """While a leader can still commit a record, the intact followers that it has counted keep it."""
+    """While a leader can still commit a record, each follower whose fetch offset it counts for that record still has
+    it, unless a crash took it."""
     everyone = each_broker(state, rules)
     return all_of(
         implies(
@@ -123,7 +126,8 @@ def counted_followers_keep_records(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def successors_get_every_commit(state: State, *, rules: Rules) -> Truth:
-    """A leader that can still commit a record waits for each possible successor, or that has moved on with it."""
+    """Before a leader commits a record, it waits for every replica that could be elected after it, unless that replica
+    has taken the record into a later epoch."""
     everyone = each_broker(state, rules)
     return all_of(
         implies(
@@ -153,7 +157,8 @@ def committing_view(state: State, epoch: Epoch, rules: Rules) -> View:
 
 @lemma
 def late_leaders_wait_for_successors(state: State, *, rules: Rules) -> Truth:
-    """A leader that has yet to start its epoch, and could commit in it, will wait for each possible successor."""
+    """A broker that has yet to learn of its election, and could commit in that epoch, will wait for every replica that
+    could be elected after it."""
     everyone = each_broker(state, rules)
     return all_of(
         implies(
@@ -169,7 +174,7 @@ def late_leaders_wait_for_successors(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def late_leaders_keep_commits(state: State, *, rules: Rules) -> Truth:
-    """A leader that has yet to start its epoch, and could commit in it, keeps every committed record."""
+    """A broker that has yet to learn of its election, and could commit in that epoch, keeps every committed record."""
     everyone = each_broker(state, rules)
     could = listed(lambda epoch: (epoch, _could_commit(state, everyone, epoch, rules)), state.requests)
     late = {broker: any_of(broker.may_start(epoch) & commits for epoch, commits in could) for _, broker in everyone}

@@ -31,7 +31,8 @@ def leaders_count_themselves(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def leader_waits_for_candidates(state: State, *, rules: Rules) -> Truth:
-    """While the current leader can commit, every candidate is in its maximal ISR."""
+    """While the current leader can advance its high watermark, it waits for every replica that can be elected: each is
+    in its ISR or in its pending AlterPartition request."""
     return all_of(
         implies(is_true_leader(state, leader) & ahead.has_enough & behind.is_candidate, ahead.maximal_isr.has(follower))
         for leader, ahead, follower, behind in pairs(state, rules)
@@ -40,7 +41,7 @@ def leader_waits_for_candidates(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def new_leader_will_wait_for_candidates(state: State, *, rules: Rules) -> Truth:
-    """If a newly elected leader is sent an ISR that can commit, every candidate is in it."""
+    """If a new leader is sent an ISR that is large enough to commit, every replica that can be elected is in it."""
     everyone = each_broker(state, rules)
     is_large = partial(is_enough, state, min_insync=rules.smallest_isr)
     views = listed(lambda epoch: (epoch, first_view(state, epoch, is_large, rules)), state.requests)

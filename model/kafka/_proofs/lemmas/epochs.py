@@ -38,7 +38,7 @@ def epochs_end_with_the_process(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def records_trail_their_broker(state: State, *, rules: Rules) -> Truth:
-    """No log has a record of an epoch that its broker has not reached."""
+    """No log has a record of a later leader epoch than its broker knows."""
     return all_of(
         implies(entry.exists, entry.epoch <= broker.floor)
         for replica, broker in each_broker(state, rules)
@@ -48,7 +48,8 @@ def records_trail_their_broker(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def unstarted_epochs_are_empty(state: State, *, rules: Rules) -> Truth:
-    """Until its leader starts an epoch, no record has that epoch and only empty logs count as truncated for it."""
+    """Until a broker has become leader of its epoch, no record has that epoch, and no follower with records has
+    finished truncating for it."""
     everyone = each_broker(state, rules)
     return all_of(
         implies(

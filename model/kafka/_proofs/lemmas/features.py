@@ -20,7 +20,7 @@ from tidegauge.model.language.marks import PredicateFunction
 
 @lemma
 def leader_knows_the_isr(state: State, *, rules: Rules) -> Truth:
-    """Under ZooKeeper the current leader is sent the controller's ISR, and has it unless a change is in flight."""
+    """Under ZooKeeper, the current leader's ISR is the controller's, unless a change is in flight."""
     quorum = state.quorum
 
     def is_settled(broker: Broker) -> Truth | bool:
@@ -109,7 +109,7 @@ def of_controller(features: Features) -> Iterator[PredicateFunction]:
 
 @lemma
 def leaders_register_first(state: State) -> Truth:
-    """No broker registers during an epoch that it was elected for."""
+    """A broker that restarts does not lead in an epoch for which it was elected before the restart."""
     return all_of(
         implies(
             state.replicas[replica].up & (state.replicas[replica].registration == epoch),
@@ -128,7 +128,8 @@ def clean_brokers_are_down(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def responses_are_awaited(state: State, *, rules: Rules) -> Truth:
-    """A response in flight is from the follower's leader, for its log end, with a record or a divergence, not both."""
+    """A fetch response that a follower will accept is from its current leader and for its current log end. It has a
+    record or a diverging epoch, not both."""
     return all_of(
         _is_well_formed(broker, replica, leader, rules)
         for replica, broker in each_broker(state, rules)
@@ -152,7 +153,7 @@ def _is_well_formed(broker: Broker, replica: Replica, leader: Replica, rules: Ru
 
 @lemma
 def removed_replicas_are_no_candidates(state: State) -> Truth:
-    """Only a removed replica deletes its log, and a removed replica is neither in the ISR nor eligible."""
+    """Only a replica that a reassignment has removed deletes its log, and it is then in neither the ISR nor the ELR."""
     quorum = state.quorum
     return quorum.deleting.minus(quorum.removed).is_empty & quorum.removed.all(
         lambda replica: ~electable(state).has(replica)

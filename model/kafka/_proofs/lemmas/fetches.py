@@ -10,7 +10,7 @@ from tidegauge.model.language._internal.sizeless import numbered
 
 @lemma
 def positions_are_in_the_log(state: State, *, rules: Rules) -> Truth:
-    """Only a leader has fetch positions, and none is beyond its log end."""
+    """Only a leader keeps followers' fetch offsets, and none is beyond its log end."""
     return all_of(
         implies(
             ahead.own.positions[follower].is_some, ahead.leads & (ahead.own.positions[follower] <= ahead.own.log.length)
@@ -21,7 +21,7 @@ def positions_are_in_the_log(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def positions_are_of_this_epoch(state: State, *, rules: Rules) -> Truth:
-    """A leader has a follower's fetch offset only if that follower has reached the leader's epoch."""
+    """A leader counts a follower's fetch offset only if that follower has reached the leader's epoch."""
     return all_of(
         implies(ahead.own.positions[follower].is_some, behind.floor >= ahead.epoch)
         for leader, ahead, follower, behind in pairs(state, rules)
@@ -30,7 +30,8 @@ def positions_are_of_this_epoch(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def positions_describe_followers(state: State, *, rules: Rules) -> Truth:
-    """Until it moves to a later epoch, a follower has a prefix of the leader's log that reaches its position."""
+    """A follower's log matches its leader's up to the fetch offset that the leader has recorded, until the follower
+    moves to a later epoch."""
     return all_of(
         implies(
             ahead.own.positions[follower].is_some

@@ -88,7 +88,8 @@ def _still_holds(behind: Broker, fetch: LateFetch) -> Truth:
 
 @lemma
 def late_fetches_describe_followers(state: State, *, rules: Rules) -> Truth:
-    """If the leader can serve a delayed fetch, its follower has a prefix of the leader's log up to that offset."""
+    """If a leader would accept a delayed fetch, the follower's log still matches the leader's up to that fetch
+    offset."""
     return all_of(
         implies(
             all_of(_still_holds(behind, fetch), ahead.leads, ahead.epoch == fetch.epoch, ahead.can_serve(fetch)),

@@ -30,7 +30,7 @@ def high_watermark_is_in_the_log(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def epoch_start_splits_the_log(state: State, *, rules: Rules) -> Truth:
-    """A leader's records have its epoch exactly from its epoch start offset on."""
+    """A leader's records have its epoch from its epoch start offset on, and earlier epochs below it."""
     return all_of(
         implies(
             broker.leads,
@@ -44,7 +44,7 @@ def epoch_start_splits_the_log(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def epoch_cache_indexes_the_log(state: State, *, rules: Rules) -> Truth:
-    """The epoch cache has the first offset of each epoch in the log, and of the epoch that the broker leads."""
+    """The leader epoch cache has the first offset of each epoch in the log, and of the epoch that the broker leads."""
     return all_of(_cache_is_right(broker) for replica, broker in each_broker(state, rules))
 
 
@@ -119,7 +119,7 @@ def same_epoch_means_same_prefix(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def leader_has_all_it_wrote(state: State, *, rules: Rules) -> Truth:
-    """A leader has every record of its epoch."""
+    """A leader still has every record that was written in its epoch."""
     return all_of(
         implies(ahead.leads & entry.exists & (entry.epoch == ahead.epoch), entry.matches(ahead.log[offset]))
         for leader, ahead, follower, behind in pairs(state, rules)
@@ -129,7 +129,7 @@ def leader_has_all_it_wrote(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def truncated_follower_is_a_prefix(state: State, *, rules: Rules) -> Truth:
-    """Once a follower has truncated, its log is a prefix of its leader's."""
+    """Once a follower has truncated, its log has nothing that differs from its leader's or goes beyond it."""
     return all_of(
         implies(ahead.leads & behind.has_truncated_for(ahead.epoch) & entry.exists, entry.matches(ahead.log[offset]))
         for leader, ahead, follower, behind in pairs(state, rules)
