@@ -38,7 +38,8 @@ from tidegauge.model.language.marks import ActionFunction, PredicateFunction
 _PLUMBING: Final = re.compile(r"model/kafka/(_staging/|_extension/|hooks\.py|truncation/policy\.py:[_<])")
 #: Methods of a policy that are written out where they are called, so that a fetch reads as one piece.
 _INLINED: Final = (Policy.epoch_asked_by.__code__, Policy.fetch_check.__code__)
-_OF_SPEC: Final = (context.features, context.rules, context.chosen, handlers.has_handlers)
+_OF_SPEC: Final = (context.features, context.rules, context.chosen, handlers.has_handlers, handlers.is_handled)
+_ASKS: Final = {"has_handlers", "is_handled"}
 #: Rules that one step passes to its parts, and that so depend on which steps the bounds allow.
 _OF_STEP: Final = ("_is_part", "_log_start")
 _BOUNDS: Final = {each.name for each in fields(Bounds)}
@@ -145,7 +146,7 @@ class KafkaPrinter(Pruner):
         names, module = names_in(node), self.called.module
         roots = {name for name in names if name in self.settings or id(self._global(name)) in map(id, _OF_SPEC)}
         calls = {ast.unparse(each.func) for each in ast.walk(node) if isinstance(each, ast.Call)}
-        is_fixed = roots and calls <= {"has_handlers"} and all(inspect.isfunction(module.get(n)) for n in names - roots)
+        is_fixed = roots and calls <= _ASKS and all(inspect.isfunction(module.get(n)) for n in names - roots)
         values = self.values(node) if is_fixed and "bounds" not in ast.unparse(node) else []
         return values[0] if len(values) == 1 and isinstance(values[0], bool | str | None) else UNKNOWN
 

@@ -135,6 +135,7 @@ def test_each_hook_is_reached_by_the_actions_that_the_manual_says():
         "append": {"write", "fetch_record_if_matching"},
         "commit": {"advance_high_watermark"},
         "fetch": {*fetches, "fetch_unanswered"},
+        "fetch_offset": {*fetches, "fetch_unanswered"},
         "fetch_response": fetches,
         "truncate": {"follow", "fetch_diverging", "fetch_out_of_range"},
         "become_leader": {"become_leader"},

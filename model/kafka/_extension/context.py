@@ -55,6 +55,7 @@ class Selected(Choices):
         self.has_expired_records = self.retention != "none" and self.compaction != "none"
         self.has_isr_responses = self.isr_messages == "separate"
         self.has_kip_903 = self.admission == "this-life"
+        self.has_custom_requests = False  # a mechanism calls `send_alter_partition`
         self.elects_from_isr_only: Callable[[], bool] = lambda: False  # asked of a custom election rule
         self.chosen: dict[str, Any] = {}
 

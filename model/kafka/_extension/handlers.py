@@ -28,6 +28,7 @@ HOOKS: Final = {
     "append": ("state", "replica", "offset"),
     "commit": ("state", "leader", "offset"),
     "fetch": ("state", "follower", "leader"),
+    "fetch_offset": ("state", "follower", "leader", "offset"),
     "fetch_response": ("state", "follower", "leader", "has_record"),
     "truncate": ("own",),
     "become_leader": ("state", "replica"),
@@ -137,6 +138,12 @@ def announce(name: str, *arguments: Any, when: Truth | bool = True) -> None:
         if not is_false(condition):
             with only_if(condition):
                 run_handler(handler, *arguments)
+
+
+def is_handled(name: str) -> bool:
+    """Whether the hook has a handler."""
+    installed: Any = draft_of(name).mechanisms.get("hooks", {})
+    return bool(installed.get(name))
 
 
 def has_handlers(action: str) -> bool:

@@ -15,7 +15,7 @@ from typing import Any, Final, NamedTuple, TypeAlias
 from tidegauge.model.kafka._display import messages
 from tidegauge.model.kafka._display import replication as text
 from tidegauge.model.kafka._extension.context import chosen, features, rule, rules
-from tidegauge.model.kafka._extension.handlers import announce, event, hook
+from tidegauge.model.kafka._extension.handlers import announce, event, hook, is_handled
 from tidegauge.model.kafka._protocol.follower import truncate_log
 from tidegauge.model.kafka._protocol.leader import flushed_end, follows, is_caught_up, may_wait_for, presumes_leadership
 from tidegauge.model.kafka._protocol.state import forget_answer
@@ -23,7 +23,20 @@ from tidegauge.model.kafka.core.rules import FetchFencing
 from tidegauge.model.kafka.core.state import Answer, Epoch, Offset, Replica, ReplicaState, State
 from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochEnd
 from tidegauge.model.kafka.truncation.policy import FetchCheck
-from tidegauge.model.language import Number, Truth, action, copy_of, minimum, none, record, require, reset, where
+from tidegauge.model.language import (
+    Number,
+    Truth,
+    action,
+    all_of,
+    copy_of,
+    minimum,
+    none,
+    record,
+    require,
+    reset,
+    where,
+)
+from tidegauge.model.language._internal.conditional import only_if
 
 FetchSlot: TypeAlias = Number
 
@@ -89,6 +102,7 @@ def finish_serving(state: State, follower: Replica, leader: Replica) -> None:
     if features.outsider_offsets == "kept":
         state.replicas[leader].last_offsets[follower] = state.replicas[leader].positions[follower]
     hook("fetch", state, follower, leader)
+    announce("fetch_offset", state, follower, leader, state.replicas[follower].log.length)
 
 
 # 3. The response
@@ -288,18 +302,27 @@ def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> Non
     source = state.replicas[leader]
     require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)
     is_accepted = ~fetch.restarted | may_wait_for(state, leader, follower)
+    if is_handled("fetch_offset"):  # the handler also sees a fetch whose offset does not matter
+        matters, is_accepted = is_accepted, all_of()
     if features.stale_broker_epoch == "accepted-if-fenced":
         # Kafka checks no broker epoch of a follower that its metadata cache shows as fenced. The model takes the
         # controller's fenced brokers for the cache's. A deposed leader has seen only what was fenced during its epoch,
         # when the fetch could have arrived as well.
         is_unchecked = state.quorum.fenced.has(follower) & (source.leader_epoch == state.quorum.leader_epoch)
         is_accepted = where(fetch.superseded, is_unchecked, is_accepted)
+        if is_handled("fetch_offset"):
+            matters = matters | fetch.superseded
         fetch.superseded = False
     require(is_accepted)
     check = rules.truncation_policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset)
     require(check.served)
     require(fetch.offset <= source.log.length)
-    _record(source, follower, fetch.offset)
+    if is_handled("fetch_offset"):
+        with only_if(matters):
+            _record(source, follower, fetch.offset)
+    else:
+        _record(source, follower, fetch.offset)
+    announce("fetch_offset", state, follower, leader, fetch.offset)
     reset(fetch, "epoch", "offset", "last_epoch", "restarted")
 
 
@@ -323,6 +346,7 @@ def record_stalled_fetch(state: State, follower: Replica, leader: Replica) -> No
     require(follower != leader, presumes_leadership(state, leader), own.stalled_fetches[follower] != none)
     _record(own, follower, own.stalled_fetches[follower])
     own.stalled_fetches[follower] = none
+    announce("fetch_offset", state, follower, leader, own.positions[follower])
 
 
 # Late responses, applied in whatever role and epoch the follower has by then. A partition may be taken from a fetcher

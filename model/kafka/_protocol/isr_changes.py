@@ -74,8 +74,12 @@ def propose_expansion(state: State, leader: Replica, follower: Replica) -> None:
     require(presumes_leadership(state, leader))
     require(may_join(state, leader, follower))
     _propose(state, leader, state.replicas[leader].isr.including(follower))
+    learn_broker_epoch(state, leader, follower)
+
+
+def learn_broker_epoch(state: State, leader: Replica, follower: Replica) -> None:
+    """KAFKA-15221: a leader that asks to add a follower knows its broker epoch, and can refuse earlier ones."""
     if features.fetch_requests == "may-be-late" and features.isr_messages == "separate" and features.has_kip_903:
-        # KAFKA-15221: it now knows the follower's broker epoch, and can refuse fetches of earlier ones.
         for fetch in delayed_fetches(state.replicas[follower]):
             is_stale = fetch.restarted & (fetch.epoch == state.replicas[leader].leader_epoch)
             if features.stale_broker_epoch == "accepted-if-fenced":
@@ -116,11 +120,11 @@ def retry_alter_partition(state: State, leader: Replica) -> None:
     lost."""
     own = state.replicas[leader]
     require(own.proposal.stands)
-    _leave_copy(state, own)
+    leave_copy(state, own)
     own.isr_response = "pending"
 
 
-def _leave_copy(state: State, own: ReplicaState) -> None:
+def leave_copy(state: State, own: ReplicaState) -> None:
     """A request that has not arrived stays on its way, with nobody waiting for its response."""
     asked, late = own.proposal.isr, state.quorum.late_copies
     changes = asked.minus(own.isr).union(own.isr.minus(asked))
@@ -253,7 +257,9 @@ def controller_accepts_late_copy(state: State, changed: ReplicaSet) -> None:
     """A request from a closed connection arrives with current epochs. It adds one follower, or removes some."""
     isr = state.quorum.isr
     added = changed.minus(isr)
-    require(changed.size > 0, changed.minus(state.quorum.late_copies).is_empty, added.is_empty | (changed.size == 1))
+    require(changed.size > 0, changed.minus(state.quorum.late_copies).is_empty)
+    if not features.has_custom_requests:  # those may ask for any ISR
+        require(added.is_empty | (changed.size == 1))
     require(admits(state, isr.minus(changed).union(added)))
     store_isr(state, isr.minus(changed).union(added))
 
@@ -291,7 +297,7 @@ def leader_gives_up_request(state: State, leader: Replica) -> None:
     """After INELIGIBLE_REPLICA the leader returns to its committed ISR."""
     require(state.replicas[leader].isr_response == "ineligible")
     with as_step_of("leader_replays_partition", state, leader):
-        _drop_request(state.replicas[leader])
+        drop_request(state.replicas[leader])
 
 
 @action(describe=messages.describe_replay_record, draws=messages.draw_replay_record, fair="weak")
@@ -322,8 +328,8 @@ def leader_replays_known_change(state: State, leader: Replica) -> None:
     own = state.replicas[leader]
     require(own.known_record)
     with as_step_of("leader_replays_partition", state, leader):
-        _leave_copy(state, own)
-        _drop_request(own)
+        leave_copy(state, own)
+        drop_request(own)
         own.known_record = False
 
 
@@ -341,10 +347,10 @@ def _adopt_isr(state: State, leader: Replica, isr: SetValue) -> None:
         if features.min_insync_change == "any":
             earlier.min_insync = later.min_insync
     reset(records[-1], *records[-1]._domain.fields)
-    _drop_request(own)
+    drop_request(own)
 
 
-def _drop_request(own: ReplicaState) -> None:
+def drop_request(own: ReplicaState) -> None:
     forget_request(own)
     reset(own, "isr_response")
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import ast
 import inspect
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from itertools import chain
 from pathlib import Path
 from typing import Any, Final
@@ -13,7 +13,9 @@ from typing import Any, Final
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError, nearest, reason_of
 from tidegauge.model.kafka._assembly.features import HIDEABLE
 from tidegauge.model.kafka._extension.assembly import Model, Part
+from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.features import WITH, Feature, Features
+from tidegauge.model.kafka._protocol.calls import send_alter_partition
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
@@ -29,10 +31,12 @@ class CustomMechanism:
     path: Path
     names: Mapping[str, Any]
     features: tuple[Feature, ...]
+    sends_requests: bool = field(default=False, kw_only=True)
 
     def install(self, model: Model) -> None:
         """Raises `ModelError`, with the line in the file."""
         model.has_custom_updates = True
+        model.rules[SELECTED].has_custom_requests |= self.sends_requests
         try:
             self.names["install"](model)
         except ModelError as error:
@@ -62,10 +66,13 @@ def load_mechanisms(paths: Iterable[Path]) -> list[CustomMechanism]:
             raise ModelError(
                 "the mechanism has no function install", where=SourceLocation(str(path), 0), instead=instead
             )
-        _want_installed(path, names, {node.id for node in mentions if isinstance(node.ctx, ast.Load)})
+        used = {node.id for node in mentions if isinstance(node.ctx, ast.Load)}
+        _want_installed(path, names, used)
         line = next((node.lineno for node in mentions if node.id == "FEATURES"), 0)
         features = _features(names.get("FEATURES", ()), known, SourceLocation(str(path), line))
-        loaded.append(CustomMechanism(path, names, features))
+        # The controller's steps depend on this, and are staged before the action that makes the call.
+        sends = any(names.get(name) is send_alter_partition for name in used)
+        loaded.append(CustomMechanism(path, names, features, sends_requests=sends))
     return loaded
 
 

@@ -1,0 +1,69 @@
+"""Parts of steps for users' actions and handlers. They work with separate messages and with merged steps."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tidegauge.model.errors import ModelError
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.handlers import run_handler
+from tidegauge.model.kafka._protocol.isr_changes import drop_request, learn_broker_epoch, leave_copy, may_ask
+from tidegauge.model.kafka._protocol.leader import forget_request, is_up_to_date, presumes_leadership, write
+from tidegauge.model.kafka.core.state import Replica, State
+from tidegauge.model.language import Number, SetValue, all_of, none, require, where
+from tidegauge.model.language._internal.conditional import only_if
+from tidegauge.model.language._internal.sizeless import in_turn
+
+
+def send_alter_partition(state: State, leader: Replica, isr: SetValue | set[Any]) -> None:
+    """The leader asks the controller for this ISR. The step requires that it leads and has no request pending."""
+    _want_requests("send_alter_partition")
+    if not features.has_custom_requests:
+        instead = "In a mechanism, write: from tidegauge.model.kafka import send_alter_partition"
+        raise ModelError("send_alter_partition must be imported by name", instead=instead)
+    run_handler(_send, state, leader, isr)
+
+
+def _send(state: State, leader: Replica, isr: SetValue) -> None:
+    own = state.replicas[leader]
+    require(presumes_leadership(state, leader), own.proposal.isr.is_empty)
+    own.proposal.isr = isr
+    # The shipped actions leave out requests that are stale or change nothing. A user's step may do more than send.
+    is_change = own.proposal.isr != own.isr
+    own.proposal.isr = where(is_change, own.proposal.isr, set())
+    own.proposal.stands = all_of(is_change, is_up_to_date(state, leader), may_ask(state, leader))
+    if features.isr_messages == "separate":
+        added = own.proposal.isr.minus(own.isr)
+        for follower in in_turn(state.replicas):
+            with only_if(own.proposal.stands & added.has(follower) & (own.positions[follower] != none)):
+                learn_broker_epoch(state, leader, follower)
+
+
+def withdraw_alter_partition(state: State, leader: Replica) -> None:
+    """The leader gives up its pending request, if it has one. The controller may have applied it, and with separate
+    messages may still do so."""
+    _want_requests("withdraw_alter_partition")
+    run_handler(_withdraw, state, leader)
+
+
+def _withdraw(state: State, leader: Replica) -> None:
+    own = state.replicas[leader]
+    if features.isr_messages == "separate":
+        leave_copy(state, own)
+        drop_request(own)
+    else:
+        forget_request(own)
+
+
+def _want_requests(call: str) -> None:
+    if not features.has_proposals:
+        raise ModelError(f"{call} needs AlterPartition requests", instead='Set isr_change = "in-flight"')
+
+
+def write_record(state: State, leader: Replica) -> Number:
+    """The leader appends a new record, under the conditions of the action `write`. Returns the record's id."""
+    if features.retries != "none":
+        raise ModelError("write_record would bypass the producer that retries", instead='Set retries = "none"')
+    written = state.next_record
+    run_handler(write.function, state, leader)
+    return written
