@@ -16,6 +16,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Iterable, Iterator
+from functools import lru_cache
 from typing import Final, TypeAlias
 from weakref import WeakValueDictionary
 
@@ -24,6 +25,9 @@ from tidegauge.model.language.domains import BOOL, INT
 
 SHOWN_DEPTH: Final = 4
 SHOWN_ARGS: Final = 4
+
+# Staging makes the same few thousand expressions over and over. The limit lets those of earlier protocols be freed.
+_remembered = lru_cache(maxsize=8_192)
 
 
 class Op(enum.Enum):
@@ -41,6 +45,11 @@ class Op(enum.Enum):
     MULTIPLY = "multiply"  # two integers
     IF = "if"  # condition, then, else: both branches of one sort
 
+    __hash__ = object.__hash__  # an enum's own is written in Python
+
+
+_CONSTANT, _NOT, _AND, _OR = Op.CONSTANT, Op.NOT, Op.AND, Op.OR  # looking a member up takes longer than using it
+
 
 class Expr:
     """One node. Compare with `is`."""
@@ -56,7 +65,7 @@ class Expr:
 
     @property
     def is_constant(self) -> bool:
-        return self.op is Op.CONSTANT
+        return self.op is _CONSTANT
 
     def __repr__(self) -> str:
         return self._shown(SHOWN_DEPTH)
@@ -76,6 +85,7 @@ _NodeKey: TypeAlias = "tuple[Op, tuple[Expr, ...], int, str, int, int]"
 _nodes: WeakValueDictionary[_NodeKey, Expr] = WeakValueDictionary()
 
 
+@_remembered
 def _node(op: Op, args: tuple[Expr, ...], value: int, sort: str, low: int, high: int) -> Expr:
     key = (op, args, value, sort, low, high)
     known = _nodes.get(key)
@@ -87,6 +97,7 @@ def _node(op: Op, args: tuple[Expr, ...], value: int, sort: str, low: int, high:
     return node
 
 
+@_remembered
 def constant(value: int, sort: str = INT) -> Expr:
     return _node(Op.CONSTANT, (), value, sort, value, value)
 
@@ -104,6 +115,7 @@ def read(cell: int, sort: str, low: int, high: int) -> Expr:
     return constant(low, sort) if low == high else _node(Op.READ, (), cell, sort, low, high)
 
 
+@_remembered
 def negate(arg: Expr) -> Expr:
     _want(BOOL, arg)
     if arg.is_constant:
@@ -114,20 +126,30 @@ def negate(arg: Expr) -> Expr:
 
 
 def conjunction(args: Iterable[Expr]) -> Expr:
-    return _junction(Op.AND, args, neutral=TRUE, absorbing=FALSE)
+    return _junction(_AND, args, neutral=TRUE, absorbing=FALSE)
 
 
 def disjunction(args: Iterable[Expr]) -> Expr:
-    return _junction(Op.OR, args, neutral=FALSE, absorbing=TRUE)
+    return _junction(_OR, args, neutral=FALSE, absorbing=TRUE)
 
 
 def _junction(op: Op, args: Iterable[Expr], neutral: Expr, absorbing: Expr) -> Expr:
     parts: dict[Expr, None] = {}
-    for arg in _flattened(op, args):
-        _want(BOOL, arg)
-        if arg is absorbing or negate(arg) in parts:
+    negated = set()
+    for given in args:
+        if given is neutral:
+            continue
+        if given is absorbing:
             return absorbing
-        if arg is not neutral:
+        if given.sort != BOOL:
+            _want(BOOL, given)
+        for arg in given.args if given.op is op else (given,):
+            if arg.op is _NOT:
+                if arg.args[0] in parts:
+                    return absorbing
+                negated.add(arg.args[0])
+            elif arg in negated:
+                return absorbing
             parts[arg] = None
     if not parts:
         return neutral
@@ -136,14 +158,7 @@ def _junction(op: Op, args: Iterable[Expr], neutral: Expr, absorbing: Expr) -> E
     return _node(op, tuple(parts), 0, BOOL, 0, 1)
 
 
-def _flattened(op: Op, args: Iterable[Expr]) -> Iterator[Expr]:
-    for arg in args:
-        if arg.op is op:
-            yield from arg.args
-        else:
-            yield arg
-
-
+@_remembered
 def equal(left: Expr, right: Expr) -> Expr:
     _same_sort(left, right)
     if left is right:
@@ -157,6 +172,7 @@ def equal(left: Expr, right: Expr) -> Expr:
     return _node(Op.EQUAL, (left, right), 0, BOOL, 0, 1)
 
 
+@_remembered
 def less(left: Expr, right: Expr) -> Expr:
     _want(INT, left, right)
     if left is right or left.low >= right.high:
@@ -170,6 +186,7 @@ def at_most(left: Expr, right: Expr) -> Expr:
     return negate(less(right, left))
 
 
+@_remembered
 def add(left: Expr, right: Expr) -> Expr:
     _want(INT, left, right)
     if left.is_constant:
@@ -204,6 +221,7 @@ def multiply(left: Expr, right: Expr) -> Expr:
     return _node(Op.MULTIPLY, (left, right), 0, INT, min(corners), max(corners))
 
 
+@_remembered
 def choose(condition: Expr, then: Expr, otherwise: Expr) -> Expr:
     """`then` where `condition` holds, else `otherwise`."""
     _want(BOOL, condition)
@@ -233,11 +251,13 @@ def _choose_truth(condition: Expr, then: Expr, otherwise: Expr) -> Expr:
     return disjunction((negate(condition), then)) if otherwise.value else conjunction((condition, then))
 
 
+@_remembered
 def minimum_of(left: Expr, right: Expr) -> Expr:
     """The smaller of two integers, with the tight range that a plain `choose` would lose."""
     return _clipped(choose(less(right, left), right, left), min(left.low, right.low), min(left.high, right.high))
 
 
+@_remembered
 def maximum_of(left: Expr, right: Expr) -> Expr:
     return _clipped(choose(less(left, right), right, left), max(left.low, right.low), max(left.high, right.high))
 
@@ -251,17 +271,16 @@ def _clipped(expr: Expr, low: int, high: int) -> Expr:
 def walk(roots: Iterable[Expr]) -> Iterator[Expr]:
     """Every node below the roots once, arguments before the nodes that use them."""
     seen: set[Expr] = set()
-    stack = [(root, False) for root in reversed(list(roots))]
+    stack: list[tuple[Expr | None, Iterator[Expr]]] = [(None, iter(list(roots)))]
     while stack:
-        node, ready = stack.pop()
-        if node in seen:
-            continue
-        if ready:
-            seen.add(node)
-            yield node
+        for arg in stack[-1][1]:
+            if arg not in seen:
+                seen.add(arg)
+                stack.append((arg, iter(arg.args)))
+                break
         else:
-            stack.append((node, True))
-            stack.extend((arg, False) for arg in reversed(node.args))
+            if (node := stack.pop()[0]) is not None:
+                yield node
 
 
 def shifted(roots: Iterable[Expr], by: int) -> dict[Expr, Expr]:

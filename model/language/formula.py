@@ -8,7 +8,7 @@ parts of a conjunction, the line each part stands on. It means nothing; only `ex
 from __future__ import annotations
 
 import enum
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.expr import Expr
@@ -33,7 +33,7 @@ class Binding:
     shown: str
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, init=False)
 class Formula:
     """`bindings` are the quantified values for which this part stands; `place` is the line it was written on."""
 
@@ -42,3 +42,21 @@ class Formula:
     parts: tuple[Formula, ...] = ()
     bindings: tuple[Binding, ...] = ()
     place: SourceLocation | None = None
+
+    def __init__(
+        self,
+        shape: Shape,
+        expr: Expr,
+        parts: tuple[Formula, ...] = (),
+        bindings: tuple[Binding, ...] = (),
+        place: SourceLocation | None = None,
+    ) -> None:
+        # Every condition makes one, and the generated method takes twice as long.
+        _set_shape(self, shape)
+        _set_expr(self, expr)
+        _set_parts(self, parts)
+        _set_bindings(self, bindings)
+        _set_place(self, place)
+
+
+_set_shape, _set_expr, _set_parts, _set_bindings, _set_place = (vars(Formula)[f.name].__set__ for f in fields(Formula))

@@ -48,7 +48,7 @@ class Scalarlike:
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic, as in every embedded language
         same = ex.equal(self.expr, lift(other, self.domain))
         for option, value in ((self, other), (other, self)):
-            if isinstance(option, Scalarlike) and isinstance(option.domain, Option):
+            if isinstance(option, Scalarlike) and isinstance(option.domain, Option) and option.expr.sort == INT:
                 ours, theirs = (any_occurs(clashes_of(each, option.domain)) for each in (option, value))
                 if ours is ex.FALSE and looks_like_none(value, option.domain):
                     theirs = ex.equal(option.expr, lift(none, option.domain))
@@ -99,7 +99,8 @@ class Truth(Scalarlike):
     __slots__ = ("fixed", "formula")
 
     def __init__(self, formula: Formula, fixed: bool = False) -> None:
-        super().__init__(formula.expr, _BOOL)
+        self.expr = formula.expr
+        self.domain = _BOOL
         self.formula = formula
         self.fixed = fixed
 
@@ -364,6 +365,8 @@ def clashes_of(value: object, domain: Scalar) -> list[Clash]:
 def lift_key(value: object, domain: Scalar) -> Expr:
     """As `lift`, for a key or a member: what only looks like a value of the domain is moved outside it."""
     key = lift(value, domain)
+    if type(value) is Member:  # the usual key, which has no clashes
+        return key
     clashes = [clash for clash in clashes_of(value, domain) if clash.code >= domain.low]
     return ex.choose(any_occurs(clashes), ex.constant(domain.low - 1), key) if clashes else key
 

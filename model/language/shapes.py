@@ -37,6 +37,7 @@ def shape_of(domain: Domain) -> tuple[tuple[Path, str], ...]:
     return tuple((leaf.path, leaf.domain.sort) for leaf in leaves_of(domain))
 
 
+@cache
 def length_domain(domain: Sequence) -> Scalar:
     return Range(0, domain.capacity)
 

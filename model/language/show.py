@@ -249,6 +249,7 @@ def want_tellable(protocol: Protocol) -> None:
     if protocol.draws_state is not None:
         telling.want_callable("draws_state", protocol.draws_state, ("state",))
         telling.rehearse(lambda: drawn_as_declared(protocol, state))
+    snapshots = (snapshot(protocol, state), snapshot(protocol, state))
     first_steps = {step.action: step for step in reversed(protocol.steps)}
     for action in protocol.actions:
         for role, function in (("describe", action.describe), ("draws", action.draws)):
@@ -256,7 +257,8 @@ def want_tellable(protocol: Protocol) -> None:
                 names = [parameter.name for parameter in action.parameters]
                 telling.want_callable(f"{role} of {action.name}", function, ("before", "after"), names)
                 if step := first_steps.get(action.name):
-                    telling.rehearse(partial(_said, protocol, step, state, state, role, telling.anything))
+                    name, given = f"{role} of {action.name}", arguments_of(protocol, step)
+                    telling.rehearse(partial(telling.answer, name, function, telling.anything, snapshots, given))
 
 
 def _individuals_of(protocol: Protocol, step: Step) -> tuple[str, ...]:

@@ -51,9 +51,9 @@ class Composite:
     _base: int
 
     def __init__(self, domain: Domain, source: Source, base: int) -> None:
-        object.__setattr__(self, "_domain", domain)
-        object.__setattr__(self, "_source", source)
-        object.__setattr__(self, "_base", base)
+        _set_domain(self, domain)
+        _set_source(self, source)
+        _set_base(self, base)
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic
         pairs = list(zip(load(self), converted(other, self._domain), strict=True))
@@ -125,6 +125,10 @@ class Composite:
                     self._source.forbid(self._base + offset + leaf, replace(clash, _effect=Effect.LEAVES))
 
 
+# A record's `__setattr__` assigns to the state, and `object.__setattr__` is slow.
+_set_base, _set_domain, _set_source = (vars(Composite)[name].__set__ for name in Composite.__slots__)
+
+
 class Either(Computed):
     """What `where` makes of containers. It remembers each, with its condition and the leaves that it had."""
 
@@ -161,7 +165,7 @@ def stray_members(value: object) -> dict[int, Expr]:
 
 def load(value: Composite) -> tuple[Expr, ...]:
     """Every leaf of a composite value."""
-    return tuple(value._source.load(value._base + leaf) for leaf in range(width(value._domain)))
+    return tuple(map(value._source.load, range(value._base, value._base + width(value._domain))))
 
 
 def lift_composite(value: object, domain: Domain, condition: Expr = ex.TRUE) -> tuple[Expr, ...]:

@@ -133,6 +133,8 @@ class MapValue(Composite):
     def _entry(self, key: object, otherwise: Callable[[int], Expr] | None = None) -> tuple[Source, int]:
         domain, size = self._domain, width(self._domain.value)
         index = lift_key(key, domain.key)
+        if index.is_constant and domain.key.low <= index.value <= domain.key.high:
+            return self._source, self._base + (index.value - domain.key.low) * size
         places = tuple(
             (ex.equal(index, ex.constant(code, index.sort)), self._base + position * size)
             for position, code in enumerate(domain.key.codes())
@@ -315,6 +317,8 @@ class SequenceValue(Composite, Generic[Element]):
 
     def _slot(self, offset: object) -> tuple[Source, int]:
         index = lift(offset, length_domain(self._domain))
+        if index.is_constant and 0 <= index.value < self.capacity:
+            return self._source, self._slot_base(index.value)
         places = tuple((ex.equal(index, ex.constant(at)), self._slot_base(at)) for at in self.offsets)
         is_never_there = self.capacity > 0 and all(condition is ex.FALSE for condition, _ in places)
         offsets = (

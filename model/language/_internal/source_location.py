@@ -20,17 +20,32 @@ _INSTALLED = tuple(f"{_STANDARD_LIBRARY}{folder}{os.sep}" for folder in sorted(_
 
 def here() -> SourceLocation | None:
     """The innermost line outside the language itself that is being executed."""
-    return instruction()[0]
+    return _reached(sys._getframe(1))[0]
 
 
 def instruction() -> tuple[SourceLocation | None, int]:
     """That line, and how far into the function's code it has come: two calls on one line differ in that."""
-    frame: FrameType | None = sys._getframe(1)
-    while frame is not None and frame.f_code.co_filename.startswith(LANGUAGE):
+    return _reached(sys._getframe(1))[:2]
+
+
+def _reached(frame: FrameType | None) -> tuple[SourceLocation | None, int, object]:
+    while frame is not None:
+        code = frame.f_code
+        if not _is_language(code.co_filename):
+            key = id(code), frame.f_lasti
+            if (found := _instructions.get(key)) is None:
+                if len(_instructions) > _MOST_INSTRUCTIONS:
+                    _instructions.clear()
+                found = _instructions[key] = _line(code.co_filename, frame.f_lineno), frame.f_lasti, code
+            return found
         frame = frame.f_back
-    return (None, 0) if frame is None else (_line(frame.f_code.co_filename, frame.f_lineno), frame.f_lasti)
+    return None, 0, None
 
 
+# Python decodes a table to find a frame's line. An entry keeps its code alive, so that no other gets the same id.
+_instructions: dict[tuple[int, int], tuple[SourceLocation, int, object]] = {}
+_MOST_INSTRUCTIONS = 20_000
+_is_language = cache(lambda file: file.startswith(LANGUAGE))
 _line = cache(SourceLocation)  # every condition asks for its own, and thousands stand on the same line
 
 
