@@ -226,7 +226,7 @@ def log_start_in_range(state: State) -> Truth:
 
 @lemma
 def log_starts_below_high_watermark(state: State) -> Truth:
-    """No log start offset is above its replica's high watermark."""
+    """Each replica's high watermark is between its log start offset and its log end offset."""
     return all_of(log_start_in_range(state))
 
 
