@@ -13,7 +13,9 @@ from dataclasses import InitVar, dataclass, field, replace
 from itertools import zip_longest
 from typing import Final
 
+from tidegauge.checker.cache import NO_CACHE, Cache
 from tidegauge.checker.observer import SILENT, Observer
+from tidegauge.checker.prove._internal.step_cache import StepCache
 from tidegauge.checker.prove.answers import Proved
 from tidegauge.checker.prove.group import Group
 from tidegauge.checker.prove.inductive_step import DOMAINS, Problem, StepPool, lowered
@@ -98,10 +100,11 @@ def prove_inductive(
     symmetry: bool = False,
     workers: int = 1,
     observer: Observer = SILENT,
+    cache: Cache = NO_CACHE,
 ) -> InductionCertificate:
     """The largest inductive subset, together with what is `given`. `budget` is in conflicts for each question. With
     `symmetry`, one step stands for all that are proved to differ from it in names only. The result does not depend on
-    the number of `workers`. Raises `TooWide`."""
+    the number of `workers`, or on the steps that the `cache` holds. Raises `TooWide`."""
     if given is not None:
         given.require_for(protocol)
     known = _claim("what is already proved", given.invariant if given else TRUE)
@@ -115,8 +118,10 @@ def prove_inductive(
         with now.scratch():
             group = symmetry_by_sat(everything, budget, now).group
         steps = _one_of_each_orbit(protocol, group)
-    with StepPool(Problem.of(protocol.cells, steps, known.expr, claims, budget), now, workers) as pool:
-        kept, broken, escape = _fixed_point(protocol, steps, known.expr, claims, pool, observer)
+    problem = Problem.of(protocol.cells, steps, known.expr, claims, budget)
+    with StepPool(problem, now, workers) as pool:
+        asked = StepCache(cache, problem, pool) if cache.directory else pool
+        kept, broken, escape = _fixed_point(protocol, steps, known.expr, claims, asked, observer)
     lost = (each for each in (*dropped, *broken) if each.name != NORMAL_FORM)
     named = {each.name: each for each in candidates}
     return InductionCertificate(
@@ -174,7 +179,7 @@ def _fixed_point(
     steps: Sequence[Step],
     known: Expr,
     claims: Sequence[Predicate],
-    pool: StepPool,
+    pool: StepPool | StepCache,
     observer: Observer,
 ) -> tuple[list[Predicate], list[Dropped], Dropped | None]:
     """The claims that every step preserves, those dropped on the way, and a step that may leave a domain."""

@@ -23,6 +23,8 @@ from tidegauge.model.language.protocol import Cell, Predicate, State, Step
 
 #: By the index of a claim, a state from which the step breaks it; none if the solver gave up.
 Failures: TypeAlias = dict[int, State | None]
+#: By step, the claims that are not yet known to be preserved; none if nothing is known.
+Left: TypeAlias = Mapping[int, Sequence[int]] | None
 #: The index of the claim that the step assigns nothing outside a domain.
 DOMAINS: Final = -1
 
@@ -49,11 +51,14 @@ class Problem:
         plain = {step.number: (step.enabled, {each.cell: each.value for each in step.updates}) for step in steps}
         return cls(cells, plain, known, tuple(each.expr for each in claims), budget)
 
+    def expressions(self) -> list[Expr]:
+        roots = [expr for guard, updates in self.steps.values() for expr in (guard, *updates.values())]
+        return [self.known, *self.claims, *roots]
+
     @cached_property
     def pickled(self) -> bytes:
         """Every node comes after its arguments, so that pickling does not recurse through deep expressions."""
-        roots = [expr for guard, updates in self.steps.values() for expr in (guard, *updates.values())]
-        return pickle.dumps((list(walk([self.known, *self.claims, *roots])), self))
+        return pickle.dumps((list(walk(self.expressions())), self))
 
 
 def lowered(cells: Sequence[Cell], conditions: Iterable[Expr]) -> Symbolic:
@@ -71,8 +76,11 @@ class _Checker:
         self._claims = [self.now.holds(claim) for claim in problem.claims]
         self._hypotheses: dict[tuple[int, ...], Hypothesis] = {}
 
-    def check(self, step: int, kept: tuple[int, ...]) -> Failures:
-        return {} if self._confirms(step, kept, (DOMAINS, *kept)) else self._failures(step, kept)
+    def check(self, step: int, kept: tuple[int, ...], left: Left) -> Failures:
+        """Failures come from the whole question, so that their states do not depend on what was `left`."""
+        return (
+            {} if self._confirms(step, kept, left[step] if left else (DOMAINS, *kept)) else self._failures(step, kept)
+        )
 
     def _assumed(self, kept: tuple[int, ...]) -> list[Literal]:
         return [self._known, *(self._claims[index] for index in kept)]
@@ -105,8 +113,7 @@ class StepPool:
 
     def __init__(self, problem: Problem, now: Symbolic, workers: int) -> None:
         self._local = _Checker(problem, now)
-        is_large = len(self._local.now.circuit.gates) * len(problem.steps) >= WORTH_SHARING
-        self._workers = min(workers, len(problem.steps)) if is_large else 1
+        self._workers = min(workers, len(problem.steps))
         self._team = Team(_check_in_worker, float("inf"))
         self._asked: dict[_Question, int] = {}
         self._answers: dict[int, Failures] = {}
@@ -117,16 +124,17 @@ class StepPool:
     def __exit__(self, *_: object) -> None:
         self._team.kill()
 
-    def check(self, steps: Sequence[int], kept: tuple[int, ...]) -> Failures:
+    def check(self, steps: Sequence[int], kept: tuple[int, ...], left: Left = None) -> Failures:
         """What the first of the steps breaks. Idle workers start on the others, in case it breaks nothing."""
-        while self._workers > 1:
+        is_large = len(self._local.now.circuit.gates) * len(steps) >= WORTH_SHARING
+        while self._workers > 1 and (self._asked or (is_large and len(steps) > 1)):
             if (number := self._asked.get((steps[0], kept), -1)) in self._answers:
                 return self._answers[number]
-            self._hand_out(steps, kept)
+            self._hand_out(steps, kept, left)
             self._collect()
-        return self._local.check(steps[0], kept)
+        return self._local.check(steps[0], kept, left)
 
-    def _hand_out(self, steps: Sequence[int], kept: tuple[int, ...]) -> None:
+    def _hand_out(self, steps: Sequence[int], kept: tuple[int, ...], left: Left) -> None:
         limit = Lookout.current.most_memory if Lookout.current else None
         share = None if limit is None else (limit - resident_memory()) // self._workers
         for step in steps:
@@ -134,7 +142,7 @@ class StepPool:
                 return
             if (step, kept) not in self._asked:
                 number = self._asked[step, kept] = len(self._asked)
-                self._team.begin(number, (self._local.problem.pickled, step, kept, share))
+                self._team.begin(number, (self._local.problem.pickled, step, kept, left, share))
 
     def _collect(self) -> None:
         """If a worker dies, fails or exceeds its share of memory, this process carries on alone."""
@@ -152,9 +160,11 @@ def _checker_for(pickled: bytes) -> _Checker:
     return _Checker(problem, lowered(problem.cells, (problem.known, *problem.claims)))
 
 
-def _check_in_worker(pickled: bytes, step: int, kept: tuple[int, ...], most_memory: int | None) -> Failures | None:
+def _check_in_worker(
+    pickled: bytes, step: int, kept: tuple[int, ...], left: Left, most_memory: int | None
+) -> Failures | None:
     try:
         with limited(Lookout(most_memory=most_memory, interrupted=Stopping.asked)):
-            return _checker_for(pickled).check(step, kept)
+            return _checker_for(pickled).check(step, kept, left)
     except TooWide:
         return None

@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 from strategies import predicate, protocol_of, update
 
+from tidegauge.checker.cache import Cache
 from tidegauge.checker.processes import Team
 from tidegauge.checker.prove.induction import Reason, prove_inductive, with_consequences
 from tidegauge.checker.prove.prover import prove_symmetry, symmetry_by_sat
@@ -65,6 +66,14 @@ def test_random_protocols_get_exactly_the_largest_inductive_subset():
         proved += sum(not each.expr.is_constant for each in at_once.proved)
         broken += sum(each.reason is Reason.NOT_INDUCTIVE for each in at_once.dropped)
     assert min(proved, broken) > 200
+
+
+def test_the_step_cache_changes_no_certificate_of_random_claims(tmp_path):
+    dice = random.Random(0)
+    for model in map(random_protocol, range(15)):
+        for size in dice.choices(range(1, 13), k=5):
+            claims = dice.sample(model.invariants, size)
+            assert prove_inductive(model, claims, cache=Cache(tmp_path)) == prove_inductive(model, claims)
 
 
 Node = Scalarset("Node", 3)

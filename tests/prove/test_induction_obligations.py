@@ -45,6 +45,11 @@ CASES = {
     "step for 0 1 2": (BASE + "action a(v: Range(0, 2)): s.x = v == {k}\ninvariant p: ~s.x", "", True),
     "update": (BASE + "action a: s.x = True; s.y = True\ninvariant p: ~s.x\ninvariant q: ~s.y", "", True),
     "conjunct for x y z": (BASE + "action a: s.{k} = True\ninvariant p: ~s.x & ~s.y & ~s.z", "", True),
+    "after a claim that takes a solver": (
+        BASE + "action a: s.x = s.x & s.y; s.z = True\ninvariant p: ~s.x\ninvariant q: ~s.z",
+        "P",
+        True,
+    ),
     "rests on a claim that is false initially": (
         BASE + "action a: ~s.x -> s.y = True\ninvariant p: s.x\ninvariant q: ~s.y",
         "",

@@ -5,10 +5,24 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import partial
 
-from tidegauge.checker.observer import Clock
+from tidegauge.checker.observer import Clock, Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove.induction import InductionCertificate, prove_inductive, with_consequences
 from tidegauge.model.language.protocol import Predicate, Protocol
+
+
+def prove_as_asked(
+    protocol: Protocol,
+    candidates: Sequence[Predicate],
+    options: Options,
+    observer: Observer,
+    given: InductionCertificate | None = None,
+) -> InductionCertificate:
+    """`prove_inductive` with the symmetry, workers and cache of the options."""
+    symmetry, workers, cache = options.symmetry != "off", options.workers, options.kept()
+    return prove_inductive(
+        protocol, candidates, given=given, symmetry=symmetry, workers=workers, observer=observer, cache=cache
+    )
 
 
 def certificates(
@@ -16,9 +30,7 @@ def certificates(
 ) -> Iterator[InductionCertificate]:
     """Ever stronger certificates. The lemmas come first, as they usually imply the goals; if they do not, whatever is
     left is tried together with all the protocol's invariants."""
-    prove = partial(
-        prove_inductive, protocol, symmetry=options.symmetry != "off", workers=options.workers, observer=clock.observer
-    )
+    prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer)
     with clock.phase("proving lemmas"):
         first = with_consequences(protocol, prove(protocol.lemmas), goals)
     yield first

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from tidegauge.checker.cache import NO_CACHE, Cache
 from tidegauge.checker.prove.certificate import Finding
 from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.prove.group import Group
@@ -19,19 +20,23 @@ from tidegauge.model.language.protocol import Protocol, Step
 from tidegauge.model.language.reductions import Declared
 
 
-def prove_reductions(protocol: Protocol, declared: Declared, group: Group, budget: int) -> tuple[ReductionResult, ...]:
+def prove_reductions(
+    protocol: Protocol, declared: Declared, group: Group, budget: int, cache: Cache = NO_CACHE
+) -> tuple[ReductionResult, ...]:
     """`group` must be proved for the protocol. `budget` is in solver conflicts for each obligation."""
     try:
-        return tuple(_results(protocol, declared, group, budget))
+        return tuple(_results(protocol, declared, group, budget, cache))
     except TooWide:
         return tuple(_none_proved(declared, "a number with too many values"))
 
 
-def _results(protocol: Protocol, declared: Declared, group: Group, conflicts: int) -> Iterator[ReductionResult]:
+def _results(
+    protocol: Protocol, declared: Declared, group: Group, conflicts: int, cache: Cache
+) -> Iterator[ReductionResult]:
     # Refunds count as steps, or a lemma could rest on the very bound that they lift.
     refunds = [step for each in declared.budgets for step in each.passes]
     symmetry = not (group.is_trivial or refunds)  # refunds belong to no action, so they have no twins
-    lemmas = prove_inductive(_extended(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry)
+    lemmas = prove_inductive(_extended(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry, cache=cache)
     yield from (ReductionResult(name, "lemma") for name in lemmas.names)
     for each in lemmas.dropped:
         finding = Finding.UNKNOWN if each.reason is Reason.UNKNOWN else Finding.REFUTED
@@ -56,7 +61,7 @@ def _results(protocol: Protocol, declared: Declared, group: Group, conflicts: in
     if declared.budgets:
         passes = [step for each in kept for step in each.passes]
         # Refunds apply to normalised states, of which fewer lemmas hold.
-        remaining = prove_inductive(_extended(timely, [*passes, *refunds]), lemmas.proved, prover.budget)
+        remaining = prove_inductive(_extended(timely, [*passes, *refunds]), lemmas.proved, conflicts, cache=cache)
         proof = Refunds(prover, declared.budgets, guards, passes)
         for budget in declared.budgets:
             try:

@@ -95,7 +95,7 @@ def _results(
             return tuple(map(ReductionResult.from_json, json.loads(stored)))
     from tidegauge.checker.prove.reductions.selection import prove_reductions
 
-    results = prove_reductions(protocol, declared, group, budget)
+    results = prove_reductions(protocol, declared, group, budget, cache)
     cache.store(_CACHE_KIND, key, json.dumps([each.to_json() for each in results]).encode())
     return results
 
