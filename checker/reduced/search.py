@@ -11,7 +11,8 @@ from tidegauge.checker.limits import LimitReached, reason_of
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove.certificate import SymmetryCertificate
-from tidegauge.checker.prove.reductions.stage import Reduced, reduce_protocol
+from tidegauge.checker.prove.reductions.stage import Reduced
+from tidegauge.checker.reduced._internal.resumed import reduced_as_begun
 from tidegauge.checker.reduced.probe import interruption_of, probe, settled_by
 from tidegauge.checker.search import Ends, Search, confirmed, searched, states_folder
 from tidegauge.checker.trace import Trace
@@ -87,7 +88,7 @@ def best_search(
         return unreduced()
     try:
         with clock.phase(PROVING):
-            reduced = reduce_protocol(protocol, symmetry, settled=found.settled, cache=options.kept())
+            reduced = reduced_as_begun(protocol, symmetry, options, found.settled)
         search = search_reduced(protocol, reduced, options, clock, cluster)
     except KeyboardInterrupt as interruption:
         raise CutShort(reason_of(interruption), found.settled) from interruption

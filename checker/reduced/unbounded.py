@@ -14,8 +14,9 @@ from tidegauge.checker.limits import LimitReached, reason_of
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove.certificate import SymmetryCertificate
-from tidegauge.checker.prove.reductions.stage import Reduced, reduce_protocol
+from tidegauge.checker.prove.reductions.stage import Reduced
 from tidegauge.checker.reduced._internal.advice import proof_advice
+from tidegauge.checker.reduced._internal.resumed import reduced_as_begun
 from tidegauge.checker.reduced.probe import interruption_of, probe, settled_by
 from tidegauge.checker.reduced.search import PROVING, ReducedSearch, may_reduce, search_reduced
 from tidegauge.checker.search import symmetry_report
@@ -62,8 +63,7 @@ def unbounded_search(
     is_hurried = options.fail_fast or is_limited or any(name in probed for name in protocol.invariant_names)
     try:
         with clock.phase(PROVING):
-            cache = options.kept()
-            reduced = reduce_protocol(protocol, symmetry, settled=settled, unbounded=spec.unbounded, cache=cache)
+            reduced = reduced_as_begun(protocol, symmetry, options, settled, spec.unbounded)
         is_proved = partial(_is_proved_beyond_window, spec, reduced, settled, options, clock)
         if not (obstacle or (reduced.budgets and (is_hurried or is_proved()))):
             obstacle = _announced(Stopped.UNPROVED, spec, clock)
@@ -122,7 +122,7 @@ def _is_proved_beyond_window(
     report = symmetry_report(wide, options, clock)
     with clock.phase(PROVING):
         symmetry = report.certificate if report else None
-        again = reduce_protocol(wide, symmetry, settled=settled, unbounded=spec.unbounded, cache=options.kept())
+        again = reduced_as_begun(wide, symmetry, options, settled, spec.unbounded)
     used, proved = ([each for each in one.certificate.results if each.is_used] for one in (reduced, again))
     return used == proved and reduced.certificate.group == again.certificate.group
 

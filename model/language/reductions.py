@@ -7,11 +7,13 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import Literal, TypeAlias, overload
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.revision import Revision
 from tidegauge.model.language._internal.source_location import definition, here
 from tidegauge.model.language.parts import Action, Cell, Predicate, Step
 
@@ -57,7 +59,7 @@ class Refund:
     parameter: str = ""
 
 
-Reduction: TypeAlias = Normaliser | Late | Renaming | Refund
+Reduction: TypeAlias = Normaliser | Late | Renaming | Refund | Revision
 
 
 @overload
@@ -132,6 +134,8 @@ class Declared:
     _stage_late: Callable[[Iterable[Late]], Mapping[tuple[str, tuple[int, ...]], ex.Expr]] | None = field(
         default=None, compare=False, repr=False
     )
+    #: Stages the declarations without their `Revision`, if they have one.
+    _unrevised: Callable[[], Declared] | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     def is_late(self, step: Step) -> ex.Expr:
         return self.late.get((step.action, step.arguments), ex.FALSE)
@@ -149,6 +153,8 @@ class Stager:
 
     def staged(self, marked: Sequence[Reduction], lemmas: Iterable[Callable[[], Predicate]]) -> Declared:
         """Raises `ModelError` for a declaration that is not well formed."""
+        if revision := next((each for each in marked if isinstance(each, Revision)), None):
+            return self._revised(revision, [each for each in marked if each is not revision], tuple(lemmas))
         names = [each.function.__name__ for each in marked]
         for each, name in zip(marked, names, strict=True):
             if names.count(name) > 1 and not isinstance(each, Late):
@@ -163,6 +169,16 @@ class Stager:
             _late_marks=tuple(each for each in marked if isinstance(each, Late)),
             _stage_late=self._late,
         )
+
+    def _revised(
+        self, revision: Revision, marked: Sequence[Reduction], lemmas: Sequence[Callable[[], Predicate]]
+    ) -> Declared:
+        kept = {each.function.__name__ for each in marked} - set(revision.replaced)
+        added = [each for each in revision.added if isinstance(each, Late) or each.function.__name__ not in kept]
+        revised = self.staged([*added, *(each for each in marked if each.function.__name__ in kept)], lemmas)
+        older = [stage for stage in lemmas if stage().name not in revision.lemmas]
+        offered = tuple(each for each in marked if isinstance(each, Late))  # only these can be pasted elsewhere
+        return replace(revised, _late_marks=offered, _unrevised=partial(self.staged, marked, older))
 
     def _rewrite(self, function: Body, late_steps: LateSteps | None = None) -> Rewrite:
         return Rewrite(function.__name__, tuple(each for each in self.passes(function) if each.updates), late_steps)

@@ -83,7 +83,7 @@ def test_a_limit_during_the_proofs_keeps_violations_and_proves_nothing(monkeypat
     def out_of_time(*_, **__):
         raise LimitReached(Stopped.TIME_LIMIT, "proving")
 
-    monkeypatch.setattr(search, "reduce_protocol", out_of_time)
+    monkeypatch.setattr(search, "reduced_as_begun", out_of_time)
     verdicts = [each.verdict for each in check_protocol(tiny(FULL), FORCED).invariants]
     assert verdicts == [Verdict.VIOLATED, *[Verdict.INCONCLUSIVE] * 3]
 

@@ -1,11 +1,13 @@
-"""The `origin` in a checkpoint's identity. It never decides whether a search resumes, only how a refusal is explained.
+"""The `origin` in a checkpoint's identity. It says how to rebuild what was searched, and explains a refusal to resume.
 
 The releases before 0.3.0 write none, and ignore it.
 """
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, Final
 
@@ -28,7 +30,16 @@ def recorded(origin: Mapping[str, Any] | None, searched: Protocol, certificate: 
     results = certificate.results if isinstance(certificate, ReductionCertificate) else None
     reductions = None if results is None else [f"{each.kind} {each.name}" for each in results if each.is_used]
     predicates = [*searched.invariant_names, *searched.witness_names]
-    return {"origin": {**origin, "reductions": reductions, "predicates": predicates}}
+    return {"origin": {**origin, "reductions": reductions, "revised": True, "predicates": predicates}}
+
+
+def begun_with(checkpoint: Path) -> tuple[bool, list[str] | None]:
+    """Whether the search began with a model's `Revision`, and the reductions that it used, if it recorded them."""
+    with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
+        file, *_ = sorted((*checkpoint.glob("identity"), *checkpoint.glob("*/identity")))
+        origin = json.loads(file.read_bytes())["origin"]
+        return "revised" in origin, list(origin["reductions"])
+    return False, None
 
 
 def explained(folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any]) -> UsageError | None:

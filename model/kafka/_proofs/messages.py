@@ -9,6 +9,7 @@ from itertools import pairwise
 
 from tidegauge.model.kafka._extension.assembly import Model, structural
 from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._proofs import operations
 from tidegauge.model.kafka._proofs.lemmas.elections import leader_is_in_its_isr
 from tidegauge.model.kafka._proofs.lemmas.features import isr_is_active, leaderless_isr_is_minimal
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker
@@ -243,6 +244,7 @@ def install(model: Model) -> None:
         model.add(*structural(late_fetches_are_past), old_late_fetches)
     if model.features.fetch_recording == "after-check":
         model.add(*_late_in_old_epochs("stall_fetch", "record_stalled_fetch"))
+    operations.install(model)
 
 
 def _install_isr_messages(model: Model) -> None:

@@ -124,10 +124,15 @@ def old_positions(state: State, replica: Replica) -> None:
 @normaliser(late_steps="skipped")
 def old_views(state: State, replica: Replica) -> None:
     """Which old epoch a broker is in makes no difference. StrongIsr still asks whether it leads."""
+    forget_old_view(state, replica)
+    _forget(state.replicas[replica], "truncating")
+
+
+def forget_old_view(state: State, replica: Replica) -> None:
     own = state.replicas[replica]
     require(is_behind(state, replica))
     own.leader = where(presumes_leadership(state, replica) & (own.high_watermark > 0), own.leader, none)
-    _forget(own, "leader_epoch", "truncating")
+    reset(own, "leader_epoch")
 
 
 # Dead while late steps are taken

@@ -1,0 +1,191 @@
+"""Reductions for delayed fetch responses, writes to disk and reassignment, and the lemmas that they rest on."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from inspect import signature
+from itertools import combinations
+from typing import Any
+
+from tidegauge.model.kafka._extension.assembly import Model, name_of, structural
+from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.features import Features
+from tidegauge.model.kafka._proofs.lemmas.features import removed_replicas_are_no_candidates
+from tidegauge.model.kafka._proofs.reductions import follows_old_epoch, forget_old_view, is_behind, may_adopt
+from tidegauge.model.kafka._protocol.controller import records_of
+from tidegauge.model.kafka._protocol.leader import presumes_leadership
+from tidegauge.model.kafka._protocol.state import forget_answers
+from tidegauge.model.kafka.core.state import Answer, Epoch, Replica, State
+from tidegauge.model.language import Truth, all_of, any_of, implies, late, lemma, minimum, normaliser, require, reset
+from tidegauge.model.language._internal.revision import Revision
+from tidegauge.model.language._internal.sizeless import is_symbolic
+from tidegauge.model.language.marks import ActionFunction, PredicateFunction
+from tidegauge.model.language.reductions import Late, Normaliser
+
+# Delayed responses
+
+
+def _copies(state: State) -> Iterator[tuple[Truth, Any, Any]]:
+    """Each place that can hold a record: whether it does, the record's number, and its offset."""
+    for replica in state.replicas:
+        own = state.replicas[replica]
+        for log in (own.log, *([own.fetched_log] if features.response_records == "several" else [])):
+            yield from ((log.has(offset), log[offset].id, offset) for offset in log.offsets)
+        for answer in (own.answers[leader] for leader in own.answers if leader != replica):
+            yield answer.record.is_some, answer.record, answer.fetched_from
+
+
+@lemma
+def sent_records_have_one_offset(state: State) -> Truth:
+    """Every record in a response has been written, and is for the offset at which logs and other responses have it."""
+    copies = list(_copies(state))
+    return all_of(
+        (implies(exists, record < state.next_record) for exists, record, _ in copies),
+        (
+            implies(exists & other_exists & (record == other), offset == other_offset)
+            for (exists, record, offset), (other_exists, other, other_offset) in combinations(copies, 2)
+        ),
+    )
+
+
+def _responses(state: State) -> list[Answer]:
+    return [state.replicas[replica].answers[leader] for replica in state.replicas for leader in state.replicas]
+
+
+@lemma
+def responses_can_be_applied(state: State, *, log_size: int) -> Truth:
+    """No broker answers itself. A record has an epoch and fits into the log. The log start is at most the high
+    watermark and the fetch offset."""
+
+    def claims() -> Iterator[Truth]:
+        for each in (state.replicas[replica].answers[replica] for replica in state.replicas):
+            yield each.fetched_from.is_none & each.record.is_none
+        for each in _responses(state):
+            yield implies(each.record.is_some, each.epoch.is_some & (each.fetched_from < log_size))
+            if features.retention != "none":
+                yield each.fetched_from.is_none | (each.log_start <= minimum(each.high_watermark, each.fetched_from))
+
+    return all_of(claims())
+
+
+@lemma
+def sent_offsets_were_visible(state: State) -> Truth:
+    """Some record has been visible at every offset below the high watermark in a response."""
+    return all_of(_was_visible(state, each.high_watermark) for each in _responses(state))
+
+
+def _was_visible(state: State, high_watermark: Any) -> Truth:
+    offsets = state.visible if features.acks != "unobserved" else ()
+    return all_of(implies(offset < high_watermark, state.visible[offset].is_some) for offset in offsets)
+
+
+@normaliser(late_steps="skipped")
+def old_fetch_responses(state: State, replica: Replica) -> None:
+    """A broker that is behind drops its fetch responses before it acts again."""
+    require(is_behind(state, replica))
+    forget_answers(state.replicas[replica])
+    if features.response_records == "several":
+        reset(state.replicas[replica], "fetched_log")
+
+
+# Flushes and checkpoints
+
+
+@lemma
+def checkpoints_were_visible(state: State) -> Truth:
+    """Some record has been visible at every offset below a checkpointed high watermark."""
+    return all_of(_was_visible(state, state.replicas[replica].checkpointed) for replica in state.replicas)
+
+
+@lemma
+def only_followers_truncate(state: State) -> Truth:
+    """A broker without a leader epoch has no truncation pending."""
+    replicas = (state.replicas[replica] for replica in state.replicas)
+    return all_of(implies(own.truncating, own.leader_epoch.is_some) for own in replicas)
+
+
+def saves_in_old_epoch(state: State, replica: Replica) -> Truth:
+    """The broker is in an old epoch, or could adopt one. One that restarted in this epoch could not save earlier."""
+    own, now = state.replicas[replica], state.quorum.leader_epoch
+    could_adopt = (state.requests[each].leader.is_some & (each < now) & may_adopt(own, each) for each in state.requests)
+    return is_behind(state, replica) & any_of(own.leader_epoch.is_some, own.truncating, *could_adopt)
+
+
+@normaliser(late_steps="skipped")
+def old_views_and_saves(state: State, replica: Replica) -> None:
+    """As `old_views`, but `truncating`, which is dead otherwise, records that it is too late to save."""
+    own = state.replicas[replica]
+    has_unsaved = any_of(
+        own.flushed < own.log.length if features.flush != "never" else False,
+        own.checkpointed != own.high_watermark if features.checkpoint == "periodic" else False,
+    )
+    is_too_late = has_unsaved & saves_in_old_epoch(state, replica)
+    forget_old_view(state, replica)
+    own.truncating = is_too_late
+
+
+# Reassignment. A removed replica may adopt the epoch of its removal only once that is over, so late steps are taken.
+
+
+@lemma
+def removals_are_past(state: State) -> Truth:
+    """No replica has been removed in an epoch that has yet to begin."""
+    removals = state.removal_epochs
+    return all_of(implies(state.quorum.leader_epoch < epoch, removals[epoch].is_empty) for epoch in removals)
+
+
+@normaliser(late_steps="taken")
+def unreadable_records(state: State, epoch: Epoch) -> None:
+    """An old epoch that nobody leads, or will. Unlike `obsolete_records`, this holds once its request is forgotten."""
+    require(epoch < state.quorum.leader_epoch)
+    for replica in state.replicas:
+        own = state.replicas[replica]
+        require(~(presumes_leadership(state, replica) & (own.leader_epoch == epoch)))
+        require(~((state.requests[epoch].leader == replica) & may_adopt(own, epoch)))
+    for each in records_of(state, epoch):
+        reset(each, *each._domain.fields)
+
+
+def _saves(variant: Features) -> bool:
+    return variant.uses_epoch_caches and (variant.checkpoint == "periodic" or variant.flush != "never")
+
+
+def _lemmas(variant: Features) -> Iterator[PredicateFunction]:
+    if variant.fetch_answers == "may-be-late":
+        yield from (sent_records_have_one_offset, responses_can_be_applied, sent_offsets_were_visible)
+    if variant.checkpoint == "periodic":
+        yield checkpoints_were_visible
+    if _saves(variant):
+        yield only_followers_truncate
+    if variant.reassignment != "none":
+        yield removed_replicas_are_no_candidates
+    if variant.log_deletion == "when-read":
+        yield removals_are_past
+
+
+def _late(model: Model, condition: Any, *names: str) -> Iterator[Late]:
+    """For those of the actions that the model has, with that parameter: a custom mechanism may have replaced one."""
+    _, parameter = signature(condition).parameters
+    actions = (each for each in model.parts if isinstance(each, ActionFunction) and name_of(each) in names)
+    return (late(each)(condition) for each in actions if parameter in signature(each.function).parameters)
+
+
+def install(model: Model) -> None:
+    variant = model.features  # before those of custom mechanisms are added
+
+    def revise() -> None:
+        added: list[Late | Normaliser] = [*_late(model, follows_old_epoch.function, "receive_one_of_several")]
+        replaced = []
+        if variant.fetch_answers == "may-be-late" and variant.answer_fencing == "leader-epoch":
+            added.append(old_fetch_responses)
+        if _saves(variant):
+            added += [*_late(model, saves_in_old_epoch, "flush", "checkpoint_high_watermark"), old_views_and_saves]
+            replaced.append("old_views")
+        if variant.reassignment != "none" and variant.isr_messages == "separate":
+            added.append(unreadable_records)
+            replaced.append("obsolete_records")
+        if lemmas := structural(*_lemmas(variant)):
+            model.parts += [*lemmas, Revision(revise, tuple(added), tuple(replaced), tuple(map(name_of, lemmas)))]
+
+    if not is_symbolic(model.bounds.epochs):  # reductions are for searches
+        model.deferred.append(revise)
