@@ -11,6 +11,7 @@ import enum
 from collections.abc import Iterable, Sequence
 from dataclasses import InitVar, dataclass, field, replace
 from itertools import zip_longest
+from math import factorial, prod
 from typing import Final
 
 from tidegauge.checker.cache import NO_CACHE, Cache
@@ -115,6 +116,8 @@ def prove_inductive(
     now = lowered(protocol.cells, (each.expr for each in (known, *claims)))
     if symmetry:
         everything = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
+        if given and given.group.order == prod(factorial(each.count) for each in protocol.scalarsets):
+            everything = replace(everything, steps=(), invariants=tuple(claims))  # the rest is proved symmetric
         with now.scratch():
             group = symmetry_by_sat(everything, budget, now).group
         steps = _one_of_each_orbit(protocol, group)

@@ -123,6 +123,15 @@ def test_what_is_given_must_be_symmetric_before_steps_are_skipped():
     assert prove_inductive(model, model.invariants[1:], given=given, symmetry=True).names == ("Given",)
 
 
+def test_further_claims_must_be_symmetric_too():
+    model = tiny(NODES + 'invariant p: ~s.up.has("C")')
+    given = prove_inductive(model, model.invariants[:1], symmetry=True)
+    assert (given.group.order, prove_inductive(model, model.invariants[1:], given=given, symmetry=True).names) == (
+        6,
+        ("Quiet",),
+    )
+
+
 def test_what_was_dropped_is_not_given():
     model = tiny(CHAIN)
     given = prove_inductive(model, model.invariants[:2])
