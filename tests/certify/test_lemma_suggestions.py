@@ -1,12 +1,13 @@
-"""The lemma that `certify` suggests for custom code: it works when pasted, or is not called verified."""
+"""The lemma that `certify` suggests for custom code: it is proved, and verified only if it completes the proof."""
 
 from pathlib import Path
 
 import pytest
 from tiny_protocols import cases, source
 
-from tidegauge.checker.certify._internal import steps
+from tidegauge.checker.certify._internal import lemma_search, steps
 from tidegauge.checker.certify.run import certify
+from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.report.certify import certification_document, certify_report
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.text import text_of
@@ -16,7 +17,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 SPEC = 'title = "Own"\nprotocol = "own.py:tiny"\ninvariants = ["P"]\n'
 FLAGS = "var x y z: Bool()\ninvariant p: ~s.x\naction a: s.y -> s.x = True\n"
 # Violated, but only after more steps than a random walk takes.
-DEEP = FLAGS + "var c: Range(0, 40)\naction up: s.c < 40 -> s.c = s.c + 1\naction b: s.c == 40 -> s.y = True"
+DEEP = FLAGS + "var c: Range(0, 120)\naction up: s.c < 120 -> s.c = s.c + 1\naction b: s.c == 120 -> s.y = True"
 PROVABLE = {
     "one flag": (FLAGS, 1),
     "a chain": (FLAGS + "action b: s.z -> s.y = True", 2),
@@ -50,11 +51,11 @@ def without_search(monkeypatch):
     monkeypatch.setattr(steps, "tested", lambda found, *_: found)
 
 
-def certified(text, lemmas=""):
+def certified(text, lemmas="", options=DEFAULTS):
     Path("own.py").write_text(source(text))
     Path("lemmas.py").write_text(lemmas)
     Path("own.toml").write_text(SPEC + ('own_invariants = "lemmas.py"' if lemmas else ""))
-    return certify(load_spec("own.toml"))
+    return certify(load_spec("own.toml"), options)
 
 
 @pytest.mark.usefixtures("without_search")
@@ -69,9 +70,24 @@ def test_the_printed_lemmas_complete_the_proof_when_pasted(text, count):
 
 
 @pytest.mark.usefixtures("without_search")
-def test_a_lemma_that_only_the_random_walks_support_is_not_verified():
-    found = certified(DEEP)
-    assert (bool(found.suggestion.declaration), found.suggestion.verified) == (True, False)
+@pytest.mark.parametrize(
+    ("depth", "states", "is_tried"),
+    [(120, None, False), (40, 5, False), (120, 5, True)],
+    ids=["search", "walks", "neither"],
+)
+def test_a_false_lemma_is_never_suggested_and_tried_only_if_no_test_refutes_it(depth, states, is_tried, monkeypatch):
+    tried, prove = [], lemma_search.prove_as_asked
+    monkeypatch.setattr(lemma_search, "prove_as_asked", lambda *given, **more: tried.append(1) or prove(*given, **more))
+    found = certified(DEEP.replace("120", str(depth)), options=Options(max_states=states))
+    assert (found.suggestion, found.stopped, bool(tried)) == (None, None, is_tried)
+
+
+@pytest.mark.usefixtures("without_search")
+def test_a_lemma_that_does_not_complete_the_proof_is_proved_when_pasted():
+    text = DEEP.replace("s.y = True", "s.x = True")
+    found = certified(text)
+    again = certified(text, found.suggestion.declaration)
+    assert (found.suggestion.verified, [each.is_proved for each in again.lemmas]) == (False, [True])
 
 
 def test_no_lemma_is_suggested_for_a_violated_invariant():

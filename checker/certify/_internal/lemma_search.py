@@ -1,4 +1,4 @@
-"""A lemma to try after a failed proof: guessed from counterexamples to induction, then put to the induction checker.
+"""A lemma to try after a failed proof: guessed from counterexamples to induction, tested on reachable states, proved.
 
 Nothing here changes a verdict. A lemma takes effect only once it is pasted and proved again.
 """
@@ -11,22 +11,29 @@ import textwrap
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import count, islice
 from typing import Any, Final
 
 from tidegauge.checker.certify._internal.lemma_candidates import Candidates
 from tidegauge.checker.certify.diagnosis import root_cause
 from tidegauge.checker.limits import want_time
+from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove.induction import Dropped, InductionCertificate, breaks, prove_inductive
+from tidegauge.checker.prove._internal.rounds import prove_as_asked
+from tidegauge.checker.prove.induction import Dropped, InductionCertificate, breaks
 from tidegauge.checker.prove.suggestion import Suggestion
+from tidegauge.checker.search import compiled
+from tidegauge.checker.simulate._internal.walks import ground_of
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.protocol_source import MOST_BITS
+from tidegauge.checker.verdict import Stopped
 from tidegauge.model import language
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, evaluate
 from tidegauge.model.language.expr import Op, walk
-from tidegauge.model.language.protocol import Cell, Predicate, Protocol, State
+from tidegauge.model.language.protocol import PREDICATE_LIMIT, Cell, Predicate, Protocol, State
 from tidegauge.model.language.staging import adding
 
 _ROUNDS: Final = 3
@@ -37,6 +44,10 @@ _MOST_TRIED: Final = 16
 #: Random walks, and the steps of each, whose states rule out most wrong guesses.
 _WALKS: Final = 12
 _STEPS: Final = 30
+#: The other guesses are compiled, for more walks and a breadth-first search. The user may give another limit of states.
+_COMPILED_WALKS: Final = 10_000
+_COMPILED_STEPS: Final = 100
+_SEARCHED: Final = 300_000
 _IMPORTS: Final = ("all_of", "implies", "lemma", "none")
 
 
@@ -44,9 +55,15 @@ class LemmaSearch:
     """Looks for lemmas with which the `goals` follow from what the `certificate` has proved."""
 
     def __init__(
-        self, protocol: Protocol, goals: Sequence[Predicate], certificate: InductionCertificate, options: Options
+        self,
+        protocol: Protocol,
+        goals: Sequence[Predicate],
+        certificate: InductionCertificate,
+        options: Options,
+        observer: Observer,
     ) -> None:
         self._protocol, self._goals, self._certificate, self._options = protocol, goals, certificate, options
+        self._observer = observer
         claims = {each.name: each for each in (*protocol.lemmas, *goals, *protocol.invariants)}
         self._unproved = [each for name, each in claims.items() if name not in certificate.names]
         self._samples = list(dict.fromkeys(_walked(protocol)))
@@ -54,7 +71,7 @@ class LemmaSearch:
         self._bodies: dict[str, str] = {}  # by the name of the guess
 
     def suggestion(self, spec: Spec, cause: Dropped) -> Suggestion | None:
-        """None if no short lemma excludes the state of the `cause`."""
+        """None unless a short lemma that excludes the state of the `cause` is proved."""
         first = self._guessed(cause)
         more, attempt = first, self._certificate
         for _ in range(_ROUNDS):
@@ -69,20 +86,33 @@ class LemmaSearch:
         if true := [each for each in first if each.name in attempt.names]:
             text = "This lemma is proved and excludes the first state, but it does not complete the proof."
             return self._worded(spec, true[:1], text, False)
-        text = "This is only a guess: it excludes the first state and held in some random walks, but is not proved."
-        return self._worded(spec, first[:1], text, False) if first else None
+        return None
 
     def _guessed(self, cause: Dropped) -> list[Predicate]:
-        """New guesses that exclude its state, and that no sample violates."""
+        """New guesses that exclude its state, and that no state that was reached violates."""
         if cause.state is None or cause.step is None:
             return []
         cells = list(islice(self._critical(cause, cause.state, cause.step), _MOST_CELLS))
         bodies = Candidates(self._protocol, cells, cause.state, self._samples).bodies()
         staged = map(self._staged, [each for each in bodies if each not in self._bodies.values()][:_MOST_STAGED])
         true = (each for each in staged if each and all(evaluate(each.expr, state) for state in self._samples))
-        new = list(islice(true, _MOST_TRIED))
+        new = self._unrefuted(list(islice(true, PREDICATE_LIMIT)))[:_MOST_TRIED]
         self._guesses += new
         return new
+
+    def _unrefuted(self, guesses: list[Predicate]) -> list[Predicate]:
+        """Each false guess would cost the induction a round. A search finds short runs, and walks find long ones."""
+        if not guesses or sum(cell.domain.bits for cell in self._protocol.cells) > MOST_BITS:
+            return guesses
+        options, observer = self._options, self._observer
+        subject = replace(self._protocol, invariants=tuple(guesses), witnesses=(), progress=())
+        prepared = compiled(subject, None, options, options.clock(SILENT))
+        ground = ground_of(prepared, _COMPILED_STEPS, 1, options)
+        walked = ground.walk(_COMPILED_WALKS, deadline=options.deadline, interrupted=observer.interrupted)
+        found = prepared.search(replace(options, max_states=options.max_states or _SEARCHED, workers=1)).exploration
+        if Stopped.INTERRUPTED in (walked.stopped, found.stopped):
+            raise KeyboardInterrupt
+        return [each for each, *met in zip(guesses, walked.met, found.first, strict=True) if met == [None, None]]
 
     def _critical(self, cause: Dropped, state: State, number: int) -> Iterator[Cell]:
         """The cells in which one other value is enough to spoil the counterexample."""
@@ -116,9 +146,8 @@ class LemmaSearch:
             return None
 
     def _proved(self, guesses: Sequence[Predicate]) -> InductionCertificate:
-        is_symmetric = self._options.symmetry != "off"
         claims = [*self._unproved, *guesses]
-        return prove_inductive(self._protocol, claims, given=self._certificate, symmetry=is_symmetric)
+        return prove_as_asked(self._protocol, claims, self._options, self._observer, given=self._certificate)
 
     def _is_enough(self, attempt: InductionCertificate) -> bool:
         return attempt.in_domains and all(each.name in attempt.names for each in self._goals)

@@ -38,7 +38,7 @@ def diagnosed(
                 found = tested(found, options, clock.observer)
             if spec.code and _may_lack_a_lemma(found):
                 with clock.phase("guessing lemmas"):
-                    search = LemmaSearch(protocol, goals, certificate, options)
+                    search = LemmaSearch(protocol, goals, certificate, options, clock.observer)
                     found = replace(found, suggestion=search.suggestion(spec, cause))
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
