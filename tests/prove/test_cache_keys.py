@@ -23,7 +23,7 @@ from tidegauge.checker.reduced import probe
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.suite import gate, result_cache
-from tidegauge.checker.suite.result_cache import Result, cheap_key, content_of, exact_key
+from tidegauge.checker.suite.result_cache import Result, answer_key, cheap_key, content_of, exact_key
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.model.errors import InternalError
 from tidegauge.model.language.expr import negate
@@ -381,6 +381,7 @@ def test_the_source_hash_has_the_actions_that_released_mechanisms_import(monkeyp
         pytest.param(replace(KAFKA, invariants=KAFKA.invariants[1:]), id="invariants"),
         pytest.param(replace(KAFKA, reachable=KAFKA.reachable[1:]), id="witnesses"),
         pytest.param(replace(KAFKA, exact_counts=not KAFKA.exact_counts), id="exact-counts"),
+        pytest.param(replace(KAFKA, unbounded=("epochs",)), id="unbounded"),
     ],
 )
 def test_result_keys_have_the_spec(other):
@@ -394,6 +395,20 @@ def test_result_keys_have_the_options_and_the_content():
     modes = [gate._mode(spec, each) for each in options]
     assert len({cheap_key(spec, mode) for mode in modes}) == 4
     assert len({exact_key(spec, mode, content) for mode in modes for content in "ab"}) == 8
+
+
+def test_the_answer_key_has_all_that_steers_a_check_and_no_resource(monkeypatch):
+    specs = [KAFKA, *(replace(KAFKA, **each) for each in ({"expect": {}}, {"never_enabled": ("a",)}, {"counts": None}))]
+    options = [Options(method="auto"), Options(fail_fast=True), Options(max_states=9), Options(_exercised=False)]
+    keys = [answer_key(each, Options()) for each in specs] + [answer_key(KAFKA, each) for each in options]
+    keys += [answer_key(KAFKA, Options(), "more")]
+    assert answer_key(KAFKA, Options(time_limit=9, memory_limit=9, processes=9, workers=9)) == keys[0]
+    edit(monkeypatch, result_cache, "_stored_traces")
+    assert len({*keys, answer_key(KAFKA, Options())}) == len(keys) + 1
+
+
+def test_no_answer_is_kept_for_custom_code():
+    assert answer_key(own_spec(PLAIN), Options()) is None
 
 
 PLAIN = "var y junk: Bool()\naction b: s.y = True\ninvariant safe: ~s.junk\n"
