@@ -19,6 +19,7 @@ class Row:
     spec: Spec
     outcome: Outcome
     traces: Mapping[str, str] = field(default_factory=dict)
+    _is_cached: bool = field(default=False, kw_only=True)
 
     @cached_property
     def crashes(self) -> Mapping[str, int]:

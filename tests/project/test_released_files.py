@@ -13,12 +13,12 @@ import pytest
 from command_line import schema, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._kafka.overview import checks
 from tidegauge.checker._operations.conform import run_files
 from tidegauge.checker._operations.conform.difference_file import difference_document, load_differences
 from tidegauge.checker.outcome import unfinished
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
-from tidegauge.checker.suite import compare
 from tidegauge.checker.suite._internal.judgement import require_expectations
 from tidegauge.checker.trace.trace_file import load, read_document, render, trace_path
 from tidegauge.checker.verdict import Stopped
@@ -217,7 +217,7 @@ def cells(document, keys):
 def test_the_overview_keeps_its_rows_and_cells(released, is_checked, monkeypatch):
     """Checking takes minutes. Without it, each cell is inconclusive, but still has its place and bounds."""
     if not is_checked:
-        monkeypatch.setattr(compare, "check", lambda spec, *_: unfinished(spec.invariants, Stopped.TIME_LIMIT))
+        monkeypatch.setattr(checks, "replay_or_check", lambda spec, *_: unfinished(spec.invariants, Stopped.TIME_LIMIT))
     tidegauge("overview", "--workers", "1", "--json", "overview.json")
     then, now = (json.loads(Path(each, "overview.json").read_bytes()) for each in (released / FOURTH / "documents", ""))
     keys = ("bounds", "verdict", "steps") if is_checked else ("bounds",)

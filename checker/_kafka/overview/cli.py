@@ -8,6 +8,7 @@ from pathlib import Path
 
 import click
 
+from tidegauge.checker._kafka.overview.checks import checked
 from tidegauge.checker._kafka.overview.entries import (
     DIVERGENCE,
     LOSS,
@@ -26,7 +27,6 @@ from tidegauge.checker.cli.specs import LOADING, chosen_specs
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.report.console import Console, live_progress
-from tidegauge.checker.suite.compare import compare
 from tidegauge.checker.suite.row import Row
 from tidegauge.model.errors import ExitCode, UsageError
 
@@ -41,7 +41,7 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
     and without the proposed fixes, and name the release's losses that these rows leave out. This is what `make check`
     runs. With --json, their weaker forms are checked too.
 
-    Proofs are for 8 epochs and 8 crashes, and counterexamples are searched at small bounds.
+    Proofs are for 8 epochs and 8 crashes, and counterexamples are searched at small bounds; the release's are replayed.
     With a bound, another invariant or --method search, every cell is checked at its spec's bounds and those given.
 
     Exit codes: 0 every result is conclusive and as expected, 1 a result is unexpected, 3 inconclusive.
@@ -64,7 +64,7 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
             with observer._hidden():
                 console.show(overview.add(position, row, console.width))
 
-        found = compare(overview.specs, options, observer, show)
+        found = checked(overview.specs, options, observer, show, replays=is_pinned)
     stored = TraceFolder()
     for row in found.rows:
         stored.add_texts(row.spec, row.traces, output)

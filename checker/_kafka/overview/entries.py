@@ -35,6 +35,9 @@ _STRONG_SPECS: Final = {
     _FIXED: ["strong/fixed-release"],
 }
 
+#: The specs whose stored counterexamples stand in for a search, which would take most of the time. `gate` searches.
+REPLAYABLE: Final = (CURRENT.preset, *_STRONG_SPECS[CURRENT.preset])
+
 
 class _Check(NamedTuple):
     """Bounds, and for each invariant the length of its shortest counterexample there; none if it is proved."""
@@ -83,10 +86,9 @@ def pinned_entries(shown: Sequence[str], hidden: Sequence[str] = ()) -> list[Ent
     entries, wanted = [], (*hidden, *shown)
     for table, labels in TABLES.items():
         for name, usual in labels.items():
-            spec = load_spec(name)
             for number, (label, checks) in enumerate(_ROWS[name].items()):
-                named = replace(spec, name=f"{name}/more-crashes") if number else spec
-                specs = [_spec(named, each, wanted) for each in checks if set(each.steps) & set(wanted)]
+                specs = [_spec(load_spec(name), each, wanted) for each in checks if set(each.steps) & set(wanted)]
+                specs = [replace(spec, name=f"{name}/more-crashes") for spec in specs] if number else specs
                 specs += [] if number else _strong(name, shown)
                 is_weak = bool(label and {LOSS, DIVERGENCE}.intersection(shown))
                 entries += [Entry(table, label if is_weak else usual, tuple(specs))] if specs else []

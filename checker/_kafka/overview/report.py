@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._kafka.overview.checks import REPLAY
 from tidegauge.checker._kafka.overview.entries import (
     DIVERGENCE,
     LOSS,
@@ -17,14 +19,14 @@ from tidegauge.checker._kafka.overview.entries import (
     uniform_entries,
 )
 from tidegauge.checker._kafka.unmodelled import unmodelled_document
-from tidegauge.checker.report.compare import remarks, totals
+from tidegauge.checker.report.compare import remarks, reuse_text, totals
 from tidegauge.checker.report.compare_table import CRASH, worded_cell
 from tidegauge.checker.report.result import comparison_document
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of, skipped
-from tidegauge.checker.spec.wording import bounds_text, checking, exporting, in_words
+from tidegauge.checker.spec.wording import bounds_text, checking, in_words
 from tidegauge.checker.suite.row import Row
-from tidegauge.checker.text import BLANK, Line, Piece, Style, grid, line, listed, plain, wrapped
+from tidegauge.checker.text import BLANK, Line, Piece, Style, faint, grid, line, listed, plain, wrapped
 from tidegauge.model.kafka.releases import CURRENT
 
 _Stored: TypeAlias = Mapping[str, Mapping[str, Path]]
@@ -75,14 +77,18 @@ class Overview:
             yield from [BLANK] if number else []
             yield self._aligned([(text, Style.HEADING) for text in (entry.table, *self._names)])
         cells = {found.name: worded_cell(row, found) for found in row.outcome.invariants}
-        yield self._aligned([plain(f"  {entry.label}"), *(cells.get(name, plain("")) for name in self._names)])
+        mark = [faint("replayed")] if self._is_replayed(row) else []
+        yield self._aligned([plain(f"  {entry.label}"), *(cells.get(name, plain("")) for name in self._names), *mark])
         if entry is table[-1] and (table[0] is self._entries[0] or self._is_pinned):
             yield from wrapped(_POLICY_RULES if table[0] is self._entries[0] else _FIX, width, Style.FAINT)
         if entry is table[-1] and not self._is_pinned:
             yield from wrapped(f"({bounds_text(row.spec)})", width, Style.FAINT)
 
+    def _is_replayed(self, row: Row) -> bool:
+        return any(found.method == REPLAY for found in row.outcome.invariants if found.name in self._names)
+
     def _aligned(self, cells: Sequence[Piece]) -> Line:
-        return grid([cells, [plain(" " * each) for each in self._widths]], margin="")[0]
+        return grid([cells, [plain(" " * each) for each in (*self._widths, 0)[: len(cells)]]], margin="")[0]
 
     def notes(self, stored: _Stored, width: int, seconds: float | None) -> Iterator[Line]:
         """What the tables rest on and do not cover, and the command that draws a counterexample."""
@@ -103,8 +109,11 @@ class Overview:
             yield from wrapped(text, width, style)
         if not self._is_pinned:
             yield from wrapped(totals(rows, seconds), width)
-        paths = ((spec, stored.get(spec.name, {}).get(name)) for spec in self.specs for name in self._names)
-        commands = [exporting(spec, path) for spec, path in paths if path]
+        replayed = "A replayed trace may not be shortest." * any(map(self._is_replayed, rows))
+        reused = reuse_text([row._is_cached for row in self._checks.values()])
+        yield from wrapped(f"{replayed} {reused}".strip(), width, Style.FAINT)
+        paths = (stored.get(spec.name, {}).get(name) for spec in self.specs for name in self._names)
+        commands = [shlex.join(["tidegauge", "export", str(path), "-o", "trace.html"]) for path in paths if path]
         if commands:
             yield line("To draw a counterexample:", Style.HEADING)
             yield line(f"  {min(commands, key=len)}")
@@ -123,11 +132,12 @@ class Overview:
             for entry in self._entries
         }
         document = comparison_document(self._rows, paths)
+        cached = iter(self._checks[position]._is_cached for position in range(len(self.specs)))
         for entry, result in zip(self._entries, document["results"], strict=True):
-            for spec in entry.specs:
+            for spec, is_cached in zip(entry.specs, cached, strict=False):
                 assumed = {"assumes": assumption_of(spec)} if assumption_of(spec) else {}
                 for name in spec.invariants:
-                    result["invariants"][name] |= {"bounds": spec.all_bounds(), **assumed}
+                    result["invariants"][name] |= {"bounds": spec.all_bounds(), "cached": is_cached, **assumed}
         return {**document, "unmodelled_losses": unmodelled_document(CURRENT, CURRENT.unmodelled)}
 
 

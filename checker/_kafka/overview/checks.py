@@ -1,0 +1,76 @@
+"""The results of `overview`: from an earlier run, by replay, or by a check."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._kafka.overview.entries import REPLAYABLE
+from tidegauge.checker.limits import reason_of
+from tidegauge.checker.observer import Observer
+from tidegauge.checker.options import AUTO, Options
+from tidegauge.checker.outcome import InvariantOutcome, Outcome, unfinished
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.shipped import counterexamples_folder
+from tidegauge.checker.suite.compare import Comparison, compare
+from tidegauge.checker.suite.result_cache import answer_key, recall, remember
+from tidegauge.checker.suite.row import Row
+from tidegauge.checker.trace.trace_file import file_name, load_within
+from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model.errors import TraceError
+from tidegauge.model.language.evaluate import evaluate
+
+REPLAY: Final = "replay"
+
+
+def checked(
+    specs: Sequence[Spec], options: Options, observer: Observer, on_row: Callable[[int, Row], None], replays: bool
+) -> Comparison:
+    """As `compare`, but conclusive results are kept between runs."""
+    specs = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
+    keys, store = [answer_key(spec, options, str(replays)) for spec in specs], options.kept()
+    rows: dict[int, Row] = {}
+    for position, key in enumerate(keys):
+        if kept := recall(key, store):
+            rows[position] = Row(specs[position], *kept, _is_cached=True)
+            on_row(position, rows[position])
+    left = [position for position in range(len(specs)) if position not in rows]
+
+    def done(number: int, row: Row) -> None:
+        verdicts = {found.verdict for found in row.outcome.invariants}
+        if not (row.outcome.reasons or row.outcome.fault or Verdict.INCONCLUSIVE in verdicts):
+            remember(keys[left[number]], (row.outcome, row.traces), store)
+        rows[left[number]] = row
+        on_row(left[number], row)
+
+    compare([specs[each] for each in left], options, observer, done, _check=replay_or_check if replays else None)
+    return Comparison(tuple(rows[position] for position in range(len(specs))))
+
+
+def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome:
+    try:
+        with options.clock(observer).phase("replaying"):
+            outcome = _replayed(spec) if spec.name in REPLAYABLE else None
+    except KeyboardInterrupt as interruption:
+        return unfinished(spec.invariants, reason_of(interruption))
+    return outcome or check(spec, options, observer)
+
+
+def _replayed(spec: Spec) -> Outcome | None:
+    """None unless each invariant's stored trace violates it in the expected number of steps."""
+    protocol, found = spec.protocol(), []
+    for name in spec.invariants:
+        try:
+            trace = load_within(counterexamples_folder() / file_name(spec, name), spec, protocol).trace
+        except TraceError:
+            return None
+        if (trace.predicate.name, len(trace.steps)) != (name, spec.expect[name].steps):
+            return None
+        found.append(InvariantOutcome(name, Verdict.VIOLATED, trace, method=REPLAY))
+    witnesses = {
+        each.name: next((steps for steps, state in enumerate(trace.states) if evaluate(each.expr, state)), None)
+        for each in protocol.witnesses
+    }
+    return replace(unfinished((), Stopped.SETTLED), invariants=tuple(found), witnesses=witnesses, method=AUTO)
