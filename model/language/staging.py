@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import inspect
 import math
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, partial
@@ -78,6 +78,7 @@ class _Stage:
     staged: Staged
     has_after: bool = False  # the function is also given the state after a step, as further cells
     in_place: dict[SourceLocation, None] = field(default_factory=dict)
+    only: Container[str] | None = None  # the steps to stage, as traces name them; by default all
 
     def draft(self, shows_gaps: bool = False) -> Draft:
         cells = list(self.cells)
@@ -117,6 +118,7 @@ def protocol(
     lemmas: Iterable[PredicateFunction] = (),
     reductions: Iterable[Reduction | PredicateFunction] = (),
     meanings: Mapping[str, str] | None = None,
+    _only: Container[str] | None = None,
 ) -> Protocol:
     """Stage a protocol.
 
@@ -132,8 +134,7 @@ def protocol(
     Raises `ModelError`, with the line, for whatever is not well formed.
     """
     _want_listable(variables)
-    record = Record(**variables)
-    stage = _Stage(record, domains or {}, mechanisms or {}, Staged(cells_of(record)))
+    stage = _Stage(record := Record(**variables), domains or {}, mechanisms or {}, Staged(cells_of(record)), only=_only)
     actions, invariants, witnesses, progress = list(actions), list(invariants), list(witnesses), list(progress)
     terminal, lemmas = list(terminal), list(lemmas)
     for function in actions:
@@ -229,6 +230,9 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
     steps: list[Step] = []
     possible = assigns = False
     for arguments in every_choice(parameters):
+        shown = (f"{each.name}={each.domain.show(code)}" for each, code in zip(parameters, arguments, strict=True))
+        if stage.only is not None and f"{name}({', '.join(shown)})" not in stage.only:
+            continue
         draft = stage.draft()
         if _runs(stage, draft, function.function, parameters, arguments):
             made = step_of(stage.record, draft, name, arguments)

@@ -93,7 +93,7 @@ def test_ctrl_c_ends_all_further_work(monkeypatch):
         raise KeyboardInterrupt
 
     monkeypatch.setattr(decide, "replayed", interrupted)
-    assert (assessed("--kafka 4.3", "node.id=1")[0].code, len(calls)) == (3, 1)
+    assert (assessed("--kafka 4.3 --no-cache", "node.id=1")[0].code, len(calls)) == (3, 1)
 
 
 def test_the_memory_limit_ends_only_one_question(monkeypatch):
@@ -102,7 +102,7 @@ def test_the_memory_limit_ends_only_one_question(monkeypatch):
         raise LimitReached(Stopped.MEMORY_LIMIT)
 
     monkeypatch.setattr(decide, "replayed", full)
-    _, group = assessed("--kafka 3.9 --quick --require elections --require power-loss", "node.id=1")
+    _, group = assessed("--kafka 3.9 --quick --require elections --require power-loss --no-cache", "node.id=1")
     assert [cell["verdict"] for cell in group["scenarios"].values()] == ["holds", "inconclusive"]
 
 
@@ -115,7 +115,7 @@ def test_a_result_is_shown_before_the_next_is_worked_out(monkeypatch):
 
     monkeypatch.setattr(decide, "replayed", watched)
     arguments = "--kafka 3.9 --quick --require elections --require power-loss"
-    ended, _ = assessed(arguments, "node.id=1")
+    ended, _ = assessed(f"{arguments} --no-cache", "node.id=1")
     assert (shown[0], "power-loss" in shown[1], len(ended.err.splitlines())) == ("", True, 4)
     assert assessed(f"{arguments} --quiet", "node.id=1")[0].err == ""
 

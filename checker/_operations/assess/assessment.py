@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import product
@@ -10,6 +11,7 @@ from typing import Final
 from tidegauge.checker._operations.assess.bugs import EXPANSIONS, TRIGGERS, bugs_of
 from tidegauge.checker._operations.assess.decide import Answer, Decider
 from tidegauge.checker._operations.assess.groups import Group
+from tidegauge.checker._operations.assess.replay import Run
 from tidegauge.checker._operations.assess.settings import (
     ELR,
     SCENARIOS,
@@ -25,7 +27,6 @@ from tidegauge.checker._operations.configuration import MIN_ISR
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ExitCode
 from tidegauge.model.kafka._bugs import RAISED_MIN_ISR
@@ -160,11 +161,12 @@ def assess(
     _decided: Callable[[Finding], None] = lambda _finding: None,
     *,
     _as_released: bool = False,
+    _reuses: bool = False,
 ) -> Assessment:
     """The most important answers come first, so that a time limit costs the least: required scenarios, a loss as
     released, the other scenarios, single bugs, fixes. With `quick` there are neither single bugs nor fixes, only the
     required scenarios if any are, and no search of the rules as released unless `_as_released` makes them count."""
-    decider = Decider(options, observer)
+    decider = Decider(options, observer, _reuses=_reuses)
     asked = [each for name, each in SCENARIOS.items() if name in required or not (quick and required)]
     askers = [
         _Asker(number, len(groups), each, release, asked, decider, observer, _decided)
@@ -185,6 +187,7 @@ def assess(
         asker.released(scenario, searches=_as_released or not quick)
     results = [asker.result(quick) for asker in askers]
     if not quick:
+        decider._needs_traces = False  # of a change that does not prevent a loss, no trace is shown
         results = [asker.with_fixes(result) for asker, result in zip(askers, results, strict=True)]
         results = [with_warnings(result, release) for result in results]
     required = tuple(dict.fromkeys(required))
@@ -271,7 +274,7 @@ class _Asker:
     def released_elections(self) -> Answer | None:
         """The loss that elections alone cause, if it is known or a stored run shows it."""
         answer = self.decider._without_search(self._released_spec(_ELECTIONS), proves=False)
-        if answer is None or answer.trace is None:
+        if answer is None or answer._loss is None:
             return None
         if _ELECTIONS not in self.released_cells:
             self.released_cells[_ELECTIONS] = self.announced(Cell(_ELECTIONS, answer), as_released=True)
@@ -339,7 +342,7 @@ class _Asker:
         """The table says how to avoid a bug that needs ELR."""
 
         def fixed(cell: Cell, bug: KnownBug | None = None) -> Cell:
-            if not cell.answer.trace or (bug and (bug.needs_elr or cell.scenario.name != TRIGGERS[bug].scenario)):
+            if not cell.answer._loss or (bug and (bug.needs_elr or cell.scenario.name != TRIGGERS[bug].scenario)):
                 return cell
             return self.announced(replace(cell, fix=self._fix(cell.scenario, bug)), bug)
 
@@ -350,7 +353,7 @@ class _Asker:
     def _fix(self, scenario: Scenario, bug: KnownBug | None) -> Fix:
         is_conclusive = True
         for settings in stricter(self.group.settings, self.release):
-            if self.cells[_ELECTIONS].answer.trace and self._loses_by_elections(settings):
+            if self.cells[_ELECTIONS].answer._loss and self._loses_by_elections(settings):
                 continue
             answer = self.cell(scenario, bug, settings).answer
             if answer.verdict is Verdict.HOLDS:
@@ -361,18 +364,18 @@ class _Asker:
     def _loses_by_elections(self, settings: Durability) -> bool:
         spec = self._named(spec_for(self.release, settings, _ELECTIONS), _ELECTIONS.name, ", trying a fix")
         answer = self.decider._without_search(spec, proves=False)
-        return bool(answer and answer.trace)
+        return bool(answer and answer._loss)
 
 
 def _judged(scenario: Scenario, settings: Durability, answer: Answer, spec: Spec) -> Cell:
     """Where the model differs from the settings or the scenario, only one of the two verdicts carries over."""
     if settings.acks == "0" and answer.verdict is Verdict.HOLDS:
         answer = Answer(Verdict.INCONCLUSIVE, spec, reason="with acks=0 a record may never reach a broker")
-    if scenario.wipes_disk and answer.trace and not _only_wipes(answer.trace):
+    if scenario.wipes_disk and answer._loss and not _only_wipes(answer._loss.run):
         answer = Answer(Verdict.INCONCLUSIVE, spec, reason="the counterexample found keeps part of the disk")
     return Cell(scenario, answer)
 
 
-def _only_wipes(trace: Trace) -> bool:
+def _only_wipes(run: Run) -> bool:
     """A replaced disk is the power loss that keeps nothing: safety carries over, a counterexample may not."""
-    return all(trace.protocol.arguments(step)["kept"] == "0" for step in trace.steps if step.action == "lose_power")
+    return all(re.search(r"\bkept=0\b", step) for step in run if step.startswith("lose_power("))

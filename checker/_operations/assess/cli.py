@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shlex
 from collections.abc import Sequence
 from dataclasses import replace
@@ -10,7 +11,7 @@ from pathlib import Path
 import click
 
 from tidegauge.checker._operations.assess.assessment import Assessment, Finding, GroupResult, assess
-from tidegauge.checker._operations.assess.decide import ONE_RECORD, strengthened
+from tidegauge.checker._operations.assess.decide import ONE_RECORD, Answer, strengthened
 from tidegauge.checker._operations.assess.groups import grouped, overrides_of
 from tidegauge.checker._operations.assess.inputs import read_inputs
 from tidegauge.checker._operations.assess.refusals import not_understood
@@ -23,10 +24,11 @@ from tidegauge.checker.cli.options import PATH, output_options, search_options
 from tidegauge.checker.files import write_text
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.report._internal.error_stream import print_note
+from tidegauge.checker.report.compare import reuse_text
 from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.checker.spec.render import spec_text
-from tidegauge.checker.text import line
-from tidegauge.checker.trace.trace_file import render
+from tidegauge.checker.text import Style, line
+from tidegauge.checker.trace.trace_file import to_document
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ExitCode, UsageError
 from tidegauge.model.kafka.releases import RELEASES, Release, release
@@ -107,11 +109,12 @@ def command(
                 with observer._hidden():
                     print_note(finding_text(finding))
 
-        found = assess(groups, kafka, require, options, observer, quick, show, _as_released=as_released)
+        found = assess(groups, kafka, require, options, observer, quick, show, _as_released=as_released, _reuses=True)
     found = replace(found, not_modelled=tuple(sorted(inputs.not_modelled)))
     stored = _stored(found, output)
     more = [] if report is None else stored.add_report(report, assess_pages(found))
     more += [line(f"To continue: {shlex.join(['tidegauge', 'check', str(file)])}") for file in spec_files]
+    more += [line(text, Style.FAINT)] if (text := reuse_text([each._is_cached for each in _answers(found)])) else []
     document = assess_document(found, stored.paths)
     emit(
         lambda width: (*assess_report(found, stored.paths, width, _verbose=verbose), *more), document, json_file, quiet
@@ -130,10 +133,17 @@ def _stored(found: Assessment, output: Path) -> TraceFolder:
     for result in found.groups:
         released = {cell.answer.spec.name for cell in result._released}
         for name, answer in {cell.answer.spec.name: cell.answer for cell in result.all_cells}.items():
-            if answer.trace:
+            if loss := answer._loss:
                 folder = output / "as-released" if name in released else output
-                stored.add_texts(answer.spec, {answer.trace.predicate.name: render(answer.trace, answer.spec)}, folder)
+                document = loss.document or to_document(answer._whole_trace(), answer.spec)
+                text = json.dumps({**document, "spec": name}, indent=1, ensure_ascii=False) + "\n"
+                stored.add_texts(answer.spec, {loss.invariant: text}, folder)
     return stored
+
+
+def _answers(found: Assessment) -> list[Answer]:
+    cells = [cell for result in found.groups for cell in result.all_cells]
+    return [cell.answer for cell in cells] + [cell.fix.answer for cell in cells if cell.fix and cell.fix.answer]
 
 
 def _spec_files(first: Path | None, count: int) -> list[Path]:
@@ -153,9 +163,9 @@ def _spec_text(found: Assessment, result: GroupResult) -> str:
     """Among the required scenarios, or else all: the first that is not safe, or else the last."""
     cells = [cell for cell in found._counted(result) if cell.scenario.name in (found.required or SCENARIOS)]
     cell = next((each for each in cells if each.answer.verdict is not Verdict.HOLDS), cells[-1])
-    if trace := cell.answer.trace:
-        has_one_record = sum(step.action == "write" for step in trace.steps) == 1  # far fewer states
-        spec = cell.answer.spec.changed(ONE_RECORD if has_one_record else None, invariants=[trace.predicate.name])
+    if loss := cell.answer._loss:
+        has_one_record = sum(step.startswith("write(") for step in loss.run) == 1  # far fewer states
+        spec = cell.answer.spec.changed(ONE_RECORD if has_one_record else None, invariants=[loss.invariant])
         return spec_text(spec, spec.title, {})
     # The evidence may be of a larger model, and is seldom within reach of a search.
     spec = (released_spec if found._as_released else spec_for)(found.release, result.group.settings, cell.scenario)

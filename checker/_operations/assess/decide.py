@@ -8,10 +8,10 @@ assumes nothing about unclean stops.
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Final
 
-from tidegauge.checker._operations.assess.replay import Run, replayed, run_of, stored_runs
+from tidegauge.checker._operations.assess.replay import Loss, Run, replayed, run_of, steps_of, stored_runs
 from tidegauge.checker._operations.assess.settings import LOSS, USUAL_REPLICATION
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Observer
@@ -19,8 +19,11 @@ from tidegauge.checker.options import AUTO, SEARCH, Options
 from tidegauge.checker.outcome import PROOF
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.suite.result_cache import answer_key, recall, remember
 from tidegauge.checker.trace import Trace
+from tidegauge.checker.trace.trace_file import to_document
 from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model.kafka._staging.build import excerpt
 
 #: Stored states of a search, unless `--max-states` is given.
 MOST_STATES: Final = 30_000_000
@@ -54,14 +57,27 @@ class Answer:
     method: str = ""
     trace: Trace | None = None
     reason: str = ""
+    _kept: Loss | None = field(default=None, kw_only=True, compare=False)  # may be there without a `trace`
+    _is_cached: bool = field(default=False, kw_only=True, compare=False)
+
+    @property
+    def _loss(self) -> Loss | None:
+        return self._kept or (Loss(self.trace.predicate.name, run_of(self.trace)) if self.trace else None)
+
+    def _whole_trace(self) -> Trace:
+        """Stages the protocol, if the answer has only the steps."""
+        assert self._loss is not None
+        return self.trace or self._loss.trace_in(self.spec.full_protocol())
 
 
 class Decider:
     """Answers one question after another and reuses earlier evidence. After Ctrl-C or the time limit, whatever is not
-    known already is inconclusive."""
+    known already is inconclusive. One that `_reuses` also has the answers of earlier runs, but not their `trace`."""
 
-    def __init__(self, options: Options, observer: Observer) -> None:
+    def __init__(self, options: Options, observer: Observer, *, _reuses: bool = False) -> None:
         self.stopped: Stopped | None = None
+        self._store = options.kept() if _reuses else None
+        self._needs_traces = True  # else a replay stages only the steps that it tries
         self._options = replace(options, max_states=options.max_states or MOST_STATES, fail_fast=True, _exercised=False)
         self._observer = observer
         self._answers: dict[object, Answer] = {}
@@ -97,7 +113,7 @@ class Decider:
         if self.stopped is None and self._options.seconds_left == 0:
             self.stopped = Stopped.TIME_LIMIT
         try:
-            if self.stopped is None and (answer := method(spec)) is not None:
+            if self.stopped is None and (answer := self._recalled_or(method, spec)) is not None:
                 return answer
         except KeyboardInterrupt as interruption:
             if (stopped := reason_of(interruption)) not in _FINAL:
@@ -106,13 +122,38 @@ class Decider:
         reason = self.stopped.text if self.stopped else "no proof was found, and the search reached its limit"
         return Answer(Verdict.INCONCLUSIVE, spec, reason=reason)
 
+    def _recalled_or(self, method: Callable[[Spec], Answer | None], spec: Spec) -> Answer | None:
+        """A replay or proof that fails is remembered too, but not a search, which a limit may have ended."""
+        if self._store is None:
+            return method(spec)
+        key = answer_key(replace(spec, name=""), self._options, method.__name__, repr(self._runs()))
+        if (kept := recall(key, self._store)) is not None:
+            if not kept:
+                return None
+            verdict, has_one_record, how, loss = kept
+            return Answer(
+                verdict, spec.changed(ONE_RECORD) if has_one_record else spec, how, _kept=loss, _is_cached=True
+            )
+        answer = method(spec)
+        if answer and answer.trace and answer._loss:
+            answer = replace(answer, _kept=replace(answer._loss, document=to_document(answer.trace, answer.spec)))
+        if answer:
+            remember(key, (answer.verdict, answer.spec.bounds != spec.bounds, answer.method, answer._loss), self._store)
+        elif method != self._settled:
+            remember(key, (), self._store)
+        return answer
+
     def _replayed(self, spec: Spec) -> Answer | None:
-        clock = self._options.clock(self._observer)
+        clock, runs, replicas = self._options.clock(self._observer), self._runs(), spec.bounds.replicas
         with clock.phase("staging"):
-            protocol = spec.full_protocol().selecting(spec.invariants, spec.reachable)
+            if self._needs_traces:  # a trace file has the content hash of every step
+                protocol = spec.full_protocol()
+            else:
+                protocol = excerpt(spec.variant, spec.bounds, spec.invariants, steps_of(runs, replicas))
         with clock.phase("replaying"):
-            trace = replayed(protocol, spec.bounds.replicas, self._runs())
-        return Answer(Verdict.VIOLATED, spec, "replay", trace) if trace else None
+            trace = replayed(protocol.selecting(spec.invariants, spec.reachable), replicas, runs)
+        answer = Answer(Verdict.VIOLATED, spec, "replay", trace) if trace else None
+        return replace(answer, trace=None, _kept=answer._loss) if answer and not self._needs_traces else answer
 
     def _replayed_or_proved(self, spec: Spec) -> Answer | None:
         """By the lemmas alone. A second round is slow where it fails, and `check` has it."""
@@ -142,8 +183,8 @@ class Decider:
         return None if self.stopped or is_hopeless or would_repeat else self._checked(spec)
 
     def _runs(self) -> list[Run]:
-        found = (each.trace for each in self._answers.values() if each.trace and each.method == SEARCH)
-        return [*stored_runs(), *sorted(map(run_of, found), key=len)]
+        found = (each._loss.run for each in self._answers.values() if each.method == SEARCH and each._loss)
+        return [*stored_runs(), *sorted(found, key=len)]
 
     def _checked(self, spec: Spec, method: str = AUTO) -> Answer | None:
         outcome = check(spec, replace(self._options, method=method), self._observer)

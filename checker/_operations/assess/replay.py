@@ -9,17 +9,18 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from functools import cache, partial
 from itertools import combinations_with_replacement, product
 from pathlib import Path
 from string import ascii_uppercase
-from typing import Final, TypeAlias
+from typing import Any, Final, TypeAlias
 
 from tidegauge.checker._operations.assess.settings import LOSS
 from tidegauge.checker.limits import want_time
 from tidegauge.checker.simulate._internal.walks import without_idle
 from tidegauge.checker.spec.shipped import counterexamples_folder
-from tidegauge.checker.trace import Trace, replay
+from tidegauge.checker.trace import Trace, compact, replay
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
@@ -30,6 +31,19 @@ _Cast: TypeAlias = Mapping[str, Sequence[str]]
 
 _REPLICA: Final = re.compile(r"(?<=[={])([A-Z])\b")
 _NEEDED, _REPEATED = "!", "*"
+
+
+@dataclass(frozen=True, slots=True)
+class Loss:
+    """A counterexample as plain data. `document` is that of its file, if it has been made."""
+
+    invariant: str
+    run: Run
+    document: Mapping[str, Any] | None = None
+
+    def trace_in(self, protocol: Protocol) -> Trace:
+        (invariant,) = (each for each in protocol.invariants if each.name == self.invariant)
+        return compact.replayed({"steps": list(self.run)}, protocol, invariant)
 
 
 def run_of(trace: Trace) -> Run:
@@ -44,6 +58,11 @@ def stored_runs() -> tuple[Run, ...]:
     shipped = sorted(counterexamples_folder().glob(f"releases-*-{LOSS}.json"))
     runs += [tuple(json.loads(path.read_bytes())["steps"]) for path in shipped]
     return tuple(dict.fromkeys(filter(None, runs)))
+
+
+def steps_of(runs: Iterable[Run], replicas: int) -> set[str]:
+    """Those that `replayed` may try."""
+    return {text for run in runs for cast in _casts(run, replicas) for text in _lifted(run, cast)}
 
 
 def replayed(protocol: Protocol, replicas: int, runs: Iterable[Run]) -> Trace | None:

@@ -199,7 +199,7 @@ def _conclusions(found: Assessment) -> Iterator[tuple[str, Verdict]]:
         verdict = found.verdict(name)
         yield f"--require {name}: {_GATE[verdict]} ({scope}).", verdict
     passed = [name for name in found.required if found.verdict(name) is Verdict.HOLDS]
-    lost = {cell.scenario.name for result in found.groups for cell in result._released if cell.answer.trace}
+    lost = {cell.scenario.name for result in found.groups for cell in result._released if cell.answer._loss}
     if names := [name for name in passed if name in lost]:
         text = f"As released, Kafka {found.release.version} CAN LOSE DATA in {listed(names)}."
         yield f"{text} With --as-released, that fails.", Verdict.VIOLATED
@@ -208,7 +208,7 @@ def _conclusions(found: Assessment) -> Iterator[tuple[str, Verdict]]:
 
 
 def _path(answer: Answer, stored: Stored) -> Path | None:
-    return stored.get(answer.spec.name, {}).get(answer.trace.predicate.name) if answer.trace else None
+    return stored.get(answer.spec.name, {}).get(answer._loss.invariant) if answer._loss else None
 
 
 # HTML
@@ -251,13 +251,15 @@ def assess_pages(found: Assessment) -> dict[str, str]:
     )
     answers = [cell.answer for result in found.groups for cell in result.all_cells]
     pages = {
-        _page_name(each): page(StoredTrace(each.trace, each.spec, ""), "index.html") for each in answers if each.trace
+        _page_name(each): page(StoredTrace(each._whole_trace(), each.spec, ""), "index.html")
+        for each in answers
+        if each._loss
     }
     return {"index.html": index, **pages}
 
 
 def _page_name(answer: Answer) -> str:
-    name = answer.trace and file_name(answer.spec, answer.trace.predicate.name)
+    name = answer._loss and file_name(answer.spec, answer._loss.invariant)
     return str(PurePath(name).with_suffix(".html")) if name else ""
 
 
@@ -265,7 +267,7 @@ def _page_row(result: GroupResult, row: Row) -> dict[str, Any]:
     answer = row.cell.answer
     return {
         "title": row.title,
-        "bounds": bounds_text(answer.spec) if answer.trace else "",
+        "bounds": bounds_text(answer.spec) if answer._loss else "",
         "verdict": answer.verdict.value,
         "text": verdict_text(answer),
         "advice": row.advice,
@@ -327,10 +329,11 @@ def _answer(answer: Answer, stored: Stored) -> dict[str, Any]:
     return {
         "verdict": answer.verdict.value,
         "method": answer.method or None,
+        "cached": answer._is_cached,
         "reason": answer.reason or None,
         "bounds": answer.spec.used_bounds(),
-        "invariants": [answer.trace.predicate.name] if answer.trace else list(answer.spec.invariants),
-        "steps": len(answer.trace.steps) if answer.trace else None,
+        "invariants": [answer._loss.invariant] if answer._loss else list(answer.spec.invariants),
+        "steps": len(answer._loss.run) if answer._loss else None,
         "trace": path.as_posix() if path else None,
     }
 

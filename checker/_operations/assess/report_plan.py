@@ -54,7 +54,7 @@ def _changes(found: Assessment) -> Iterator[tuple[int, Step]]:
             if cell.fix and cell.fix.answer:
                 cost = "; ".join(costs(result.group.settings, cell.fix.changes).values())
                 alike.setdefault((f"Set {listed(pairs(cell.fix.changes))}", cost), []).append(cell)
-            elif cell.answer.trace and not cell.fix:
+            elif cell.answer._loss and not cell.fix:
                 alike.setdefault(("Run without --quick for the settings to change", ""), []).append(cell)
         for (action, cost), cells in alike.items():
             least, names = min(each.scenario.crashes for each in cells), tuple(each.scenario.name for each in cells)

@@ -76,7 +76,7 @@ def _protection(result: GroupResult, each: BugResult) -> str:
         return f"No loss in {checked}"
     if each._protection == "none":
         return "No stricter setting avoids"
-    lost = next((extended(cell.scenario.name, cell) for cell in each.cells if cell.answer.trace), "")
+    lost = next((extended(cell.scenario.name, cell) for cell in each.cells if cell.answer._loss), "")
     where = " with ELR" if each.bug.needs_elr else lost and f" in {lost}"
     return ("Lose data" if lost else "Not ruled out") + where
 

@@ -46,8 +46,8 @@ def pairs(settings: Mapping[str, str]) -> list[str]:
 
 
 def verdict_text(answer: Answer) -> str:
-    if answer.trace:
-        return f"CAN LOSE DATA ({answer.method}, {steps_text(len(answer.trace.steps))})"
+    if answer._loss:
+        return f"CAN LOSE DATA ({answer.method}, {steps_text(len(answer._loss.run))})"
     return f"no loss ({answer.method}) in the model" if answer.verdict is Verdict.HOLDS else "inconclusive"
 
 
@@ -154,7 +154,7 @@ def _fixed_rows(release: Release, result: GroupResult) -> Iterator[Row]:
     unsafe: dict[str, list[Row]] = {}
     for cell in (cell for cell in result.cells if cell.answer.verdict is not Verdict.HOLDS):
         advice = _fix_text(cell.fix) if cell.fix else cell.answer.reason
-        if cell.scenario.name == DROPPED_DIRECTORY.name and cell.answer.trace:
+        if cell.scenario.name == DROPPED_DIRECTORY.name and cell.answer._loss:
             advice = "; ".join(filter(None, (advice, _replacement_text(result))))
         unsafe.setdefault(advice, []).append(Row(extended(cell.scenario.title, cell), cell, advice))
     yield from (row for rows in unsafe.values() for row in rows)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import asdict, replace
 from functools import cache, lru_cache, partial
+from itertools import chain
 from pathlib import Path
 from typing import Final
 
@@ -131,6 +132,24 @@ def stage(model: Model) -> Protocol:
         },
         _assumes=model._assumes,
         _context={SELECTED: model.rules[SELECTED]},
+    )
+
+
+def excerpt(variant: Variant, bounds: Bounds, invariants: Collection[str], steps: Collection[str]) -> Protocol:
+    """Only these invariants and steps of a shipped variant. A counterexample in it is real; nothing else follows."""
+    model = assemble(variant, bounds)
+    for finish in model.deferred:
+        finish()
+    known = chain(marked(model, Role.INVARIANT), *model._on_request.values())
+    return protocol(
+        "kafka",
+        variables=model.state(),
+        domains=model.domains,
+        initial=STARTS[model.features.start],
+        actions=[part for part in model.parts if isinstance(part, ActionFunction)],
+        invariants=[each for each in known if each.name in invariants],
+        mechanisms=model.rules,
+        _only=steps,
     )
 
 
