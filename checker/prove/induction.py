@@ -19,11 +19,11 @@ from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.prove._internal.step_cache import StepCache
 from tidegauge.checker.prove.answers import Proved
 from tidegauge.checker.prove.group import Group
-from tidegauge.checker.prove.inductive_step import DOMAINS, Problem, StepPool, lowered
+from tidegauge.checker.prove.inductive_step import DOMAINS, Problem, StepPool
 from tidegauge.checker.prove.normal_form import normal_form
 from tidegauge.checker.prove.prover import symmetry_by_sat
 from tidegauge.checker.prove.sat import BUDGET, SatSolver
-from tidegauge.checker.prove.symbolic import Symbolic
+from tidegauge.checker.prove.symbolic import Symbolic, arbitrary
 from tidegauge.model.errors import InternalError, ModelFault
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
@@ -60,8 +60,7 @@ class Dropped:
 class InductionCertificate:
     """The candidates that hold in every reachable state of the protocol with this content hash. `invariant` is their
     conjunction, with the normal form of sequences if that is proved too. `dropped` is in the order of dropping.
-    `out_of_domain` is a step that is not proved to stay within the domains. `now` is the state that the
-    proof was about, so that later proofs need not lower the lemmas again. Only this module makes certificates."""
+    `out_of_domain` is a step that is not proved to stay within the domains. Only this module makes certificates."""
 
     model_hash: str
     proved: tuple[Predicate, ...]
@@ -71,12 +70,16 @@ class InductionCertificate:
     out_of_domain: Dropped | None
     group: Group
     steps_checked: int
-    now: Symbolic = field(compare=False, repr=False)
     issuer: InitVar[object]
+    #: The state that the proof was about, so that the next proof need not lower the lemmas again. Copies have none.
+    _now: Symbolic | None = field(default=None, kw_only=True, compare=False, repr=False)
 
     def __post_init__(self, issuer: object) -> None:
         if issuer is not _ISSUER:
             raise InternalError("an induction certificate was made by something other than the induction checker")
+
+    def __getstate__(self) -> dict[str, object]:
+        return {**vars(self), "_now": None}
 
     @property
     def in_domains(self) -> bool:
@@ -113,7 +116,9 @@ def prove_inductive(
     candidates = tuple(candidates)
     claims, dropped = _true_initially(protocol, (normal, *candidates))
     steps, group = protocol.steps, Group()
-    now = lowered(protocol.cells, (each.expr for each in (known, *claims)))
+    now = arbitrary(protocol.cells)
+    for each in (known, *claims):
+        now.holds(each.expr)
     if symmetry:
         everything = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
         if given and given.group.order == prod(factorial(each.count) for each in protocol.scalarsets):
@@ -122,7 +127,7 @@ def prove_inductive(
             group = symmetry_by_sat(everything, budget, now).group
         steps = _one_of_each_orbit(protocol, group)
     problem = Problem.of(protocol.cells, steps, known.expr, claims, budget)
-    with StepPool(problem, now, workers) as pool:
+    with StepPool(problem, workers, now=now) as pool:
         asked = StepCache(cache, problem, pool) if cache.directory else pool
         kept, broken, escape = _fixed_point(protocol, steps, known.expr, claims, asked, observer)
     lost = (each for each in (*dropped, *broken) if each.name != NORMAL_FORM)
@@ -136,17 +141,22 @@ def prove_inductive(
         out_of_domain=escape,
         group=group,
         steps_checked=len(steps),
-        now=now,
         issuer=_ISSUER,
+        _now=now,
     )
 
 
 def with_consequences(
-    protocol: Protocol, given: InductionCertificate, candidates: Iterable[Predicate], budget: int = BUDGET
+    protocol: Protocol,
+    given: InductionCertificate,
+    candidates: Iterable[Predicate],
+    budget: int = BUDGET,
+    *,
+    _now: Symbolic | None = None,
 ) -> InductionCertificate:
     """The certificate with those candidates that its invariant implies: one question instead of one for each step."""
     given.require_for(protocol)
-    now = given.now
+    now = _now or arbitrary(protocol.cells)  # not the certificate's own, which other threads may be using
     with now.scratch(), SatSolver(now, budget) as solver:
         solver.assume(now.holds(given.invariant))
         implied = [each for each in candidates if solver.prove_each(now.holds(each.expr)) == Proved()]

@@ -6,7 +6,7 @@ Each question starts from the same circuit and a new solver, so its answer is th
 from __future__ import annotations
 
 import pickle
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from typing import Final, Self, TypeAlias
@@ -61,17 +61,9 @@ class Problem:
         return pickle.dumps((list(walk(self.expressions())), self))
 
 
-def lowered(cells: Sequence[Cell], conditions: Iterable[Expr]) -> Symbolic:
-    """An arbitrary state whose circuit has the conditions, and nothing else. Raises `TooWide`."""
-    now = arbitrary(cells)
-    for each in conditions:
-        now.holds(each)
-    return now
-
-
 class _Checker:
-    def __init__(self, problem: Problem, now: Symbolic) -> None:
-        self.problem, self.now = problem, now
+    def __init__(self, problem: Problem, now: Symbolic | None = None) -> None:
+        self.problem, self.now = problem, now or arbitrary(problem.cells)
         self._known = self.now.holds(problem.known)
         self._claims = [self.now.holds(claim) for claim in problem.claims]
         self._hypotheses: dict[tuple[int, ...], Hypothesis] = {}
@@ -108,10 +100,10 @@ class _Checker:
 
 
 class StepPool:
-    """Answers questions about one problem with up to `workers` processes, which end with the `with` block. `now` is
-    `lowered` with what is known and the claims, as in the other processes."""
+    """Answers questions about one problem with up to `workers` processes, which end with the `with` block. `now`, if
+    given, is an arbitrary state whose circuit has what is known and then the claims, as in the other processes."""
 
-    def __init__(self, problem: Problem, now: Symbolic, workers: int) -> None:
+    def __init__(self, problem: Problem, workers: int, *, now: Symbolic | None = None) -> None:
         self._local = _Checker(problem, now)
         self._workers = min(workers, len(problem.steps))
         self._team = Team(_check_in_worker, float("inf"))
@@ -156,8 +148,7 @@ class StepPool:
 
 @lru_cache(maxsize=1)
 def _checker_for(pickled: bytes) -> _Checker:
-    problem = pickle.loads(pickled)[1]
-    return _Checker(problem, lowered(problem.cells, (problem.known, *problem.claims)))
+    return _Checker(pickle.loads(pickled)[1])
 
 
 def _check_in_worker(

@@ -32,7 +32,8 @@ def certificates(
     left is tried together with all the protocol's invariants."""
     prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer)
     with clock.phase("proving lemmas"):
-        first = with_consequences(protocol, prove(protocol.lemmas), goals)
+        lemmas = prove(protocol.lemmas)
+        first = with_consequences(protocol, lemmas, goals, _now=lemmas._now)
     yield first
     if not first.in_domains or any(goal.name not in first.names for goal in goals):
         candidates = {each.name: each for each in (*protocol.lemmas, *goals, *protocol.invariants)}

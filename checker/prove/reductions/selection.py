@@ -46,7 +46,7 @@ def _results(
         yield from _none_proved(declared, "a value that may leave its domain")
         return
 
-    prover = Prover(protocol, group, conflicts, lemmas.now)
+    prover = Prover(protocol, group, conflicts, lemmas._now)
     late = list(_late_steps(prover, declared, lemmas.invariant))
     yield from late
     skips = any(each.is_used for each in late)
