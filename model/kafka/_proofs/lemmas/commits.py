@@ -34,8 +34,8 @@ def high_watermarks_cover_commits(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def candidates_keep_commits(state: State, *, rules: Rules) -> Truth:
-    """Every replica that can be elected has each committed record, unless it is down after an unclean stop. So has
-    every leader that could still make that replica truncate."""
+    """Every replica that can be elected has each committed record, unless it is down after an unclean stop, and so
+    has every leader that could still make that replica truncate."""
     everyone = each_broker(state, rules)
     return all_of(
         implies(broker.intact & broker.is_candidate, keeps)

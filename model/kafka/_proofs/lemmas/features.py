@@ -128,8 +128,8 @@ def clean_brokers_are_down(state: State, *, rules: Rules) -> Truth:
 
 @lemma
 def responses_are_awaited(state: State, *, rules: Rules) -> Truth:
-    """A fetch response that a follower will accept is from its current leader and for its current log end. It has a
-    record or a diverging epoch, not both."""
+    """A fetch response that a follower will accept is from its current leader and for its current log end, and has
+    a record or a diverging epoch, not both."""
     return all_of(
         _is_well_formed(broker, replica, leader, rules)
         for replica, broker in each_broker(state, rules)
