@@ -165,7 +165,8 @@ def check(
     `bounds`, `features` and `invariants` replace those of the spec; `never` and `reach` ask for conditions of the state
     as `--never` and `--reach` do. Limits are a depth (1 is that of the initial states), states stored, seconds, and
     bytes; one that is reached makes the outcome `inconclusive`. With `progress`, the error stream says how far it is.
-    `method="auto"` tries induction first; its `workers` are processes, as with `certify`.
+    `method="auto"` tries induction first; its `workers` are processes, as with `certify`. `method="quick"` stops
+    at the first counterexample, which need not be a shortest one.
     Raises `TidegaugeError`, with a sentence, for whatever is wrong in what was given.
     """
     subject = _spec(spec).changed(bounds, features, invariants or None)
@@ -184,6 +185,7 @@ def check(
         workers=workers,
         reductions=reductions,
         method=method,
+        _may_stop_early=True,
     )
     with live_progress(quiet=not progress) as observer:
         found = run_check(subject, options, observer)

@@ -59,7 +59,7 @@ class Observer:
         """This many of the `what` that this phase consists of are done."""
 
     def _cannot_hold(self, message: str) -> None:
-        """The unbounded search that is about to start can find a trace, but cannot show that there is none."""
+        """A warning that is due before the search ends, such as that it can find a trace but not show there is none."""
 
     def interrupted(self) -> bool:
         """Asked now and then: whether the search is to end, as by a Ctrl-C."""

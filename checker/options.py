@@ -17,7 +17,8 @@ __all__ = ["Options"]
 
 SEARCH: Final = "search"
 AUTO: Final = "auto"
-METHODS: Final = (SEARCH, AUTO)
+QUICK: Final = "quick"
+METHODS: Final = (SEARCH, AUTO, QUICK)
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,11 +51,13 @@ class Options:
     reductions: bool = True
     processes: int | None = None  # at most this many check several specs at once; by default one per core
     reduce_above: int = 1_000_000  # stored states; a smaller search is over before the proofs would be
-    method: str | None = None  # `search`, or `auto` to try induction first; by default the spec's
+    method: str | None = None  # `search`, `auto` or `quick`; by default the spec's
     _until: frozenset[str] = field(default=frozenset(), repr=False)  # the predicates that end a search once all are met
     _exercised: bool = field(default=True, repr=False)  # whether to test that proved invariants are not vacuous
     _origin: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)  # for a checkpoint to record
     _judges_idle: bool = field(default=False, repr=False)  # whether `never_enabled` is a claim, and not an excuse
+    _may_stop_early: bool = field(default=False, repr=False)  # otherwise a spec's method `quick` means `auto`
+    _short_search: bool = field(default=True, repr=False)  # whether `auto` searches a little before it proves
 
     def __post_init__(self) -> None:
         if self.method not in (None, *METHODS):

@@ -61,14 +61,16 @@ def _goal(action: str) -> str:
     return f"{action} is never enabled"
 
 
-def survey(protocol: Protocol, spec: Spec, may_prove: bool, options: Options, clock: Clock) -> Survey:
+def survey(protocol: Protocol, spec: Spec, may_prove: bool, options: Options, clock: Clock, seen: set[str]) -> Survey:
     """Of the actions that run custom code, if anything may be proved, and those that the user declares never enabled,
-    if that is judged. The budgets are fixed, so the result is the same on every run. Raises `LimitReached`."""
+    if that is judged. Some are `seen` to run already. The budgets are fixed, so the result is the same on every run.
+    Raises `LimitReached`."""
     # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
     claimed = spec.never_enabled if options._judges_idle and not spec.document._is_shipped("never_enabled") else ()
     names = [*claimed, *(_touched(protocol, spec, clock) if may_prove else ())]
     with_steps = {step.action for step in protocol.steps}.intersection(names)
-    taken, is_complete = _taken(protocol, with_steps, options, clock) if with_steps else (set(), True)
+    taken, is_complete = (set(), True) if with_steps <= seen else _taken(protocol, with_steps - seen, options, clock)
+    taken |= with_steps & seen
     shipped = {each.name for each in protocol.actions if each.place and each.place.is_ours}
     excused = {name for name in with_steps | shipped.intersection(names) if not protocol.action_named[name].possible}
     optional = excused - {*claimed, *taken, *traits_of(spec.protocol_source).restricted_actions()}

@@ -33,7 +33,7 @@ def needing_search(options: Options) -> list[str]:
 def require_compatible(options: Options) -> None:
     """Raise `UsageError` for such an option."""
     for option in needing_search(options):
-        what = f"{option} needs the complete search, which the method {AUTO} avoids"
+        what = f"{option} needs the complete search, which the method {options.method} avoids"
         raise UsageError(what, instead="Use --method search")
 
 

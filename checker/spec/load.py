@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Final
 
-from tidegauge.checker.options import AUTO, METHODS, SEARCH
+from tidegauge.checker.options import AUTO, METHODS, QUICK, SEARCH
 from tidegauge.checker.spec._internal.choice import shipped_source, shipped_source_of, traits_of
 from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, VARIANT
 from tidegauge.checker.spec._internal.traits import OLDER_RULES
@@ -103,13 +103,15 @@ def _with_method(top: Table, spec: Spec) -> Spec:
     """Only the complete search counts states. So `auto` inherits no counts, and stated ones inherit no `auto`."""
     method = top.text("method", SEARCH)
     if method not in METHODS:
-        raise top.error(f"there is no method {shown(method)}", "method", instead=f'Write "{SEARCH}" or "{AUTO}"')
+        raise top.error(
+            f"there is no method {shown(method)}", "method", instead=f'Write "{SEARCH}", "{AUTO}" or "{QUICK}"'
+        )
     if method == SEARCH:
         return spec
     if any(spec._is_own(*key) for key in spec.document.lines if key[:2] in ((EXPECT, COUNTS), ("gate", COUNTS))):
         if not spec._is_own("method"):
             return spec
-        what = f"the method {AUTO} does not count states, but the spec expects counts"
+        what = f"the method {method} does not count states, but the spec expects counts"
         raise top.error(what, "method", instead=f'Remove the counts, or write method = "{SEARCH}"')
     return replace(spec, method=method, counts=None, exact_counts=False)
 

@@ -8,7 +8,7 @@ import pytest
 from tiny_protocols import distances, source, tiny
 
 from tidegauge.checker import run
-from tidegauge.checker._auto import actions, induction, stored_runs
+from tidegauge.checker._auto import actions, induction, quick, stored_runs
 from tidegauge.checker._auto.decide import Remainder
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.options import Options
@@ -146,6 +146,7 @@ def test_an_action_is_proved_never_enabled_only_if_each_of_its_steps_is(live, mo
     """`n` stops at 8, so only the step with `k == live` can run, and neither the walks nor the search get that far."""
     for budget in ("WALKS", "STEPS", "MOST_STATES"):
         monkeypatch.setattr(actions, budget, 3)
+    monkeypatch.setattr(quick, "SHORT", 3)
     text = MODEL + f"action rare(k: Range(0, 2)): s.n == where(k == {live}, 8, 9) -> s.y = True\n"
     Path("own.py").write_text(source(text))
     Path("own.toml").write_text('title = "t"\nprotocol = "own.py:tiny"\ninvariants = ["Proved"]\nreachable = []\n')

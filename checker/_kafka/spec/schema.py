@@ -156,7 +156,10 @@ def _keys() -> dict[str, Schema]:
             "minProperties": 1,
         },
         "certify": _certify(),
-        "method": {"enum": list(METHODS), "description": "auto tries induction first and searches for what is left."},
+        "method": {
+            "enum": list(METHODS),
+            "description": "auto tries induction; quick also stops at the first counterexample.",
+        },
     }
 
 

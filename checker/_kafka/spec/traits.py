@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Final
@@ -44,6 +44,21 @@ _RAISED: Final = {
     "log_size": "",
     "losses": "",
 }
+#: No known loss or divergence needs more.
+_ENOUGH: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
+_REASSIGNING: Final = ("remove_replica", "assign_replica", "cancel_reassignment", "complete_reassignment")
+#: Actions that only follow from these, such as a restart, need not be left out.
+_OPTIONAL: Final = (
+    ("retry_alter_partition", "change_partition_otherwise", "propose_shrink_of_several"),
+    ("delay_fetch", "lose_power", "crash"),
+    ("lose_power", "crash", "checkpoint_high_watermark"),
+    (*_REASSIGNING, "remove_replica_and_elect"),
+    ("set_min_insync",),
+    ("delete_records", "receive_one_of_several"),
+    ("begin_shutdown", "begin_shutdown_and_elect", "begin_shutdown_of_last_leader", "stop_unannounced"),
+    ("fail_directory", "repeat_election", "stop_unannounced"),
+    ("delay_fetch", "delay_further_fetch", "stall_fetch"),
+)
 _FORMER_MOST_BITS: Final = 512
 
 
@@ -113,6 +128,16 @@ class KafkaTraits(CustomTraits):
         if used.get("losses", 0) >= used.get("crashes", 0):
             used.pop("losses", None)  # every crash may lose records already
         return {name: partner for name, partner in _RAISED.items() if name in used}
+
+    def smaller_bounds(self) -> list[dict[str, int]]:
+        """As few replicas as min ISR allows. Then one more, with one record."""
+        own, fewest = self.source.used_bounds(), max(2, self.source.size.min_insync)
+        limits = {**_ENOUGH, "replicas": fewest}, {**_ENOUGH, "replicas": fewest + 1, "records": 1, "log_size": 1}
+        sizes = [{name: most for name, most in each.items() if most < own.get(name, 0)} for each in limits]
+        return [each for each in sizes if each]
+
+    def optional_actions(self) -> Sequence[Sequence[str]]:
+        return _OPTIONAL
 
     def has_custom_crashes(self) -> bool:
         return is_user_rule(self.source.features.get("crash", ""))

@@ -187,7 +187,7 @@ class Decider:
         return [*stored_runs(), *sorted(found, key=len)]
 
     def _checked(self, spec: Spec, method: str = AUTO) -> Answer | None:
-        outcome = check(spec, replace(self._options, method=method), self._observer)
+        outcome = check(spec, replace(self._options, method=method, _short_search=False), self._observer)
         if outcome.explored.stopped in _FINAL:
             self.stopped = outcome.explored.stopped
         if found := next((each for each in outcome.invariants if each.trace), None):

@@ -6,7 +6,7 @@ import contextlib
 import ctypes
 import gc
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, field
 from functools import cache
 from typing import TypeVar
 
@@ -67,7 +67,13 @@ class WalkLoop:
     loaded: LoadedObject = field(repr=False)
 
 
-_Loop = TypeVar("_Loop", SearchLoop, ShardLoop, LinkLoop, WalkLoop)
+@dataclass(frozen=True, slots=True)
+class _BeamLoop:
+    advance: Callable[..., int]
+    loaded: LoadedObject = field(repr=False)
+
+
+_Loop = TypeVar("_Loop")
 
 
 @cache
@@ -94,14 +100,20 @@ def walk_loop(words: int, kept: Cache) -> WalkLoop:
     return _loaded(WalkLoop, "walk_kernels", words, kept)
 
 
-def _loaded(loop: type[_Loop], module: str, words: int, kept: Cache) -> _Loop:
+@cache
+def beam_loop(kept: Cache) -> _BeamLoop:
+    """The same for a beam search, at any width."""
+    return _loaded(_BeamLoop, "beam_kernels", 0, kept)
+
+
+def _loaded(loop: Callable[..., _Loop], module: str, words: int, kept: Cache) -> _Loop:
     sources = code_hash(MODULES[module]), code_hash(__name__)
     key = key_of(*sources, version_of("numba"), module, str(words), machine())
     content = kept.load(CACHE_KIND, key)
     if content is None:
         content = compiled(words, module)
         kept.store(CACHE_KIND, key, content)
-    names = [each.name for each in fields(loop) if each.name != "loaded"]
+    names = [name for name in loop.__annotations__ if name != "loaded"]
     loaded = load_object(content, names)
     return loop(**{name: _called(loaded.addresses[name]) for name in names}, loaded=loaded)
 

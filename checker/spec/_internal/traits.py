@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import TYPE_CHECKING, ClassVar, Final, TypeAlias
 
 from tidegauge.checker._show.functions import Printer
@@ -49,6 +49,14 @@ class Traits:
     def stretched_bounds(self) -> dict[str, str]:
         """The bounds that `--stretch` raises, each with one that rises too if the two are equal."""
         return dict.fromkeys(self.source.used_bounds(), "")
+
+    def smaller_bounds(self) -> list[dict[str, int]]:
+        """Changes of the bounds with which `quick` searches slices, the cheapest first."""
+        return []
+
+    def optional_actions(self) -> Sequence[Sequence[str]]:
+        """Groups of actions that a slice may leave out: it has one group, or all."""
+        return ()
 
     def has_custom_crashes(self) -> bool:
         return False

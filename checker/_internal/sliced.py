@@ -1,0 +1,24 @@
+"""What `--method quick` did with slices."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+
+@dataclass(frozen=True, slots=True)
+class Sliced:
+    """`found_at` are the smaller bounds at which the counterexample was found. `only_smaller` has, for an invariant,
+    smaller bounds with a counterexample that did not carry over to the spec's."""
+
+    slices: int = 0
+    states: int = 0
+    found_at: dict[str, int] = field(default_factory=dict)
+    only_smaller: dict[str, dict[str, int]] = field(default_factory=dict)
+
+
+def flags_text(bounds: dict[str, int]) -> str:
+    return " ".join(f"--{name.replace('_', '-')} {value}" for name, value in bounds.items())
+
+
+def only_smaller_text(invariant: str, bounds: dict[str, int]) -> str:
+    return f"{invariant} is violated with {flags_text(bounds)}, by steps that do not carry over to these bounds."

@@ -1,0 +1,224 @@
+"""`--method quick` stops at the first counterexample, and never contradicts the complete search."""
+
+import json
+import random
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+from mutant_models import mutated
+from tiny_protocols import source, tiny
+
+from tidegauge import check as check_from_python
+from tidegauge.checker._auto import induction, quick, slices
+from tidegauge.checker._auto.lift import lifted
+from tidegauge.checker.mutants import mutants_of
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check, check_protocol
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.trace import replay
+from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model.errors import ExitCode, ModelFault
+from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+QUICK = Options(method="quick")
+THOROUGH = (pytest.mark.slow, pytest.mark.thorough)
+DESIGNS = Path(__file__).parents[1] / "data" / "designs"
+ALL_FIXED = Path(__file__).parents[2] / "benchmarks" / "specs" / "all-operations-fixed.toml"
+GRID = """var n: Range(0, 9)
+var m: Range(0, 9)
+action count: s.n < 8 -> s.n = s.n + 1
+action other: s.m < 8 -> s.m = s.m + 1
+"""
+#: `Low` fails after 7 steps, and `Apart` after 12.
+TWO = GRID + "invariant low: s.n < 7\ninvariant apart: (s.n < 6) | (s.m < 6)\n"
+
+
+@pytest.fixture
+def _sliced_at_once(monkeypatch):
+    """Small protocols take the path of large ones."""
+    monkeypatch.setattr(quick, "SHORT", 5)
+    monkeypatch.setattr(slices, "MOST_SLICES", 4)
+
+
+@pytest.fixture
+def _no_proof(monkeypatch):
+    def proved_names(_protocol, goals, *_):
+        assert not goals
+        return []
+
+    monkeypatch.setattr(induction, "proved_names", proved_names)
+
+
+def written(text, more=""):
+    Path("own.py").write_text(source(text))
+    names = json.dumps(tiny(text).invariant_names)
+    Path("own.toml").write_text(f'title = "t"\nprotocol = "own.py:tiny"\ninvariants = {names}\n{more}')
+    return "own.toml"
+
+
+def reported(*arguments):
+    ended = tidegauge("check", *arguments, "--workers", "1", "--json", "out.json")
+    document = json.loads(Path("out.json").read_text())
+    schema("result").validate(document)
+    return ended.code, document
+
+
+def violation(outcome, protocol):
+    """The first one, replayed on a protocol that the search has not seen."""
+    found = next(each for each in outcome.invariants if each.trace)
+    steps = [protocol.steps[step.number] for step in found.trace.steps]
+    predicate = protocol.invariants[protocol.invariant_names.index(found.name)]
+    assert replay(protocol, predicate, found.trace.states[0], steps).is_counterexample
+    return found
+
+
+def is_counterexample_of(protocol, trace):
+    named = {step_text(protocol, step): step for step in protocol.steps}
+    state = protocol.initial[0]
+    for step in (named.get(step_text(trace.protocol, each)) for each in trace.steps):
+        if step is None or not enabled(step, state):
+            return False
+        state = apply(protocol, step, state)
+    return not evaluate(protocol.invariants[0].expr, state)
+
+
+@pytest.mark.usefixtures("_no_proof")
+def test_auto_tries_no_proof_of_what_a_short_search_refutes():
+    assert [each.steps for each in check_protocol(tiny(TWO), Options(method="auto")).invariants] == [7, 12]
+
+
+@pytest.mark.usefixtures("_no_proof")
+def test_a_trace_of_the_short_search_is_a_shortest_one_and_the_rest_is_undecided():
+    code, document = reported(written(TWO), "--method", "quick")
+    low, apart = document["invariants"].values()
+    assert (code, low["steps"], low["shortest"], apart["verdict"]) == (1, 7, True, "inconclusive")
+
+
+@pytest.mark.usefixtures("_sliced_at_once")
+def test_a_trace_of_a_slice_is_shrunk_and_not_called_shortest(monkeypatch):
+    monkeypatch.setattr(quick, "_PROOF_SCALE", 1)
+    code, document = reported(written(TWO), "--method", "quick")
+    low = document["invariants"]["Low"]
+    assert (code, low["steps"], low["method"], low["shortest"]) == (1, 7, "quick", False)
+    assert document["slices"]["slices"] == 1
+
+
+@pytest.mark.usefixtures("_sliced_at_once")
+def test_holds_needs_a_proof_or_a_complete_search():
+    safe = GRID + "var x: Bool()\ninvariant safe: ~s.x\n"
+    unproved = tiny(safe + "action trip: s.n == 9 -> s.x = True\n")
+    assert [each.method for each in check_protocol(tiny(safe), QUICK).invariants] == ["proof"]
+    searched = check_protocol(unproved, QUICK)
+    assert (searched.verdict, searched.explored.complete, searched.explored.distinct) == (Verdict.HOLDS, True, 81)
+    assert check_protocol(unproved, replace(QUICK, max_states=40)).verdict is Verdict.INCONCLUSIVE
+
+
+@pytest.mark.usefixtures("_sliced_at_once")
+def test_a_limit_on_the_depth_binds_slices_too():
+    outcome = check_protocol(tiny(TWO), replace(QUICK, depth=7))
+    assert (outcome.verdict, outcome.explored.stopped) == (Verdict.INCONCLUSIVE, Stopped.DEPTH)
+    assert violation(check_protocol(tiny(TWO), replace(QUICK, depth=8)), tiny(TWO)).steps == 7
+
+
+def test_only_check_stops_early_for_a_spec():
+    path = written(TWO, 'method = "quick"\n[expect]\nLow = { violated = 7 }\nApart = { violated = 12 }\n')
+    assert {name: len(trace) for name, trace in check_from_python(path).traces.items()} == {"Low": 7}
+    assert [each.steps for each in check(load_spec(path)).invariants] == [7, 12]
+    assert tidegauge("gate", path).code == 0
+
+
+@pytest.mark.parametrize("option", ["--all", "--threats", "--stretch", "--coverage"])
+def test_options_that_need_every_result_are_refused(option):
+    assert tidegauge("check", written(TWO), "--method", "quick", option).code is ExitCode.MISTAKE
+
+
+KAFKA = {"replicas": 2, "log_size": 1, "records": 2, "epochs": 3, "crashes": 1, "losses": 1}
+
+
+@pytest.mark.usefixtures("_sliced_at_once")
+@pytest.mark.parametrize(
+    ("name", "bounds", "count"),
+    [("two-phase-commit", {"managers": 2}, 6), pytest.param("policies/truncation", KAFKA, 100, marks=THOROUGH)],
+    ids=["two-phase-commit", "kafka"],
+)
+def test_mutants_have_the_verdict_of_the_search(name, bounds, count):
+    original, verdicts = load_spec(name).changed(bounds).protocol(), set()
+    for mutant in random.Random(1).sample(mutants_of(original), count):
+        model = mutated(original, mutant)
+        exact = check_protocol(model, Options(symmetry="off"))
+        try:
+            found = check_protocol(model, replace(QUICK, symmetry="off"))
+        except ModelFault:
+            assert exact.fault, mutant
+            continue
+        verdicts.add(found.verdict)
+        assert found.verdict is exact.verdict, mutant
+        for own, other in zip(found.invariants, exact.invariants, strict=True):
+            assert own.verdict in (other.verdict, Verdict.INCONCLUSIVE), mutant
+            assert own.steps in (None, other.steps) or (own.method == "quick" and own.steps > other.steps), mutant
+    assert verdicts >= {Verdict.HOLDS, Verdict.VIOLATED}
+
+
+@pytest.mark.slow
+def test_a_counterexample_carries_over_to_more_replicas_unless_a_bound_prevents_it():
+    sizes = {"replicas": 2}
+    spec = load_spec("policies/truncation-none").changed(sizes, invariants=["Agreement"])
+    trace = check(spec).invariants[0].trace
+    assert lifted(trace, spec.changed({"replicas": 3}).protocol()).is_counterexample
+    assert lifted(trace, spec.changed({"epochs": 1}).protocol()) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("design", "steps"),
+    [
+        ("late-marker", 9),
+        pytest.param("caught-up-expansion", 7, marks=THOROUGH),
+        pytest.param("stale-shrink", 7, marks=THOROUGH),
+    ],
+)
+@pytest.mark.usefixtures("_no_proof")
+def test_a_faulty_design_is_refuted_before_any_proof(design, steps):
+    spec = load_spec(DESIGNS / design / "faulty.toml")
+    first, second = (check(spec, replace(QUICK, workers=workers)) for workers in (1, 2))
+    assert violation(first, spec.protocol()).steps == steps
+    assert violation(second, spec.protocol()).trace.states == violation(first, spec.protocol()).trace.states
+
+
+#: The losses that the fixes leave are excluded, by the assumption or by switching off their operation.
+SAFE = {
+    "unclean_stops": "below-min-isr",
+    "failed_directory": "none",
+    "offline_replicas": "fenced",
+    "min_insync_change": "none",
+    "retention": "none",
+}
+#: A reassignment can leave one replica, which one unclean stop then empties. So each case has only one of the two.
+NO_REASSIGNMENT = {"reassignment": "none"}, {}
+NO_CRASH = {}, {"crashes": 0, "losses": 0}
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    ("released", "without"),
+    [
+        ({"positions": "kept"}, NO_REASSIGNMENT),
+        ({"known_metadata": "drops-request"}, NO_REASSIGNMENT),
+        ({"isr_refusal": "same-partition-epoch"}, NO_REASSIGNMENT),
+        ({"stale_broker_epoch": "accepted-if-fenced"}, NO_REASSIGNMENT),
+        ({"removal": "leaves-isr"}, NO_CRASH),
+    ],
+    ids=["re-election", "forgotten-expansion", "overtaken-request", "pre-crash-fetch", "replaced-replica"],
+)
+def test_with_every_operation_the_loss_that_a_fix_prevents_is_found(released, without):
+    features, bounds = without
+    fixed = load_spec(ALL_FIXED).changed(bounds, SAFE | features, ["NoAcknowledgedLoss"])
+    faulty = replace(fixed.changed(features=released), reachable=())
+    trace = violation(check(faulty, QUICK), faulty.protocol()).trace
+    assert is_counterexample_of(faulty.protocol(), trace)
+    assert not is_counterexample_of(fixed.protocol(), trace)
