@@ -31,7 +31,7 @@ def run_tests(copy, *tests):
 def copy(tmp_path_factory):
     """The sources and tests, in which all the named tests pass."""
     folder = tmp_path_factory.mktemp("mutated")
-    for name in ("tidegauge", "checker", "model", "specs", "tests"):
+    for name in ("tidegauge", "checker", "model", "specs", "counterexamples", "tests"):
         shutil.copytree(ROOT / name, folder / name, symlinks=True, ignore=shutil.ignore_patterns("__pycache__", "data"))
     shutil.copy(ROOT / "pyproject.toml", folder)
     ended = run_tests(folder, *sorted({each.test for each in MUTANTS}))
