@@ -159,6 +159,7 @@ def check(
     progress: bool = False,
     reductions: bool = True,
     method: str | None = None,
+    cache: bool = True,
 ) -> Outcome:
     """Explore a spec to the end: a shipped one by name, a file, or a protocol written in Python.
 
@@ -167,7 +168,7 @@ def check(
     bytes; one that is reached makes the outcome `inconclusive`. With `progress`, the error stream says how far it is.
     `method="auto"` tries induction first; its `workers` are processes, as with `certify`. `method="quick"` stops
     at the first counterexample, which need not be a shortest one.
-    Raises `TidegaugeError`, with a sentence, for whatever is wrong in what was given.
+    Raises `TidegaugeError`, with a sentence, for whatever is wrong in what was given. `cache=False` is `--no-cache`.
     """
     subject = _spec(spec).changed(bounds, features, invariants or None)
     if subject.sweep:
@@ -183,6 +184,7 @@ def check(
         memory_limit=memory_limit,
         symmetry="on" if symmetry else "off",
         workers=workers,
+        cache=cache,
         reductions=reductions,
         method=method,
         _may_stop_early=True,
@@ -227,6 +229,7 @@ def certify(
     workers: int = 1,
     progress: bool = False,
     all_sizes: bool = False,
+    cache: bool = True,
 ) -> Proof:
     """Prove a spec's invariants by induction. The arguments are those of `check`, with the spec's `[certify]` table for
     defaults; `max_states` limits the small search after a failed proof. `workers` are processes, so a script that wants
@@ -243,6 +246,7 @@ def certify(
         memory_limit=memory_limit,
         symmetry="on" if symmetry else "off",
         workers=workers,
+        cache=cache,
     )
     with live_progress(quiet=not progress) as observer:
         found = run_certify(subject, options, observer)

@@ -10,16 +10,19 @@ from shipped import ALL_SPECS
 from strategies import predicate, protocol_of, update
 from tiny_protocols import cases, never_refute, source, tiny
 
+from tidegauge.checker import library
 from tidegauge.checker.cache import DIRECTORY_VARIABLE, NO_CACHE, Cache
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
+from tidegauge.checker.processes import WorkResult
 from tidegauge.checker.prove import inductive_step
 from tidegauge.checker.prove._internal import step_cache
 from tidegauge.checker.prove._internal.rounds import certificates
 from tidegauge.checker.prove.induction import prove_inductive
 from tidegauge.checker.prove.reductions.stage import reduce_protocol
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.suite import gate
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.language import Bool, Enum, Map
 from tidegauge.model.language import expr as ex
@@ -197,18 +200,42 @@ def test_the_lemmas_of_reductions_use_the_cache(cache, asked):
     assert len(asked) == 1
 
 
-@pytest.mark.parametrize("command", ["certify", "check --method auto"], ids=["certify", "check"])
-def test_no_cache_neither_reads_nor_writes(command, cache, asked):
-    Path("own.py").write_text(source("var x y: Bool()\naction a: s.y = ~s.y\ninvariant p: ~s.x\nlemma q: ~s.x"))
-    Path("own.toml").write_text('title = "Own"\nprotocol = "own.py:tiny"\ninvariants = ["P"]\n')
+def passes(*words):
+    return lambda cache: tidegauge(*words, "own.toml", "--workers=1", *["--no-cache"] * (not cache)).code == 0
 
-    def questions(*flags):
+
+CALLERS = {
+    "certify": passes("certify"),
+    "check": passes("check", "--method", "auto"),
+    "gate": passes("gate"),
+    "library-certify": lambda cache: library.certify("own.toml", cache=cache).proved,
+    "library-check": lambda cache: library.check("own.toml", method="auto", cache=cache).methods == {"P": "proof"},
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("caller", CALLERS)
+def test_no_cache_neither_reads_nor_writes(caller, cache, asked, monkeypatch):
+    """The model has too many states for a short search to make the proof unnecessary."""
+    text = "var x: Bool()\nvar m: Map(Node, Range(0, 59))\naction a(n: Node): s.m[n] < 59 -> s.m[n] += 1\n"
+    Path("own.py").write_text(source(text + "initial: s.m['A'] = 1\ninvariant p: ~s.x\nlemma q: ~s.x"))
+    spec = 'title = "Own"\nprotocol = "own.py:tiny"\ninvariants = ["P"]\n[certify]\n[expect]\nP = "holds"\n'
+    Path("own.toml").write_text(spec)
+    monkeypatch.setattr(gate, "side_by_side", in_this_process)
+
+    def questions(uses_cache):
         asked.clear()
-        assert tidegauge(*command.split(), "own.toml", "--workers", "1", *flags).code == 0
+        assert CALLERS[caller](uses_cache)
         return len(asked)
 
-    assert (questions("--no-cache"), cache.directory.exists()) == (1, False)
-    assert [questions(), questions(), questions("--no-cache")] == [1, 0, 1]
+    assert (every := questions(False)) > 0
+    assert not cache.directory.exists()
+    assert [questions(True), questions(True), questions(False)] == [every, 0, every]
+
+
+def in_this_process(work, pieces, _stopped, done, *_, **__):
+    for number, piece in enumerate(pieces):
+        done(number, WorkResult(work(*piece)))
 
 
 # Whole certificates are compared: what is proved, what is dropped in which order, and each counterexample.
