@@ -1,9 +1,13 @@
 """CPU time and peak memory from command to verdict: plain search, reduced search, and proofs at given and all sizes.
 
     python benchmarks/proofs.py [--keep FILE] [--plot docs/proofs.svg]
+    python benchmarks/proofs.py --edits CHECKOUT
 
 Each figure is one run with one worker and an empty cache, of both main invariants of kraft/kip-966.
 The largest plain search needs a few GiB.
+
+`--edits` instead measures `certify` and `check` after each edit of a mechanism, here and in another checkout. Each
+command keeps its cache from one edit to the next.
 """
 
 from __future__ import annotations
@@ -11,7 +15,9 @@ from __future__ import annotations
 import argparse
 import json
 import math
+import os
 from collections.abc import Iterator, Mapping, Sequence
+from contextlib import chdir
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -30,6 +36,34 @@ METHODS = {
     "proof": (("certify",), len(SIZES), "#15803d"),
 }
 
+BASE = "releases/kafka-4.4-fixed"
+MECHANISM = """
+from tidegauge.model.kafka.core.follower import truncate_log
+from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.language import Bool, action, implies, lemma, require
+
+@action
+def replace_disk(state, replica: Replica):
+    own = state.replicas[replica]
+    require(~own.up, ~state.replaced)
+    truncate_log(own, 0)
+    state.replaced = True
+
+@lemma
+def replaced_after_crash(state):
+    return implies(state.replaced, state.crashes_left == 0)
+
+def install(model):
+    model.variables(replaced=(Bool(), "A disk has been replaced."))
+    model.add(replace_disk)
+"""
+#: Each replaces a text in the mechanism.
+EDITS = {
+    "mechanism added": ("", ""),
+    "guard changed": ("~state.replaced)", "~state.replaced, own.log.length > 0)"),
+    "lemma added": ("add(replace_disk", "add(replace_disk, replaced_after_crash"),
+}
+
 Figures = Mapping[str, Mapping[str, Sequence[float]]]
 
 
@@ -41,6 +75,27 @@ def measure(command: Sequence[str], size: str, folder: str) -> tuple[float, floa
     words += ["--losses", numbers[-1], "--min-insync", str(int(numbers[0]) // 2 + 1)]
     words += ["--output", f"{folder}/out"] if command[0] == "check" else []
     return command_cost(words, f"{folder}/cache")
+
+
+def edit_cycle(command: str, checkout: Path) -> Iterator[tuple[float, float]]:
+    """CPU seconds and MiB for the base from an empty cache, and then after each edit."""
+    os.environ["PYTHONPATH"], text = str(checkout), MECHANISM
+    with TemporaryDirectory() as folder, chdir(folder):
+        Path("own.toml").write_text(f'title = "Own"\nextends = "{BASE}"\nmechanisms = ["own.py"]\n', encoding="utf-8")
+        yield command_cost([command, BASE, "--workers", "1", "--quiet"], f"{folder}/cache")
+        for edit in EDITS.values():
+            Path("own.py").write_text(text := text.replace(*edit), encoding="utf-8")
+            yield command_cost([command, "own.toml", "--workers", "1", "--quiet"], f"{folder}/cache")
+
+
+def compare_edits(other: Path) -> None:
+    rows = [f"{'':25}{'this checkout':>18}{'the other':>18}  ratio"]
+    for command in ("certify", "check"):
+        both = [list(edit_cycle(command, each)) for each in (Path(__file__).resolve().parent.parent, other)]
+        for name, ours, theirs in zip(("base", *EDITS), *both, strict=True):
+            costs = "".join(f"{seconds:7.1f} s {memory:4.0f} MiB" for seconds, memory in (ours, theirs))
+            rows.append(f"{command:8} {name:16}{costs} {ours[0] / theirs[0]:6.2f}")
+    print(*rows, sep="\n")
 
 
 def plot(figures: Figures) -> str:
@@ -77,7 +132,13 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--keep", type=Path, help="a JSON file of figures; those already in it are not measured again")
     parser.add_argument("--plot", type=Path, help="write the plot there, as SVG")
+    parser.add_argument("--edits", type=Path, metavar="CHECKOUT", help="measure edits of a mechanism, also there")
     given = parser.parse_args()
+    if given.edits:
+        if not (given.edits / "tidegauge/checker").is_dir():  # the installed version would be measured instead
+            parser.error(f"{given.edits} is not a checkout of tidegauge")
+        compare_edits(given.edits.resolve())
+        return
     figures = json.loads(given.keep.read_text(encoding="utf-8")) if given.keep and given.keep.exists() else {}
     for method, (command, count, _) in METHODS.items():
         found = figures.setdefault(method, {})
