@@ -3,13 +3,16 @@
 `LATE` is true at that size only. A plain search confirms the fault, and with `False` for `LATE` the proof succeeds.
 """
 
+import os
+
 import pytest
 from sized_protocols import ERROR, audited, certified, searched, staged
 from tiny_protocols import cases
 
 from tidegauge.checker.certify._internal import all_sizes
 from tidegauge.checker.observer import SILENT
-from tidegauge.checker.prove._all_sizes import audit, solver
+from tidegauge.checker.processes import side_by_side
+from tidegauge.checker.prove._all_sizes import audit, proof, solver
 from tidegauge.checker.prove._all_sizes.proof import Induction
 from tidegauge.checker.prove.induction import IN_DOMAINS
 from tidegauge.model.errors import ModelError
@@ -178,11 +181,62 @@ def test_an_interrupted_proof_proves_nothing(where, monkeypatch):
     assert (proved(found), found.in_domains, found.stopped is None) == (set(), False, False)
 
 
-def failures(text, symmetry=True):
+def induction_of(text, symmetry=True):
     finite = audited(text, 3)
     claims = [finite.system.form.predicate(each) for each in finite.system.form.functions]
-    induction = Induction(finite, solver.Context(), claims, symmetry)
+    return Induction(finite, solver.Context(), claims, symmetry)
+
+
+def failures(text, symmetry=True):
+    induction = induction_of(text, symmetry)
     return {(each.name, each.step) for each in induction.failures(SILENT)}, len(induction.steps)
+
+
+@pytest.mark.parametrize("count", [1, 3, 4, 8])
+def test_no_step_is_left_out(count):
+    text = X + SAFE + "".join(f"action trip{n}: size == {5 + n} -> s.x = True\n" for n in range(count))
+    assert failures(text)[0] == {("Safe", f"trip{n}()") for n in range(count)}
+
+
+@pytest.mark.parametrize("trouble", ["none", "dies", "memory"])
+def test_workers_find_the_same_first_failure(trouble, monkeypatch):
+    text = MARKS + "action set(at: Slot): ~any_of(s.m.values()) -> s.m[at] = True\n" + ONE_AT_MOST
+    text += "action trip(at: Slot): size == 5 -> s.m[at] = True\n"
+    alone = next(induction_of(text).failures(SILENT))
+    if trouble == "dies":
+        monkeypatch.setattr(proof, "side_by_side", lambda _, __, *more, **named: ending_workers(*more, **named))
+    if trouble == "memory":
+        monkeypatch.setattr(proof.Lookout, "current", proof.Lookout(most_memory=2**40))
+        monkeypatch.setattr(proof, "resident_memory", lambda: 2**40 - 2)
+    assert next(induction_of(text).failures(SILENT, workers=2)) == alone == proof.Failure("Safe", "trip(at=any)")
+
+
+def ending_workers(*more, **named):
+    side_by_side(os._exit, [(1,)] * 4, *more, **named)
+
+
+@pytest.mark.parametrize("workers", [1, 2])
+@pytest.mark.parametrize(("earlier", "is_proved"), [({8}, True), ({2}, True), ({0}, True), ({1}, False)])
+def test_a_step_that_depends_on_earlier_questions(earlier, is_proved, workers, monkeypatch):
+    """The last of nine steps is asked after eight others, after two in its batch, or alone."""
+
+    def moody(prover, task):
+        prover.asked = getattr(prover, "asked", -1) + 1
+        return iter([proof.Failure("Safe", task.step)] * (task.step == "a7()" and prover.asked not in earlier))
+
+    monkeypatch.setattr(proof._Prover, "failures", moody)
+    monkeypatch.setattr(
+        Induction,
+        "_from_workers",
+        lambda self, batches, *_: {number: proof._leading(self._setting, each) for number, each in enumerate(batches)},
+    )
+    text = X + SAFE + "".join(f"action a{n}: size == {5 + n} -> s.y = True\n" for n in range(8))
+    assert any(induction_of(text).failures(SILENT, workers=workers)) != is_proved
+
+
+def test_workers_complete_a_proof(monkeypatch):
+    monkeypatch.setattr(proof._Prover, "failures", lambda *_: pytest.fail("a step was left to this process"))
+    assert certified(NODES + ENTER + NONE_INSIDE, workers=2).is_proved
 
 
 def test_a_false_hint_is_not_used(monkeypatch):

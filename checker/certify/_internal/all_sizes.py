@@ -164,7 +164,8 @@ class _Attempt:
                         self.failures[name] = "may read a missing key or offset"
                 if not (goals := [name for name in goals if name not in self.failures]):
                     break
-                if (failure := next(induction.failures(self._clock.observer, first=step), None)) is None:
+                failure = next(induction.failures(self._clock.observer, step, self._options.workers), None)
+                if failure is None:
                     self.steps = len(induction.steps), len(self._system.steps)
                     return [name for name in (*hypothesis, *goals) if name not in self.failures]
             self.failures[failure.name], step = f"not shown for all sizes after {failure.step}", failure.step

@@ -47,20 +47,18 @@ def _differs(what: str, place: SourceLocation | None) -> ModelError:
     )
 
 
-class Finite:
-    """`protocol` is the ordinary staging at these `sizes`."""
+class Circuits:
+    """For formulas about the unknown state `before`, whose ordinary staging at these `sizes` has the `cells`."""
 
-    def __init__(self, system: System, protocol: Protocol, sizes: Mapping[str, int]) -> None:
-        self.system, self.protocol, self.sizes = system, protocol, sizes
-        self.now = arbitrary(protocol.cells)
+    def __init__(self, before: Tree, cells: Sequence[Cell], sizes: Mapping[str, int]) -> None:
+        self.sizes, self.now = sizes, arbitrary(cells)
         self._circuit = self.now.circuit
-        self._normal = self.now.holds(normal_form(protocol.cells))
-        self._numbers = tuple(map(f.constant, range(-2, 2 * max(sizes.values()) + 2)))
+        self._normal = self.now.holds(normal_form(cells))
         self._memo: dict[object, Any] = {}
         self._cells: dict[f.Cell, dict[int | None, c.Integer]] = {}
-        for cell, value in zip(protocol.cells, self.now.values, strict=True):
+        for cell, value in zip(cells, self.now.values, strict=True):
             try:
-                leaf, index, _ = _leaf(system.before, cell)
+                leaf, index, _ = _leaf(before, cell)
             except KeyError:
                 raise _differs(f"the variable {cell.path}", None) from None
             unknown = next(each.value for each in f.walk([leaf]) if each.kind is f.CELL)
@@ -121,7 +119,14 @@ class Finite:
         needed = solver._fewest(self(goal), list(named)[::-1])
         return None if needed is None else [named[each] for each in needed]
 
-    # The audit
+
+class Finite(Circuits):
+    """The audit. `protocol` is the ordinary staging at these `sizes`."""
+
+    def __init__(self, system: System, protocol: Protocol, sizes: Mapping[str, int]) -> None:
+        super().__init__(system.before, protocol.cells, sizes)
+        self.system, self.protocol = system, protocol
+        self._numbers = tuple(map(f.constant, range(-2, 2 * max(sizes.values()) + 2)))
 
     def audit_claim(self, name: str, place: SourceLocation | None, ours: Formula, theirs: Expr) -> None:
         with self.solver() as solver:

@@ -57,6 +57,10 @@ class Formula:
     height: int
     level: int
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Another process must also have one object for equal formulas."""
+        return node, (self.kind, self.sort, self.args, self.value)
+
 
 _nodes: WeakValueDictionary[object, Formula] = WeakValueDictionary()
 _results: dict[tuple[Formula, Formula, Formula], Formula] = {}
