@@ -64,11 +64,11 @@ def _substituted(root: Expr, values: Mapping[int, Expr]) -> Expr:
         if node.op is Op.READ:
             made[node] = values.get(node.value, node)
         else:
-            made[node] = node if args == node.args else _rebuilt(node, args)
+            made[node] = node if args == node.args else rebuilt(node, args)
     return made[root]
 
 
-def _rebuilt(node: Expr, args: tuple[Expr, ...]) -> Expr:
+def rebuilt(node: Expr, args: tuple[Expr, ...]) -> Expr:
     match node.op:
         case Op.CONSTANT | Op.READ:
             return node
