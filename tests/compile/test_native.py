@@ -27,6 +27,7 @@ from strategies import (
 )
 
 from tidegauge.checker.cache import Cache
+from tidegauge.checker.compile._internal import cases
 from tidegauge.checker.compile.native import CACHE_KIND, compile_native
 from tidegauge.checker.compile.packing import Packing
 from tidegauge.checker.prove.group import Component, Group
@@ -145,6 +146,28 @@ def test_cells_are_copied_as_values_not_as_bits() -> None:
         found_here = calls.expand(state)
         assert isinstance(found_here, list)
         assert Counter(found_here) == Counter((s.number, after) for s, after in successors(calls.protocol, state))
+
+
+@pytest.mark.parametrize("offset", [0, 1])
+def test_a_step_is_split_by_an_index_and_computes_the_same(offset, monkeypatch) -> None:
+    """`slots[max(i, 0)] = slots[max(i, 0)] + 1` and the like; with offset 1, the index is `i + 1`."""
+    monkeypatch.setattr(cases, "_FEWEST", 2)
+    found: dict[str, Domain] = {"i": Range(-1, 2), "slots": Map(Range(0, 2), Range(0, 2)), "j": Range(0, 3)}
+    found["flags"] = Map(Range(0, 2), Bool())
+    i, *slots, j = (cell.read() for cell in protocol_of(found).cells[:5])
+    flags, one = [cell.read() for cell in protocol_of(found).cells[5:]], ex.constant(1)
+    index = ex.add(i, one) if offset else ex.maximum_of(i, ex.constant(0))
+    at, at_j = ([ex.equal(each, ex.constant(n)) for n in range(3)] for each in (index, j))
+    chosen = ex.choose(at[0], slots[0], ex.choose(at[1], slots[1], slots[2]))
+    values = {1 + n: ex.choose(at[n], ex.add(chosen, one), slots[n]) for n in range(3)}
+    values |= {5 + n: ex.conjunction([ex.negate(at_j[n]), flags[n]]) for n in range(3)}
+    values |= {0: ex.subtract(j, one), 4: ex.add(index, one)}  # beyond its domain in a case that the guard excludes
+    split = cases.split(list(values.items()))
+    assert split.index is index
+    assert cases.split(split.common).index is j
+    calls = stepping(found, ([ex.less(chosen, ex.constant(2)), ex.less(index, ex.constant(3))], values))
+    for state in all_states(calls.protocol):
+        assert calls.expand(state) == [(s.number, after) for s, after in successors(calls.protocol, state)]
 
 
 def test_steps_keep_their_numbers_and_their_order() -> None:
