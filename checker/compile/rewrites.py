@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from llvmlite import ir
 
 from tidegauge.checker.compile.expand import WordWriter
-from tidegauge.checker.compile.expressions import Emitter, joined, number_type
+from tidegauge.checker.compile.expressions import WORD, Emitter, joined, number_type
 from tidegauge.checker.compile.packing import Packing
 from tidegauge.model.language.protocol import Step
 
@@ -19,14 +19,13 @@ def emit_rewrites(
     builder: ir.IRBuilder, packing: Packing, words: list[ir.Value], rewrites: Sequence[Step]
 ) -> list[ir.Value]:
     """The words after all rewrites. That they stay within the domains is proved, so it is not checked here."""
+    is_vector = isinstance(words[0].type, ir.VectorType)
     for step in rewrites:
         assigned = [packing.protocol.cells[update.cell].domain for update in step.updates]
-        emitter = Emitter(builder, packing, number_type(list(step.expressions()), assigned), words)
+        number = number_type(list(step.expressions()), assigned)
+        emitter = Emitter(builder, packing, WORD if is_vector else number, words)  # converting vectors is slow
         applies = emitter.all_of(condition.expr for condition in step.guard)
-        if (
-            isinstance(applies.type, ir.VectorType)
-            or sum(not update.value.is_constant for update in step.updates) <= _MOST_WITHOUT_BRANCH
-        ):
+        if is_vector or sum(not update.value.is_constant for update in step.updates) <= _MOST_WITHOUT_BRANCH:
             pairs = zip(_updated(emitter, step), words, strict=True)
             words = [old if new is old else builder.select(applies, new, old) for new, old in pairs]
             continue
@@ -38,8 +37,4 @@ def emit_rewrites(
 
 
 def _updated(emitter: Emitter, step: Step) -> list[ir.Value]:
-    writer, positions = WordWriter(emitter), emitter.packing.positions
-    return [
-        writer.changed(value, [(each.cell, each.value) for each in step.updates if positions[each.cell].word == number])
-        for number, value in enumerate(emitter.words)
-    ]
+    return WordWriter(emitter).words_changed(emitter.words, [(each.cell, each.value) for each in step.updates])

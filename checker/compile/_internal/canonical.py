@@ -27,9 +27,9 @@ from tidegauge.checker.compile._internal.builder import Builder
 from tidegauge.checker.compile._internal.lanes import each_lane, load_lanes, store_lanes
 from tidegauge.checker.compile._internal.tiers import CANONICAL_MANY, VECTOR_LANES
 from tidegauge.checker.compile.arrangements import Arrangements
-from tidegauge.checker.compile.expressions import WORD, constant, load_words, move, store_words
+from tidegauge.checker.compile.expressions import WORD, constant, joined, load_words, move, store_words
 from tidegauge.checker.compile.loops import loop, state_at
-from tidegauge.checker.compile.orbits import Counted, KeyWord, Naming, Orbits, Source
+from tidegauge.checker.compile.orbits import Counted, KeyWord, Naming, Orbits, Source, Swap
 from tidegauge.checker.compile.packing import Packing
 from tidegauge.checker.compile.rewrites import emit_rewrites
 from tidegauge.checker.compile.swaps import SwapWriter, differing
@@ -76,13 +76,26 @@ def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrit
         words, ties = _sorted(builder, orbits, words)
         store_lanes(builder, states, words)
         swaps = [swap for sorting in orbits.sortings for swap in sorting.swaps]
-        with each_lane(builder, SwapWriter(builder).changes_any(words, swaps, ties)) as lane:
+        with each_lane(builder, _still_open(builder, words, swaps, ties)) as lane:
             is_wanted = builder.icmp_unsigned("<", builder.add(index, lane), function.args[1])
             with builder.if_then(is_wanted):
                 state = state_at(builder, states, lane, count)
                 builder.call(untie, [state, state])
 
     loop(function, VECTOR_LANES, body)
+
+
+def _still_open(
+    builder: ir.IRBuilder, words: Sequence[ir.Value], swaps: Sequence[Swap], ties: Sequence[ir.Value]
+) -> ir.Value:
+    """The lanes in which a swap of tied neighbours changes the state. Often no lane has a tie to try."""
+    found, lanes = [], ir.IntType(VECTOR_LANES)
+    for swap, tie in zip(swaps, ties, strict=True):
+        before = builder.block
+        with builder.if_then(builder.icmp_unsigned("!=", builder.bitcast(tie, lanes), lanes(0))):
+            changes, inside = SwapWriter(builder).changes_any(words, [swap], [tie]), builder.block
+        found.append(joined(builder, {before: tie, inside: changes}))
+    return reduce(builder.or_, found)
 
 
 def emit_one_by_one(module: ir.Module, packing: Packing) -> None:

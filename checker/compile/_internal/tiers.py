@@ -19,8 +19,8 @@ from tidegauge.checker.compile._internal.toolchain import LoadedObject, kept_obj
 WORTH_OPTIMISING_A_SCAN: Final = 2**23
 
 CANONICAL_MANY: Final = "canonical_many"
-#: States that it handles at once. It may overwrite memory up to the next multiple. Sixteen are no faster.
-VECTOR_LANES: Final = 8
+#: States that it handles at once. It may overwrite memory up to the next multiple. Eight do not fit AVX2's registers.
+VECTOR_LANES: Final = 4
 
 
 class Signature(NamedTuple):
