@@ -59,14 +59,15 @@ def test_they_are_proved_and_change_no_result(features, bounds, dropped):
 
 
 @pytest.mark.parametrize(
-    "name",
+    ("release", "name"),
     [
-        "flush-one-epoch",
-        *(pytest.param(n, marks=THOROUGH) for n in ("responses", "checkpoint", "flush", "reassignment")),
+        ("2d996a79", "flush-one-epoch"),
+        *(pytest.param("2d996a79", n, marks=THOROUGH) for n in ("responses", "checkpoint", "flush", "reassignment")),
+        *(pytest.param("4490167", n, marks=THOROUGH) for n in ("flush", "reassignment")),  # it records no reductions
     ],
 )
-def test_a_checkpoint_of_2d996a79_resumes_with_its_reductions(name):
-    with zipfile.ZipFile(ROOT / "tests/data/releases/2d996a79/revised-reductions.zip") as archive:
+def test_a_released_checkpoint_resumes_with_its_reductions(release, name):
+    with zipfile.ZipFile(ROOT / f"tests/data/releases/{release}/revised-reductions.zip") as archive:
         archive.extractall(members=[each for each in archive.namelist() if each.startswith(f"{name}/")])
     search, expected = (json.loads(Path(name, file).read_bytes()) for file in ("search.json", "result.json"))
     folder = Path(name, "kept")
