@@ -101,6 +101,7 @@ bench: $(INSTALLED) ## search rates and time to verdict, beside a peer and, with
 	$(BIN)/python benchmarks/verdict.py $(if $(BESIDE),--beside "$(BESIDE)")
 	$(BIN)/python benchmarks/reductions.py
 	$(BIN)/python benchmarks/assess.py
+	$(BIN)/python benchmarks/beside_tlc.py
 	$(BIN)/python benchmarks/run.py $(ARGS)
 
 bench-proofs: $(INSTALLED) ## CPU time and memory of searches and inductive proofs, by bounds

@@ -5,6 +5,7 @@
     kafka      the complete search of kafka-4-merged.toml, with symmetry and reductions
     kip-320    the complete search of published/kip-320 at (3,3,3,4), with symmetry
     overview   tidegauge overview
+    shallow    shallow/shallow.toml, which one step violates: the default method beside --method search --fail-fast
     edit       the spec of `tidegauge new --mechanism`, as after an edit: only the search loop is cached
 
 Every command is a new process with one worker, and starts with an empty cache. The searches are run again with the
@@ -35,6 +36,7 @@ CASES = {
     "kip-320": ("check", str(ROOT / "specs/published/kip-320.toml"), *KIP_320, "--json", "result.json"),
     "overview": ("overview",),
     "edit": ("check", "edited/edited.toml"),
+    "shallow": ("check", str(ROOT / "benchmarks/shallow/shallow.toml"), "--no-cache"),
 }
 
 
@@ -74,6 +76,8 @@ def runs_of(case: str, checkout: Path) -> Iterator[tuple[str, Run]]:
                 if kind.name != "loop":
                     shutil.rmtree(kind)
         yield "cold", command(checkout, folder, words)
+        if case == "shallow":
+            yield "plain", command(checkout, folder, [*words, "--method", "search", "--fail-fast"])
         if "--json" in words:
             yield "warm", command(checkout, folder, words)
 
@@ -109,6 +113,9 @@ def main() -> None:
                 found.setdefault(cache, [[] for _ in checkouts])[number].append(run)
         for cache, runs in found.items():
             show(case, cache, runs)
+        if "plain" in found:
+            default, plain = (median(run.seconds for run in found[each][0]) for each in ("cold", "plain"))
+            print(f"{case:9} the default method takes {default / plain:.2f} times as long as the plain search (aim: 2)")
 
 
 # In the process of a command

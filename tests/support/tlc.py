@@ -42,7 +42,7 @@ def launcher():
     return folder
 
 
-def run(module, without=(), prefix=()):
+def run(module, without=(), prefix=(), java=QUICK):
     """TLC's output for the module's own configuration, less some properties. The module's folder is TLC's home."""
     folder = module.parent
     (folder / ".tlaplus").mkdir(exist_ok=True)
@@ -55,7 +55,7 @@ def run(module, without=(), prefix=()):
     command = [
         *prefix,
         "java",
-        *QUICK,
+        *java,
         *places,
         "-cp",
         f"{launcher()}{os.pathsep}{jar()}",
