@@ -49,19 +49,21 @@ def replace_disk(state, replica: Replica):
     truncate_log(own, 0)
     state.replaced = True
 
-@lemma
-def replaced_after_crash(state):
-    return implies(state.replaced, state.crashes_left == 0)
-
 def install(model):
     model.variables(replaced=(Bool(), "A disk has been replaced."))
     model.add(replace_disk)
+"""
+LEMMA = """    model.add(replace_disk, replaced_after_crash)
+
+@lemma
+def replaced_after_crash(state):
+    return implies(state.replaced, state.crashes_left == 0)
 """
 #: Each replaces a text in the mechanism.
 EDITS = {
     "mechanism added": ("", ""),
     "guard changed": ("~state.replaced)", "~state.replaced, own.log.length > 0)"),
-    "lemma added": ("add(replace_disk", "add(replace_disk, replaced_after_crash"),
+    "lemma added": ("    model.add(replace_disk)\n", LEMMA),
 }
 
 Figures = Mapping[str, Mapping[str, Sequence[float]]]
@@ -89,13 +91,12 @@ def edit_cycle(command: str, checkout: Path) -> Iterator[tuple[float, float]]:
 
 
 def compare_edits(other: Path) -> None:
-    rows = [f"{'':25}{'this checkout':>18}{'the other':>18}  ratio"]
+    print(f"{'':25}{'this checkout':>18}{'the other':>18}  ratio")
     for command in ("certify", "check"):
         both = [list(edit_cycle(command, each)) for each in (Path(__file__).resolve().parent.parent, other)]
         for name, ours, theirs in zip(("base", *EDITS), *both, strict=True):
             costs = "".join(f"{seconds:7.1f} s {memory:4.0f} MiB" for seconds, memory in (ours, theirs))
-            rows.append(f"{command:8} {name:16}{costs} {ours[0] / theirs[0]:6.2f}")
-    print(*rows, sep="\n")
+            print(f"{command:8} {name:16}{costs} {ours[0] / theirs[0]:6.2f}", flush=True)
 
 
 def plot(figures: Figures) -> str:
