@@ -174,7 +174,8 @@ def fit_to_messages(model: Model) -> None:
         """A late fetch cannot use a rule that reads the follower as it is on arrival."""
         if model.rule(rule) is not shipped:
             what = f"{feature} cannot be combined with a custom rule {rule}"
-            raise ModelError(what, why="Late fetches would bypass the rule", instead="Remove one of the two")
+            instead = "Remove one of the two, or move the rule into a mechanism's handler of the hook fetch_offset"
+            raise ModelError(what, why="Late fetches would bypass the rule", instead=instead)
 
     def check_fetches() -> None:
         if features.fetch_requests == "may-be-late":

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from typing import Any
+import sys
+from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._extension.context import features
@@ -13,14 +14,16 @@ from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.language import Number, SetValue, all_of, none, require, where
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.sizeless import in_turn
+from tidegauge.model.language._internal.source_location import in_user_code
+
+_NO_REQUESTS: Final = ("this variant has no AlterPartition requests", 'Set isr_change = "in-flight"')
+_BY_NAME: Final = "Import send_alter_partition by name in a file that the spec lists under mechanisms"
 
 
 def send_alter_partition(state: State, leader: Replica, isr: SetValue | set[Any]) -> None:
     """The leader asks the controller for this ISR. The step requires that it leads and has no request pending."""
-    _want_requests("send_alter_partition")
-    if not features.has_custom_requests:
-        instead = "In a mechanism, write: from tidegauge.model.kafka import send_alter_partition"
-        raise ModelError("send_alter_partition must be imported by name", instead=instead)
+    _want(features.has_proposals, *_NO_REQUESTS)
+    _want(features.has_custom_requests, "only a mechanism can send a request", _BY_NAME)
     run_handler(_send, state, leader, isr)
 
 
@@ -42,7 +45,7 @@ def _send(state: State, leader: Replica, isr: SetValue) -> None:
 def withdraw_alter_partition(state: State, leader: Replica) -> None:
     """The leader gives up its pending request, if it has one. The controller may have applied it, and with separate
     messages may still do so."""
-    _want_requests("withdraw_alter_partition")
+    _want(features.has_proposals, *_NO_REQUESTS)
     run_handler(_withdraw, state, leader)
 
 
@@ -55,15 +58,15 @@ def _withdraw(state: State, leader: Replica) -> None:
         forget_request(own)
 
 
-def _want_requests(call: str) -> None:
-    if not features.has_proposals:
-        raise ModelError(f"{call} needs AlterPartition requests", instead='Set isr_change = "in-flight"')
-
-
 def write_record(state: State, leader: Replica) -> Number:
     """The leader appends a new record, under the conditions of the action `write`. Returns the record's id."""
-    if features.retries != "none":
-        raise ModelError("write_record would bypass the producer that retries", instead='Set retries = "none"')
+    _want(features.retries == "none", "write_record would bypass the producer that retries", 'Set retries = "none"')
     written = state.next_record
     run_handler(write.function, state, leader)
     return written
+
+
+def _want(holds: bool, what: str, instead: str) -> None:
+    """The error has the line of the user's call."""
+    if not holds:
+        raise ModelError(what, where=in_user_code(sys._getframe(2)), instead=instead)

@@ -10,6 +10,7 @@ from typing import Final, TypeAlias, TypeVar
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.kafka._assembly.features import MESSAGES
 from tidegauge.model.kafka._extension.assembly import Model, name_of
+from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.handlers import OF_ACTIONS
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
@@ -23,6 +24,11 @@ MERGED: Final = {"fetch_requests": "arrive", "isr_messages": "merged"}
 _FETCHES: Final = ("fetch_record_if_matching", "fetch_nothing_if_matching", "fetch_unanswered", "send_fetch")
 _ISR_CHANGES: Final = ("propose_shrink", "propose_expansion", "controller_alters_isr", "leader_replays_partition")
 _LATE: Final = {"fetch_requests": "late_fetch_arrives", "isr_messages": "controller_accepts_late_copy"}
+
+# What to write in place of code that messages bypass.
+_SEE_FETCHES: Final = 'model.on("fetch_offset", …)'
+_REQUEST: Final = "send_alter_partition or withdraw_alter_partition"
+_ADMIT: Final = 'model.wrap("membership.admits", …)'
 
 #: Features that have merged steps although nobody asked for that, each with why, and how to keep its messages.
 Fallback: TypeAlias = tuple[tuple[str, str], ...]
@@ -104,40 +110,46 @@ def require_no_bypass(
     for name in optional_messages(variant, keep):
         model, choice = assembled(), getattr(variant, name)
         causes = _misses_late_fetches(model) if name == "fetch_requests" else _misses_isr_messages(model, staged)
-        if not extensions_of(model, [_LATE[name]]) and (cause := next(causes, None)):
+        if not extensions_of(model, [_LATE[name]]) and (found := next(causes, None)):
+            cause, call = found
             needing = " and ".join(_lost(variant, variant.changed({name: MERGED[name]}), keep))
             raise Misfit(
                 f"{name}={choice} would bypass custom code{needing and f', and is needed by {needing}'}",
-                why=f"Custom code {cause}, which separate messages bypass. To keep the messages, make it handle "
-                f'{_LATE[name]} too, or state {name} = "{choice}" (keep=["{name}"] in kafka())',
+                why=f"Custom code {cause}, which separate messages bypass. To keep the messages, "
+                f"{call and f'use {call} instead, '}make it handle {_LATE[name]} too, "
+                f'or state {name} = "{choice}" (keep=["{name}"] in kafka())',
                 instead=f"Otherwise set {name}={MERGED[name]}",
             )
 
 
-def _misses_late_fetches(model: Model) -> Iterator[str]:
+def _misses_late_fetches(model: Model) -> Iterator[tuple[str, str]]:
     """A late fetch runs no handler of an ordinary one, which could read the follower as it is by then."""
-    yield from ("handles the hook fetch" for each in model.hooks["fetch"] if _is_custom(each))
-    yield from extensions_of(model, _FETCHES)
+    yield from (("handles the hook fetch", _SEE_FETCHES) for each in model.hooks["fetch"] if _is_custom(each))
+    yield from ((each, _SEE_FETCHES) for each in extensions_of(model, _FETCHES))
 
 
-def _misses_isr_messages(model: Model, staged: Protocol) -> Iterator[str]:
+def _misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, str]]:
     """Code that changes an ISR or a request itself leaves no record or response, and a late copy has no request that
     the controller's custom checks could read."""
     actions = (part for part in model.parts if isinstance(part, ActionFunction))
     shipped = {name_of(part) for part in actions if not _is_custom(part.function)}
     changes = _ISR_CHANGES if model.features.isr_shrink != "leader-epoch" else _ISR_CHANGES[:2]
-    yield from (f"replaces {name}" for name in changes if name not in shipped)
-    yield from extensions_of(model, ["controller_alters_isr", "controller_expands_isr"])
-    yield from (f"changes {name}" for name in ("membership.stands", "membership.hears") if _is_custom(model.rule(name)))
+    for name in (name for name in changes if name not in shipped):
+        if not (name.startswith("propose") and model.rules[SELECTED].has_custom_requests):
+            yield f"replaces {name}", "send_alter_partition" if name.startswith("propose") else ""
+    yield from ((each, _ADMIT) for each in extensions_of(model, ["controller_alters_isr", "controller_expands_isr"]))
+    for name, call in (("membership.stands", _ADMIT), ("membership.hears", "")):
+        if _is_custom(model.rule(name)):
+            yield f"changes {name}", call
     for step in staged.steps:
         for update in (each for each in step.updates if each.place and not each.place.is_ours):
             match staged.cells[update.cell].path.names:
                 case ("replicas", *_) if AS_IN_0_3.get():
                     pass
                 case ("quorum", "isr", *_) | ("replicas", _, "isr" | "proposal", *_):
-                    yield f"assigns an ISR or a proposal in {step.action}"
+                    yield f"assigns an ISR or a proposal in {step.action}", _REQUEST
         if _skips_partition_epoch(staged, step):
-            yield f"changes the ISR in {step.action} without a partition epoch"
+            yield f"changes the ISR in {step.action} without a partition epoch", _REQUEST
 
 
 def _skips_partition_epoch(staged: Protocol, step: Step) -> bool:
