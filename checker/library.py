@@ -250,7 +250,7 @@ def certify(
     )
     with live_progress(quiet=not progress) as observer:
         found = run_certify(subject, options, observer)
-    _warn(subject)
+    _warn(subject, found._warnings)
     selected, lemmas = (
         {each.name: each.status.value for each in claims} for claims in (found.invariants, found.lemmas)
     )
@@ -271,9 +271,9 @@ def _spec(given: Checkable) -> Spec:
     return given if isinstance(given, Spec) else load_spec(given)
 
 
-def _warn(spec: Spec) -> None:
+def _warn(spec: Spec, texts: Sequence[str] = ()) -> None:
     """Through the logger, since a filter could turn `warnings.warn` into an exception in a program that works today."""
-    for text in spec_warnings(spec):
+    for text in texts or spec_warnings(spec):
         logging.getLogger("tidegauge").warning("%s: %s", spec.name, text)
 
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 
 from tidegauge.checker.prove.suggestion import Suggestion
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import spec_warnings
 from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import ExitCode
@@ -84,6 +85,13 @@ class Certification:
     #: Of a proof for all sizes: the bounds that it lifts. `spec` then has the small values at which it began.
     any_size: tuple[str, ...] = ()
     obstacle: str = ""  # why such a proof does not show that values stay in their domains
+    inherited: tuple[str, ...] = field(default=(), kw_only=True)  # the counts that it keeps as the spec's base does
+
+    @property
+    def _warnings(self) -> list[str]:
+        """How what is claimed differs from what the user asked for."""
+        kept = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
+        return [*spec_warnings(self.spec), *map(kept.format, self.inherited)]
 
     @property
     def unproved(self) -> tuple[Claim, ...]:

@@ -11,7 +11,7 @@ from typing import Any, Final
 from tidegauge.checker.certify.result import Certification, Claim, InductionCounterexample, Status
 from tidegauge.checker.prove._internal.places import custom_place
 from tidegauge.checker.report._internal.suggestion import suggestion_lines
-from tidegauge.checker.spec._internal.meaning import assuming, assumption_of, sizes_text, skipped, spec_warnings
+from tidegauge.checker.spec._internal.meaning import assuming, assumption_of, sizes_text, skipped
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
@@ -103,7 +103,7 @@ def _summary(found: Certification, width: int) -> Iterator[Line]:
     yield from labelled("merges", merges_text(spec), width)
     yield from labelled("assumes", assumption_of(spec), width)
     yield from labelled("bounds", sizes_text(spec, found.any_size), width)
-    yield from labelled("warning", " ".join(spec_warnings(spec)), width, Style.WARNING)
+    yield from labelled("warning", " ".join(found._warnings), width, Style.WARNING)
     if found.steps:
         proved = sum(each.is_proved for each in found.lemmas)
         spare = "; the others are not needed" if found.is_proved and proved < len(found.lemmas) else ""
@@ -230,7 +230,7 @@ def certification_document(found: Certification) -> dict[str, Any]:
         "bounds": spec.all_bounds(),
         **({"all_sizes": list(found.any_size)} if found.any_size else {}),
         **({"assumes": assumed} if (assumed := assumption_of(spec)) else {}),
-        "warnings": spec_warnings(spec),
+        "warnings": found._warnings,
         "proved": found.is_proved,
         "in_domains": found.in_domains,
         "invariants": [_claim_document(each) for each in found.invariants],

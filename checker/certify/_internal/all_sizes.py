@@ -21,7 +21,7 @@ from tidegauge.checker.prove._internal.rounds import certificates
 from tidegauge.checker.prove.induction import IN_DOMAINS, InductionCertificate
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.symbolic import lifted_bounds, staged_above, symbolic_form
-from tidegauge.checker.spec.proof import SIZES
+from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -41,16 +41,22 @@ def certify_all_sizes(
     kept: Collection[str] = (),
     seed: int = 0,
     on_refuted: Callable[[str], None] | None = None,
+    inherited: Collection[str] = (),
 ) -> Certification:
     """As `certify`. The replicas and min.insync.replicas stay as they are, and so do crashes and losses that are 0 or
-    `kept`. Raises `ModelError` for an action or selected invariant that needs the value of a bound."""
+    `kept`. `inherited` ones stay only if the proof fails without them, so they never narrow a proof that exists. Raises
+    `ModelError` for an action or selected invariant that needs the value of a bound."""
     want_no_audit(options)
     for name in (name for name in SIZES if name in kept and name not in spec.unbounded):
         raise UsageError(f"a proof for all sizes takes no number for {name}", instead=f"Leave out {option_of(name)}")
-    clock, lifted, spec = options.clock(observer), lifted_bounds(spec, kept), spec.window()
+    clock, widest = options.clock(observer), lifted_bounds(spec, kept)
+    limits = tuple(name for name in COUNTS if name in inherited and name in widest and name not in spec.unbounded)
+    lifted, spec = tuple(name for name in widest if name not in limits), spec.window()
     claims = tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants)
-    found = Certification(spec, claims, phases=clock.seconds, any_size=lifted)
+    found = Certification(spec, claims, phases=clock.seconds, any_size=lifted, inherited=limits)
     try:
+        if limits and _is_inductive(spec, widest, options, clock):
+            lifted, found = widest, replace(found, any_size=widest, inherited=())
         with tuned():
             with clock.phase("staging"), sized_for_proofs(), prints_aside():
                 found = replace(found, spec=spec.changed({name: SMALL[name] for name in lifted}))
@@ -69,6 +75,15 @@ def certify_all_sizes(
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
     return found
+
+
+def _is_inductive(spec: Spec, lifted: Collection[str], options: Options, clock: Clock) -> bool:
+    """At the small bounds, with which a proof for all sizes begins."""
+    with clock.phase("staging"), sized_for_proofs(), prints_aside():
+        protocol = spec.changed({name: SMALL[name] for name in lifted}).full_protocol()
+        _, goals = protocol.lemmas, protocol.selecting(spec.invariants).invariants
+    *_, last = certificates(protocol, goals, options, clock)
+    return all(each.name in last.names for each in goals)
 
 
 def _for_all_sizes(small: Certification, proved: Collection[str], failures: Mapping[str, str]) -> Certification:

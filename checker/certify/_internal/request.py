@@ -27,4 +27,5 @@ def requested(
 
     if request is not None and request.all_sizes:
         subject = replace(subject, invariants=request.all_sizes)
-    return subject, partial(certify_all_sizes, kept={*numbers, *(request.kept if request else ())})
+    kept, inherited = (request.kept, ()) if request else ((), spec.document.fixed_counts)
+    return subject, partial(certify_all_sizes, kept={*numbers, *kept}, inherited=inherited)
