@@ -88,7 +88,7 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
         quick_source=None if quick is None else source.with_bounds_table(quick),
         invariants=invariants,
         reachable=top.names("reachable", vocabulary.witnesses, "witness", []),
-        never_enabled=top.names("never_enabled", vocabulary.actions, "action", []),
+        never_enabled=_never_enabled(top, vocabulary),
         expect=expectations(top, invariants, vocabulary.properties),
         counts=expected_counts(top),
         exact_counts=wants_exact_counts(top),
@@ -97,6 +97,13 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
     violated = [name for name, expected in loaded.expect.items() if expected.steps is not None]
     provable = [name for name in invariants if name not in (*violated, *vocabulary.progress)]
     return _with_method(top, replace(loaded, proof=proof_request(top, source, provable)))
+
+
+def _never_enabled(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
+    """A shipped base may list an action that the spec has replaced."""
+    if top.document.base and top.document._is_shipped("never_enabled") and not top.document._is_shipped(EXTENDS):
+        return tuple(name for name in top.values["never_enabled"] if name in vocabulary.actions)
+    return top.names("never_enabled", vocabulary.actions, "action", [])
 
 
 def _with_method(top: Table, spec: Spec) -> Spec:
