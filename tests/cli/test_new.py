@@ -15,8 +15,13 @@ from syrupy.assertion import SnapshotAssertion
 
 from tidegauge.checker._kafka.new.start import installed_from
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.choice import traits_of
 
-SPECS = ("our-rule.toml", "our-rule-older.toml")
+SPECS = ("our-rule.toml", "our-rule-broken.toml")
+OF_THE_PRESET = (
+    *("synchrony", "fetch_fencing", "isr_expansion", "positions", "epoch_cache", "commit_waits_for", "commit_allowed"),
+    *("election", "crash", "recovery", "restart", "checkpoint", "acks"),
+)
 
 
 @pytest.fixture
@@ -46,6 +51,8 @@ def test_the_gate_passes_at_once(project: Path) -> None:
     assert sorted(path.name for path in project.glob("*.toml")) == sorted(SPECS)
 
 
+@pytest.mark.slow
+@pytest.mark.thorough
 def test_its_tests_pass_at_once(project: Path) -> None:
     command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", "--rootdir", str(project)]
     done = subprocess.run(command, cwd=project, capture_output=True, text=True, check=False)
@@ -59,13 +66,27 @@ def test_the_rule_is_todays(project: Path) -> None:
     assert own.protocol().content_hash == own.changed(features={"truncation": "kip-279"}).protocol().content_hash
 
 
+@pytest.mark.slow
 def test_a_change_for_the_worse_is_noticed(project: Path) -> None:
     policy = project / "policy.py"
     text = policy.read_text(encoding="utf-8")
     policy.write_text(text.replace("minimum(own.end_offset, answer.end_offset, log_end)", "log_end"), encoding="utf-8")
-    ended = tidegauge("gate", "our-rule.toml")
+    ended = tidegauge("check", "our-rule.toml", "--workers", "1")
     assert ended.code == 1
-    assert "unexpectedly violated: Agreement" in ended.out
+    assert "QuietReplicasAgree is violated" in ended.out
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["", "--mechanism", *(f"--rule {name}" for name in OF_THE_PRESET)])
+@pytest.mark.sampled(2)
+def test_a_project_has_the_messages_of_kafka(kind: str, tmp_path: Path) -> None:
+    assert tidegauge("new", str(tmp_path / "ours"), *kind.split()).code == 0
+    spec, base = load_spec(tmp_path / "ours/ours.toml"), load_spec("releases/kafka-4.4-fixed")
+    changed = {name for name, rule in base.all_features().items() if spec.all_features()[name] != rule}
+    own = set(kind.split()[1:]) if kind else {"truncation"}
+    assert changed == own | ({"fetch_requests"} if "fetch_fencing" in own else set())
+    assert spec.method == "quick"
+    assert traits_of(spec.protocol_source).fallback() == {}
 
 
 # The job for CI

@@ -119,13 +119,14 @@ def test_every_command_works_with_a_mechanism():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
 def test_the_new_project_passes_until_its_mechanism_is_broken():
     assert tidegauge("new", "ours", "--mechanism").code == 0
     assert tidegauge("gate", "ours").code == 0
     file = Path("ours/mechanism.py")
     assert file.read_text(encoding="utf-8") == REPLACED_DISK
     file.write_text(REPLACED_DISK.replace("~own.up, ", ""), encoding="utf-8")
-    assert tidegauge("gate", "ours").code == 1
+    assert tidegauge("check", "ours/ours.toml").code == 1
 
 
 def test_each_hook_is_reached_by_the_actions_that_the_manual_says():

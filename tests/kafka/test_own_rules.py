@@ -24,13 +24,23 @@ from tidegauge.model.kafka._staging.templates import MECHANISMS
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 
+SMALL = """
+invariants = ["Durability", "Agreement", "NoVisibleRollback", "NoEpochAheadOfReplica", "StrongIsr"]
+bounds = { replicas = 2, log_size = 1, records = 1, epochs = 3, crashes = 1, min_insync = 2 }
+"""
+
+
 def own_spec(feature: str, rule: str = "", extends: str = "") -> Spec:
-    """What `tidegauge new --rule` makes, with another rule or another base."""
+    """What `tidegauge new --rule` makes, with another rule or another base. A preset is too large to search."""
     assert tidegauge("new", "mine", "--rule", feature).code == 0
     if rule:
         Path("mine/rule.py").write_text(rule, encoding="utf-8")
+    sizes = ""
+    if not extends and "lifecycle/" not in Path("mine/mine.toml").read_text(encoding="utf-8"):
+        is_of_zookeeper = feature in ("truncation_fencing", "crash", "recovery", "restart")
+        extends, sizes = "brokers/kip-966-repaired" if is_of_zookeeper else "kraft/kip-966", SMALL
     if extends:
-        text = f'extends = "{extends}"\ntitle = "mine"\n[features]\n{feature} = "rule.py:ours"\n'
+        text = f'extends = "{extends}"\ntitle = "mine"\n{sizes}[features]\n{feature} = "rule.py:ours"\n'
         Path("mine/mine.toml").write_text(text, encoding="utf-8")
     return load_spec("mine/mine.toml")
 

@@ -11,7 +11,7 @@ from tidegauge.checker.text import BLANK, Line, Style, faint, grid, plain, wrapp
 
 _WHAT = {
     ".toml": "the spec: rules, bounds, invariants, expected results",
-    "-older.toml": "the same with an older rule, expected to be violated",
+    "-broken.toml": "the same without truncation, expected to be violated",
     "policy.py": "your truncation policy",
     "invariants.py": "your invariants",
     "mechanism.py": "your mechanism",

@@ -25,7 +25,7 @@ from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 _NAMES: Final = {
     "README.md.txt": "README.md",
     "spec.toml.txt": "$NAME.toml",
-    "older.toml.txt": "$NAME-older.toml",
+    "broken.toml.txt": "$NAME-broken.toml",
     "policy.py.txt": "policy.py",
     "invariants.py.txt": "invariants.py",
     "test.py.txt": "$TEST.py",
@@ -90,12 +90,14 @@ def start_mechanism(folder: Path) -> Started:
     return Started(tuple(texts))
 
 
-#: Mechanisms that are not at work under KRaft's controller, or not alone.
-_OF_ZOOKEEPER: Final = ("truncation_fencing", "crash", "recovery", "restart")
+_NO_LATE_FETCHES: Final = """\
+# This rule reads the follower as it is now, so it cannot judge a late fetch. The hook fetch_offset can.
+fetch_requests = "arrive"
+"""
 
-
-#: For the rules of a mechanism that is off by default: the feature that turns it on, its spec, and the invariants.
+#: For the rules that Kafka 4.4's preset does not use: the feature that turns them on, its spec, and the invariants.
 _OPTIONAL: Final = {
+    "truncation_fencing": ("brokers/kip-320-two-replicas", "Durability", "Agreement"),
     "retention": ("lifecycle/retention", "Durability", "LogStartInRange"),
     "batches": ("lifecycle/batches", "Durability", "QuietReplicasAgree"),
     "compaction": ("lifecycle/compaction", "Durability", "ReplayMatchesCommits"),
@@ -114,8 +116,8 @@ def _rule_spec(feature: str) -> str:
         expect = "\n".join(f'{name} = "holds"' for name in names)
         words = {"FEATURE": feature, "BASE": base, "INVARIANTS": json.dumps(names), "EXPECT": expect}
         return _text("rule-of-mechanism.toml.txt", words)
-    base = "brokers/kip-966-repaired" if feature in _OF_ZOOKEEPER else "kraft/kip-966"
-    return _text("rule.toml.txt", {"FEATURE": feature, "BASE": base})
+    merged = _NO_LATE_FETCHES if feature == "fetch_fencing" else ""
+    return _text("rule.toml.txt", {"FEATURE": feature, "MERGED": merged})
 
 
 def _free(folder: Path) -> str:
