@@ -19,7 +19,8 @@ from tidegauge.model.kafka.hooks import HOOKS
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 MANUAL = (ROOT / "docs/mechanisms.md").read_text(encoding="utf-8")
-REPLACED_DISK, TWO_FETCHES, _ = re.findall(r"```python\n(.*?)```", MANUAL, re.DOTALL)
+REPLACED_DISK = re.findall(r"```python\n(.*?)```", MANUAL, re.DOTALL)[0]
+TWO_FETCHES = (ROOT / "tests/data/mechanisms/two_fetches.py").read_text(encoding="utf-8")
 TIMEOUT = (ROOT / "tests/data/mechanisms/alter_partition_timeout.py").read_text(encoding="utf-8")
 IMPORTS = "from tidegauge.model.language import *\nfrom tidegauge.model.kafka import Feature\n"
 LOSS = "NoAcknowledgedLoss"

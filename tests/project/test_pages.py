@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Final
 
 import doc_tables
@@ -15,7 +16,9 @@ from pages import Page, anchors, links
 from slow import slow_unless
 from source_tree import ROOT
 
+from tidegauge.checker._show.variables import variables_of
 from tidegauge.checker.cache import DIRECTORY_VARIABLE
+from tidegauge.model.kafka.protocol import assemble
 
 DOCS: Final = ROOT / "docs"
 RUN: Final = ("reference",)
@@ -74,3 +77,11 @@ def leads_somewhere(path: Path, target: str) -> bool:
     file, _, name = target.partition("#")
     found = path.parent / file if file else path
     return found.exists() and (not name or name in anchors(found.read_text(encoding="utf-8")))
+
+
+@pytest.mark.slow
+def test_every_shipped_variable_has_a_meaning_for_show() -> None:
+    for _, variant in doc_tables.variants():
+        model = assemble(variant, doc_tables.SMALLEST)  # staging would take far longer
+        found = variables_of(SimpleNamespace(variables=model.state(), _meanings=model._meanings))
+        assert [each.path for each in found if not each.meaning] == []

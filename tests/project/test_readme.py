@@ -38,18 +38,17 @@ def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeyp
     Path("tests").symlink_to(ROOT / "tests")
 
 
-#: The README runs all of `make check`.
+#: The README runs all of `make check`, and the tutorial proves a change to Kafka 4.4.
+LONG: Final = ("README", "custom-rules")
 THOROUGH: Final = (pytest.mark.slow, pytest.mark.thorough)
 #: The other pages are slow.
-QUICK: Final = ("ARCHITECTURE", "ci", "custom-rules", "language", "performance")
+QUICK: Final = ("ARCHITECTURE", "ci", "language", "performance")
 
 
 @pytest.mark.parametrize(
     "path",
     [
-        pytest.param(
-            path, id=path.stem, marks=THOROUGH if path == ROOT / "README.md" else slow_unless(path.stem in QUICK)
-        )
+        pytest.param(path, id=path.stem, marks=THOROUGH if path.stem in LONG else slow_unless(path.stem in QUICK))
         for path in PAGES
         if STEP.search(path.read_text(encoding="utf-8"))
     ],

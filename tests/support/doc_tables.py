@@ -4,7 +4,6 @@ import re
 import tomllib
 from dataclasses import fields
 from functools import cache, partial
-from types import SimpleNamespace
 
 from command_line import tidegauge
 from pages import with_sources
@@ -12,7 +11,6 @@ from source_tree import ROOT
 
 from tidegauge.checker._kafka.spec.vocabulary import SMALLEST
 from tidegauge.checker._operations.conform.fixes import patches
-from tidegauge.checker._show.variables import variables_of
 from tidegauge.checker.cli.application import COMMANDS
 from tidegauge.checker.spec import load_examples, load_shipped
 from tidegauge.checker.spec.sources import NAME as SOURCE
@@ -20,7 +18,6 @@ from tidegauge.checker.trace._internal.cause import cause_of
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Variant, kafka
-from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.kafka.releases import RE_ELECTION, RELEASES
 
 PAGES = (
@@ -29,7 +26,6 @@ PAGES = (
     "docs/kafka-model.md",
     "docs/data-loss.md",
     "docs/losses.md",
-    "docs/mechanisms.md",
     "specs/README.md",
     "counterexamples/README.md",
 )
@@ -231,18 +227,6 @@ def known_bugs():
     return table(("Bug", "Source", "Spec", "Rule", "Expected"), rows)
 
 
-def variables():
-    rows, both = {}, NAMED_VARIANTS["kraft/kip-966"].changed({"compaction": "one-key", "retention": "delete"})
-    for label, variant in (*variants(), ("compaction=one-key with retention=delete", both)):
-        model = assemble(variant, SMALLEST)  # staging would take far longer
-        for each in variables_of(SimpleNamespace(variables=model.state(), _meanings=model._meanings)):
-            assert each.meaning, f"{each.path} has no meaning"
-            rows.setdefault(each.path, (f"`{each.path}`", each.meaning, f"`{label}`"))
-    owners = ("quorum.", "replicas[")
-    ordered = sorted(rows, key=lambda path: [not path.startswith(owner) for owner in owners])
-    return table(("Variable", "Meaning", "From"), [rows[path] for path in ordered])
-
-
 def specs():
     folders = {}
     for spec in (*load_shipped(is_trusted=True), *load_examples(is_trusted=True)):
@@ -326,7 +310,6 @@ MAKERS = (
     commands,
     features,
     properties,
-    variables,
     specs,
     known_bugs,
     losses,

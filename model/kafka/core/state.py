@@ -1,6 +1,6 @@
 """The state: the controller's view of the partition, the requests it has sent, and the replicas.
 
-The classes give the type checker the common variables. docs/mechanisms.md lists them all, with their meanings.
+The classes give the type checker the common variables. `tidegauge show` lists them all, with their meanings.
 """
 
 from __future__ import annotations
