@@ -268,6 +268,13 @@ def _clipped(expr: Expr, low: int, high: int) -> Expr:
     return _node(Op.IF, expr.args, 0, expr.sort, max(low, expr.low), min(high, expr.high))
 
 
+def forget() -> None:
+    """Free what only the constructors remember. 1, `True` and a member of an `int` enum are one key but are written
+    differently, so a constant that an earlier protocol left behind could change a content hash."""
+    for constructor in (_node, constant, negate, equal, less, add, choose, minimum_of, maximum_of):
+        constructor.cache_clear()
+
+
 def walk(roots: Iterable[Expr]) -> Iterator[Expr]:
     """Every node below the roots once, arguments before the nodes that use them."""
     seen: set[Expr] = set()

@@ -120,7 +120,7 @@ def protocol(
     meanings: Mapping[str, str] | None = None,
     _only: Container[str] | None = None,
 ) -> Protocol:
-    """Stage a protocol.
+    """Stage a protocol. Raises `ModelError`, with the line, for whatever is not well formed.
 
     `variables` name the state; everything starts with its lowest value (false, none, empty, the low end of a range)
     unless `initial(state, …)` assigns something else; its parameters, if any, give several initial states.
@@ -131,9 +131,9 @@ def protocol(
     `lemmas` are helper invariants for proofs; they are staged when `Protocol.lemmas` is first read.
     `reductions` shrink large searches once they are proved: with the lemmas listed among them, else with `lemmas`.
     `meanings` explain variables in `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
-    Raises `ModelError`, with the line, for whatever is not well formed.
     """
     _want_listable(variables)
+    ex.forget()
     stage = _Stage(record := Record(**variables), domains or {}, mechanisms or {}, Staged(cells_of(record)), only=_only)
     actions, invariants, witnesses, progress = list(actions), list(invariants), list(witnesses), list(progress)
     terminal, lemmas = list(terminal), list(lemmas)
