@@ -45,7 +45,7 @@ def overview(monkeypatch, name, *arguments):
 def test_a_replay_is_marked_and_reused_with_its_trace_file(monkeypatch, searched):
     first, cell = overview(monkeypatch, "strong/release-loses")
     assert (first.code, cell["method"], cell["steps"], cell["cached"]) == (0, "replay", 12, False)
-    assert first.out.splitlines()[1].endswith("replayed")
+    assert (first.out.splitlines()[1].endswith("replayed"), cell["shortest"]) == (True, False)
     text = Path(cell["trace"]).read_text()
     Path(cell["trace"]).unlink()
     second, again = overview(monkeypatch, "strong/release-loses")

@@ -137,7 +137,9 @@ class Overview:
             for spec, is_cached in zip(entry.specs, cached, strict=False):
                 assumed = {"assumes": assumption_of(spec)} if assumption_of(spec) else {}
                 for name in spec.invariants:
-                    result["invariants"][name] |= {"bounds": spec.all_bounds(), "cached": is_cached, **assumed}
+                    cell = result["invariants"][name]
+                    cell |= {"bounds": spec.all_bounds(), "cached": is_cached, **assumed}
+                    cell |= {"shortest": False} if cell["method"] == REPLAY else {}
         return {**document, "unmodelled_losses": unmodelled_document(CURRENT, CURRENT.unmodelled)}
 
 
