@@ -2,6 +2,8 @@
 
 import json
 import shutil
+from dataclasses import replace
+from itertools import product
 from pathlib import Path
 
 import pytest
@@ -9,10 +11,11 @@ from command_line import elsewhere, schema, tidegauge
 
 from tidegauge.checker._operations.assess.decide import Decider
 from tidegauge.checker._operations.assess.settings import SCENARIOS, Durability, spec_for
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.verdict import Verdict
+from tidegauge.checker.suite.result_cache import answer_key
+from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.kafka.releases import release
 
 
@@ -73,3 +76,27 @@ def test_a_replay_on_some_of_the_steps_finds_the_loss_of_the_whole_protocol(scen
         found = decider.decide(spec)
     assert (found.verdict, found.trace) == (Verdict.VIOLATED, None)
     assert found._whole_trace().states == whole.trace.states
+
+
+def test_staging_for_a_proof_keeps_to_the_limits(monkeypatch):
+    decider, phases = Decider(Options(), observer := Observer()), []
+    observer.phase = phases.append
+    decider._needs_traces = False
+
+    def full_protocol(_):
+        assert phases[-1] == "staging"
+        raise KeyboardInterrupt
+
+    spec = spec_for(release("4.3"), Durability(1, 1, "all", False, False, True), SCENARIOS["elections"])
+    monkeypatch.setattr(Spec, "full_protocol", full_protocol)
+    assert (decider.decide(spec).verdict, decider.stopped) == (Verdict.INCONCLUSIVE, Stopped.INTERRUPTED)
+
+
+def test_two_questions_share_a_key_only_if_they_share_their_rules_and_bounds():
+    rules = {}
+    choices = product(("3.9", "4.3"), (1, 3), ("1", "all"), *[(False, True)] * 3, ("power-loss", "reassignment"))
+    for version, min_isr, acks, unclean, flushes, ephemeral, scenario in choices:
+        settings = Durability(3, min_isr, acks, unclean, flushes, version == "4.3", ephemeral)
+        spec = replace(spec_for(release(version), settings, SCENARIOS[scenario]), name="")
+        assert rules.setdefault(answer_key(spec, Options()), spec.protocol_source) == spec.protocol_source
+    assert 1 < len(rules) == len(set(rules.values()))

@@ -161,9 +161,11 @@ class Decider:
 
         if (answer := self._replayed(spec)) or _is_unprovable(spec):
             return answer
-        whole = spec.full_protocol()
+        clock = self._options.clock(self._observer)
+        with clock.phase("staging"):  # the replay may have staged only some steps
+            whole = spec.full_protocol()
         goals = whole.selecting(spec.invariants, spec.reachable).invariants
-        rounds = proved_names(whole, goals, self._options, self._options.clock(self._observer))
+        rounds = proved_names(whole, goals, self._options, clock)
         wanted = frozenset(goal.name for goal in goals)
         is_proved = next(rounds, None) == wanted and all(rounds)  # the result is cached once they are exhausted
         return Answer(Verdict.HOLDS, spec, PROOF) if is_proved else None
