@@ -99,8 +99,8 @@ class Trace:
 @dataclass(frozen=True)
 class Outcome:
     """What a check found. `properties` has the verdict of every property, `reached` the steps to every witness, none
-    if it was not reached; `traces` a shortest trace to each of both, by name. `states` counts what was stored: states
-    up to symmetry, if that was used. `reasons` says why the result is inconclusive."""
+    if it was not reached; `traces` a trace to each of both, a shortest one unless its method is `quick`. `states`
+    counts the states stored, up to symmetry if that was used. `reasons` says why the result is inconclusive."""
 
     spec: str
     verdict: Verdict
@@ -119,7 +119,7 @@ class Outcome:
 
     @property
     def methods(self) -> Mapping[str, str]:
-        """For each property with a conclusive verdict, how that was reached: `search` or `proof`."""
+        """For each property with a conclusive verdict, how that was reached: `search`, `proof` or `quick`."""
         return {each.name: each.method for each in self.found[1].invariants if each.verdict is not Verdict.INCONCLUSIVE}
 
     @property

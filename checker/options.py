@@ -56,8 +56,8 @@ class Options:
     _exercised: bool = field(default=True, repr=False)  # whether to test that proved invariants are not vacuous
     _origin: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)  # for a checkpoint to record
     _judges_idle: bool = field(default=False, repr=False)  # whether `never_enabled` is a claim, and not an excuse
-    _may_stop_early: bool = field(default=False, repr=False)  # otherwise a spec's method `quick` means `auto`
-    _short_search: bool = field(default=True, repr=False)  # whether `auto` searches a little before it proves
+    _may_stop_early: bool = field(default=False, repr=False, kw_only=True)  # else a spec's `quick` means `auto`
+    _short_search: bool = field(default=True, repr=False, kw_only=True)  # whether `auto` searches before it proves
 
     def __post_init__(self) -> None:
         if self.method not in (None, *METHODS):

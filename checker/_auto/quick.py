@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
+from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import QUICK, SEARCH, Options
@@ -28,6 +31,7 @@ SLICED: Final = 10_000_000
 LAST_SEARCH: Final = 5_000_000
 #: Before the proof, slices expand (steps * cells)² / this many states, so that they take less time than it would.
 _PROOF_SCALE: Final = 2_500
+_CACHE_KIND: Final = "short-searches"
 
 
 @dataclass
@@ -63,21 +67,36 @@ class Opening:
             raise LimitReached(stopped, "searching")
         return search
 
-    def violated(self) -> dict[str, Trace]:
+    @cached_property
+    def _traces(self) -> dict[str, Trace]:
         """A shortest counterexample of each invariant that the short search refutes."""
         search = self._short
         with self.clock.phase("replaying", to_the_end=True):
             traces = {each.name: search.trace_to(each) for each in self.protocol.invariants}
         return {name: trace for name, trace in traces.items() if trace}
 
-    def seen(self) -> set[str]:
-        """The actions that the short search took."""
+    def refuted_and_seen(self) -> tuple[set[str], set[str]]:
+        """The invariants that the short search refutes, and the actions that it takes. They are kept, so that a cached
+        proof needs no compiler."""
+        small = self._small
+        limits = str((small.max_states, small.depth, small.symmetry, small.method))
+        key = key_of(code_hash(__name__), self.protocol.content_hash, limits)
+        with suppress(TypeError, ValueError):
+            refuted, seen = map(set, json.loads(small.kept().load(_CACHE_KIND, key) or b""))
+            return refuted, seen
         taken = by_action(self.protocol, self._short.exploration.steps_taken)
-        return {name for name, count in taken.items() if count}
+        refuted, seen = set(self._traces), {name for name, count in taken.items() if count}
+        if self._short.exploration.stopped in (None, Stopped.MAX_STATES, Stopped.ANSWERED):
+            small.kept().store(_CACHE_KIND, key, json.dumps([sorted(refuted), sorted(seen)]).encode())
+        return refuted, seen
+
+    def with_found(self, outcome: Outcome) -> Outcome:
+        """An outcome that a limit cut short, with what the short search had found by then."""
+        return _with_traces(outcome, vars(self).get("_traces", {}).values(), SEARCH)
 
     def before_proof(self) -> Outcome | None:
         """The outcome of `quick`, if there is a cheap counterexample."""
-        if traces := self.violated():
+        if traces := self._traces:
             return self._stopped_at(traces.values(), SEARCH)
         size = len(self.protocol.steps) * len(self.protocol.cells)
         trace = self._slices and self._slices.counterexample(min(SLICED, size**2 // _PROOF_SCALE))
@@ -105,16 +124,19 @@ class Opening:
 
     def _stopped_at(self, traces: Collection[Trace], method: str) -> Outcome:
         search, names = self._short.exploration, [each.name for each in self.protocol.invariants]
-        found = {each.predicate.name: each for each in traces}
         outcome = unfinished([*names, *(each.name for each in self.protocol.progress)], Stopped.FIRST_FOUND)
-        invariants = (
-            InvariantOutcome(each.name, Verdict.VIOLATED, found[each.name], method=method)
-            if each.name in found
-            else replace(each, is_about_runs=each.name not in names)
-            for each in outcome.invariants
-        )
+        invariants = (replace(each, is_about_runs=each.name not in names) for each in outcome.invariants)
         counts = {name: getattr(search, name) for name in ("distinct", "generated", "depth", "seconds")}
         outcome = replace(outcome, invariants=tuple(invariants), explored=replace(outcome.explored, **counts))
+        outcome = _with_traces(outcome, traces, method)
         if self._symmetry and not (group := self._symmetry.group).is_trivial:
             return replace(outcome, symmetry=SymmetryUsed(group.name, group.order, proved=True))
         return outcome
+
+
+def _with_traces(outcome: Outcome, traces: Collection[Trace], method: str) -> Outcome:
+    found = {
+        each.predicate.name: InvariantOutcome(each.predicate.name, Verdict.VIOLATED, each, method=method)
+        for each in traces
+    }
+    return replace(outcome, invariants=tuple(found.get(each.name, each) for each in outcome.invariants))

@@ -20,7 +20,7 @@ from tidegauge.checker.explore._kernels.beam import Beam
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
-from tidegauge.checker.search import ANYWHERE, Prepared, compiled, confirmed, fault_after
+from tidegauge.checker.search import ANYWHERE, Prepared, compiled, confirmed
 from tidegauge.checker.simulate._internal.walks import ground_of
 from tidegauge.checker.simulate.shorten import shortened
 from tidegauge.checker.spec import Spec
@@ -92,10 +92,12 @@ class Slices:
     _sizes: dict[str, _Size | None] = field(default_factory=dict)
     #: Slices at smaller bounds that would only repeat a counterexample that does not carry over.
     _spoiled: set[tuple[str, frozenset[str]]] = field(default_factory=set)
+    _turns: int = 0
 
     def counterexample(self, states: int) -> Trace | None:
         """Continue until this many states have been expanded in all. Raises `LimitReached`."""
-        while self.so_far.states < states and self.so_far.slices < MOST_SLICES:
+        while self.so_far.states < states and self._turns < MOST_SLICES:
+            self._turns += 1
             size, left_out = next(self._schedule)
             if (str(size.bounds), left_out) in self._spoiled:
                 continue
@@ -121,21 +123,24 @@ class Slices:
         if walked.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
             raise LimitReached(walked.stopped, "walking")
         if way := next(filter(None, walked.met[:invariants]), None):
+            self.so_far = replace(self.so_far, by_walk=True)
             return self._at_own_bounds(self._own, self._own.counterexample(*ground.path(way)))
-        if walked.fault:
-            raise fault_after(self._own.run(*ground.path(walked.fault)))
+        if walked.fault:  # no error yet: the complete search might meet a counterexample first
+            warn_cannot_hold(self.clock.observer, "A random walk met a model error, which `tidegauge simulate` shows.")
         return None
 
     def _depth(self, steps: int) -> int:
         return min(steps, self.options.depth - 1) if self.options.depth else steps
 
     def _at_own_bounds(self, size: _Size, trace: Trace) -> Trace | None:
-        with self.clock.phase("shrinking"):
-            own = lifted(trace, self.prepared.protocol) if size.bounds else trace
-            if own is None:  # its idle steps may be what is in the way
-                trace = size.shrunk(trace)
-                own = lifted(trace, self.prepared.protocol)
-            if own is not None and len((own := self._own.shrunk(own)).steps) <= self._depth(len(own.steps)):
+        own = lifted(trace, self.prepared.protocol) if size.bounds else trace
+        if own is None:  # its idle steps may be what is in the way
+            with self.clock.phase("shrinking"):
+                own = lifted(size.shrunk(trace), self.prepared.protocol)
+        if own is not None:
+            with suppress(KeyboardInterrupt), self.clock.phase("shrinking"):  # a limit costs only brevity
+                own = self._own.shrunk(own)
+            if len(own.steps) <= max(len(trace.steps), self._depth(len(own.steps))):
                 self.so_far = replace(self.so_far, found_at=dict(size.bounds))
                 return own
         if own is None and (name := trace.predicate.name) not in self.so_far.only_smaller:

@@ -13,6 +13,7 @@ class Sliced:
     slices: int = 0
     states: int = 0
     found_at: dict[str, int] = field(default_factory=dict)
+    by_walk: bool = False
     only_smaller: dict[str, dict[str, int]] = field(default_factory=dict)
 
 

@@ -14,12 +14,13 @@ from tidegauge import check as check_from_python
 from tidegauge.checker._auto import induction, quick, slices
 from tidegauge.checker._auto.lift import lifted
 from tidegauge.checker.mutants import mutants_of
+from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.trace import replay
 from tidegauge.checker.verdict import Stopped, Verdict
-from tidegauge.model.errors import ExitCode, ModelFault
+from tidegauge.model.errors import ExitCode
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -78,7 +79,7 @@ def violation(outcome, protocol):
 
 def is_counterexample_of(protocol, trace):
     named = {step_text(protocol, step): step for step in protocol.steps}
-    state = protocol.initial[0]
+    state = trace.states[0]
     for step in (named.get(step_text(trace.protocol, each)) for each in trace.steps):
         if step is None or not enabled(step, state):
             return False
@@ -124,6 +125,41 @@ def test_a_limit_on_the_depth_binds_slices_too():
     assert violation(check_protocol(tiny(TWO), replace(QUICK, depth=8)), tiny(TWO)).steps == 7
 
 
+@pytest.mark.usefixtures("_sliced_at_once")
+def test_the_step_that_violates_a_step_invariant_may_pass_the_depth():
+    names = {}
+    exec(source(GRID + "invariant early: after.n < 6\n").replace("early(s, ", "early(s, after"), names)
+    model = names["tiny"]()
+    exact, found = (check_protocol(model, replace(options, depth=6)) for options in (Options(), QUICK))
+    assert [each.steps for each in (*exact.invariants, *found.invariants)] == [6, 6]
+
+
+@pytest.mark.usefixtures("_sliced_at_once")
+def test_a_model_error_behind_a_counterexample_does_not_hide_it():
+    model = tiny(GRID + "action over: s.n == 8 -> s.m = s.m + 9\ninvariant far: (s.n < 1) | (s.m < 7)\n")
+    assert violation(check_protocol(model, QUICK), model).steps == 8
+
+
+@pytest.mark.usefixtures("_sliced_at_once")
+@pytest.mark.parametrize(("method", "phase", "steps"), [("quick", "shrinking", 7), ("auto", "proving lemmas", 1)])
+def test_an_interruption_keeps_the_counterexample(method, phase, steps):
+    class Interrupting(Observer):
+        def phase(self, name):
+            if name == phase:
+                raise KeyboardInterrupt
+
+    model = tiny(GRID + f"invariant low: s.n < {steps}\ninvariant any: s.m < 9\n")
+    found = violation(check_protocol(model, Options(method=method, cache=False), Interrupting()), model)
+    assert found.steps >= steps
+
+
+def test_a_cached_proof_needs_no_search(monkeypatch):
+    model = tiny(GRID + "invariant low: s.n < 9\n")
+    assert check_protocol(model, Options(method="auto")).verdict is Verdict.HOLDS
+    monkeypatch.setattr(quick, "compiled", None)
+    assert check_protocol(model, Options(method="auto")).verdict is Verdict.HOLDS
+
+
 def test_only_check_stops_early_for_a_spec():
     path = written(TWO, 'method = "quick"\n[expect]\nLow = { violated = 7 }\nApart = { violated = 12 }\n')
     assert {name: len(trace) for name, trace in check_from_python(path).traces.items()} == {"Low": 7}
@@ -150,10 +186,9 @@ def test_mutants_have_the_verdict_of_the_search(name, bounds, count):
     for mutant in random.Random(1).sample(mutants_of(original), count):
         model = mutated(original, mutant)
         exact = check_protocol(model, Options(symmetry="off"))
-        try:
-            found = check_protocol(model, replace(QUICK, symmetry="off"))
-        except ModelFault:
-            assert exact.fault, mutant
+        found = check_protocol(model, replace(QUICK, symmetry="off"))
+        if exact.fault:
+            assert found.fault or found.verdict is Verdict.VIOLATED, mutant
             continue
         verdicts.add(found.verdict)
         assert found.verdict is exact.verdict, mutant
