@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -65,8 +66,8 @@ def why(condition: Callable[[Any], Any]) -> Reason:
         (lambda state: state.low + 1 == state.high, "(low + 1) = high, which would be 1 = 0"),
         (lambda state: (state.low == 0) & (state.high == 2), "high = 2, which would be 0 = 2"),
         (lambda state: ~((state.low == 0) | state.done), "low ≠ 0, which would be 0 ≠ 0"),
-        (lambda state: state.done, "done = yes, which would be no = yes"),
-        (lambda state: state.members.has(1), "members[1] = yes, which would be no = yes"),
+        (lambda state: state.done, "done is false, but must be true"),
+        (lambda state: state.members.has(1), "members[1] is false, but must be true"),
         (lambda state: where(state.done, state.low, state.table[1]) == 3, "table[1] = 3, which would be 0 = 3"),
     ],
 )
@@ -149,3 +150,9 @@ def test_shipped_counterexamples_say_what_is_false(path: Path) -> None:
     says_more |= "_value(state" in reason.condition and bool(reason.readings)  # both sides are a choice of constants
     says_more |= "any_of(" in reason.condition and bool(reason.readings)  # no replica has the record
     assert "would be" in reason.comparison or says_more  # memberships and runs compare nothing
+
+
+def test_a_shipped_condition_is_quoted_without_private_names():
+    trace = load(counterexamples_folder() / "brokers-acks-1-NoAcknowledgedLoss.json").trace
+    assert re.search(r"\bkeeps\(", condition := trace.reason().condition)
+    assert not re.search(r"\b_", condition)

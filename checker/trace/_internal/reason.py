@@ -12,6 +12,7 @@ the names of the protocol's variables.
 from __future__ import annotations
 
 import ast
+import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import lru_cache
@@ -189,7 +190,9 @@ def _condition(place: SourceLocation) -> str:
         found = _written_at(read_text(Path(place.file)), place.line)
     except (UsageError, ValueError, SyntaxError):  # the file has gone, or has changed since
         found = ""
-    return found or place.source()
+    found = found or place.source()
+    # In tidegauge's own rules, `_logs.keeps(…)` is `keeps(…)` to a reader.
+    return re.sub(r"(?<![\w.])_(\w+\.(?=\w+\())?(?=[a-z])", "", found) if place.is_ours else found
 
 
 @lru_cache(maxsize=256)  # explaining twenty disabled steps reads the same few files repeatedly
@@ -218,8 +221,7 @@ def _comparison(protocol: Protocol, expr: Expr, state: State) -> str:
     """`replicas[B].log.length > 0, which would be 0 > 0`."""
     expr, wanted = _blamed(expr, state)
     if expr.op is Op.READ:
-        hoped, found = (protocol.cells[expr.value].domain.show(int(truth)) for truth in (wanted, not wanted))
-        return f"{show_expr(protocol, expr)} = {hoped}, which would be {found} = {hoped}"
+        return f"{show_expr(protocol, expr)} is {'false' if wanted else 'true'}, but must be {str(wanted).lower()}"
     relation = _RELATIONS.get((expr.op, wanted))
     if relation is None:
         return ""
