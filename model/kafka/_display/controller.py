@@ -5,8 +5,9 @@ from __future__ import annotations
 from tidegauge.model.kafka._display.phrases import (
     CONTROLLER,
     decision_note,
+    election_rule,
+    election_text,
     isr_text,
-    leader_text,
     set_text,
     why_it_matters,
 )
@@ -29,7 +30,8 @@ def draw_controller_shrinks_isr(before: Snapshot, after: Snapshot, replica: str)
 
 
 def describe_controller_elects(before: Snapshot, after: Snapshot, replica: str) -> str:
-    return f"The controller elects {replica} leader of epoch {after.quorum.leader_epoch} with ISR {isr_text(after)}."
+    text = f"The controller elects {replica} leader of epoch {after.quorum.leader_epoch} with ISR {isr_text(after)}"
+    return f"{text}." if replica in before.quorum.isr else f"{text}, {election_rule(before, replica)}."
 
 
 def draw_controller_elects(before: Snapshot, after: Snapshot, replica: str) -> tuple[Drawn, ...]:
@@ -89,7 +91,7 @@ def describe_fence(before: Snapshot, after: Snapshot, replica: str, successor: s
     """`successor` is who is elected in the same change."""
     text = f"{replica}'s heartbeats stop, and the controller fences it"
     if before.quorum.leader_epoch != after.quorum.leader_epoch:
-        return f"{text}; {leader_text(after)}."
+        return f"{text}; {election_text(before, after)}."
     return f"{text}; the ISR is now {isr_text(after)}." if replica in before.quorum.isr else f"{text}."
 
 
@@ -99,7 +101,8 @@ def draw_fence(before: Snapshot, after: Snapshot, replica: str, successor: str =
 
 def describe_unfence(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
     text = f"{replica}'s heartbeats resume, and the controller unfences it"
-    return f"{text}." if before.quorum.leader_epoch == after.quorum.leader_epoch else f"{text}; {leader_text(after)}."
+    is_same_epoch = before.quorum.leader_epoch == after.quorum.leader_epoch
+    return f"{text}." if is_same_epoch else f"{text}; {election_text(before, after)}."
 
 
 def draw_unfence(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> tuple[Drawn, ...]:
@@ -107,7 +110,7 @@ def draw_unfence(before: Snapshot, after: Snapshot, replica: str, successor: str
 
 
 def describe_elect_by_hand(before: Snapshot, after: Snapshot, replica: str) -> str:
-    return f"No replica can be elected, so an operator forces an unclean election: {leader_text(after)}."
+    return f"No replica can be elected, so an operator forces an unclean election: {election_text(before, after)}."
 
 
 def describe_remove_replica(before: Snapshot, after: Snapshot, replica: str) -> str:
@@ -120,7 +123,7 @@ def draw_remove_replica(before: Snapshot, after: Snapshot, replica: str) -> tupl
 
 def describe_assign_replica(before: Snapshot, after: Snapshot, replica: str) -> str:
     late = ", and the request to delete its log is still in flight" if replica in after.quorum.deleting else ""
-    elected = f"; {leader_text(after)}" if before.quorum.leader_epoch != after.quorum.leader_epoch else ""
+    elected = f"; {election_text(before, after)}" if before.quorum.leader_epoch != after.quorum.leader_epoch else ""
     return f"{replica} is assigned to the partition again{late}{elected}."
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tidegauge.model.kafka._display.phrases import CONTROLLER, decision_note, isr_text, leader_text, why_it_matters
+from tidegauge.model.kafka._display.phrases import CONTROLLER, decision_note, election_text, isr_text, why_it_matters
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
@@ -51,7 +51,7 @@ def describe_register(before: Snapshot, after: Snapshot, replica: str, successor
     text = describe_restart(before, after, replica)
     if before.quorum.leader_epoch == after.quorum.leader_epoch:
         return text
-    return f"{text[:-1]}; {leader_text(after)}."
+    return f"{text[:-1]}; {election_text(before, after)}."
 
 
 def draw_register(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> tuple[Drawn, ...]:
@@ -61,7 +61,7 @@ def draw_register(before: Snapshot, after: Snapshot, replica: str, successor: st
 def describe_begin_shutdown(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> str:
     """`successor` is who is elected in the same change."""
     text = f"{replica} begins a controlled shutdown and leaves the ISR"
-    return f"{text}; {leader_text(after)}." if successor else f"{text}, which is now {isr_text(after)}."
+    return f"{text}; {election_text(before, after)}." if successor else f"{text}, which is now {isr_text(after)}."
 
 
 def draw_begin_shutdown(before: Snapshot, after: Snapshot, replica: str, successor: str = "") -> tuple[Drawn, ...]:

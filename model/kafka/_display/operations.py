@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tidegauge.model.kafka._display.controller import describe_delete_log, draw_delete_log
-from tidegauge.model.kafka._display.phrases import CONTROLLER, decision_note, isr_text, leader_text, why_it_matters
+from tidegauge.model.kafka._display.phrases import CONTROLLER, decision_note, election_text, isr_text, why_it_matters
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Snapshot
 
@@ -35,7 +35,7 @@ def draw_cancel_reassignment(before: Snapshot, after: Snapshot, replica: str) ->
 
 
 def describe_last_leader_shutdown(before: Snapshot, after: Snapshot, replica: str) -> str:
-    return f"{replica} begins a controlled shutdown without a successor; {leader_text(after)}."
+    return f"{replica} begins a controlled shutdown without a successor; {election_text(before, after)}."
 
 
 def describe_stop_unannounced(before: Snapshot, after: Snapshot, replica: str) -> str:
@@ -64,7 +64,8 @@ def draw_drop_directory(before: Snapshot, after: Snapshot, replica: str) -> tupl
 def describe_complete_reassignment(
     before: Snapshot, after: Snapshot, added: str, replica: str, successor: object
 ) -> str:
-    return f"The controller adds {added} to the ISR and removes {replica} from the partition; {leader_text(after)}."
+    leader = election_text(before, after, added)
+    return f"The controller adds {added} to the ISR and removes {replica} from the partition; {leader}."
 
 
 def draw_complete_reassignment(
@@ -74,7 +75,7 @@ def draw_complete_reassignment(
 
 
 def describe_remove_and_elect(before: Snapshot, after: Snapshot, replica: str, successor: object) -> str:
-    return f"{replica} is removed from the partition and must delete its log; {leader_text(after)}."
+    return f"{replica} is removed from the partition and must delete its log; {election_text(before, after)}."
 
 
 def draw_remove_and_elect(before: Snapshot, after: Snapshot, replica: str, successor: object) -> tuple[Drawn, ...]:
@@ -94,11 +95,11 @@ def describe_remove_offline_follower(before: Snapshot, after: Snapshot, replica:
 
 
 def describe_remove_offline_leader(before: Snapshot, after: Snapshot, replica: str, successor: object) -> str:
-    return f"{replica} reports its failed log directory; {leader_text(after)}."
+    return f"{replica} reports its failed log directory; {election_text(before, after)}."
 
 
 def describe_depose_offline_leader(before: Snapshot, after: Snapshot, replica: str) -> str:
-    return f"The controller finds that {replica}'s log directory is offline; {leader_text(after)}."
+    return f"The controller finds that {replica}'s log directory is offline; {election_text(before, after)}."
 
 
 def draw_remove_offline(before: Snapshot, after: Snapshot, replica: str, successor: object = None) -> tuple[Drawn, ...]:
@@ -106,7 +107,7 @@ def draw_remove_offline(before: Snapshot, after: Snapshot, replica: str, success
 
 
 def describe_repeat_election(before: Snapshot, after: Snapshot) -> str:
-    return f"The controller repeats its change for a failed log directory; {leader_text(after)}."
+    return f"The controller repeats its change for a failed log directory; {election_text(before, after)}."
 
 
 def draw_repeat_election(before: Snapshot, after: Snapshot) -> tuple[Drawn, ...]:

@@ -28,6 +28,26 @@ def leader_text(after: Snapshot) -> str:
     return f"{quorum.leader} leads epoch {quorum.leader_epoch} with ISR {isr_text(after)}"
 
 
+def election_text(before: Snapshot, after: Snapshot, added: str = "") -> str:
+    """Who leads, and by which rule it was elected. `added` joins the ISR in the same change."""
+    leader = after.quorum.leader
+    if leader in (None, before.quorum.leader):
+        return leader_text(after)
+    rule = "from the ISR" if leader == added else election_rule(before, leader)
+    return f"{leader}, elected {rule}, leads epoch {after.quorum.leader_epoch} with ISR {isr_text(after)}"
+
+
+def election_rule(before: Snapshot, leader: str) -> str:
+    old = before.quorum
+    if leader in old.isr:
+        return "from the ISR"
+    if leader in getattr(old, "eligible", ()):
+        return "from the ELR"
+    if leader == getattr(old, "last_leader", None):
+        return "as the last known leader"
+    return "from outside the ISR and the ELR" if hasattr(old, "eligible") else "from outside the ISR"
+
+
 def watermark(before: Snapshot, after: Snapshot, follower: str) -> str:
     """What the follower learns from the answer to its fetch."""
     old, new = (state.replicas[follower].high_watermark for state in (before, after))
