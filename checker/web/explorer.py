@@ -48,7 +48,8 @@ class Explorer:
         initial, steps = self.protocol.initial, self.protocol.steps
         if not 0 <= walk.start < len(initial) or not all(0 <= step < len(steps) for step in walk.steps):
             raise UsageError("the trace has a step that this model lacks", instead="It may belong to another spec")
-        return replay(self.protocol, WALK, initial[walk.start], [steps[number] for number in walk.steps])
+        taken = replay(self.protocol, WALK, initial[walk.start], [steps[number] for number in walk.steps])
+        return replace(taken, _spec=self.spec)
 
     def walk_of(self, trace: Trace) -> Walk:
         """The walk that a trace of this protocol is."""

@@ -210,12 +210,12 @@ def known(browser: Browser, tmp_path: Path) -> Path:
 
 
 def test_the_cause_is_shown_at_its_step(browser: Browser, known: Path) -> None:
-    browser.open(known, "#6")
+    browser.open(known, "#8")
     assert not browser.value("document.querySelector('#cause').offsetParent")
     browser.press("ArrowRight")
-    assert "step 7" in browser.text("#cause h2")
+    assert "step 9" in browser.text("#cause h2")
     assert "step 3" in browser.text("#turning")
-    assert browser.text("#timeline .turning").startswith("7")
+    assert browser.text("#timeline .turning").startswith("9")
 
 
 def test_the_messages_of_a_step_are_also_text(browser: Browser, known: Path) -> None:

@@ -293,7 +293,7 @@ def headlines():
     for name in HEADLINES:
         spec, trace = stored(name).spec, stored(name).trace
         cause = cause_of(trace)
-        text = f"Step {cause.step} breaks `{cause.lemmas[0].name}`" if cause else "None is named"
+        text = f"Step {cause.step} {cause.fault}" if cause else "None is named"
         rows.append((f"[{name}]({name}.json)", spec.title, str(len(trace.steps)), text))
     return table(("Trace", "Spec", "Steps", "Cause"), rows)
 

@@ -1,17 +1,20 @@
-"""The cause of a counterexample: the step that breaks a lemma for the rest of the trace."""
+"""The cause of a counterexample: the step that departs from safe rules, else the one that breaks a lemma."""
 
+import shutil
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from command_line import tidegauge
+from command_line import SMALL, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker.export.mermaid import mermaid
 from tidegauge.checker.export.state_graph import of_trace
+from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.trace import WALK, replay
 from tidegauge.checker.trace._internal.cause import cause_of
 from tidegauge.checker.trace._internal.frames import lost_records, timeline_of_stored
+from tidegauge.checker.trace._internal.other_rules import Replay
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.checker.web.view import view_of
 from tidegauge.model.language import Bool, Range, action, invariant, lemma, protocol, require
@@ -31,9 +34,11 @@ def stored(name):
         ("policies-truncation-kip-101-NoDivergenceBelowHighWatermark", 9),
         ("policies-truncation-high-watermark-NoAcknowledgedLoss", 8),
         ("policies-truncation-high-watermark-NoDivergenceBelowHighWatermark", 8),
-        ("lifecycle-kafka-19902-broken-NoFetchBeyondLogEnd", None),  # a consumer's bug, after an unclean election
-        ("lifecycle-kafka-9491-broken-LogStartInRange", None),  # its deletion is harmless, and its last step the bug
-        ("published-kip-279-WeakIsr", None),  # no lemmas
+        ("policies-truncation-unfenced-NoDivergenceBelowHighWatermark", 6),  # the fetch, not the election after it
+        ("policies-truncation-none-NoAcknowledgedLoss", 4),
+        ("brokers-kip-903-broken-NoAcknowledgedLoss", 7),  # the expansion, not the restart that the fix reacts to
+        ("kraft-diverging-fetch-counts-broken-NoAcknowledgedLoss", 5),
+        ("published-kip-279-WeakIsr", None),  # no base and no lemmas
     ],
 )
 def test_stored_traces(name, step):
@@ -41,12 +46,95 @@ def test_stored_traces(name, step):
     assert (cause and cause.step) == step
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("spec", "bug", "step", "action"),
+    [
+        ("losses-re-election", "", 9, "become_leader"),
+        ("losses-forgotten-expansion", "", 12, "leader_replays_known_change"),
+        ("losses-overtaken-request", "", 9, "controller_refuses_isr"),
+        ("losses-unflushed-restart", "", 9, "fetch"),
+        ("losses-late-offset", "", 10, "record_stalled_fetch"),
+        ("losses-pre-crash-fetch", "", 11, "late_fetch_arrives"),
+        ("losses-dropped-directory", "", 8, "drop_directory"),
+        ("losses-cancelled-reassignment", "", 12, "cancel_reassignment"),
+        ("losses-raised-min-isr", "", 4, "set_min_insync"),
+        ("kraft-replaced-replica-leads-broken", "replaced-replica", 1, "remove_replica"),
+        ("lifecycle-trimmed-epoch-loss", "trimmed-epoch", 9, "fetch"),
+    ],
+)
+def test_each_known_loss_is_blamed_on_its_own_bug(spec, bug, step, action):
+    trace = stored(f"{spec}-NoAcknowledgedLoss").trace
+    cause = cause_of(trace)
+    assert (cause.step, cause.fault.split()[-1]) == (step, bug or spec.removeprefix("losses-"))
+    assert action in trace.steps[step - 1].action
+
+
+DESIGNS = ROOT / "tests/data/designs"
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("elsewhere")
+@pytest.mark.parametrize(
+    ("design", "action"),
+    [("caught-up-expansion", "propose_expansion"), ("late-marker", "marker"), ("stale-shrink", "submits")],
+)
+def test_a_design_is_blamed_on_its_faulty_step(design, action):
+    spec = load_spec(DESIGNS / design / "faulty.toml")
+    trace = load(DESIGNS / design / "counterexample.json", Known(spec)).trace
+    cause = cause_of(trace)
+    assert cause.step == max(at for at, step in enumerate(trace.steps, start=1) if action in step.action)
+    assert not cause.lemmas
+
+
 def test_the_headline_names_the_stale_fetch_offset():
-    cause = cause_of(stored(HEADLINE).trace)
-    assert (cause.lemmas[0].name, cause.lemmas[0].case) == ("PositionsAreOfThisEpoch", "leader = A, follower = B")
-    values = {each.path: (each.value, each.step) for each in cause.values}
-    assert values["replicas[A].positions[B]"] == ("1", 3)
-    assert values["replicas[B].leader_epoch"] == ("1", 6)
+    trace = stored(HEADLINE).trace
+    values = {each.path: (each.value, each.instead) for each in cause_of(trace).values}
+    assert values["replicas[A].positions[B]"] == ("1", "none")
+    by_lemmas = cause_of(replace(trace, _spec=None))
+    assert (by_lemmas.step, by_lemmas.lemmas[0].name) == (9, "PositionsAreOfThisEpoch")
+    assert ("replicas[A].positions[B]", "1", 3) in [(each.path, each.value, each.step) for each in by_lemmas.values]
+
+
+@pytest.mark.usefixtures("elsewhere")
+@pytest.mark.slow
+def test_an_option_is_blamed_against_the_spec_as_written():
+    ended = tidegauge("check", "brokers/kip-320-two-replicas", *SMALL, "--set", "acks=1", "--workers", "1")
+    assert "with brokers/kip-320-two-replicas as written" in ended.unwrapped
+
+
+@pytest.mark.usefixtures("elsewhere")
+@pytest.mark.slow
+def test_a_stored_trace_is_compared_with_the_shipped_base_of_its_spec():
+    base = "brokers/kip-320-two-replicas"
+    Path("s.toml").write_text(f'title = "S"\nextends = "{base}"\n[features]\nacks = "1"\n')
+    tidegauge("check", "s.toml", *SMALL, "--invariant", "NoAcknowledgedLoss", "--workers", "1", "--output", "out")
+    Path("s.toml").unlink()
+    cause = cause_of(load(Path("out/s-NoAcknowledgedLoss.json")).trace)
+    assert (cause.step, cause.fault.split()[-1]) == (1, base)
+
+
+@pytest.mark.usefixtures("elsewhere")
+def test_gate_prints_the_cause_of_a_failure_and_seeks_none_otherwise(monkeypatch):
+    shutil.copytree(ROOT / "specs/examples", "examples")
+    text = 'title = "S"\nextends = "lock-service.toml"\nprotocol = "lock_service.py:unfenced"\n'
+    Path("examples/fails.toml").write_text(f'{text}[expect]\nGrantsInOrder = "holds"\n')
+    ended = tidegauge("gate", "examples/fails.toml", "--workers", "1")
+    assert (ended.code, "◆ Cause" in ended.out) == (1, True)
+    monkeypatch.setattr(Replay, "__init__", None)
+    assert tidegauge("gate", "examples/lock-service-unfenced", "--workers", "1", "--json", "r.json").code == 0
+
+
+@pytest.mark.parametrize(
+    ("name", "step", "rule"),
+    [
+        ("kraft-last-known-leader-broken", 7, "from the ISR"),
+        ("kraft-last-known-leader-broken", 11, "as the last known leader"),
+        ("kraft-replaced-replica-leads-broken", 4, "from the ELR"),
+    ],
+)
+def test_an_election_says_by_which_rule_it_was_won(name, step, rule):
+    assert rule in stored(f"{name}-NoAcknowledgedLoss").trace.sentences()[step - 1]
 
 
 def test_a_record_in_the_remote_tier_is_still_stored():
@@ -115,41 +203,20 @@ def test_graphs_pictures_and_the_explorer_mark_the_step():
     assert timeline_of_stored(found).turning_step == 9
     assert [place for place, node in enumerate(of_trace(trace, "").nodes) if node.is_cause] == [9]
     diagram = mermaid(trace, "title")
-    assert diagram.index(": 9. ") < diagram.index("PositionsAreOfThisEpoch") < diagram.index(": 10. ")
+    assert diagram.index(": 9. ") < diagram.index("positions=reset") < diagram.index(": 10. ")
     model = trace.protocol.selecting([trace.predicate.name])
     assert view_of(replay(model, WALK, trace.states[0], trace.steps))._cause.step == 9
     assert view_of(replay(model, WALK, trace.states[0], trace.steps[:10]))._cause is None
 
 
 @pytest.mark.usefixtures("elsewhere")
-def test_every_format_has_the_lemma_and_the_value():
+def test_every_format_has_the_fix_and_the_value():
     texts = [tidegauge("explain", HEADLINE).out]
     for form in ("html", "svg", "dot", "graphml"):
         assert tidegauge("export", HEADLINE, "--format", form, "-o", "out").code == 0
         texts.append(Path("out").read_text(encoding="utf-8"))
-    assert all("PositionsAreOfThisEpoch" in text and "replicas[A].positions[B]" in text for text in texts)
+    assert all("positions=reset" in text and "replicas[A].positions[B]" in text for text in texts)
     assert max(map(len, texts[0].splitlines())) <= 80
-
-
-def hands_over(state):
-    return state.n != 3
-
-
-def test_a_break_that_leads_up_to_the_cause_is_named():
-    assert cause_of(counting(recovers, breaks_twice)).earlier is None  # all lemmas hold in state 3
-    assert cause_of(counting(unrelated, breaks_twice)).earlier is None
-    cause = cause_of(counting(hands_over, breaks_twice))
-    assert (cause.step, cause.earlier[0], cause.earlier[1].name) == (4, 2, "BreaksTwice")
-
-
-@pytest.mark.usefixtures("elsewhere")
-def test_the_unfenced_fetch_is_named_beside_the_election_that_exposes_it():
-    name = "policies-truncation-unfenced-NoDivergenceBelowHighWatermark"
-    cause = cause_of(stored(name).trace)
-    assert (cause.step, cause.earlier[0], cause.lead in cause.texts) == (9, 6, True)
-    assert cause.lead in tidegauge("explain", name).unwrapped
-    assert tidegauge("export", name, "--format", "html", "-o", "out").code == 0
-    assert cause.earlier[1].name in Path("out").read_text(encoding="utf-8")
 
 
 @pytest.mark.usefixtures("elsewhere")
@@ -165,4 +232,5 @@ def test_no_step_is_blamed_for_logs_that_conflict_from_the_start():
 
 
 def test_a_lemma_that_does_not_describe_the_variant_hides_no_cause():
-    assert cause_of(stored("brokers-kafka-6857-broken-NoDivergenceBelowHighWatermark").trace).step == 8
+    trace = stored("brokers-kafka-6857-broken-NoDivergenceBelowHighWatermark").trace
+    assert cause_of(trace).step == cause_of(replace(trace, _spec=None)).step == 8

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Final
@@ -15,13 +15,15 @@ from tidegauge.checker._kafka.spec.size import estimate
 from tidegauge.checker._kafka.spec.source import KafkaSource, differences
 from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.spec._internal.keys import INITIAL
-from tidegauge.checker.spec._internal.traits import Change, Place, Traits
+from tidegauge.checker.spec._internal.traits import Change, OtherRules, Place, Traits
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside, sized_for_proofs
 from tidegauge.model.errors import TidegaugeError, UsageError
 from tidegauge.model.kafka._assembly.features import HIDEABLE
+from tidegauge.model.kafka._bugs.fixes import FIXES
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka._proofs.assumption import assumption
 from tidegauge.model.kafka._protocol.invariants import STRONGER
+from tidegauge.model.kafka._staging.custom_mechanism import load_mechanisms
 from tidegauge.model.kafka._staging.fallback import MERGED, Misfit, extensions_of, fallback_text, first_fitting
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
@@ -141,6 +143,21 @@ class KafkaTraits(CustomTraits):
 
     def has_custom_crashes(self) -> bool:
         return is_user_rule(self.source.features.get("crash", ""))
+
+    def fixes(self, actions: Collection[str]) -> Iterator[OtherRules]:
+        for bug, faulty, action, rule in FIXES:
+            ((name, fixed),) = bug.fix.items()
+            if getattr(self.source.rules, name) == faulty and action in (*actions, ""):
+                with suppress(UsageError):  # the feature means nothing to these rules
+                    source = replace(self.source, rules=self.source.rules.changed({name: fixed}))
+                    yield OtherRules(f"the fix for {bug.name}", source, f"With {name}={fixed}, {rule}.")
+
+    def other_choices(self) -> Iterator[OtherRules]:
+        mine = self.source.mechanisms
+        for feature in (each for mechanism in load_mechanisms(mine.paths) for each in mechanism.features):
+            for choice in (each for each in feature.choices if each != mine.chosen[feature.name]):
+                with suppress(UsageError):
+                    yield OtherRules(f"{feature.name}={choice}", self.source.with_features({feature.name: choice}))
 
     def vocabulary_with(self, requested: tuple[str, ...]) -> Vocabulary:
         if self.source.mechanisms.paths:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
-from typing import TYPE_CHECKING, ClassVar, Final, TypeAlias
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING, ClassVar, Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._show.functions import Printer
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, vocabulary_of
@@ -15,6 +15,14 @@ if TYPE_CHECKING:
 Change: TypeAlias = Callable[[ProtocolSource], ProtocolSource]
 #: The line of a key in the spec.
 Place: TypeAlias = Callable[[str], SourceLocation | None]
+
+
+class OtherRules(NamedTuple):
+    """Rules under which to replay a counterexample. Of a known fix, `rule` says what it does."""
+
+    name: str
+    source: ProtocolSource
+    rule: str = ""
 
 
 class Traits:
@@ -60,6 +68,14 @@ class Traits:
 
     def has_custom_crashes(self) -> bool:
         return False
+
+    def fixes(self, _actions: Collection[str]) -> Iterable[OtherRules]:
+        """With the fix for each known bug that it has and that a trace of these actions can show."""
+        return ()
+
+    def other_choices(self) -> Iterable[OtherRules]:
+        """With each other choice of a custom feature."""
+        return ()
 
     # Staging
 

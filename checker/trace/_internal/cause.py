@@ -1,7 +1,8 @@
-"""The cause of a counterexample: the step at which the protocol's safety argument, its lemmas, stops holding.
+"""The cause of a counterexample: the step at which it departs from rules that prevent it.
 
-A lemma may be false for a while without harm, as while a response is in flight. So the cause is the earliest step that
-breaks a lemma for the rest of the trace. No lemma is trusted here, and none changes a verdict.
+Without such rules, it is the step at which the protocol's lemmas stop holding. A lemma may be false for a while without
+harm, as while a response is in flight, so that is the earliest step that breaks one for the rest of the trace. No lemma
+is trusted here, and none changes a verdict.
 """
 
 from __future__ import annotations
@@ -10,15 +11,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Final
 
-from tidegauge.checker.trace._internal.reason import descend, unit_of
+from tidegauge.checker.trace._internal.departure import Departure, departures_of
+from tidegauge.checker.trace._internal.reason import descend, unit_of, unmet_requirement
 from tidegauge.checker.trace.trace import Trace
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Field, Part
 from tidegauge.model.language.evaluate import Memo, evaluate
-from tidegauge.model.language.expr import Expr, Op, walk
+from tidegauge.model.language.expr import Expr, Op, cells_read, walk
 from tidegauge.model.language.protocol import NO_DEADLOCK, Cell, Predicate, State
-from tidegauge.model.language.show import show_state
+from tidegauge.model.language.show import differences, sentence, show_state
 
 #: Values that have not changed since the initial state are listed only while the list stays this short.
 _SHORT: Final = 6
@@ -39,14 +41,17 @@ class BrokenLemma:
 
 @dataclass(frozen=True, slots=True)
 class Involved:
-    """A value that makes a lemma false, and the step that last changed it: 0 if none has."""
+    """A value behind the cause, the step that last changed it (0 if none has), and its value under other rules."""
 
     path: str
     value: str
     step: int
+    instead: str = ""
 
     @property
     def since(self) -> str:
+        if self.instead:
+            return f"would be {self.instead}"
         return f"since step {self.step}" if self.step else "initial value"
 
     @property
@@ -56,36 +61,74 @@ class Involved:
 
 @dataclass(frozen=True, slots=True)
 class Cause:
-    """The lemmas hold before `step`, counted from 1, and are false after it, for these values."""
+    """`step` counts from 1. `fault` says what is wrong with it: `breaks LeaderHasAllItWrote`."""
 
     step: int
-    lemmas: tuple[BrokenLemma, ...]
+    fault: str
+    sentences: tuple[str, ...]
     values: tuple[Involved, ...]
-    #: An earlier step from which some lemma is always false, though not the same one, and the lemma that it breaks.
-    earlier: tuple[int, BrokenLemma] | None = None
-
-    @property
-    def lead(self) -> str:
-        """The earlier break may be harmless, or the bug itself."""
-        return f"See also step {self.earlier[0]}, which breaks {self.earlier[1].text}" if self.earlier else ""
+    lemmas: tuple[BrokenLemma, ...] = ()
 
     @property
     def heading(self) -> str:
-        return f"Cause: step {self.step} breaks the safety argument"
+        return f"Cause: step {self.step} {'breaks the safety argument' if self.lemmas else self.fault}"
 
     @property
     def mark(self) -> str:
         """What to write beside the step."""
-        return f"Cause: breaks {' and '.join(each.name for each in self.lemmas)}"
+        return f"Cause: {self.fault}"
 
     @property
     def texts(self) -> tuple[str, ...]:
         """What follows the heading, where there is no room for a table."""
-        values = "; ".join(each.text for each in self.values)
-        return (*(each.text for each in self.lemmas), *filter(None, [values, self.lead]))
+        return (*self.sentences, *filter(None, ["; ".join(each.text for each in self.values)]))
 
 
 def cause_of(trace: Trace) -> Cause | None:
+    """Only a violated invariant has a cause: liveness, deadlocks and a user's query have none."""
+    predicate = trace.predicate
+    if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
+        return None
+    found = departures_of(trace, trace._spec) if trace._spec else []
+    if not found:
+        return _by_lemmas(trace)
+    if found[0].rules.rule or not found[0].blocked:
+        return _by_rules(trace, found[0], is_sure=True)
+    # The harm may be done by the step that differs or by the one that it enables, so the lemmas decide if they can.
+    hint = _by_lemmas(trace)
+    agreed = next((each for each in found if hint and each.number == hint.step), None)
+    return _by_rules(trace, agreed or found[0], is_sure=agreed is not None)
+
+
+def _by_rules(trace: Trace, found: Departure, *, is_sure: bool) -> Cause:
+    """Says what the other rules would have done."""
+    rules, other, number, own = found.rules, found.replay.other, found.number, trace.states[found.number]
+    changes = differences(trace.protocol, own, found.replay.as_own(found.after or found.before, own))
+    values = tuple(Involved(each.path, each.before, number, each.after) for each in changes)
+    if found.blocked:
+        read = [str(trace.protocol.cells[cell].path) for cell in cells_read(trace.steps[found.blocked - 1].enabled)]
+        shown = dict(show_state(trace.protocol, own))
+        units = {unit_of(path, shown) for path in read}
+        values = tuple(each for each in values if each.path in units) or values
+    refusal, difference = f"cannot happen with {rules.name}", f"goes differently with {rules.name}"
+    if found.step is None:
+        # A fix replaces an action of its bug: an operator can still stop a broker, but with another effect.
+        fault = difference if rules.rule else refusal
+        return Cause(number, fault, (rules.rule or "Those rules have no step with this effect.",), values)
+    if found.after is None:
+        return Cause(number, refusal, (rules.rule or f"{unmet_requirement(other, found.step, found.before)}.",), ())
+    said = sentence(other, found.step, found.before, found.after)
+    instead = "" if trace.sentences()[number - 1].startswith(said.rstrip(".")) else f"The step would be: {said}"
+    if found.blocked and not (is_sure or instead):
+        # A model refuses a stale message by dropping it when it becomes stale. The reader looks for its arrival.
+        why = f"Under those rules, step {number} would have left other values, which rule it out."
+        return Cause(found.blocked, refusal, (why,), values)
+    then = f"Step {found.blocked} could then not happen." if found.blocked else "The same steps would then do no harm."
+    text = " ".join(filter(None, (rules.rule, instead, then)))
+    return Cause(number, difference, (text,), values)
+
+
+def _by_lemmas(trace: Trace) -> Cause | None:
     """None if no lemma applies, or if the argument holds until the last step, which then speaks for itself."""
     lemmas = _lemmas_about(trace)
     memos = [Memo() for _ in trace.states]
@@ -100,9 +143,8 @@ def cause_of(trace: Trace) -> Cause | None:
     basic = next(number for number, row in enumerate(truths) if row[step - 1] and not row[step])
     chosen = sorted({basic, next(number for number, since in lasting.items() if since == step)})
     broken, cells = zip(*(_broken(lemmas[number], trace.states[step]) for number in chosen), strict=True)
-    first, number = _first_break(truths, step)
-    earlier = None if number is None else (first, _broken(lemmas[number], trace.states[first])[0])
-    return Cause(step, broken, tuple(_involved(trace, step, cells[0])), earlier)
+    fault = f"breaks {' and '.join(each.name for each in broken)}"
+    return Cause(step, fault, tuple(each.text for each in broken), tuple(_involved(trace, step, cells[0])), broken)
 
 
 def _starts_broken(trace: Trace, lemma: Predicate) -> bool:
@@ -113,23 +155,10 @@ def _starts_broken(trace: Trace, lemma: Predicate) -> bool:
     return is_untouched and not cells.isdisjoint(_deciding(trace.predicate.expr, trace.states[-1]))
 
 
-def _first_break(truths: Sequence[Sequence[int]], step: int) -> tuple[int, int | None]:
-    """Go back from a step while some lemma is false that has been true. Gives the step reached and, if that is an
-    earlier one, the lemma that it breaks."""
-    first = step
-    while any(any(row[:first]) and not row[first - 1] for row in truths):
-        first -= 1
-    if first == step:
-        return step, None
-    return first, next(number for number, row in enumerate(truths) if row[first - 1] and not row[first])
-
-
 def _lemmas_about(trace: Trace) -> Sequence[Predicate]:
-    """Lemmas argue for invariants of states. They say nothing of liveness, deadlocks, steps or a user's query."""
+    """Lemmas argue for invariants of states, not of steps."""
     predicate = trace.predicate
-    if trace.is_about_runs or isinstance(predicate, StepInvariant) or not trace.is_counterexample:
-        return ()
-    if predicate.name == NO_DEADLOCK or predicate.place is None:
+    if isinstance(predicate, StepInvariant):
         return ()
     try:
         lemmas = trace.protocol.lemmas

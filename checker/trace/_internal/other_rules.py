@@ -30,6 +30,10 @@ class Replay:
     def agree(self, own: State, theirs: State) -> bool:
         return all(own[cell] == theirs[other] for cell, other in self.shared.items())
 
+    def as_own(self, theirs: State, own: State) -> State:
+        """A state of the trace, with the other's values of the shared variables."""
+        return tuple(theirs[self.shared[cell]] if cell in self.shared else value for cell, value in enumerate(own))
+
     def counterpart(self, own: Step, state: State, after: State) -> Step | None:
         """The other's step of that name or, for a custom action, one that leads from `state` to the trace's `after`."""
         if own.action in self.other.action_named:

@@ -1,0 +1,117 @@
+"""The step at which a counterexample departs from rules that prevent it: a known fix, or those of its spec's base."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from itertools import islice
+from typing import Final
+
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.traits import OtherRules
+from tidegauge.checker.trace._internal.last_step import holds_on_arrival
+from tidegauge.checker.trace._internal.other_rules import Replay, at_bounds_of, is_custom
+from tidegauge.checker.trace.trace import Trace
+from tidegauge.model.errors import TidegaugeError
+from tidegauge.model.language.evaluate import apply, enabled
+from tidegauge.model.language.expr import cells_read
+from tidegauge.model.language.protocol import State, Step
+
+#: Each is staged, which takes up to a second.
+_MOST_TRIED: Final = 8
+
+
+@dataclass(frozen=True, slots=True)
+class Departure:
+    """What other rules do at step `number`, from their state `before`. Without `after` they refuse the step, and
+    without `step` they have none like it. `blocked` is a later step that their effect makes impossible."""
+
+    rules: OtherRules
+    replay: Replay
+    number: int
+    before: State
+    step: Step | None
+    after: State | None = None
+    blocked: int | None = None
+
+
+def departures_of(trace: Trace, spec: Spec) -> list[Departure]:
+    """From the first rules that prevent the trace, in the order of its steps. Empty if none do."""
+    with suppress(TidegaugeError):  # a file of custom code may have changed since
+        own = spec._resized(dict(trace.bounds))
+        for rules in islice(_candidates(trace, own), _MOST_TRIED):
+            with suppress(TidegaugeError):
+                other = replace(own, protocol_source=rules.source, invariants=(trace.predicate.name,))
+                replay = Replay(trace, other.full_protocol())
+                # Rules that lack a variable of the invariant were not made to keep it.
+                is_about_it = replay.shared.keys() >= set(cells_read(trace.predicate.expr))
+                if is_about_it and not replay.violates_too() and (found := _decisive(rules, replay)):
+                    return found
+    return []
+
+
+def _candidates(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
+    """The changes nearest to the spec come first, so a bug that it inherits is blamed only if they are not."""
+    traits, actions = traits_of(spec.protocol_source), {step.action for step in trace.steps}
+    fixes = list(traits.fixes(actions))
+    # Where custom code has merged messages, the base merges them too: that is not the difference to look for.
+    features = spec.all_features()
+    merged = {name: features[name] for name in traits.fallback() if name in features}
+    is_changed = spec.written_source is None or spec.changed_features
+    for file in spec.document.files[0 if is_changed else 1 : 2]:
+        with suppress(TidegaugeError):
+            base = at_bounds_of(trace, spec, file)
+            if base and (source := base.protocol_source.with_settings(merged)) != spec.protocol_source:
+                inherited = {each.name for each in traits_of(source).fixes(actions)}
+                yield from (each for each in fixes if each.name not in inherited)
+                fixes = [each for each in fixes if each.name in inherited]
+                yield OtherRules(f"{base.name} as written" if base.name == spec.name else base.name, source)
+    yield from (*fixes, *traits.other_choices())
+
+
+def _decisive(rules: OtherRules, replay: Replay) -> list[Departure]:
+    """The steps that the rules refuse or take differently, else those that they lack. Only a fix lacks a shipped action
+    on purpose: a base may just leave out crashes."""
+    trace, found = replay.trace, list(_departures(rules, replay))
+    known = [each for each in found if trace.steps[each.number - 1].action in replay.other.action_named]
+    if not known:
+        return [each for each in found if rules.rule or is_custom(trace.protocol, trace.steps[each.number - 1])]
+    # Of consecutive steps that could each have stopped the same later one, the last does the harm.
+    stopping = {(each.number, each.blocked) for each in known if each.blocked}
+    first, *later = (each for each in known if (each.number + 1, each.blocked) not in stopping)
+    refused = (each.number for each in found if each.after is None and each.number > first.number)
+    return [replace(first, blocked=min([first.blocked, *refused])) if first.blocked else first, *later]
+
+
+def _departures(rules: OtherRules, replay: Replay) -> Iterator[Departure]:
+    """Each step that the rules lack or refuse, or whose effect under them would alone prevent the violation. The replay
+    goes on with the trace's values of the shared variables."""
+    state, trace = replay.start, replay.trace
+    if state is None:
+        return
+    for number, (own, after) in enumerate(zip(trace.steps, trace.states[1:], strict=True), start=1):
+        before, step = state, replay.counterpart(own, state, after)
+        if step is not None and enabled(step, state):
+            state = apply(replay.other, step, state)
+            changed = (cell for cell, value in enumerate(after) if value != trace.states[number - 1][cell])
+            if replay.agree(after, state) or not replay.shared.keys() >= set(changed):
+                continue  # a variable that these rules lack may record the same fact in another way
+            blocked, is_violated = _continued(trace, number, replay.as_own(state, after))
+            if not is_violated:
+                yield Departure(rules, replay, number, before, step, state, blocked)
+        elif not replay.is_unseen(own, state, after):
+            yield Departure(rules, replay, number, before, step)
+        values = {theirs: after[cell] for cell, theirs in replay.shared.items()}
+        state = tuple(values.get(cell, value) for cell, value in enumerate(state))
+
+
+def _continued(trace: Trace, number: int, state: State) -> tuple[int | None, bool]:
+    """Take the trace's steps after that one from another state: the first that is refused, and whether they violate."""
+    before = trace.states[number - 1]
+    for later, step in enumerate(trace.steps[number:], start=number + 1):
+        if not enabled(step, state):
+            return later, False
+        before, state = state, apply(trace.protocol, step, state)
+    return None, not holds_on_arrival(trace.predicate, before, state)
