@@ -86,6 +86,15 @@ def test_a_request_that_is_stale_or_changes_nothing_is_a_step_but_never_applied(
     assert after(ours, "fence B", "ask A A A", "controller_alters_isr A") is None
 
 
+@pytest.mark.parametrize("features", [SEPARATE, MERGED])
+def test_a_handler_that_asks_for_no_change_does_not_block_its_event(features):
+    handler = "lambda state, follower, leader, offset: send_alter_partition(state, leader, state.replicas[leader].isr)"
+    ours = spec(f'def install(model):\n    model.on("fetch_offset", {handler})', features)
+    shipped = load_spec("releases/kafka-4.4-fixed").changed(ours.all_bounds(), ours.own_features)
+    steps = ("propose_shrink A B", "fetch_nothing_if_matching B A", "controller_alters_isr A")
+    assert after(ours, *steps) == after(shipped, *steps)
+
+
 def test_a_withdrawn_request_may_still_add_one_follower_and_remove_another():
     ours = spec(REQUESTS, replicas=3)
     steps = ("fence C", "unfence C", "leader_replays_partition A", "ask A A C", "give_up A")

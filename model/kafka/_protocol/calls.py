@@ -11,7 +11,7 @@ from tidegauge.model.kafka._extension.handlers import run_handler
 from tidegauge.model.kafka._protocol.isr_changes import drop_request, learn_broker_epoch, leave_copy, may_ask
 from tidegauge.model.kafka._protocol.leader import forget_request, is_up_to_date, presumes_leadership, write
 from tidegauge.model.kafka.core.state import Replica, State
-from tidegauge.model.language import Number, SetValue, all_of, none, require, where
+from tidegauge.model.language import Number, SetValue, all_of, copy_of, none, require, where
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.sizeless import in_turn
 from tidegauge.model.language._internal.source_location import in_user_code
@@ -21,7 +21,8 @@ _BY_NAME: Final = "Import send_alter_partition by name in a file that the spec l
 
 
 def send_alter_partition(state: State, leader: Replica, isr: SetValue | set[Any]) -> None:
-    """The leader asks the controller for this ISR. The step requires that it leads and has no request pending."""
+    """The leader asks the controller for this ISR. The step requires that it leads and has no request pending. Asking
+    for its own ISR does nothing, even while a request is pending."""
     _want(features.has_proposals, *_NO_REQUESTS)
     _want(features.has_custom_requests, "only a mechanism can send a request", _BY_NAME)
     run_handler(_send, state, leader, isr)
@@ -29,16 +30,19 @@ def send_alter_partition(state: State, leader: Replica, isr: SetValue | set[Any]
 
 def _send(state: State, leader: Replica, isr: SetValue) -> None:
     own = state.replicas[leader]
-    require(presumes_leadership(state, leader), own.proposal.isr.is_empty)
+    require(presumes_leadership(state, leader))
+    pending = copy_of(own.proposal.isr)
     own.proposal.isr = isr
     # The shipped actions leave out requests that are stale or change nothing. A user's step may do more than send.
     is_change = own.proposal.isr != own.isr
-    own.proposal.isr = where(is_change, own.proposal.isr, set())
-    own.proposal.stands = all_of(is_change, is_up_to_date(state, leader), may_ask(state, leader))
+    require(pending.is_empty | ~is_change)
+    own.proposal.isr = where(is_change, own.proposal.isr, pending)
+    is_sent = all_of(is_change, is_up_to_date(state, leader), may_ask(state, leader))
+    own.proposal.stands = is_sent | (~pending.is_empty & own.proposal.stands)
     if features.isr_messages == "separate":
         added = own.proposal.isr.minus(own.isr)
         for follower in in_turn(state.replicas):
-            with only_if(own.proposal.stands & added.has(follower) & (own.positions[follower] != none)):
+            with only_if(is_sent & added.has(follower) & (own.positions[follower] != none)):
                 learn_broker_epoch(state, leader, follower)
 
 
