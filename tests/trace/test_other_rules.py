@@ -97,3 +97,10 @@ def test_the_base_is_taken_at_the_bounds_of_the_check():
 
 def test_a_spec_that_changes_only_bounds_is_not_excused():
     assert checked("examples/raft-election-volatile-vote") is None
+
+
+def test_an_option_that_undoes_a_fix_is_not_excused():
+    spec = load_spec("releases/kafka-4.4-fixed")
+    spec = spec.changed({}, {name: load_spec("releases/kafka-4.4").all_features()[name] for name in spec.own_features})
+    stored = load_within(ROOT / "counterexamples/releases-kafka-4.4-NoAcknowledgedLoss.json", spec, spec.protocol())
+    assert (spec.document.base, also_in_base(stored.trace, spec)) == ("releases/kafka-4.4", None)

@@ -68,11 +68,13 @@ def is_custom(protocol: Protocol, step: Step) -> bool:
 
 
 def also_in_base(trace: Trace | None, spec: Spec) -> str | None:
-    """The name of the spec's base, if that has the same counterexample at the same bounds."""
+    """The name of the spec's base, if that has the same counterexample at the same bounds. After `--set`, the spec as
+    written must have it too: otherwise the option has undone a fix."""
     if trace and spec.document.base and not trace.is_about_runs:
         with suppress(TidegaugeError):
-            base = at_bounds_of(trace, spec, spec.document.files[1])
-            if base and Replay(trace, base.full_protocol()).violates_too():
+            files = spec.document.files[0 if spec.changed_features else 1 : 2]
+            others = (at_bounds_of(trace, spec, file) for file in files)
+            if all(each and Replay(trace, each.full_protocol()).violates_too() for each in others):
                 return spec.document.base
     return None
 
