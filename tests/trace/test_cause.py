@@ -87,6 +87,47 @@ def test_a_design_is_blamed_on_its_faulty_step(design, action):
     assert not cause.lemmas
 
 
+GIVES_UP = """
+from tidegauge.model.kafka import *
+from tidegauge.model.language import *
+
+FEATURES = [Feature("on_timeout", ["forget", "wait"])]
+
+@action
+def give_up(state, leader: Replica, *, forgets):
+    require(forgets, ~state.replicas[leader].proposal.isr.is_empty)
+    withdraw_alter_partition(state, leader)
+
+@action
+def invite(state, leader: Replica, follower: Replica):
+    own = state.replicas[leader]
+    require(own.positions[follower] == own.log.length)
+    send_alter_partition(state, leader, own.isr.including(follower))
+    own.positions[follower] = none  # harmless, but no step of the base does both
+
+def install(model):
+    model.provide(forgets=model.features.on_timeout == "forget")
+    model.add(give_up)
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("elsewhere")
+@pytest.mark.parametrize(
+    ("features", "line"),
+    [('isr_messages = "merged"', "unused = invite"), ("", "model.replace('propose_expansion', invite)")],
+    ids=["merged steps", "a harmless action"],
+)
+def test_a_harmless_difference_from_the_base_is_not_blamed(features, line):
+    Path("m.py").write_text(f"{GIVES_UP}    {line}\n")
+    bounds = "bounds = { replicas = 2, min_insync = 1, log_size = 1, records = 1, epochs = 2, crashes = 0 }"
+    text = f'extends = "releases/kafka-4.4-fixed"\nmechanisms = ["m.py"]\n{bounds}\n[features]\n{features}\n'
+    Path("s.toml").write_text(text)
+    tidegauge("check", "s.toml", "--method", "search", "--invariant", "Durability", "--workers", "1", "--output", "out")
+    trace = load(Path("out/s-Durability.json"), Known(load_spec("s.toml"))).trace
+    assert trace.steps[cause_of(trace).step - 1].action == "give_up"
+
+
 def test_the_headline_names_the_stale_fetch_offset():
     trace = stored(HEADLINE).trace
     values = {each.path: (each.value, each.instead) for each in cause_of(trace).values}

@@ -220,6 +220,11 @@ class KafkaTraits(CustomTraits):
             merged.append("a leader's clean stop and its handover")
         return merged if rules.controller == "kraft" else []
 
+    def merged_features(self) -> dict[str, str]:
+        rules = self.source._as_staged().rules
+        merged = {name: rule for name, rule in MERGED.items() if getattr(rules, name) == rule}
+        return merged if rules.controller == "kraft" else {}
+
     def lacks_messages(self, written: ProtocolSource | None) -> bool:
         source = self.source._as_staged()
         expected = [named_variant(source.name), *([written.rules] if isinstance(written, KafkaSource) else [])]

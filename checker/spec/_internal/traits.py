@@ -127,6 +127,10 @@ class Traits:
         """The real system's steps that the rules merge, although that can hide a loss."""
         return []
 
+    def merged_features(self) -> dict[str, str]:
+        """The choices of features that merge such steps."""
+        return {}
+
     def lacks_messages(self, _written: ProtocolSource | None) -> bool:
         """Whether messages are switched off that its variant has, or its spec as written."""
         return bool(self.fallback())

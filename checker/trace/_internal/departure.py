@@ -38,27 +38,31 @@ class Departure:
 
 
 def departures_of(trace: Trace, spec: Spec) -> list[Departure]:
-    """From the first rules that prevent the trace, in the order of its steps. Empty if none do."""
+    """From the first rules that prevent the trace, in the order of its steps. Empty if none do. Rules that merely lack
+    several of its steps cannot tell which does the harm, so another choice of a custom feature is preferred."""
+    lacked: list[Departure] = []
     with suppress(TidegaugeError):  # a file of custom code may have changed since
         own = spec._resized(dict(trace.bounds))
         for rules in islice(_candidates(trace, own), _MOST_TRIED):
+            if lacked and rules.rule:
+                continue
             with suppress(TidegaugeError):
                 other = replace(own, protocol_source=rules.source, invariants=(trace.predicate.name,))
                 replay = Replay(trace, other.full_protocol())
                 # Rules that lack a variable of the invariant were not made to keep it.
                 is_about_it = replay.shared.keys() >= set(cells_read(trace.predicate.expr))
                 if is_about_it and not replay.violates_too() and (found := _decisive(rules, replay)):
-                    return found
-    return []
+                    if rules.rule or len(found) == 1 or any(each.step for each in found):
+                        return found
+                    lacked = lacked or found
+    return lacked
 
 
 def _candidates(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
     """The changes nearest to the spec come first, so a bug that it inherits is blamed only if they are not."""
     traits, actions = traits_of(spec.protocol_source), {step.action for step in trace.steps}
     fixes = list(traits.fixes(actions))
-    # Where custom code has merged messages, the base merges them too: that is not the difference to look for.
-    features = spec.all_features()
-    merged = {name: features[name] for name in traits.fallback() if name in features}
+    merged = traits.merged_features()  # the base merges these steps too: that is not the difference to look for
     is_changed = spec.written_source is None or spec.changed_features
     for file in spec.document.files[0 if is_changed else 1 : 2]:
         with suppress(TidegaugeError):
