@@ -26,6 +26,8 @@ if TYPE_CHECKING:
     from tidegauge.checker.prove.certificate import SymmetryCertificate
 
 SHORT: Final = 50_000
+#: After a failed proof, a search that ends within this many states is cheaper than more slices.
+SECOND_SEARCH: Final = 1_000_000
 #: The states that slices may expand in all, and that the search after a failed proof may store.
 SLICED: Final = 10_000_000
 LAST_SEARCH: Final = 5_000_000
@@ -59,10 +61,13 @@ class Opening:
 
     @cached_property
     def _short(self) -> Search:
+        return self._search(self._small)
+
+    def _search(self, options: Options) -> Search:
         prepared, every = self._prepared, (1 << len(self.protocol.invariants)) - 1
         with self.clock.phase("searching", minds_memory=True):
             stop_mask = every if self.options.method == QUICK else 0
-            search = prepared.search(self._small, self.clock.observer, stop_mask=stop_mask, enough=every)
+            search = prepared.search(options, self.clock.observer, stop_mask=stop_mask, enough=every)
         if stopped := interruption_of(search):
             raise LimitReached(stopped, "searching")
         return search
@@ -76,18 +81,17 @@ class Opening:
         return {name: trace for name, trace in traces.items() if trace}
 
     def refuted_and_seen(self) -> tuple[set[str], set[str]]:
-        """The invariants that the short search refutes, and the actions that it takes. They are kept, so that a cached
-        proof needs no compiler."""
+        """The invariants that the short search refutes, and the actions that it takes. If it refutes none, the
+        actions are kept, so that a cached proof needs no compiler."""
         small = self._small
         limits = str((small.max_states, small.depth, small.symmetry, small.method))
         key = key_of(code_hash(__name__), self.protocol.content_hash, limits)
         with suppress(TypeError, ValueError):
-            refuted, seen = map(set, json.loads(small.kept().load(_CACHE_KIND, key) or b""))
-            return refuted, seen
+            return set(), set(json.loads(small.kept().load(_CACHE_KIND, key) or b""))
         taken = by_action(self.protocol, self._short.exploration.steps_taken)
         refuted, seen = set(self._traces), {name for name, count in taken.items() if count}
-        if self._short.exploration.stopped in (None, Stopped.MAX_STATES, Stopped.ANSWERED):
-            small.kept().store(_CACHE_KIND, key, json.dumps([sorted(refuted), sorted(seen)]).encode())
+        if not refuted and self._short.exploration.stopped in (None, Stopped.MAX_STATES):
+            small.kept().store(_CACHE_KIND, key, json.dumps(sorted(seen)).encode())
         return refuted, seen
 
     def with_found(self, outcome: Outcome) -> Outcome:
@@ -105,6 +109,9 @@ class Opening:
     def after_proof(self, proved: Collection[str]) -> Outcome | None:
         """The same with the rest of the budget, if an invariant is left."""
         if self._slices is None or all(name in proved for name in self.protocol.invariant_names):
+            return None
+        most = min(SECOND_SEARCH, self.options.max_states or SECOND_SEARCH)
+        if self._search(replace(self._small, max_states=most)).exploration.stopped is not Stopped.MAX_STATES:
             return None
         trace = self._slices.walked_to() or self._slices.counterexample(SLICED)
         return self._stopped_at([trace], QUICK) if trace else None

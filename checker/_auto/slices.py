@@ -106,10 +106,10 @@ class Slices:
                 self.clock.observer.done(before.states, states, "states")
                 expanded, trace = size.search(left_out, self._depth(DEPTH), seed=before.slices)
             self.so_far = replace(before, slices=before.slices + 1, states=before.states + expanded)
-            if self.clock.observer.interrupted():
-                raise LimitReached(Stopped.INTERRUPTED, "searching slices")
             if trace and (found := self._at_own_bounds(size, trace)):
                 return found
+            if self.clock.observer.interrupted():
+                raise LimitReached(Stopped.INTERRUPTED, "searching slices")
             if trace:
                 self._spoiled.add((str(size.bounds), left_out))
         return None
@@ -120,11 +120,11 @@ class Slices:
             ground = ground_of(self.prepared, self._depth(WALK_STEPS) + 1, 1, self.options)
             invariants = len(self.prepared.protocol.invariants)
             walked = ground.walk(WALKS, stop_mask=(1 << invariants) - 1, interrupted=self.clock.observer.interrupted)
-        if walked.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
-            raise LimitReached(walked.stopped, "walking")
         if way := next(filter(None, walked.met[:invariants]), None):
             self.so_far = replace(self.so_far, by_walk=True)
             return self._at_own_bounds(self._own, self._own.counterexample(*ground.path(way)))
+        if walked.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
+            raise LimitReached(walked.stopped, "walking")
         if walked.fault:  # no error yet: the complete search might meet a counterexample first
             warn_cannot_hold(self.clock.observer, "A random walk met a model error, which `tidegauge simulate` shows.")
         return None

@@ -18,6 +18,16 @@ SPEC = 'title = "Own"\nprotocol = "own.py:tiny"\ninvariants = ["P"]\n'
 FLAGS = "var x y z: Bool()\ninvariant p: ~s.x\naction a: s.y -> s.x = True\n"
 # Violated, but only after more steps than a random walk takes.
 DEEP = FLAGS + "var c: Range(0, 120)\naction up: s.c < 120 -> s.c = s.c + 1\naction b: s.c == 120 -> s.y = True"
+# No short lemma says that the sum is 3.
+CHAIN = """var a b c: Bool()
+var i j k l: Range(0, 3)
+initial start: s.i = 3
+action from_c: s.c -> s.b = True
+action from_b: s.b -> s.a = True
+action from_sum: s.i + s.j + s.k + s.l != 3 -> s.a = True
+action shift: s.i, s.j, s.k, s.l = s.j, s.k, s.l, s.i
+action give: s.i > 0, s.j < 3 -> s.i, s.j = s.i - 1, s.j + 1
+invariant p: ~s.a"""
 PROVABLE = {
     "one flag": (FLAGS, 1),
     "a chain": (FLAGS + "action b: s.z -> s.y = True", 2),
@@ -83,11 +93,13 @@ def test_a_false_lemma_is_never_suggested_and_tried_only_if_no_test_refutes_it(d
 
 
 @pytest.mark.usefixtures("without_search")
-def test_a_lemma_that_does_not_complete_the_proof_is_proved_when_pasted():
-    text = DEEP.replace("s.y = True", "s.x = True")
+@pytest.mark.parametrize(
+    ("text", "count"), [(DEEP.replace("s.y = True", "s.x = True"), 1), (CHAIN, 2)], ids=["alone", "chain"]
+)
+def test_a_lemma_that_does_not_complete_the_proof_is_proved_when_pasted(text, count):
     found = certified(text)
     again = certified(text, found.suggestion.declaration)
-    assert (found.suggestion.verified, [each.is_proved for each in again.lemmas]) == (False, [True])
+    assert (found.suggestion.verified, [each.is_proved for each in again.lemmas]) == (False, [True] * count)
 
 
 def test_no_lemma_is_suggested_for_a_violated_invariant():

@@ -239,6 +239,11 @@ def test_workers_complete_a_proof(monkeypatch):
     assert certified(NODES + ENTER + NONE_INSIDE, workers=2).is_proved
 
 
+def test_a_domain_that_workers_cannot_import_is_proved_without_them():
+    own = "type('Own', (Range,), {})(0, 2)"
+    assert certified(NODES + f"var tries: {own}\n" + ENTER + NONE_INSIDE, workers=2).is_proved
+
+
 def test_a_false_hint_is_not_used(monkeypatch):
     text = MARKS + "action trip: size == 3 -> s.x = True\n" + SAFE
     monkeypatch.setattr(all_sizes.System, "hints", lambda *_: [solver.f.FALSE])

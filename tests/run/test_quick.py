@@ -42,6 +42,7 @@ TWO = GRID + "invariant low: s.n < 7\ninvariant apart: (s.n < 6) | (s.m < 6)\n"
 def _sliced_at_once(monkeypatch):
     """Small protocols take the path of large ones."""
     monkeypatch.setattr(quick, "SHORT", 5)
+    monkeypatch.setattr(quick, "SECOND_SEARCH", 10)
     monkeypatch.setattr(slices, "MOST_SLICES", 4)
 
 
@@ -149,8 +150,14 @@ def test_an_interruption_keeps_the_counterexample(method, phase, steps):
                 raise KeyboardInterrupt
 
     model = tiny(GRID + f"invariant low: s.n < {steps}\ninvariant any: s.m < 9\n")
-    found = violation(check_protocol(model, Options(method=method, cache=False), Interrupting()), model)
-    assert found.steps >= steps
+    for _ in ("cold", "warm"):
+        assert violation(check_protocol(model, Options(method=method), Interrupting()), model).steps >= steps
+
+
+def test_a_small_model_that_is_not_proved_is_searched_without_slices(monkeypatch):
+    monkeypatch.setattr(quick, "SHORT", 5)
+    outcome = check_protocol(tiny(TWO), QUICK)
+    assert (outcome.invariants[0].steps, outcome.invariants[0].method, outcome._sliced.slices) == (7, "search", 0)
 
 
 def test_a_cached_proof_needs_no_search(monkeypatch):

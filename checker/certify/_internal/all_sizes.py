@@ -44,7 +44,7 @@ def certify_all_sizes(
     inherited: Collection[str] = (),
 ) -> Certification:
     """As `certify`. The replicas and min.insync.replicas stay as they are, and so do crashes and losses that are 0 or
-    `kept`. `inherited` ones stay only if the proof fails without them, so they never narrow a proof that exists. Raises
+    `kept`. `inherited` ones stay, for every invariant, only if the proof of any one fails without them. Raises
     `ModelError` for an action or selected invariant that needs the value of a bound."""
     want_no_audit(options)
     for name in (name for name in SIZES if name in kept and name not in spec.unbounded):

@@ -10,7 +10,7 @@ import re
 import textwrap
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import count, islice
 from typing import Any, Final
@@ -79,13 +79,15 @@ class LemmaSearch:
                 break
             attempt = self._proved(self._guesses)
             if self._is_enough(attempt):
-                needed = self._fewest([each for each in self._guesses if each.name in attempt.names])
+                needed = self._fewest([each for each in self._guesses if each.name in attempt.names], self._is_enough)
                 return self._worded(spec, needed, "This completes the proof (verified at these bounds).", True)
             again = root_cause(attempt, [*self._protocol.lemmas, *self._guesses], self._goals)
             more = self._guessed(again) if again else []
         if true := [each for each in first if each.name in attempt.names]:
-            text = "This lemma is proved and excludes the first state, but it does not complete the proof."
-            return self._worded(spec, true[:1], text, False)
+            others = [each for each in self._guesses if each.name in attempt.names and each is not true[0]]
+            needed = self._fewest([true[0], *others], lambda found: true[0].name in found.names)
+            text = "This is proved and excludes the first state, but it does not complete the proof."
+            return self._worded(spec, needed, text, False)
         return None
 
     def _guessed(self, cause: Dropped) -> list[Predicate]:
@@ -152,12 +154,12 @@ class LemmaSearch:
     def _is_enough(self, attempt: InductionCertificate) -> bool:
         return attempt.in_domains and all(each.name in attempt.names for each in self._goals)
 
-    def _fewest(self, enough: list[Predicate]) -> list[Predicate]:
+    def _fewest(self, enough: list[Predicate], is_enough: Callable[[InductionCertificate], bool]) -> list[Predicate]:
         """The last of the shortest prefix that is enough is needed; then the same for what comes before it."""
         needed: list[Predicate] = []
 
         def suffices(length: int) -> bool:
-            return bool(length or needed) and self._is_enough(self._proved([*enough[:length], *needed]))
+            return bool(length or needed) and is_enough(self._proved([*enough[:length], *needed]))
 
         while enough and not suffices(0):
             length = bisect_left(range(len(enough)), True, lo=1, key=suffices)

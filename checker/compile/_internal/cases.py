@@ -19,7 +19,8 @@ Updates: TypeAlias = Sequence[tuple[int, Expr]]
 
 #: With fewer updates that test the index, a branch costs more than it saves.
 _FEWEST: Final = 8
-_MOST_CASES: Final = 32
+#: Each case is rebuilt from all updates, so the time to compile grows with the square of this.
+_MOST_CASES: Final = 8
 
 
 @dataclass(frozen=True, slots=True)

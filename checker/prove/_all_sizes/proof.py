@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pickle
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from math import ceil
@@ -57,6 +58,15 @@ class _Task(NamedTuple):
     guard: Formula
     hints: Sequence[Formula]
     after: Sequence[tuple[str, Formula]]
+
+
+def _can_send(cells: object) -> bool:
+    """A worker cannot import a user's own class of domain."""
+    try:
+        pickle.dumps(cells)
+    except (pickle.PicklingError, AttributeError, TypeError):
+        return False
+    return True
 
 
 class _Goals:
@@ -174,7 +184,7 @@ class Induction:
         steps = sorted([*starts, *self.steps], key=lambda each: str(each) != first)
         tasks, size = [self._task(step, step in starts) for step in steps], ceil(len(steps) / _BATCHES)
         batches = [tasks[at : at + size] for at in range(0, len(tasks), size)]
-        is_shared = min(workers, len(batches)) > 1 and not self._on_refuted
+        is_shared = min(workers, len(batches)) > 1 and not self._on_refuted and _can_send(self._setting.small[1])
         leading = self._from_workers(batches, observer, workers) if is_shared else {}
         left = [at for at in range(len(tasks)) if at % size >= leading.get(at // size, 0)]
         for done, task in enumerate(tasks[: max(left, default=-1) + 1]):
