@@ -33,6 +33,7 @@ SLICED: Final = 10_000_000
 LAST_SEARCH: Final = 5_000_000
 #: Before the proof, slices expand (steps * cells)² / this many states, so that they take less time than it would.
 _PROOF_SCALE: Final = 2_500
+_MOST_BEFORE_PROOF: Final = 2_000_000
 _CACHE_KIND: Final = "short-searches"
 
 
@@ -103,7 +104,7 @@ class Opening:
         if traces := self._traces:
             return self._stopped_at(traces.values(), SEARCH)
         size = len(self.protocol.steps) * len(self.protocol.cells)
-        trace = self._slices and self._slices.counterexample(min(SLICED, size**2 // _PROOF_SCALE))
+        trace = self._slices and self._slices.counterexample(min(_MOST_BEFORE_PROOF, size**2 // _PROOF_SCALE))
         return self._stopped_at([trace], QUICK) if trace else None
 
     def after_proof(self, proved: Collection[str]) -> Outcome | None:
