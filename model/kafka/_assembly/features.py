@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Final
 
-from tidegauge.model.kafka._assembly import operations, replication
+from tidegauge.model.kafka._assembly import later_operations, operations, replication
 from tidegauge.model.kafka._extension.features import Feature
 from tidegauge.model.kafka._extension.order import FEATURE_ORDER, in_order
 from tidegauge.model.kafka._optional.clients import batched, consumers, reads, retries
@@ -12,7 +12,7 @@ from tidegauge.model.kafka._optional.storage import batches, compaction, delayed
 from tidegauge.model.kafka._proofs import assumption
 
 _OPTIONAL: Final = (reads, log_start, batches, compaction, tiered_storage, consumers, retries, delayed, batched)
-_NEWER: Final = (operations, fetch_range, assumption)
+_NEWER: Final = (operations, fetch_range, later_operations, assumption)
 
 #: Each has `install(model)`, and may have `FEATURES`. Steps are numbered in this order, so a new module goes last.
 MODULES: Final = (replication, *_OPTIONAL, *_NEWER)

@@ -124,3 +124,33 @@ def draw_unfence_offline(before: Snapshot, after: Snapshot, replica: str) -> tup
 
 def describe_checkpoint(before: Snapshot, after: Snapshot, replica: str) -> str:
     return f"{replica} writes high watermark {after.replicas[replica].checkpointed} to its checkpoint file."
+
+
+def describe_trim_elr(before: Snapshot, after: Snapshot, kept: str) -> str:
+    return f"The controller keeps only {kept} in the ELR of the offline partition."
+
+
+def describe_replace_last_leader(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"The controller records {replica} as the last known leader."
+
+
+def describe_switch_elr(before: Snapshot, after: Snapshot) -> str:
+    return f"An operator switches ELR {'off' if after.quorum.elr_off else 'on'}."
+
+
+def draw_switch_elr(before: Snapshot, after: Snapshot) -> tuple[Drawn, ...]:
+    return (Note((CONTROLLER,), f"ELR is switched {'off' if after.quorum.elr_off else 'on'}"),)
+
+
+def describe_drop_elr(before: Snapshot, after: Snapshot) -> str:
+    return "The controller empties the ELR, which is switched off."
+
+
+def describe_promote_future_log(before: Snapshot, after: Snapshot, replica: str, kept: int) -> str:
+    lost = before.replicas[replica].log[kept:]
+    names = " and ".join(record.id for record in lost) + why_it_matters(before, lost, replica)
+    return f"{replica} replaces its log with an unfinished copy from another log directory, which lacks {names}."
+
+
+def draw_promote_future_log(before: Snapshot, after: Snapshot, replica: str, kept: int) -> tuple[Drawn, ...]:
+    return (Note((replica,), f"promotes a future log that ends at {kept}"),)

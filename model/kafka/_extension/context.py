@@ -44,6 +44,7 @@ class Selected(Choices):
         self.has_crashes = self.crash != "none"
         self.has_clean_mark = self.restart == "as-stopped"
         self.has_proposals = self.isr_change == "in-flight"
+        self.has_elr_switch = self.elr_switch == "any" and self.assumption != "careful-operation"
         self.has_idle_fetchers = self.fetched_epoch == "not-when-idle"
         self.has_flushed_offset = self.flush != "never"
 

@@ -13,9 +13,10 @@ from typing import Any, Final
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._extension.features import CRASHING, Feature, Features
+from tidegauge.model.kafka._proofs import careful
 from tidegauge.model.kafka._protocol.checks import electable
 from tidegauge.model.kafka.core.state import Replica, State
-from tidegauge.model.language import Set, Truth, all_of, any_of, copy_of, lemma, minimum
+from tidegauge.model.language import Set, SetValue, Truth, all_of, any_of, copy_of, lemma, minimum
 from tidegauge.model.language._internal.sizeless import key_count
 from tidegauge.model.language.marks import ActionFunction
 
@@ -29,16 +30,30 @@ FEATURES: Final = (
         "whether to assume that fewer than min ISR brokers have stopped uncleanly and not yet rejoined the ISR",
         CRASHING,
     ),
+    Feature(
+        "assumption",
+        ("none", "careful-operation", "watched"),
+        "whether to assume careful operation, or only to record in `broken` the first clause that a run breaks",
+        ("unclean_stops=any with election=last-known with crash=power with isr_messages=separate",),
+    ),
 )
 
 
 def assumption(features: Features, min_insync: int) -> str:
     """Completes "assuming that …"; empty if nothing is assumed."""
+    if features.assumption == "careful-operation":
+        return careful.text(features)
     if features.unclean_stops == "any":
         return ""
     if (min_insync == 1) is True:
         return "no broker stops uncleanly (min.insync.replicas is 1)"
     return "fewer than min.insync.replicas brokers have stopped uncleanly and not yet rejoined the ISR"
+
+
+def _settled(state: State) -> SetValue:
+    """Under careful operation, a broker that is no longer assigned need not rejoin."""
+    quorum = state.quorum
+    return quorum.isr.union(quorum.removed) if features.assumption != "none" and features.has_removals else quorum.isr
 
 
 def _noting_rejoined(action: ActionFunction) -> ActionFunction:
@@ -47,10 +62,10 @@ def _noting_rejoined(action: ActionFunction) -> ActionFunction:
     @functools.wraps(action.function)
     def note_rejoined(state: State, *parameters: Any, **rules: Any) -> Any:
         """A broker has rejoined once it is up and in the controller's ISR, even in the step in which it stopped."""
-        was_in, was_recovering = copy_of(state.quorum.isr), copy_of(state.recovering)
+        was_in, was_recovering = copy_of(_settled(state)), copy_of(state.recovering)
         was_down = state.recovering.filter(lambda each: ~state.replicas[each].up)
         result = action.function(state, *parameters, **rules)
-        running = state.quorum.isr.filter(lambda each: state.replicas[each].up)
+        running = _settled(state).filter(lambda each: state.replicas[each].up)
         # Stated as changes, so that a step that makes none of them does not touch the variable.
         bounced = running.intersection(state.recovering.minus(was_recovering))
         still = state.recovering.minus(running.minus(was_in)).minus(running.intersection(was_down))
@@ -79,14 +94,15 @@ def one_candidate_is_intact(state: State, *, min_insync: int) -> Truth:
 
 
 def install(model: Model) -> None:
-    if model.features.unclean_stops == "any":
+    if model.features.unclean_stops == "any" and model.features.assumption == "none":
         return
     model._assumes = assumption(model.features, model.bounds.min_insync)
     meaning = "History: the brokers that have stopped uncleanly and not yet rejoined the ISR."
     model.variables(recovering=(Set(model.replica), meaning))
-    model.add(stopped_brokers_are_recovering)
-    if model.features.has_eligible_replicas:
-        model.add(one_candidate_is_intact)
+    if model.features.assumption != "none":
+        careful.install(model)
+    else:
+        model.add(stopped_brokers_are_recovering, *[one_candidate_is_intact] * model.features.has_eligible_replicas)
 
     def watch_every_step() -> None:
         model.parts[:] = (_noting_rejoined(each) if isinstance(each, ActionFunction) else each for each in model.parts)

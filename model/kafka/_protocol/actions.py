@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from tidegauge.model.kafka._display import controller as text
+from tidegauge.model.kafka._extension.context import Selected
 from tidegauge.model.kafka._extension.features import Features, is_user_rule
 from tidegauge.model.kafka._protocol import (
     controller,
@@ -150,7 +151,7 @@ def of_operations(features: Features) -> Iterator[ActionFunction]:
         yield from (restarts.begin_shutdown_of_last_leader, restarts.stop_unannounced)
     if features.failed_directory != "none":
         yield failures.fail_directory
-    if features.failed_directory == "dropped":
+    if features.failed_directory == "dropped" and features.assumption != "careful-operation":
         yield failures.drop_directory
     if features.page_cache == "survives":
         yield failures.crash
@@ -167,3 +168,14 @@ def of_operations(features: Features) -> Iterator[ActionFunction]:
         yield failures.checkpoint_high_watermark
     if features.response_records == "several":
         yield fetch.receive_one_of_several
+
+
+def of_later_operations(features: Selected) -> Iterator[ActionFunction]:
+    if features.min_insync_fencing == "on-rise" and features.has_elr and features.assumption != "careful-operation":
+        yield operations.trim_elr
+    if features.removed_leader == "never-last-known":
+        yield operations.replace_last_leader
+    if features.future_log == "promoted":
+        yield failures.promote_future_log
+    if features.has_elr_switch:
+        yield from (operations.switch_elr, operations.drop_elr)

@@ -86,8 +86,9 @@ def store_isr(state: State, isr: SetValue) -> None:
     if features.keeps_elr:
         # KIP-966: below min ISR the high watermark is frozen, so whoever leaves then has everything committed.
         kept = quorum.eligible.union(before.minus(isr)).minus(isr)
-        quorum.eligible = where(is_enough(state, isr, chosen.min_insync), set(), kept)
-        quorum.isr = isr
+        kept = where(is_enough(state, isr, chosen.min_insync), set(), kept)
+        quorum.eligible = unless_elr_is_off(state, kept, quorum.eligible.minus(isr))
+        quorum.isr = unless_elr_is_off(state, isr, where(isr.is_empty, before, isr))
     elif features.controller == "kraft":
         quorum.isr = where(isr.is_empty, before, isr)  # the last member stays
     else:
@@ -97,6 +98,10 @@ def store_isr(state: State, isr: SetValue) -> None:
     elif features.isr_change == "in-flight":
         for leader in in_turn(state.replicas):  # KIP-497: their partition epoch is now stale
             state.replicas[leader].proposal.stands = False
+
+
+def unless_elr_is_off(state: State, usual: Any, otherwise: Any) -> Any:
+    return where(state.quorum.elr_off, otherwise, usual) if features.has_elr_switch else usual
 
 
 def is_enough(state: State, isr: SetValue, min_insync: int) -> Truth:
@@ -285,7 +290,7 @@ def finish_election(state: State, successor: Replica) -> None:
     if features.has_eligible_replicas and features.controller == "kraft":
         state.quorum.eligible.remove(successor)
     if features.has_last_leader:
-        state.quorum.last_leader = none
+        state.quorum.last_leader = unless_elr_is_off(state, none, state.quorum.last_leader)
     hook("elect", state, successor)
 
 
@@ -297,8 +302,11 @@ def leave_leaderless(state: State, last_leader: Replica) -> None:
 
 @event("leaderless")
 def note_last_leader(state: State, replica: Replica) -> None:
-    if features.has_last_leader:
-        state.quorum.last_leader = replica
+    quorum = state.quorum
+    if features.has_elr_switch:  # one from before ELR was switched off is not replaced
+        quorum.last_leader = where(quorum.elr_off | quorum.last_leader.is_some, quorum.last_leader, replica)
+    elif features.has_last_leader:
+        quorum.last_leader = replica
     hook("leaderless", state, replica)
 
 
@@ -348,6 +356,10 @@ def is_first_candidate(state: State, successor: Replica) -> Truth | bool:
 def from_last_known(state: State, replica: Replica) -> Truth:
     """Since Kafka 4.0: with the ISR and ELR empty, the last known leader, whatever it has lost."""
     is_last = _nobody_is_eligible(state) & (state.quorum.last_leader == replica)
+    if features.has_elr_switch:
+        # Without ELR the last member stays in the ISR, yet the election sees it gone and uses what is left of the ELR.
+        is_left = state.quorum.eligible.has(replica) & ~state.quorum.isr.any(lambda member: is_active(state, member))
+        is_last = where(state.quorum.elr_off, is_left, is_last)
     return from_eligible(state, replica) | (is_active(state, replica) & is_last)
 
 

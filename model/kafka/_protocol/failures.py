@@ -231,6 +231,15 @@ def drop_directory(state: State, replica: Replica) -> None:
         state.quorum.shutting_down.remove(replica)
 
 
+@action(describe=operations.describe_promote_future_log, draws=operations.draw_promote_future_log)
+def promote_future_log(state: State, replica: Replica, kept: Offset) -> None:
+    """A broker that stopped during a move between log directories starts with the copy, which may be any prefix of its
+    log. A clean stop still counts as clean (LogManager.recoverAbandonedFutureLogs, 4.3.1, read; the loss was run)."""
+    own = state.replicas[replica]
+    require(~own.up, kept < own.log.length)
+    truncate_log(own, kept)
+
+
 # With offline_replicas=unfenced, a broker with a failed directory keeps sending heartbeats. The controller takes it out
 # of the ISR without fencing it, and may unfence it, add it to the ISR and elect it. After a restart on another
 # directory it can join the ISR, but is not elected until it has reported that one. The model does not keep the reports.

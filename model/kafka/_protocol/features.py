@@ -305,7 +305,7 @@ MESSAGES_AND_OPERATIONS: Final = (
     ),
     Feature(
         "min_insync_fencing",
-        ("partition-epoch", "none"),
+        ("partition-epoch", "none", "on-rise"),
         "whether a leader reads a new min.insync.replicas before any later ISR",
         ("min_insync_change=any",),
     ),
@@ -375,5 +375,26 @@ MESSAGES_AND_OPERATIONS: Final = (
         ("dropped", "kept"),
         "whether a former leader's first fetch names an epoch in which it wrote nothing",
         ("truncates=on-fetch with epoch_cache=at-election",),
+    ),
+)
+
+LATER_OPERATIONS: Final = (
+    Feature(
+        "removed_leader",
+        ("may-be-last-known", "never-last-known"),
+        "whether a replica that a reassignment removes can be the last known leader",
+        ("reassignment_ends=with-other-changes with election=last-known",),
+    ),
+    Feature(
+        "future_log",
+        ("ignored", "promoted"),
+        "whether a broker that stops during a move between log directories can restart with the shorter copy",
+        ("controller=kraft with crash=power",),
+    ),
+    Feature(
+        "elr_switch",
+        ("none", "any"),
+        "whether an operator can switch ELR off and on",
+        ("election=last-known with offline_replicas=unfenced",),
     ),
 )

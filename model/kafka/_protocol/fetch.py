@@ -277,6 +277,8 @@ def _delay(state: State, follower: Replica, fetch: Any) -> None:
     is_unknown = last_epoch == UNDEFINED
     if features.has_idle_fetchers:
         is_unknown = is_unknown | own.idle
+    if features.fetch_at_log_start == "not-counted":  # without records, it has nothing for the leader to compare
+        is_unknown = is_unknown | (own.log_start == own.log.length)
     fetch.epoch = own.leader_epoch
     fetch.offset = own.log.length
     fetch.last_epoch = where(is_unknown, none, last_epoch)
@@ -317,11 +319,14 @@ def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> Non
     check = rules.truncation_policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset)
     require(check.served)
     require(fetch.offset <= source.log.length)
+    counted = fetch.offset
+    if features.fetch_at_log_start == "not-counted":  # the patch for trimmed-epoch: see `fetch_range`
+        counted = where(fetch.last_epoch.is_some & (fetch.offset == source.log_start), none, counted)
     if is_handled("fetch_offset"):
         with only_if(matters):
-            _record(source, follower, fetch.offset)
+            _record(source, follower, counted)
     else:
-        _record(source, follower, fetch.offset)
+        _record(source, follower, counted)
     announce("fetch_offset", state, follower, leader, fetch.offset)
     reset(fetch, "epoch", "offset", "last_epoch", "restarted")
 

@@ -106,7 +106,7 @@ def _propose(state: State, leader: Replica, isr: SetValue) -> None:
 def may_ask(state: State, leader: Replica) -> Truth | bool:
     """Under KRaft, the model leaves out requests with a stale partition epoch, which only block their leader."""
     if features.isr_messages == "separate":
-        if features.min_insync_change == "any" and features.min_insync_fencing == "partition-epoch":
+        if features.min_insync_change == "any" and features.min_insync_fencing != "none":
             # A proposed fix: the change has its own partition epoch, so a leader must have read it.
             has_read: Truth = state.replicas[leader].min_insync == state.quorum.min_insync
             return is_current(state, leader) & has_read
@@ -305,7 +305,7 @@ def leader_replays_partition(state: State, leader: Replica) -> None:
     """The leader reads a change of its leader epoch in the metadata log. That ends a pending request."""
     own = state.replicas[leader]
     if features.isr_messages == "separate":
-        if features.min_insync_change == "any" and features.min_insync_fencing == "partition-epoch":
+        if features.min_insync_change == "any" and features.min_insync_fencing != "none":
             own.min_insync = unread(state, leader)[0].min_insync
         require(presumes_leadership(state, leader), has_unread(state, leader))  # deposed or not
         _adopt_isr(state, leader, unread(state, leader)[0].isr)

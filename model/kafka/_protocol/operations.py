@@ -9,7 +9,7 @@ and run).
 
 from __future__ import annotations
 
-from typing import TypeAlias
+from typing import Any, TypeAlias
 
 from tidegauge.model.kafka._display import controller
 from tidegauge.model.kafka._display import operations as text
@@ -24,6 +24,7 @@ from tidegauge.model.kafka._protocol.controller import (
     is_up,
     new_partition_epoch,
     store_isr,
+    unless_elr_is_off,
 )
 from tidegauge.model.kafka._protocol.failures import forget_view, write_checkpoint
 from tidegauge.model.kafka._protocol.follower import truncate_log
@@ -114,7 +115,7 @@ def complete_reassignment(state: State, added: Replica, replica: Replica, succes
     require(_is_complete(state, isr, replica))
     _unassign(state, isr, replica)
     quorum.adding = set()
-    hand_over(state, successor)
+    _hand_over(state, replica, successor, is_cancelled=False)
 
 
 @action(describe=text.describe_remove_and_elect, draws=text.draw_remove_and_elect)
@@ -126,7 +127,22 @@ def remove_replica_and_elect(state: State, replica: Replica, successor: Successo
     require(is_cancelled | _is_complete(state, isr, replica))
     _unassign(state, isr, replica)
     quorum.adding = where(is_cancelled, quorum.adding.without(replica), set())
+    _hand_over(state, replica, successor, is_cancelled=is_cancelled)
+
+
+def _hand_over(state: State, removed: Replica, successor: Successor, is_cancelled: Truth | bool) -> None:
     hand_over(state, successor)
+    if features.removed_leader == "never-last-known":  # the patch for removed-last-leader
+        require(any_of(is_cancelled, successor != none))
+        state.quorum.last_leader = where(state.quorum.last_leader == removed, none, state.quorum.last_leader)
+
+
+@action(describe=text.describe_replace_last_leader)
+def replace_last_leader(state: State, replica: Replica) -> None:
+    """With that patch, a member of the ISR takes the place of a last known leader that was removed."""
+    quorum = state.quorum
+    require(quorum.leader == none, quorum.last_leader == none, quorum.isr.has(replica))
+    quorum.last_leader = replica
 
 
 def _is_asked_for(state: State, added: Replica) -> Truth:
@@ -208,12 +224,14 @@ def delete_log_late(state: State, replica: Replica, epoch: Epoch) -> None:
 @action(describe=text.describe_set_min_insync, draws=text.draw_set_min_insync)
 def set_min_insync(state: State, value: MinInsync) -> None:
     """The topic gets a value, even the same, and the controller forgets the ELR and the last known leader."""
-    quorum, epoch = state.quorum, state.quorum.leader_epoch
+    quorum, epoch, is_rise = state.quorum, state.quorum.leader_epoch, state.quorum.min_insync < value
     quorum.min_insync = value
     if features.has_elr:
-        quorum.eligible = set()
+        quorum.eligible = _unless_spared(state, set(), quorum.eligible)
     if features.has_last_leader:
-        quorum.last_leader = none
+        quorum.last_leader = _unless_spared(state, none, quorum.last_leader)
+    if features.has_elr and features.min_insync_fencing == "on-rise":
+        require((value > 1) | (quorum.eligible.size <= 1))  # the next leader commits alone: `trim_elr` comes first
     require(epoch != none)  # always, under KRaft
     state.first_min_insync[epoch] = minimum(state.first_min_insync[epoch], value)
     for slot in state.unread[epoch]:
@@ -226,7 +244,22 @@ def set_min_insync(state: State, value: MinInsync) -> None:
             own = state.replicas[replica]
             own.min_insync = where(presumes_leadership(state, replica), own.min_insync, minimum(own.min_insync, value))
     else:
-        new_partition_epoch(state)  # a proposed fix
+        new_partition_epoch(state, when=features.min_insync_fencing == "partition-epoch" or is_rise)
+
+
+def _unless_spared(state: State, cleared: Any, kept: Any) -> Any:
+    """With the patch for raised-min-isr, a partition that is offline keeps its candidates."""
+    if features.min_insync_fencing == "on-rise":
+        cleared = where(state.quorum.isr.is_empty, kept, cleared)
+    return unless_elr_is_off(state, cleared, kept)
+
+
+@action(describe=text.describe_trim_elr)
+def trim_elr(state: State, kept: Replica) -> None:
+    """With that patch, an offline partition keeps one eligible replica when min.insync.replicas falls to 1."""
+    quorum = state.quorum
+    require(quorum.isr.is_empty, quorum.eligible.has(kept), quorum.eligible.size > 1)
+    quorum.eligible = quorum.eligible.just(kept)
 
 
 @action(describe=text.describe_read_min_insync, draws=text.draw_read_min_insync, fair="weak")
@@ -235,3 +268,20 @@ def leader_reads_min_insync(state: State, leader: Replica) -> None:
     own = state.replicas[leader]
     require(is_true_leader(state, leader), own.min_insync != state.quorum.min_insync)
     own.min_insync = state.quorum.min_insync
+
+
+# The feature level of ELR. Source: PartitionChangeBuilder.maybePopulateTargetElr, maybeUpdateRecordElr and
+# maybeUpdateLastKnownLeader, ReplicationControlManager.handleBrokerShutdown (4.3.1, read; the loss was run).
+
+
+@action(describe=text.describe_switch_elr, draws=text.draw_switch_elr)
+def switch_elr(state: State) -> None:
+    """An operator changes eligible.leader.replicas.version. That leaves the partition as it is."""
+    state.quorum.elr_off = ~state.quorum.elr_off
+
+
+@action(describe=text.describe_drop_elr)
+def drop_elr(state: State) -> None:
+    """Once ELR is off, Kafka empties it with the next change of the partition. The model may do so at any time."""
+    require(state.quorum.elr_off, ~state.quorum.eligible.is_empty)
+    state.quorum.eligible = set()

@@ -6,6 +6,7 @@ BrokerServer.shutdown, LogLoader.load (4.3.1, read).
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from typing import Final
 
 from tidegauge.model.kafka._display import failures as text
@@ -25,6 +26,7 @@ from tidegauge.model.kafka._protocol.isr_changes import delayed_fetches
 from tidegauge.model.kafka._protocol.leader import is_true_leader, keeps_stale_offset
 from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.language import action, none, require, where
+from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.sizeless import in_turn
 
 # Controlled shutdown
@@ -131,7 +133,8 @@ def _register_uncleanly(state: State, replica: Replica) -> None:
     if features.has_clean_mark:
         require(~state.replicas[replica].clean)
     store_isr(state, state.quorum.isr.without(replica))
-    state.quorum.eligible.remove(replica)
+    with only_if(~state.quorum.elr_off) if features.has_elr_switch else nullcontext():
+        state.quorum.eligible.remove(replica)
     come_up(state, replica)
 
 

@@ -141,6 +141,8 @@ def declare_operations(model: Model, features: Selected) -> None:
         model.controller_variables(min_insync=(value, "The topic's min.insync.replicas."))
         declare(min_insync=(value, "The lowest min.insync.replicas that it may use as a leader."))
         model.variables(first_min_insync=(Map(model.epoch, value), "The lowest value since each leader epoch began."))
+    if features.has_elr_switch:
+        model.controller_variables(elr_off=(Bool(), "An operator has switched ELR off."))
     if features.failed_directory == "dropped":
         declare(failed_directory=(Bool(), "The broker is down, and its log directory has failed."))
     if features.counts_recovered:

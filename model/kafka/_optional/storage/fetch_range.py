@@ -1,8 +1,13 @@
-"""A proposed fix for the trimmed epoch, and the range check of fetches that take effect late.
+"""Two fixes for the trimmed epoch, and the range check of fetches that take effect late.
 
 A leader that has deleted everything below a fetch offset cannot tell whether the follower's last record was its own.
-With the fix it answers OFFSET_OUT_OF_RANGE, and the follower restarts its log there. That empties the follower's epoch
-cache, so its next fetch names no epoch and is served. In Kafka, two comparisons change:
+
+`not-counted` covers the patch, whose leader admits a follower to the ISR only once that reports the leader's log start.
+The model forgets the offset of a fetch from the log start instead, if the follower has records below it. Such an offset
+is at most the high watermark, so it serves only to join. Other followers that the patch delays may join at once.
+
+With `out-of-range` the leader answers OFFSET_OUT_OF_RANGE, and the follower restarts its log there. That empties the
+follower's epoch cache, so its next fetch names no epoch and is served. In Kafka, two comparisons would change:
 
 - Partition.readRecords: `fetchOffset <= initialLogStartOffset`, where the fetch has a last fetched epoch.
 - AbstractFetcherThread.fetchOffsetAndTruncate: `leaderStartOffset >= replicaEndOffset`.
@@ -22,7 +27,7 @@ from tidegauge.model.kafka._proofs.lemmas import retention as lemmas
 from tidegauge.model.kafka._proofs.lemmas.terms import LateFetch
 from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.kafka.epoch_cache import is_empty
-from tidegauge.model.language import Number, Truth, require
+from tidegauge.model.language import Number, Truth, none, require, where
 
 
 def is_unverifiable(state: State, follower: Replica, leader: Replica) -> Truth:
@@ -39,6 +44,22 @@ def is_unverifiable(state: State, follower: Replica, leader: Replica) -> Truth:
 
 def is_verifiable(state: State, follower: Replica, leader: Replica) -> None:
     require(~is_unverifiable(state, follower, leader))
+
+
+def ends_at_log_start(state: State, follower: Replica, leader: Replica) -> Truth:
+    """The follower has records, and the leader has deleted just up to the last of them."""
+    own, start = state.replicas[follower], state.replicas[leader].log_start
+    ends_there: Truth = (own.log.length == start) & (own.log_start < start)
+    return ends_there
+
+
+def forget_unverified_offset(state: State, follower: Replica, leader: Replica) -> None:
+    positions = state.replicas[leader].positions
+    positions[follower] = where(ends_at_log_start(state, follower, leader), none, positions[follower])
+
+
+def will_count(state: State, follower: Replica, leader: Replica) -> None:
+    require(~ends_at_log_start(state, follower, leader))
 
 
 def late_fetch_is_in_range(state: State, follower: Replica, leader: Replica, *, _verifies: bool) -> None:
@@ -60,7 +81,7 @@ def _require_in_range(fetch: LateFetch, leader: ReplicaState, verifies: bool) ->
 FEATURES: Final = (
     Feature(
         "fetch_at_log_start",
-        ("served", "out-of-range"),
+        ("served", "out-of-range", "not-counted"),
         "how a leader answers a fetch from its log start offset that has a last fetched epoch",
         ("retention=delete with truncates=on-fetch with tiering=none",),
     ),
@@ -77,6 +98,11 @@ def install(model: Model) -> None:
         model.on("fetch", is_verifiable)
         is_late = features.fetch_answers == "may-be-late"
         model.before("send_diverging_fetch" if is_late else "fetch_diverging", is_verifiable)
+    if features.fetch_at_log_start == "not-counted":
+        model.on("fetch", forget_unverified_offset)
+        if features.fetch_recording == "after-check":
+            model.before("stall_fetch", will_count)
+    if features.fetch_at_log_start != "served":
         lemmas.install(model)
     if features.fetch_requests == "may-be-late":
         model.provide(_verifies=is_fixed)

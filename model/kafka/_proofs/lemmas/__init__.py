@@ -67,7 +67,7 @@ def install(model: Model) -> None:
     steps = [epochs, logs, *([empty_epochs] if features.empty_epoch == "kept" else []), fetches, elections]
     if features.acks != "unobserved":
         steps += [commits, late_fetches] if features.fetch_requests == "may-be-late" else [commits]
-        if features.checkpoint == "periodic" or features.fetch_at_log_start == "out-of-range":
+        if features.checkpoint == "periodic" or features.fetch_at_log_start != "served":
             steps.append(known_commits)
     for step in steps:
         model.add(*(each for each in vars(step).values() if isinstance(each, PredicateFunction)))

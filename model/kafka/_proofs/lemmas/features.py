@@ -211,7 +211,12 @@ def unflushed_restarts_cost_one_candidate(state: State, *, crashes: int, min_ins
 
 
 def of_operations(features: Features) -> Iterator[PredicateFunction]:
-    if features.reassignment_cancels == "any-time" and features.has_last_leader:
+    # A controller that passes over the whole ISR can leave a removed leader as the last known one.
+    if (
+        features.reassignment_cancels == "any-time"
+        and features.has_last_leader
+        and features.offline_replicas == "fenced"
+    ):
         yield last_leader_is_assigned
     if features.page_cache == "survives" and features.flush == "before-it-counts":
         yield recovered_is_in_log

@@ -1,0 +1,16 @@
+"""Operations and fixes that came after `operations`, so that its features and steps keep their places."""
+
+from __future__ import annotations
+
+from typing import Final
+
+from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._extension.context import SELECTED
+from tidegauge.model.kafka._protocol import actions
+from tidegauge.model.kafka._protocol.features import LATER_OPERATIONS
+
+FEATURES: Final = LATER_OPERATIONS
+
+
+def install(model: Model) -> None:
+    model.add(*actions.of_later_operations(model.rules[SELECTED]))
