@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Final
 
 from tidegauge.checker.spec.table import Table, shown
@@ -14,14 +14,17 @@ from tidegauge.model.errors import nearest
 
 HOLDS: Final = "holds"
 VIOLATED: Final = "violated"
+VIOLATED_BY: Final = "violated_by"
 EXACT: Final = "exact"  # what [gate] may ask of counts
 
 
 @dataclass(frozen=True, slots=True)
 class Expectation:
-    """What is expected of one invariant. `steps` is the length of its shortest violation; none if it holds."""
+    """What is expected of one invariant. `steps` is the length of its shortest violation, or of the one that the
+    spec lists; none if it holds."""
 
     steps: int | None = None
+    _run: tuple[str, ...] = field(default=(), repr=False, kw_only=True)
 
     @property
     def verdict(self) -> Verdict:
@@ -70,6 +73,12 @@ def _expectation(table: Table, name: str) -> Expectation:
     value = table.values[name]
     if value == HOLDS:
         return Expectation()
+    if isinstance(value, dict) and list(value) == [VIOLATED_BY]:
+        run = value[VIOLATED_BY]
+        if not (isinstance(run, list) and run and all(isinstance(step, str) for step in run)):
+            instead = f'Write {VIOLATED_BY} = ["write(leader=A)", …], with the steps of a counterexample'
+            raise table.error(f"{VIOLATED_BY} is {shown(run)}", name, instead=instead)
+        return Expectation(len(run), _run=tuple(run))
     steps = value[VIOLATED] if isinstance(value, dict) and list(value) == [VIOLATED] else None
     if type(steps) is int and steps > 0:
         return Expectation(steps)

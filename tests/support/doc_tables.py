@@ -83,9 +83,10 @@ TOPICS = {
     "Commits, acknowledgements and reads": """commit_waits_for commit_allowed min_insync_change min_insync_fencing acks
         acknowledges reads latest_offset""",
     "Elections and reassignment": """controller start election election_by_hand election_order reassignment removal
-        reassignment_completes reassignment_cancels reassignment_ends log_deletion""",
+        reassignment_completes reassignment_cancels reassignment_ends log_deletion removed_leader
+        elr_switch""",
     "Crashes and restarts": """crash flush page_cache failed_directory checkpoint recovery restart request_fencing
-        shutdown clean_stops offline_replicas unclean_stops""",
+        shutdown clean_stops offline_replicas future_log unclean_stops assumption""",
     "Retention and batches": """retention retention_limit restarted_high_watermark response_log_start
         fetch_at_log_start batches overlapping_batch batch_restart""",
     "Compaction": "compaction cleaning_limit tombstone_removal last_batch",
@@ -97,8 +98,6 @@ TOPICS = {
 #: Kafka's rule or default, where the specs of releases simplify it or leave it out.
 IN_KAFKA = {
     "fetch_answers": "may-be-late",
-    "acknowledges": "by-offset",
-    "election_order": "assignment",
     "shutdown": "controlled",
     "clean_stops": "any",
     "isr_messages": "separate",
@@ -123,6 +122,8 @@ IN_KAFKA = {
     "retention": "delete",
     "consumer_reset": "latest",
     "retries": "idempotent",
+    "future_log": "promoted",
+    "elr_switch": "any",
 }
 #: The traces of counterexamples/README.md, and those of them that have a picture.
 PICTURED = (

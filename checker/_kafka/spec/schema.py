@@ -292,7 +292,9 @@ def _expect() -> Schema:
 
 def _expectation() -> Schema:
     violated = _table("Violated, with a shortest counterexample of this many steps.", {VIOLATED: _whole(1)})
-    return {"oneOf": [{"const": HOLDS}, violated | {"required": [VIOLATED]}]}
+    steps = {"type": "array", "items": {"type": "string"}, "minItems": 1}
+    replayed = _table("Violated by these steps, which are replayed in place of a search.", {VIOLATED_BY: steps})
+    return {"oneOf": [{"const": HOLDS}, violated | {"required": [VIOLATED]}, replayed | {"required": [VIOLATED_BY]}]}
 
 
 def _exact() -> Schema:

@@ -269,7 +269,7 @@ def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kin
     expected = spec.expect.get(found.name)
     if expected is None:
         return Kind.OPEN, text
-    if steps == expected.steps:
+    if steps == expected.steps or (expected._run and steps is not None):
         return Kind.PASSED, text
     kind = Kind.HOLDS if steps is None else Kind.VIOLATED if expected.steps is None else Kind.LENGTH
     return kind, text

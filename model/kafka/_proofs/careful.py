@@ -27,7 +27,7 @@ class Clause(NamedTuple):
 CLAUSES: Final = {
     "unclean-stops": Clause(
         "fewer than min ISR assigned brokers have stopped uncleanly or lost a disk and not yet rejoined the ISR",
-        lambda variant: True,
+        lambda _: True,
     ),
     "min-isr": Clause(
         "min ISR is never set above the size of the ISR", lambda variant: variant.min_insync_change == "any"

@@ -65,9 +65,34 @@ def commits_were_produced(state: State) -> Truth:
     return all_of(state.visible[offset] < state.next_record for offset in state.visible)
 
 
+@lemma
+def divergence_spares_known_commits(state: State, *, rules: Rules) -> Truth:
+    """No diverging epoch in flight makes a follower truncate below its high watermark."""
+    return all_of(
+        implies(offset < broker.own.high_watermark, entry.exists)
+        for replica, broker in each_broker(state, rules)
+        for offset, entry in numbered(broker.stored)
+    )
+
+
+@lemma
+def records_follow_leftover_epochs(state: State, *, rules: Rules) -> Truth:
+    """A fetch from the log start that names an epoch without records is served, but only with records of later ones."""
+    return all_of(
+        implies(broker.has_leftover(epoch) & (response.record >= 0), response.epoch > epoch)
+        for replica, broker in each_broker(state, rules)
+        for response in broker.responses
+        for epoch in state.requests
+    )
+
+
 def install(model: Model) -> None:
     model.replace("EpochCacheIndexesTheLog", epoch_cache_indexes_what_is_left)
     model.replace("TruncatedFollowersAgree")  # step 5 implies what is needed of it
     model.add(log_starts_cover_deletions, commits_were_produced)
     if model.features.fetch_answers == "may-be-late":
         model.add(responses_start_below_commits)
+    if model.features.fetch_at_log_start == "not-counted":
+        model.add(divergence_spares_known_commits)
+        if model.features.empty_epoch == "kept":
+            model.replace("LeftoverEpochsAreTruncated", records_follow_leftover_epochs)
