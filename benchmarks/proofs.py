@@ -4,6 +4,7 @@
     python benchmarks/proofs.py --edits CHECKOUT
 
 Each figure is one run with one worker and an empty cache, of both main invariants of kraft/kip-966.
+The last is the proof of current/kafka-fixed, at its own bounds.
 The largest plain search needs a few GiB.
 
 `--edits` instead measures `certify` and `check` after each edit of a mechanism, here and in another checkout. Each
@@ -28,6 +29,7 @@ SIZES = ("3,1,1,3,1", "3,2,2,3,1", "3,2,2,4,2", "3,3,3,6,3", "3,4,4,8,8", "5,3,3
 INVARIANTS = ("--invariant", "NoAcknowledgedLoss", "--invariant", "NoDivergenceBelowHighWatermark")
 
 ALL_SIZES = ("certify", "kraft/kip-966", "--all-sizes")
+CURRENT = "current/kafka-fixed"
 
 #: The command, how many of the sizes it is run at, and its colour.
 METHODS = {
@@ -153,6 +155,9 @@ def main() -> None:
     with TemporaryDirectory() as folder:
         seconds, memory = command_cost([*ALL_SIZES, *INVARIANTS, "--workers", "1", "--quiet"], f"{folder}/cache")
     print(f"{'proof':15} {'3,any':12} {seconds:7.1f} s {memory:7,.0f} MiB")
+    with TemporaryDirectory() as folder:
+        cost = command_cost(["certify", CURRENT, "--workers", "1", "--quiet"], f"{folder}/cache")
+    print(f"{'proof':15} {CURRENT} {cost[0]:7.1f} s {cost[1]:7,.0f} MiB")
     share = figures["proof"]["3,4,4,8,8"][0] / figures["plain search"]["3,2,2,3,1"][0]
     print(f"The proof at 3,4,4,8,8 takes {share:.0%} of the CPU time of the plain search at 3,2,2,3,1.")
     print(f"The proof for all sizes takes {seconds / figures['proof']['3,4,4,8,8'][0]:.1f} times as long as that one.")

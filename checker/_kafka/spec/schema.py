@@ -20,6 +20,7 @@ from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.options import METHODS
 from tidegauge.checker.spec import EXACT, HOLDS, KEYS, LEAST_COUNT, SWEEP, VIOLATED
 from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, VARIANT
+from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, Vocabulary
 from tidegauge.checker.spec.shipped import EXAMPLES, shipped_specs
 from tidegauge.checker.spec.shipped import SUFFIX as SPEC_SUFFIX

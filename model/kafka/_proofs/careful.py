@@ -42,7 +42,7 @@ CLAUSES: Final = {
     ),
     "deletion": Clause(
         "no leader that has deleted records just up to a diverged follower's log end gets a response through to it",
-        lambda variant: variant.retention != "none",
+        lambda variant: variant.retention != "none" and variant.fetch_at_log_start != "out-of-range",
     ),
 }
 
@@ -136,7 +136,7 @@ def install(model: Model) -> None:
     attach(model.after, "set_min_insync", isr_has_min_isr)
     removals = "remove_replica cancel_reassignment complete_reassignment remove_replica_and_elect"
     attach(model.after, removals, enough_remain)
-    if model.features.retention != "none":
+    if CLAUSES["deletion"].applies(model.features):
         answers = "send_fetch fetch_record_if_matching fetch_nothing_if_matching"
         attach(model.before, answers, answers_no_diverged_follower)
     # Only a model that is watched has these actions.

@@ -1,0 +1,210 @@
+"""current/kafka has every known loss, and the assumption of current/kafka-fixed leaves every operation possible."""
+
+from functools import cache
+
+import pytest
+from scripts import played
+from shipped import KAFKA_SPECS
+
+from tidegauge.checker.search import ANYWHERE
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.meaning import assumption_of
+from tidegauge.checker.trace import replay
+from tidegauge.model.errors import StaleTraceError, TidegaugeError
+from tidegauge.model.kafka._proofs.careful import CLAUSES
+from tidegauge.model.kafka._proofs.lemmas.features import of_operations
+from tidegauge.model.kafka.releases import CURRENT
+from tidegauge.model.language.evaluate import evaluate, step_text
+from tidegauge.model.language.show import snapshot
+
+SPECS = {spec.name.removeprefix("current/"): spec for spec in KAFKA_SPECS if spec.name.startswith("current/")}
+WITHOUT = {name.removeprefix("without-"): spec for name, spec in SPECS.items() if name.startswith("without-")}
+
+COMMIT = "write A; copy B A; copy C A; advance_high_watermark A"
+#: A and B have the record, and are the ELR of an offline partition.
+OFFLINE = "fence C; leader_replays_partition A; write A; copy B A; advance_high_watermark A; fence B; fence_leader A"
+
+
+def rejoins(broker, leader="A", epoch=0, fetch="copy"):
+    """After an unclean stop."""
+    return f"""fence {broker}; leader_replays_partition {leader}; register_uncleanly {broker}; unfence {broker};
+        follow {broker} {leader} {epoch}; {fetch} {broker} {leader}; propose_expansion {leader} {broker};
+        controller_alters_isr {leader}; leader_learns_isr {leader}"""
+
+
+#: The other losses, each with the clause that excludes it.
+EXCLUDED = {
+    "last-known-leader": (
+        "unclean-stops",
+        f"""{OFFLINE}; lose_power A 0; lose_power B 1; register_uncleanly A; register_uncleanly B;
+        unfence_and_elect A; become_leader A 2""",
+    ),
+    "unflushed-restart": (
+        "unclean-stops",
+        f"""set_min_insync 1; fence C; leader_replays_partition A; write A; copy B A; lose_power B 1;
+        {rejoins("B", fetch="fetch_unanswered")}; advance_high_watermark A; lose_power B 0; fence_leader_and_elect A B;
+        fence_leader B; register_uncleanly B; unfence_and_elect B; become_leader B 3""",
+    ),
+    "removed-last-leader": (
+        "unclean-stops",
+        f"""{COMMIT}; fail_directory B; {rejoins("B")}; fail_directory C; {rejoins("C")};
+        remove_replica_and_elect A none; delete_log A; assign_replica A; lose_power B 1; lose_power C 1; fence B;
+        fence C; register_uncleanly B; register_uncleanly_and_elect C A; become_leader A 2""",
+    ),
+    "cleared-elr": (
+        "min-isr",
+        """fence C; leader_replays_partition A; write A; copy B A; advance_high_watermark A; fence B; set_min_insync 2;
+        lose_power A 0; fence_leader A; register_uncleanly A; unfence_and_elect A; become_leader A 2""",
+    ),
+    "single-replica": (
+        "reassignment",
+        f"{COMMIT}; remove_replica B; remove_replica C; delete_log B; delete_log C; lose_power A 0",
+    ),
+    "cancelled-reassignment": (
+        "reassignment",
+        """remove_replica B; become_leader A 1; write A; assign_replica B; follow B A 1; fence C;
+        leader_replays_partition A; copy B A; propose_expansion A B; controller_alters_isr A; leader_learns_isr A;
+        advance_high_watermark A; cancel_reassignment B; delete_log B; assign_replica B; fence_leader_and_elect A B;
+        become_leader B 3""",
+    ),
+    "disabled-elr": (
+        "elr",
+        f"{OFFLINE}; lose_power B 0; switch_elr; register_uncleanly B; unfence_and_elect B; become_leader B 2",
+    ),
+    "last-replica-standing": (
+        "elr",
+        f"switch_elr; {OFFLINE}; lose_power A 0; register_uncleanly A; unfence_and_elect A; become_leader A 2",
+    ),
+    "dropped-directory": (
+        "dropped-directory",
+        f"{OFFLINE}; fail_directory B; drop_directory B; register_cleanly B; unfence_and_elect B; become_leader B 2",
+    ),
+}
+
+#: Each has the operation, and ends as a record is acknowledged.
+WITNESSES = {
+    "two unclean stops": f"""write A; copy B A; lose_power B 0; {rejoins("B")}; fail_directory C; {rejoins("C")};
+        advance_high_watermark A""",
+    "rolling restart": f"""{COMMIT}; checkpoint_high_watermark A; begin_shutdown_and_elect A B; stop A;
+        register_cleanly A; unfence A; become_leader B 1; follow C B 1; write B; copy C B; advance_high_watermark B;
+        advance_high_watermark B""",
+    "full stop": """begin_shutdown C; stop C; stop_unannounced B; fence B; begin_shutdown_of_last_leader A; stop A;
+        register_cleanly B; unfence_and_elect B; register_cleanly A; unfence A; become_leader B 2; follow A B 2;
+        fetch_unanswered A B; propose_expansion B A; controller_alters_isr B; leader_learns_isr B; write B; copy A B;
+        advance_high_watermark B""",
+    "failed leader directory": """fail_directory A; remove_offline_leader A B; become_leader B 1; follow C B 1; write B;
+        copy C B; advance_high_watermark B""",
+    "replaced replica": """remove_replica C; assign_replica C; delete_log_late C 1; become_leader A 1; follow C A 1;
+        fetch_unanswered C A; propose_expansion A C; complete_reassignment C A B; delete_log A; become_leader B 2;
+        follow C B 2; write B; copy C B; advance_high_watermark B""",
+    "cancelled reassignment": """remove_replica C; delete_log C; assign_replica C; become_leader A 1; follow C A 1;
+        fetch_unanswered C A; propose_expansion A C; controller_alters_isr A; cancel_reassignment C; become_leader A 2;
+        follow B A 2; write A; copy B A; advance_high_watermark A""",
+    "removed leader": """remove_replica_and_elect A B; become_leader B 1; follow C B 1; write B; copy C B;
+        advance_high_watermark B""",
+    "min ISR lowered and raised": f"""set_min_insync 1; set_min_insync 2; leader_replays_partition A; {COMMIT}""",
+    "deletion": """fence C; leader_replays_partition A; write A; copy B A; advance_high_watermark A; delete_records A 1;
+        restart_log C A; write A; copy B A; advance_high_watermark A""",
+    "preferred election": """elect_preferred B; become_leader B 1; follow A B 1; follow C B 1; write B; copy A B;
+        copy C B; advance_high_watermark B""",
+}
+
+
+@cache
+def staged(name, crashes=3, records=2, **features):
+    return (
+        load_spec(f"current/{name}")
+        .changed({"crashes": crashes, "losses": crashes, "records": records}, features)
+        .protocol()
+    )
+
+
+def watched():
+    return staged("kafka", crashes=4, records=3, assumption="watched")
+
+
+def ending(trace):
+    """The invariants that the last state violates, and that state."""
+    last = trace.states[-1]
+    return {each.name for each in trace.protocol.invariants if not evaluate(each.expr, last)}, snapshot(
+        trace.protocol, last
+    )
+
+
+def listed_run(spec, protocol):
+    steps = {step_text(protocol, step): step for step in protocol.steps}
+    (expected,) = spec.expect.values()
+    return replay(protocol, ANYWHERE, protocol.initial[0], [steps[text] for text in expected._run])
+
+
+def test_the_two_specs_differ_only_by_fixes_and_the_assumption():
+    released, fixed = (SPECS[name].all_features() for name in ("kafka", "kafka-fixed"))
+    undone = {name: rule for spec in WITHOUT.values() for name, rule in spec.own_features.items()}
+    assert fixed | undone | {"removed_leader": "may-be-last-known", "assumption": "none"} == released
+    assert SPECS["kafka"].all_bounds() == SPECS["kafka-fixed"].all_bounds()
+
+
+def test_every_known_loss_has_a_run():
+    assert {bug.name for bug in CURRENT.bugs} <= {*WITHOUT, *EXCLUDED}
+
+
+def test_every_verdict_names_every_clause():
+    for spec in (SPECS["kafka-fixed"], *WITHOUT.values()):
+        assert all(clause.text in assumption_of(spec) for clause in CLAUSES.values())
+    assert assumption_of(SPECS["kafka"]) == ""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", WITHOUT)
+def test_the_loss_of_a_missing_fix_is_a_run_of_the_release_within_the_assumption(name):
+    violated, last = ending(listed_run(WITHOUT[name], watched()))
+    assert ("Durability" in violated, last.broken) == (True, "none")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", WITHOUT)
+def test_the_fix_prevents_that_loss(name):
+    try:
+        violated, _ = ending(listed_run(WITHOUT[name], staged("kafka-fixed")))
+    except (KeyError, StaleTraceError):  # a step does not exist, or is not enabled
+        return
+    assert not violated
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", EXCLUDED)
+def test_each_other_loss_is_a_run_of_the_release_that_breaks_a_clause(name):
+    clause, script = EXCLUDED[name]
+    violated, last = ending(played(watched(), script))
+    assert ("Durability" in violated, last.broken) == (True, clause)
+
+
+@pytest.mark.slow
+def test_the_reused_offset_breaks_the_clause_on_deletion():
+    violated, last = ending(listed_run(SPECS["careless-deletion"], watched()))
+    assert (violated, last.broken) == ({"Agreement"}, "deletion")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", WITNESSES)
+def test_a_record_is_acknowledged_after_each_operation_within_the_assumption(name):
+    trace = played(staged("kafka-fixed"), WITNESSES[name])
+    before, after = (snapshot(trace.protocol, state).acknowledged for state in trace.states[-2:])
+    assert str(before) != str(after)
+
+
+@pytest.mark.slow
+def test_custom_code_that_messages_would_bypass_is_an_error(tmp_path):
+    (tmp_path / "own.py").write_text(
+        "def note(state, follower, leader):\n    state.seen = True\n\n"
+        "def install(model):\n    from tidegauge.model.language import Bool\n"
+        "    model.variables(seen=Bool())\n    model.on('fetch', note)\n"
+    )
+    (tmp_path / "own.toml").write_text('title = "Own"\nextends = "current/kafka-fixed"\nmechanisms = ["own.py"]\n')
+    with pytest.raises(TidegaugeError, match="late_fetch_arrives"):
+        load_spec(tmp_path / "own.toml").protocol()
+
+
+def test_the_last_known_leader_is_not_claimed_to_be_assigned_where_it_need_not_be():
+    names = {each.name for each in of_operations(SPECS["kafka"].variant)}
+    assert "LastLeaderIsAssigned" not in names
