@@ -24,7 +24,7 @@ from tidegauge.model.language import expr as ex
 
 SPECS = {spec.name: spec for spec in ALL_SPECS}
 BY_PATH = {spec.path: spec for spec in ALL_SPECS}
-SHIPPED = [name for name in shipped_specs() if SPECS[name].counts]  # test_presets.py has the others
+SHIPPED = [name for name in shipped_specs() if name in SPECS and SPECS[name].counts]  # test_presets.py has the others
 SLOW = [name for name in SHIPPED if name.startswith("slow/")]
 BROKERS = [name for name in SHIPPED if name.startswith(("kraft/", "brokers/"))]
 

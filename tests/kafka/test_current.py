@@ -4,8 +4,9 @@ from functools import cache
 
 import pytest
 from scripts import played
-from shipped import KAFKA_SPECS
+from shipped import CURRENT_SPECS
 
+from tidegauge.checker.certify.run import certify
 from tidegauge.checker.search import ANYWHERE
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of
@@ -17,7 +18,7 @@ from tidegauge.model.kafka.releases import CURRENT
 from tidegauge.model.language.evaluate import evaluate, step_text
 from tidegauge.model.language.show import snapshot
 
-SPECS = {spec.name.removeprefix("current/"): spec for spec in KAFKA_SPECS if spec.name.startswith("current/")}
+SPECS = {spec.name.removeprefix("current/"): spec for spec in CURRENT_SPECS}
 WITHOUT = {name.removeprefix("without-"): spec for name, spec in SPECS.items() if name.startswith("without-")}
 
 COMMIT = "write A; copy B A; copy C A; advance_high_watermark A"
@@ -208,3 +209,11 @@ def test_custom_code_that_messages_would_bypass_is_an_error(tmp_path):
 def test_the_last_known_leader_is_not_claimed_to_be_assigned_where_it_need_not_be():
     names = {each.name for each in of_operations(SPECS["kafka"].variant)}
     assert "LastLeaderIsAssigned" not in names
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", [name for name in SPECS if name != "kafka-fixed"])
+def test_no_listed_violation_is_proved(name):
+    spec = load_spec(SPECS[name].name)
+    assert set(spec.expect) == {each.name for each in certify(spec, diagnose=False).unproved}

@@ -38,7 +38,12 @@ def sized(name, *size):
 
 
 @pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=pytest.mark.slow if name in FAMILIES else THOROUGH) for name in shipped_specs()]
+    "name",
+    [
+        pytest.param(name, marks=pytest.mark.slow if name in FAMILIES else THOROUGH)
+        for name in shipped_specs()
+        if not name.startswith("current/")
+    ],
 )
 @pytest.mark.sampled(2)
 def test_every_shipped_spec(name):

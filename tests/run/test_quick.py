@@ -28,7 +28,6 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 QUICK = Options(method="quick")
 THOROUGH = (pytest.mark.slow, pytest.mark.thorough)
 DESIGNS = Path(__file__).parents[1] / "data" / "designs"
-ALL_FIXED = Path(__file__).parents[2] / "benchmarks" / "specs" / "all-operations-fixed.toml"
 GRID = """var n: Range(0, 9)
 var m: Range(0, 9)
 action count: s.n < 8 -> s.n = s.n + 1
@@ -234,6 +233,8 @@ def test_a_faulty_design_is_refuted_before_any_proof(design, steps):
 #: The losses that the fixes leave are excluded, by the assumption or by switching off their operation.
 SAFE = {
     "unclean_stops": "below-min-isr",
+    "assumption": "none",
+    "elr_switch": "none",
     "failed_directory": "none",
     "offline_replicas": "fenced",
     "min_insync_change": "none",
@@ -259,7 +260,7 @@ NO_CRASH = {}, {"crashes": 0, "losses": 0}
 )
 def test_with_every_operation_the_loss_that_a_fix_prevents_is_found(released, without):
     features, bounds = without
-    fixed = load_spec(ALL_FIXED).changed(bounds, SAFE | features, ["NoAcknowledgedLoss"])
+    fixed = load_spec("current/kafka-fixed").changed(bounds, SAFE | features, ["NoAcknowledgedLoss"])
     faulty = replace(fixed.changed(features=released), reachable=())
     trace = violation(check(faulty, QUICK), faulty.protocol()).trace
     assert is_counterexample_of(faulty.protocol(), trace)

@@ -49,7 +49,7 @@ def test_every_shipped_spec_is_complete(name: str) -> None:
     assert spec.source
     assert spec.reachable, "a spec without witnesses may hold because nothing happens"
     assert set(spec.expect) == set(spec.invariants)
-    if name.startswith(("strong/", "policies/", "releases/", "exercised/", "lifecycle/", "losses/")):
+    if name.startswith(("current/", "strong/", "policies/", "releases/", "exercised/", "lifecycle/", "losses/")):
         return  # pinned counts would switch reductions off
     assert spec.counts is not None
     assert None not in (spec.counts.distinct, spec.counts.depth, spec.counts.generated)

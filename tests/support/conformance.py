@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Final, TypeAlias
 
 from native_calls import Calls
-from shipped import KAFKA_SPECS
+from shipped import CURRENT_SPECS, KAFKA_SPECS
 from spec_files import variant_of
 
 from tidegauge.checker.cache import user_cache
@@ -61,6 +61,7 @@ def models() -> list[Model]:
     """No two of them have the same rules."""
     named = [named_model(name) for name in NAMED_VARIANTS]
     shipped = [Model(f"{spec.name}{'.toml' * (spec.name in NAMED_VARIANTS)}", variant_of(spec)) for spec in KAFKA_SPECS]
+    shipped += [Model(spec.name, variant_of(spec)) for spec in CURRENT_SPECS if spec.name.startswith("current/kafka")]
     found: dict[Variant, Model] = {}
     for model in (*named, *shipped, *map(changed_model, COMBINATIONS)):
         found.setdefault(model.variant, model)

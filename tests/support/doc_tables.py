@@ -192,7 +192,7 @@ def variants():
                 yield f"{feature.name}={rule}", base.changed({feature.name: rule})
             except UsageError:
                 continue
-    for spec in load_shipped(is_trusted=True):
+    for spec in sorted(load_shipped(is_trusted=True), key=lambda spec: spec.name.startswith("current/")):
         if len(spec.model_document().get("features", ())) > 1:
             yield spec.name, NAMED_VARIANTS[spec.variant_name].changed(spec.all_features())
 

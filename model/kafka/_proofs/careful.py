@@ -12,8 +12,8 @@ from typing import Any, Final, NamedTuple
 from tidegauge.model.kafka._extension.assembly import Model, name_of
 from tidegauge.model.kafka._extension.context import bounds, features
 from tidegauge.model.kafka._extension.features import Features
-from tidegauge.model.kafka._optional.storage.fetch_range import ends_at_log_start
 from tidegauge.model.kafka._protocol.checks import electable
+from tidegauge.model.kafka._protocol.fetch import ends_at_log_start
 from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.language import Enum, Number, SetValue, Truth, all_of, any_of, lemma, minimum, require, where
 from tidegauge.model.language._internal.sizeless import key_count

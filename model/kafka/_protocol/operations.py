@@ -256,7 +256,7 @@ def _unless_spared(state: State, cleared: Any, kept: Any) -> Any:
 
 @action(describe=text.describe_trim_elr)
 def trim_elr(state: State, kept: Replica) -> None:
-    """With that patch, an offline partition keeps one eligible replica when min.insync.replicas falls to 1."""
+    """With that patch, an offline partition keeps one eligible replica when min.insync.replicas becomes 1."""
     quorum = state.quorum
     require(quorum.isr.is_empty, quorum.eligible.has(kept), quorum.eligible.size > 1)
     quorum.eligible = quorum.eligible.just(kept)

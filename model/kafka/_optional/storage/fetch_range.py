@@ -25,6 +25,7 @@ from tidegauge.model.kafka._extension.features import Feature
 from tidegauge.model.kafka._optional.storage.log_start import is_in_range
 from tidegauge.model.kafka._proofs.lemmas import retention as lemmas
 from tidegauge.model.kafka._proofs.lemmas.terms import LateFetch
+from tidegauge.model.kafka._protocol.fetch import ends_at_log_start
 from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.kafka.epoch_cache import is_empty
 from tidegauge.model.language import Number, Truth, none, require, where
@@ -44,13 +45,6 @@ def is_unverifiable(state: State, follower: Replica, leader: Replica) -> Truth:
 
 def is_verifiable(state: State, follower: Replica, leader: Replica) -> None:
     require(~is_unverifiable(state, follower, leader))
-
-
-def ends_at_log_start(state: State, follower: Replica, leader: Replica) -> Truth:
-    """The follower has records, and the leader has deleted just up to the last of them."""
-    own, start = state.replicas[follower], state.replicas[leader].log_start
-    ends_there: Truth = (own.log.length == start) & (own.log_start < start)
-    return ends_there
 
 
 def forget_unverified_offset(state: State, follower: Replica, leader: Replica) -> None:

@@ -1,0 +1,75 @@
+"""`violated_by`: a spec lists its counterexample, which is replayed in place of a search."""
+
+import json
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+COUNTER = """
+from tidegauge.model.language import Range, action, invariant, protocol, reachable, require
+
+@action
+def step(state):
+    require(state.n < 4)
+    state.n = state.n + 1
+
+@action
+def jump(state):
+    require(state.n == 0)
+    state.n = 3
+
+@invariant
+def low(state):
+    return state.n < 3
+
+@reachable
+def top(state):
+    return state.n == 4
+
+def begin(state):
+    state.n = 0
+
+def counter():
+    return protocol(
+        "counter", variables={"n": Range(0, 4)}, initial=begin, actions=[step, jump], invariants=[low], witnesses=[top]
+    )
+"""
+
+
+def spec(steps, more=""):
+    Path("counter.py").write_text(COUNTER)
+    head = f'title = "Counter"\nprotocol = "counter.py:counter"\ninvariants = ["Low"]\n{more}'
+    Path("counter.toml").write_text(f"{head}\n[expect]\nLow = {{ violated_by = {json.dumps(steps)} }}\n")
+    return "counter.toml"
+
+
+def found(*options):
+    assert tidegauge("check", spec(["step()"] * 3), "--json", "out.json", *options).code == 1
+    return json.loads(Path("out.json").read_text())["invariants"]["Low"]
+
+
+def test_the_listed_run_is_reported_but_not_as_a_shortest_one():
+    assert found().items() >= {"steps": 3, "shortest": False}.items()
+
+
+@pytest.mark.parametrize("option", ["--method=search", "--all"])
+def test_a_search_can_still_be_asked_for(option):
+    assert found(option)["steps"] == 1
+
+
+def test_the_gate_fails_once_the_run_is_no_counterexample():
+    codes = [tidegauge("gate", spec(["step()"] * count), "--workers=1").code for count in (3, 2, 5)]
+    assert codes == [0, 2, 2]
+
+
+def test_a_witness_off_the_run_is_left_open():
+    assert tidegauge("gate", spec(["jump()"], 'reachable = ["Top"]'), "--workers=1").code == 3
+
+
+@pytest.mark.parametrize("steps", [[], "step()", [1], ["stop()"]])
+def test_a_mistake_in_the_list_is_reported_with_its_line(steps):
+    ended = tidegauge("check", spec(steps))
+    assert (ended.code, "counter.toml:6" in ended.err) == (2, True)
