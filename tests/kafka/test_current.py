@@ -6,7 +6,9 @@ import pytest
 from scripts import played
 from shipped import CURRENT_SPECS
 
+from tidegauge.checker._auto.stored_runs import stored_traces
 from tidegauge.checker.certify.run import certify
+from tidegauge.checker.exercise import with_situations
 from tidegauge.checker.search import ANYWHERE
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of
@@ -192,6 +194,12 @@ def test_a_record_is_acknowledged_after_each_operation_within_the_assumption(nam
     trace = played(staged("kafka-fixed"), WITNESSES[name])
     before, after = (snapshot(trace.protocol, state).acknowledged for state in trace.states[-2:])
     assert str(before) != str(after)
+
+
+@pytest.mark.slow
+def test_stored_runs_exercise_the_invariants_so_that_the_gate_need_not_search():
+    protocol = with_situations(staged("kafka-fixed"))
+    assert stored_traces(protocol, protocol.witnesses)
 
 
 @pytest.mark.slow
