@@ -49,15 +49,16 @@ _RAISED: Final = {
 #: No known loss or divergence needs more.
 _ENOUGH: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
 _REASSIGNING: Final = ("remove_replica", "assign_replica", "cancel_reassignment", "complete_reassignment")
+_SHUTTING_DOWN: Final = ("begin_shutdown", "begin_shutdown_and_elect", "begin_shutdown_of_last_leader")
 #: Actions that only follow from these, such as a restart, need not be left out.
 _OPTIONAL: Final = (
     ("retry_alter_partition", "change_partition_otherwise", "propose_shrink_of_several"),
     ("delay_fetch", "lose_power", "crash"),
-    ("lose_power", "crash", "checkpoint_high_watermark"),
+    ("lose_power", "crash", "checkpoint_high_watermark", "switch_elr"),
     (*_REASSIGNING, "remove_replica_and_elect"),
     ("set_min_insync",),
     ("delete_records", "receive_one_of_several"),
-    ("begin_shutdown", "begin_shutdown_and_elect", "begin_shutdown_of_last_leader", "stop_unannounced"),
+    (*_SHUTTING_DOWN, "stop_unannounced", "promote_future_log"),
     ("fail_directory", "repeat_election", "stop_unannounced"),
     ("delay_fetch", "delay_further_fetch", "stall_fetch"),
 )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.context import Selected, features
 from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, each_broker
 from tidegauge.model.kafka._protocol.checks import electable
@@ -87,7 +87,10 @@ def valid_proposals_are_current(state: State, *, rules: Rules) -> Truth:
     )
 
 
-def of_controller(features: Features) -> Iterator[PredicateFunction]:
+def of_controller(features: Selected) -> Iterator[PredicateFunction]:
+    if features.has_elr_switch:  # which leaves a stale ISR, ELR and last known leader
+        yield from (isr_is_active, valid_proposals_are_current)
+        return
     if features.controller == "kraft":
         yield isr_is_active
         may_pass_over_all = features.offline_replicas == "unfenced" and features.has_eligible_replicas
