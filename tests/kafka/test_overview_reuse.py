@@ -8,11 +8,12 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 
 from tidegauge.checker._kafka.overview import checks, cli
-from tidegauge.checker._kafka.overview.entries import Entry
+from tidegauge.checker._kafka.overview.entries import STRONG, Entry, pinned_entries
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.outcome import unfinished
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.trace.trace_file import load
 from tidegauge.checker.verdict import Stopped
@@ -31,6 +32,7 @@ def searched(tmp_path, monkeypatch):
         return unfinished(spec.invariants, Stopped.MAX_STATES)
 
     monkeypatch.setattr(checks, "check", check)
+    monkeypatch.setattr(checks, "REPLAYABLE", (*checks.REPLAYABLE, "strong/release-loses"))  # a small model
     return names
 
 
@@ -45,13 +47,21 @@ def overview(monkeypatch, name, *arguments):
 def test_a_replay_is_marked_and_reused_with_its_trace_file(monkeypatch, searched):
     first, cell = overview(monkeypatch, "strong/release-loses")
     assert (first.code, cell["method"], cell["steps"], cell["cached"]) == (0, "replay", 12, False)
-    assert (first.out.splitlines()[1].endswith("replayed"), cell["shortest"]) == (True, False)
+    assert (" replayed\n" in first.out, cell["shortest"]) == (True, False)
     text = Path(cell["trace"]).read_text()
     Path(cell["trace"]).unlink()
     second, again = overview(monkeypatch, "strong/release-loses")
     assert (again, Path(cell["trace"]).read_text()) == ({**cell, "cached": True}, text)
     assert ("Reused" in first.out, "Reused" in second.out, load(Path(cell["trace"])).warning) == (False, True, "")
     assert (overview(monkeypatch, "strong/release-loses", "--no-cache")[1], searched) == (cell, [])
+
+
+@pytest.mark.slow
+def test_current_kafka_is_replayed_under_the_assumption_of_its_proof(searched):
+    (released,), (fixed,) = (entry.specs for entry in pinned_entries(STRONG)[-2:])
+    found = checks.replay_or_check(released, DEFAULTS, SILENT).invariants
+    assert ([(each.name, each.method) for each in found], searched) == ([(name, "replay") for name in STRONG], [])
+    assert assumption_of(released) == assumption_of(fixed) != ""
 
 
 def test_a_policy_is_searched_although_it_has_a_stored_trace_and_no_inconclusive_result_is_kept(monkeypatch, searched):

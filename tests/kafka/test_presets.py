@@ -9,16 +9,16 @@ import pytest
 from command_line import schema, tidegauge
 from shipped import KAFKA_SPECS
 
-from tidegauge.checker._kafka.overview.entries import Entry, pinned_entries
+from tidegauge.checker._kafka.overview.entries import STRONG, Entry, pinned_entries
 from tidegauge.checker._kafka.overview.report import Overview
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import unfinished
+from tidegauge.checker.outcome import PROOF, InvariantOutcome, unfinished
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.suite.row import Row
-from tidegauge.checker.text import text_of
-from tidegauge.checker.verdict import Stopped
+from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka._proofs.careful import CLAUSES
 from tidegauge.model.kafka.releases import CURRENT, RELEASES, release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -69,40 +69,52 @@ def test_a_fourth_epoch_turns_divergence_into_loss(label, steps):
     assert check(spec, Options(method="auto")).invariants[0].steps == steps == spec.expect[LOSS].steps
 
 
-def test_the_overview_names_the_same_uncovered_losses_in_text_and_json():
-    spec = load_spec(CURRENT.preset)
-    report = Overview([Entry("Table", "row", (spec,))])
-    report.add(0, Row(spec, unfinished(spec.invariants, Stopped.INTERRUPTED)), 400)
-    text, listed = text_of(report.notes({}, 400, None)), list(report.document({})["unmodelled_losses"])
-    assert listed == [bug.name for bug in CURRENT.bugs if bug.name in text]
-    assert "replaced-replica" in listed
+def screen(shown, hidden=()):
+    """The lines of the overview if an earlier run had proved every cell."""
+    report, lines = Overview(pinned_entries(shown, hidden), True, hidden), []
+    for position, spec in enumerate(report.specs):
+        proved = tuple(InvariantOutcome(name, Verdict.HOLDS, method=PROOF) for name in spec.invariants)
+        outcome = replace(unfinished((), Stopped.SETTLED), invariants=proved)
+        lines += report.add(position, Row(replace(spec, expect={}), outcome, _is_cached=True), 80)
+    return [each.text for each in (*lines, *report.notes({}, 80, None))]
+
+
+@pytest.mark.slow
+def test_the_overview_states_the_whole_assumption_and_the_bounds_of_its_proofs():
+    lines = screen(STRONG, (LOSS, DIVERGENCE))
+    text = " ".join(lines)
+    assert [name for name, clause in CLAUSES.items() if clause.text not in text] == []
+    for name in ("current/kafka-fixed", "strong/policy-kip-279", "strong/policy-on-fetch"):
+        for words in ("{replicas} replicas", "min ISR {min_insync}", "{epochs} epochs, {crashes} crashes"):
+            assert words.format_map(load_spec(name).all_bounds()) in text
+    assert (len(lines) < 24, max(map(len, lines)) <= 80, "replaced-replica" in text) == (True, True, False)
+
+
+def test_rows_without_operations_name_the_losses_that_they_miss_and_assume_nothing():
+    text = " ".join(screen([LOSS]))
+    assert [bug for bug in CURRENT.bugs if bug.name in text] == list(CURRENT.unmodelled)
+    assert "uncleanly" not in text
 
 
 def overview(*arguments):
     ended = tidegauge("overview", *arguments, "--workers", "1", "--json", "out.json")
     document = json.loads(Path("out.json").read_text())
     schema("result").validate(document)
-    assert list(document["unmodelled_losses"]) == [bug.name for bug in CURRENT.unmodelled if bug.name in ended.out]
+    assert list(document["unmodelled_losses"]) == [bug.name for bug in CURRENT.unmodelled]
     return ended, document["results"]
 
 
 def drawn(ended):
-    return tidegauge(*shlex.split(ended.out.splitlines()[-1])[1:]).code == 0
+    return tidegauge(*shlex.split(ended.out.splitlines()[-1].partition("tidegauge")[2])).code == 0
 
 
 def test_rows_appear_in_order_once_their_checks_are_done():
     specs = [replace(SPECS["policies/truncation"], invariants=(name,)) for name in (LOSS, DIVERGENCE)]
     table = Overview([Entry("t", "first", tuple(specs)), Entry("t", "second", (SPECS["policies/truncation"],))], True)
     rows = [Row(spec, unfinished(spec.invariants, Stopped.TIME_LIMIT)) for spec in table.specs]
-    printed = [[each.text.split()[0] for each in table.add(at, rows[at], 80)[:3]] for at in (2, 0, 1)]
+    printed = [[each.text.split()[0] for each in table.add(at, rows[at], 80)[1:]] for at in (2, 0, 1)]
     assert printed == [[], [], ["t", "first", "second"]]
     assert [list(each["invariants"]) for each in table.document({})["results"]] == [[LOSS, DIVERGENCE]] * 2
-
-
-def test_the_overview_states_the_minimum_isr_of_its_cells():
-    table = Overview(pinned_entries([DIVERGENCE]), True)
-    (least,) = {spec.all_bounds()["min_insync"] for spec in table.specs}
-    assert f"min insync {least}" in " ".join(each.text for each in table.notes({}, 80, None))
 
 
 @pytest.mark.slow
@@ -121,6 +133,6 @@ def test_each_cell_of_the_overview_is_a_proof_or_a_counterexample_and_all_fit_on
     ended, results = overview()
     assert ended.code == 0
     for cell in (each for result in results for each in result["invariants"].values()):
-        assert cell["trace"] or (cell["method"], cell["exercised"], cell["bounds"]["epochs"]) == ("proof", True, 8)
+        assert cell["trace"] or (cell["method"], cell["exercised"]) == ("proof", True)
     assert sum(1 + max(0, len(line) - 1) // 80 for line in ended.out.splitlines()) <= 24
     assert drawn(ended)

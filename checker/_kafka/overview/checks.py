@@ -50,12 +50,15 @@ def checked(
 
 
 def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome:
+    if spec.name not in REPLAYABLE:
+        return check(spec, options, observer)
     try:
         with options.clock(observer).phase("replaying"):
-            outcome = _replayed(spec) if spec.name in REPLAYABLE else None
+            outcome = _replayed(spec)
     except KeyboardInterrupt as interruption:
         return unfinished(spec.invariants, reason_of(interruption))
-    return outcome or check(spec, options, observer)
+    # The spec's own method: no search of current/kafka would end, so it replays the runs that it lists.
+    return outcome or check(spec, replace(options, method=None), observer)
 
 
 def _replayed(spec: Spec) -> Outcome | None:

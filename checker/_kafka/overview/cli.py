@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from dataclasses import replace
 from pathlib import Path
+from typing import Final
 
 import click
 
@@ -30,6 +31,9 @@ from tidegauge.checker.report.console import Console, live_progress
 from tidegauge.checker.suite.row import Row
 from tidegauge.model.errors import ExitCode, UsageError
 
+#: The notes wrap at about the width of the table.
+WIDTH: Final = 80
+
 
 @click.command()
 @model_options
@@ -38,11 +42,10 @@ from tidegauge.model.errors import ExitCode, UsageError
 @output_options
 def command(model: ModelChoice, options: Options, output: Path, json_file: str | None, quiet: bool) -> ExitCode:
     """Prove or refute Durability and Agreement under each truncation policy, and for the current Kafka release with
-    and without the proposed fixes, and name the release's losses that these rows leave out. This is what `make check`
-    runs. With --json, their weaker forms are checked too.
+    and without the proposed fixes. This is what `make check` runs. With --json, their weaker forms are checked too.
 
-    Proofs are for 8 epochs and 8 crashes, and counterexamples are searched at small bounds; the release's are replayed.
-    With a bound, another invariant or --method search, every cell is checked at its spec's bounds and those given.
+    Each cell has bounds of its own, and the release's counterexamples are replayed. With a bound, another invariant or
+    --method search, every cell is checked at its spec's bounds and those given, and Kafka without operations.
 
     Exit codes: 0 every result is conclusive and as expected, 1 a result is unexpected, 3 inconclusive.
     """
@@ -62,14 +65,14 @@ def command(model: ModelChoice, options: Options, output: Path, json_file: str |
 
         def show(position: int, row: Row) -> None:
             with observer._hidden():
-                console.show(overview.add(position, row, console.width))
+                console.show(overview.add(position, row, min(console.width, WIDTH)))
 
         found = checked(overview.specs, options, observer, show, replays=is_pinned)
     stored = TraceFolder()
     for row in found.rows:
         stored.add_texts(row.spec, row.traces, output)
     seconds, document = time.perf_counter() - started, overview.document(stored.paths)
-    emit(lambda width: overview.notes(stored.paths, width, seconds), document, json_file, quiet)
+    emit(lambda width: overview.notes(stored.paths, min(width, WIDTH), seconds), document, json_file, quiet)
     stored.raise_failure()
     return found.exit_code
 

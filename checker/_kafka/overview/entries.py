@@ -23,20 +23,21 @@ PINNED_PROBE: Final = 300_000
 
 _FIXED: Final = f"{CURRENT.preset}-fixed"
 
-#: The specs that check the `STRONG` pair for a row of `TABLES`.
+#: The table of the model that has every operation. The presets in `TABLES` have none.
+WHOLE: Final = f"Kafka {CURRENT.version}, modelled with late messages, failed disks and admin operations"
+
+#: The specs that check the `STRONG` pair for the policies in `TABLES`.
 _STRONG_SPECS: Final = {
-    "policies/truncation-none": ["strong/policy-none"],
-    "policies/truncation-high-watermark": ["strong/policy-high-watermark"],
-    "policies/truncation-kip-101": ["strong/policy-kip-101"],
-    "policies/truncation-unfenced": ["strong/policy-unfenced"],
-    "policies/truncation": ["strong/policy-kip-279"],
-    "policies/truncation-on-fetch": ["strong/policy-on-fetch"],
-    CURRENT.preset: ["strong/release-loses", "strong/release-disagrees"],
-    _FIXED: ["strong/fixed-release"],
+    "policies/truncation-none": "strong/policy-none",
+    "policies/truncation-high-watermark": "strong/policy-high-watermark",
+    "policies/truncation-kip-101": "strong/policy-kip-101",
+    "policies/truncation-unfenced": "strong/policy-unfenced",
+    "policies/truncation": "strong/policy-kip-279",
+    "policies/truncation-on-fetch": "strong/policy-on-fetch",
 }
 
-#: The specs whose stored counterexamples stand in for a search, which would take most of the time. `gate` searches.
-REPLAYABLE: Final = (CURRENT.preset, *_STRONG_SPECS[CURRENT.preset])
+#: The specs whose stored counterexamples stand in for a search, which would take most of the time.
+REPLAYABLE: Final = (CURRENT.preset, "current/kafka")
 
 
 class _Check(NamedTuple):
@@ -89,16 +90,23 @@ def pinned_entries(shown: Sequence[str], hidden: Sequence[str] = ()) -> list[Ent
             for number, (label, checks) in enumerate(_ROWS[name].items()):
                 specs = [_spec(load_spec(name), each, wanted) for each in checks if set(each.steps) & set(wanted)]
                 specs = [replace(spec, name=f"{name}/more-crashes") for spec in specs] if number else specs
-                specs += [] if number else _strong(name, shown)
-                is_weak = bool(label and {LOSS, DIVERGENCE}.intersection(shown))
-                entries += [Entry(table, label if is_weak else usual, tuple(specs))] if specs else []
-    return entries
+                specs += _selected(load_spec(_STRONG_SPECS[name]), shown) if name in _STRONG_SPECS else ()
+                entries += [Entry(table, label or usual, tuple(specs))]
+    return [entry for entry in (*entries, *_whole(shown)) if entry.specs]
 
 
-def _strong(name: str, invariants: Sequence[str]) -> Iterator[Spec]:
-    for spec in map(load_spec, _STRONG_SPECS[name]):
-        if chosen := [each for each in invariants if each in spec.invariants]:
-            yield spec.changed(invariants=chosen)
+def _whole(invariants: Sequence[str]) -> Iterator[Entry]:
+    """Under one assumption, so that the two rows differ only by the fixes."""
+    if set(invariants) & set(STRONG):
+        released, fixed = load_spec("current/kafka"), load_spec("current/kafka-fixed")
+        careful = released.changed(features={"assumption": fixed.all_features()["assumption"]})
+        yield Entry(WHOLE, "as released", _selected(replace(careful, expect=released.expect), invariants))
+        yield Entry(WHOLE, "with unreleased fixes", _selected(fixed, invariants))
+
+
+def _selected(spec: Spec, invariants: Sequence[str]) -> tuple[Spec, ...]:
+    chosen = [each for each in invariants if each in spec.invariants]
+    return (spec.changed(invariants=chosen),) if chosen else ()
 
 
 def _spec(spec: Spec, check: _Check, invariants: Sequence[str]) -> Spec:

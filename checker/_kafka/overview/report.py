@@ -14,29 +14,35 @@ from tidegauge.checker._kafka.overview.entries import (
     LOSS,
     PROOF_BOUNDS,
     STRONG,
+    WHOLE,
     Entry,
     merged,
     uniform_entries,
 )
+from tidegauge.checker._kafka.overview.tables import TABLES
 from tidegauge.checker._kafka.unmodelled import unmodelled_document
+from tidegauge.checker.options import QUICK
 from tidegauge.checker.report.compare import remarks, reuse_text, totals
 from tidegauge.checker.report.compare_table import CRASH, worded_cell
 from tidegauge.checker.report.result import comparison_document
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of, skipped
-from tidegauge.checker.spec.wording import bounds_text, checking, in_words
+from tidegauge.checker.spec.wording import bounds_text, checking
 from tidegauge.checker.suite.row import Row
-from tidegauge.checker.text import BLANK, Line, Piece, Style, faint, grid, line, listed, plain, wrapped
+from tidegauge.checker.text import Line, Piece, Style, faint, grid, line, listed, plain, wrapped
 from tidegauge.model.kafka.releases import CURRENT
 
 _Stored: TypeAlias = Mapping[str, Mapping[str, Path]]
 
 _WIDEST_CELL: Final = len("holds, not exercised")
-_POLICY_RULES: Final = "Assumes KRaft with ELR, no last known leader, no known bug, merged ISR messages."
-_FIX: Final = '"fixed" has proposed fixes for four bugs (docs/losses.md). No release has them.'
-_MEANINGS: Final = {
-    "Durability": "each acknowledged record is on a replica, and on the leader if it is up and has taken over",
-    "Agreement": "logs match below both high watermarks",
+_POLICIES, _PRESETS = TABLES
+_CAPTIONS: Final = {
+    _POLICIES: "Truncation policies, in a simplified Kafka without known bugs or operations",
+    _PRESETS: f'{_PRESETS} without operations ("fixed": with four fixes that no release has)',
+}
+_QUESTIONS: Final = {
+    "Durability": "is each acknowledged record on a replica, and on the active leader?",
+    "Agreement": "do any two logs match below both of their high watermarks?",
 }
 
 
@@ -50,7 +56,8 @@ class Overview:
         self._is_pinned = is_pinned
         self._names = list(dict.fromkeys(name for spec in self.specs for name in spec.invariants if name not in hidden))
         self._shown = [entry for entry in entries if any(map(self._is_shown, entry.specs))]
-        first = max(len(text) for entry in self._shown for text in (entry.table, f"  {entry.label}"))
+        self._tables = {entry.table: entry.specs[-1] for entry in self._shown}
+        first = max(len(f"  {entry.label}") for entry in self._shown)
         self._widths = [first, *(max(len(name), _WIDEST_CELL) for name in self._names)]
         self._checks: dict[int, Row] = {}
         self._rows: list[Row] = []
@@ -73,19 +80,20 @@ class Overview:
     def _lines(self, number: int, width: int) -> Iterator[Line]:
         entry, row = self._entries[number], self._rows[number]
         table = [each for each in self._shown if each.table == entry.table]
+        if entry is self._shown[0]:
+            for name in filter(_QUESTIONS.__contains__, self._names):
+                yield from wrapped(f"{name}: {_QUESTIONS[name]}", width)
+            yield self._aligned([(text, Style.HEADING) for text in ("", *self._names)])
         if entry is table[0]:
-            yield from [BLANK] if number else []
-            yield self._aligned([(text, Style.HEADING) for text in (entry.table, *self._names)])
+            yield from wrapped(_CAPTIONS.get(entry.table, entry.table), width, Style.HEADING)
         cells = {found.name: worded_cell(row, found) for found in row.outcome.invariants}
         mark = [faint("replayed")] if self._is_replayed(row) else []
         yield self._aligned([plain(f"  {entry.label}"), *(cells.get(name, plain("")) for name in self._names), *mark])
-        if entry is table[-1] and (table[0] is self._entries[0] or self._is_pinned):
-            yield from wrapped(_POLICY_RULES if table[0] is self._entries[0] else _FIX, width, Style.FAINT)
         if entry is table[-1] and not self._is_pinned:
             yield from wrapped(f"({bounds_text(row.spec)})", width, Style.FAINT)
 
     def _is_replayed(self, row: Row) -> bool:
-        return any(found.method == REPLAY for found in row.outcome.invariants if found.name in self._names)
+        return any(each.method in (REPLAY, QUICK) for each in row.outcome.invariants if each.name in self._names)
 
     def _aligned(self, cells: Sequence[Piece]) -> Line:
         return grid([cells, [plain(" " * each) for each in (*self._widths, 0)[: len(cells)]]], margin="")[0]
@@ -93,35 +101,38 @@ class Overview:
     def notes(self, stored: _Stored, width: int, seconds: float | None) -> Iterator[Line]:
         """What the tables rest on and do not cover, and the command that draws a counterexample."""
         rows = self._rows
-        meanings = (f"{name}: {_MEANINGS[name]}." for name in self._names if name in _MEANINGS)
-        yield from wrapped(" ".join(meanings), width, Style.FAINT)
+        yield from self._assumption(width)
         for name, text in skipped(self.specs[0], self._names).items():
             yield from wrapped(f"{name} {text}.", width, Style.WARNING)
-        has_crash = any(row.crashes.get(name) for row in rows for name in self._names)
-        bounds = _pinned_bounds(self.specs[0]) if self._is_pinned else ""
-        scope = (bounds, self._assumption(), f"{CRASH} marks a crash." * has_crash)
-        yield from wrapped(" ".join(filter(None, scope)), width, Style.WARNING)
-        uncovered = ", ".join(bug.name for bug in CURRENT.unmodelled)
-        yield from wrapped(f"No row covers these losses: {uncovered}.", width, Style.WARNING)
+        crash = f"{CRASH} marks a crash." * any(row.crashes.get(name) for row in rows for name in self._names)
+        replayed = "Replayed: stored, maybe not shortest." * any(map(self._is_replayed, rows))
+        reused = reuse_text([row._is_cached for row in self._checks.values()])
+        bounds = _pinned_bounds(self.specs[0], self._tables.get(WHOLE)) if self._is_pinned else ""
+        yield from wrapped(" ".join(filter(None, (bounds, crash, replayed, reused))), width)
+        if _PRESETS in self._tables:
+            uncovered = ", ".join(bug.name for bug in CURRENT.unmodelled)
+            yield from wrapped(f"The rows without operations miss these losses: {uncovered}.", width, Style.WARNING)
         if not self._is_pinned:
             yield from _next_election(rows, width)
         for text, style in dict.fromkeys(remark for row in rows for remark in remarks(row)):
             yield from wrapped(text, width, style)
         if not self._is_pinned:
             yield from wrapped(totals(rows, seconds), width)
-        replayed = "A replayed trace may not be shortest." * any(map(self._is_replayed, rows))
-        reused = reuse_text([row._is_cached for row in self._checks.values()])
-        yield from wrapped(f"{replayed} {reused}".strip(), width, Style.FAINT)
         paths = (stored.get(spec.name, {}).get(name) for spec in self.specs for name in self._names)
-        commands = [shlex.join(["tidegauge", "export", str(path), "-o", "trace.html"]) for path in paths if path]
+        commands = [shlex.join(["tidegauge", "export", str(path), "-o", "run.html"]) for path in paths if path]
         if commands:
-            yield line("To draw a counterexample:", Style.HEADING)
-            yield line(f"  {min(commands, key=len)}")
+            yield Line((("Picture: ", Style.HEADING), plain(min(commands, key=len))))
 
-    def _assumption(self) -> str:
+    def _assumption(self, width: int) -> Iterator[Line]:
         names = [name for name in self._names if name in STRONG]
-        subject = "All cells" if names == self._names else f"The cells of {listed(names)}"
-        return next((f"{subject} assume that {each}." for each in map(assumption_of, self.specs) if each), "")
+        scope = "" if names == self._names else f" for {listed(names)}"
+        if whole := self._tables.get(WHOLE):
+            # Without operations, only the first clause can be broken.
+            heading = f"Assumptions{scope} (the policies make only the first; ELR: eligible leader replicas):"
+            yield from wrapped(heading, width, Style.HEADING)
+            yield from wrapped(f"{assumption_of(whole)}.", width, Style.WARNING)
+        elif text := next(filter(None, map(assumption_of, self.specs)), ""):
+            yield from wrapped(f"Assumption{scope}: {text}.", width, Style.WARNING)
 
     def document(self, stored: _Stored) -> dict[str, Any]:
         """A comparison with a result for each row. Each invariant has the bounds and assumption of its own check."""
@@ -143,11 +154,14 @@ class Overview:
         return {**document, "unmodelled_losses": unmodelled_document(CURRENT, CURRENT.unmodelled)}
 
 
-def _pinned_bounds(spec: Spec) -> str:
-    """All cells have the `min_insync` of this one."""
-    known = {**spec.all_bounds(), **PROOF_BOUNDS}
-    bounds = in_words({name: known[name] for name in ("replicas", "min_insync", "records", "epochs", "crashes")})
-    return f"Proofs cover {bounds} that lose unflushed records."
+def _pinned_bounds(policy: Spec, whole: Spec | None) -> str:
+    """All cells start with the same min ISR, and all proofs have the same replicas and records."""
+    usual = {**policy.all_bounds(), **PROOF_BOUNDS}
+    known = whole.all_bounds() if whole else usual
+    size = "1 partition, {replicas} replicas, min ISR {min_insync}, {records} records, ".format_map(known)
+    depth = "{epochs} epochs, {crashes} crashes"
+    others = f" (policies: {depth.format_map(usual)})" if whole else ""
+    return f"Proofs cover {size}{depth.format_map(known)} that lose unflushed data{others}."
 
 
 def _next_election(rows: Sequence[Row], width: int) -> Iterator[Line]:
