@@ -78,6 +78,7 @@ EXCLUDED = {
         "elr",
         f"switch_elr; {OFFLINE}; lose_power A 0; register_uncleanly A; unfence_and_elect A; become_leader A 2",
     ),
+    "unclean-election": ("elr", f"{OFFLINE}; unfence C; elect_by_hand C; become_leader C 2"),
     "dropped-directory": (
         "dropped-directory",
         f"{OFFLINE}; fail_directory B; drop_directory B; register_cleanly B; unfence_and_elect B; become_leader B 2",
@@ -114,16 +115,16 @@ WITNESSES = {
 
 
 @cache
-def staged(name, crashes=3, records=2, **features):
+def staged(name, crashes=3, **features):
     return (
         load_spec(f"current/{name}")
-        .changed({"crashes": crashes, "losses": crashes, "records": records}, features)
+        .changed({"crashes": crashes, "losses": crashes}, features)
         .protocol()
     )
 
 
 def watched():
-    return staged("kafka", crashes=4, records=3, assumption="watched")
+    return staged("kafka", crashes=4, assumption="watched", election_by_hand="unclean")
 
 
 def ending(trace):
@@ -194,6 +195,14 @@ def test_a_record_is_acknowledged_after_each_operation_within_the_assumption(nam
     trace = played(staged("kafka-fixed"), WITNESSES[name])
     before, after = (snapshot(trace.protocol, state).acknowledged for state in trace.states[-2:])
     assert str(before) != str(after)
+
+
+@pytest.mark.slow
+def test_a_move_may_complete_after_one_unclean_stop():
+    script = """remove_replica C; delete_log C; assign_replica C; become_leader A 1; follow C A 1; lose_power B 0;
+        fence B; register_uncleanly B; leader_replays_partition A; fetch_unanswered C A; propose_expansion A C;
+        complete_reassignment C A C"""
+    assert ending(played(watched(), script))[1].broken == "none"
 
 
 @pytest.mark.slow

@@ -24,7 +24,7 @@ PINNED_PROBE: Final = 300_000
 _FIXED: Final = f"{CURRENT.preset}-fixed"
 
 #: The table of the model that has every operation. The presets in `TABLES` have none.
-WHOLE: Final = f"Kafka {CURRENT.version}, modelled with late messages, failed disks and admin operations"
+WHOLE: Final = f"Kafka {CURRENT.version}, modelled with acks=all, late messages, failed disks and operations"
 
 #: The specs that check the `STRONG` pair for the policies in `TABLES`.
 _STRONG_SPECS: Final = {

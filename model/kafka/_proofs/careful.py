@@ -33,15 +33,15 @@ CLAUSES: Final = {
         "min ISR is never set above the size of the ISR", lambda variant: variant.min_insync_change == "any"
     ),
     "reassignment": Clause(
-        "a reassignment leaves min ISR replicas in the ISR and the ELR together",
+        "a reassignment leaves min ISR replicas in the ISR, in the ELR or counted in (1)",
         lambda variant: variant.reassignment != "none",
     ),
-    "elr": Clause("ELR stays on", lambda variant: variant.elr_switch == "any"),
+    "elr": Clause("ELR stays on, and no election is unclean", lambda _: True),
     "dropped-directory": Clause(
-        "no failed directory is dropped from log.dirs", lambda variant: variant.failed_directory == "dropped"
+        "no directory is dropped from log.dirs", lambda variant: variant.failed_directory == "dropped"
     ),
     "deletion": Clause(
-        "no leader that has deleted records just up to a diverged follower's log end gets a response through to it",
+        "after a deletion, no follower whose diverged log ends at the leader's log start gets a fetch response",
         lambda variant: variant.retention != "none" and variant.fetch_at_log_start != "out-of-range",
     ),
 }
@@ -68,6 +68,10 @@ def _assigned(state: State, replicas: SetValue) -> SetValue:
     return replicas.minus(state.quorum.removed) if features.has_removals else replicas
 
 
+def _has_enough(state: State) -> Truth:
+    return _assigned(state, electable(state).union(state.recovering)).size >= _min_isr(state)
+
+
 def few_recover(state: State) -> None:
     _assume(state, "unclean-stops", _assigned(state, state.recovering).size < _min_isr(state))
 
@@ -84,7 +88,7 @@ def isr_has_min_isr(state: State) -> None:
 
 
 def enough_remain(state: State) -> None:
-    _assume(state, "reassignment", _assigned(state, electable(state)).size >= _min_isr(state))
+    _assume(state, "reassignment", _has_enough(state))
 
 
 def answers_no_diverged_follower(state: State, follower: Replica, leader: Replica) -> None:
@@ -117,7 +121,7 @@ def few_brokers_are_recovering(state: State) -> Truth:
 def one_assigned_candidate_is_intact(state: State) -> Truth:
     """The ISR, the ELR and the recovering brokers together have min ISR assigned members, so the ISR or the ELR has one
     that is not recovering."""
-    return _assigned(state, electable(state).union(state.recovering)).size >= _min_isr(state)
+    return _has_enough(state)
 
 
 def install(model: Model) -> None:
@@ -141,5 +145,5 @@ def install(model: Model) -> None:
         attach(model.before, answers, answers_no_diverged_follower)
     # Only a model that is watched has these actions.
     attach(model.after, "trim_elr", _breaks("min-isr"))
-    attach(model.after, "switch_elr", _breaks("elr"))
+    attach(model.after, "switch_elr elect_by_hand", _breaks("elr"))
     attach(model.after, "drop_directory", _breaks("dropped-directory"))

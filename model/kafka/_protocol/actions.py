@@ -46,7 +46,7 @@ def of_controller(features: Features) -> Iterator[ActionFunction]:
         yield from (controller.unfence, controller.unfence_and_elect, controller.elect_preferred)
         if features.election == "longest-log-of-all":
             yield controller.unfence_and_elect_another
-        if features.election_by_hand == "unclean":
+        if features.election_by_hand == "unclean" and features.assumption != "careful-operation":
             yield controller.elect_by_hand
     else:
         yield from (controller.controller_shrinks_isr, controller.elect_from_isr)
