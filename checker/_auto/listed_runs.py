@@ -30,4 +30,8 @@ def replayed_runs(spec: Spec, protocol: Protocol) -> Outcome:
         for each in protocol.witnesses
     }
     found = tuple(InvariantOutcome(each.predicate.name, Verdict.VIOLATED, each, method=QUICK) for each in traces)
-    return replace(unfinished((), Stopped.SETTLED), invariants=found, witnesses=witnesses, method=QUICK)
+    taken = {step.action for trace in traces for step in trace.steps}
+    seen = tuple(name for name in spec.never_enabled if name in taken)
+    unseen = tuple(name for name in spec.never_enabled if name not in taken)
+    outcome = replace(unfinished((), Stopped.SETTLED), invariants=found, witnesses=witnesses, method=QUICK)
+    return replace(outcome, _seen=seen, _unseen=unseen, _is_replayed=True)

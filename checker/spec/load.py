@@ -72,6 +72,8 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
     top.want_only(KEYS)
     source = _protocol_source(top)
     blank = Spec(document.name, source, user_invariants(top), document=document)
+    with blaming(document.place(FEATURES)):
+        blank._want_messages()
     with blaming(document.place("bounds")):
         vocabulary = _named_by(top) if is_trusted else blank.vocabulary()
     vocabulary = replace(vocabulary, invariants=(*vocabulary.invariants, *vocabulary._on_request))

@@ -116,11 +116,7 @@ WITNESSES = {
 
 @cache
 def staged(name, crashes=3, **features):
-    return (
-        load_spec(f"current/{name}")
-        .changed({"crashes": crashes, "losses": crashes}, features)
-        .protocol()
-    )
+    return load_spec(f"current/{name}").changed({"crashes": crashes, "losses": crashes}, features).protocol()
 
 
 def watched():
@@ -221,6 +217,16 @@ def test_custom_code_that_messages_would_bypass_is_an_error(tmp_path):
     (tmp_path / "own.toml").write_text('title = "Own"\nextends = "current/kafka-fixed"\nmechanisms = ["own.py"]\n')
     with pytest.raises(TidegaugeError, match="late_fetch_arrives"):
         load_spec(tmp_path / "own.toml").protocol()
+
+
+@pytest.mark.parametrize(("feature", "rule"), [("request_check", "leader-epoch"), ("fetch_fencing", "none")])
+def test_a_shipped_rule_that_excludes_messages_is_an_error(tmp_path, feature, rule):
+    with pytest.raises(TidegaugeError, match=f"{feature}="):
+        SPECS["kafka-fixed"].changed(features={feature: rule})
+    (tmp_path / "own.toml").write_text(f'title = "Own"\nextends = "current/kafka"\n[features]\n{feature} = "{rule}"\n')
+    with pytest.raises(TidegaugeError, match=f"{feature}=") as refused:
+        load_spec(tmp_path / "own.toml")
+    assert refused.value.where.line == 3
 
 
 def test_the_last_known_leader_is_not_claimed_to_be_assigned_where_it_need_not_be():

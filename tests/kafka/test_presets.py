@@ -85,7 +85,11 @@ def test_the_overview_states_the_whole_assumption_and_the_bounds_of_its_proofs()
     text = " ".join(lines)
     assert [name for name, clause in CLAUSES.items() if clause.text not in text] == []
     for name in ("current/kafka-fixed", "strong/policy-kip-279", "strong/policy-on-fetch"):
-        for words in ("{replicas} replicas", "min ISR {min_insync}", "{records} records, {epochs} epochs, {crashes} crashes"):
+        for words in (
+            "{replicas} replicas",
+            "min ISR {min_insync}",
+            "{records} records, {epochs} epochs, {crashes} crashes",
+        ):
             assert words.format_map(load_spec(name).all_bounds()) in text
     assert (len(lines) < 24, max(map(len, lines)) <= 80, "replaced-replica" in text) == (True, True, False)
 

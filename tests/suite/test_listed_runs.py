@@ -6,6 +6,11 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
+from tidegauge.checker import run
+from tidegauge.checker.limits import LimitReached
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.verdict import Stopped
+
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 COUNTER = """
@@ -73,3 +78,40 @@ def test_a_witness_off_the_run_is_left_open():
 def test_a_mistake_in_the_list_is_reported_with_its_line(steps):
     ended = tidegauge("check", spec(steps))
     assert (ended.code, "counter.toml:6" in ended.err) == (2, True)
+
+
+def test_the_spec_can_ask_for_a_search():
+    tidegauge("check", spec(["step()"] * 3, 'method = "search"'), "--json", "out.json")
+    assert json.loads(Path("out.json").read_text())["invariants"]["Low"]["steps"] == 1
+
+
+@pytest.mark.parametrize("command", ["check", "compare"])
+def test_a_replay_is_marked(command):
+    assert "replay" in tidegauge(command, spec(["step()"] * 3), "--workers=1").out
+
+
+def test_shrink_writes_the_shortest_length():
+    assert "violated = 1" in tidegauge("shrink", spec(["step()"] * 3), "-o", "-", "--workers=1").out
+
+
+def test_the_gate_names_an_action_that_is_declared_idle_but_not_judged():
+    assert "jump" not in tidegauge("gate", spec(["step()"] * 3), "--workers=1").out
+    assert "jump" in tidegauge("gate", spec(["step()"] * 3, 'never_enabled = ["jump"]'), "--workers=1").out
+
+
+def test_a_strict_gate_fails_if_the_run_takes_an_action_that_is_declared_idle():
+    assert tidegauge("gate", spec(["jump()"], 'never_enabled = ["jump"]'), "--strict", "--workers=1").code == 1
+
+
+def test_a_child_replaces_the_listed_run():
+    Path("child.toml").write_text(f'title = "Child"\nextends = "{spec(["jump()"])}"\n[expect]\nLow.violated = 2\n')
+    assert load_spec("child.toml").expect["Low"].steps == 2
+
+
+def test_an_interruption_is_reported_once(monkeypatch):
+    def interrupt(*_):
+        raise LimitReached(Stopped.INTERRUPTED)
+
+    monkeypatch.setattr(run, "replayed_runs", interrupt)
+    outcome = run.check(load_spec(spec(["jump()"])))
+    assert [reason.stopped for reason in outcome.reasons] == [Stopped.INTERRUPTED]

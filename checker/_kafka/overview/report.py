@@ -23,7 +23,7 @@ from tidegauge.checker._kafka.overview.tables import TABLES
 from tidegauge.checker._kafka.unmodelled import unmodelled_document
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.report.compare import remarks, reuse_text, totals
-from tidegauge.checker.report.compare_table import CRASH, worded_cell
+from tidegauge.checker.report.compare_table import CRASH, REPLAYED, worded_cell
 from tidegauge.checker.report.result import comparison_document
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of, skipped
@@ -87,7 +87,7 @@ class Overview:
         if entry is table[0]:
             yield from wrapped(_CAPTIONS.get(entry.table, entry.table), width, Style.HEADING)
         cells = {found.name: worded_cell(row, found) for found in row.outcome.invariants}
-        mark = [faint("replayed")] if self._is_replayed(row) else []
+        mark = [faint(REPLAYED)] if self._is_replayed(row) else []
         yield self._aligned([plain(f"  {entry.label}"), *(cells.get(name, plain("")) for name in self._names), *mark])
         if entry is table[-1] and not self._is_pinned:
             yield from wrapped(f"({bounds_text(row.spec)})", width, Style.FAINT)
