@@ -10,8 +10,8 @@ from typing import Final, Literal
 
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker._operations.conform.comparison import NOBODY, Ask
-from tidegauge.checker._operations.conform.follow import Follower, Stuck
-from tidegauge.checker._operations.conform.mapping import UNMODELLED, extra_epochs, observations, outside
+from tidegauge.checker._operations.conform.follow import Broken, Follower, Stuck
+from tidegauge.checker._operations.conform.mapping import extra_epochs, observations, outside
 from tidegauge.checker._operations.conform.run_files import GROUP_OF, KINDS, Event, Replay, Step, replay_of
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.spec import Spec
@@ -42,12 +42,14 @@ Reason = Literal["bounds", "search-limit", "left-out", "exception"]
 @dataclass(frozen=True, slots=True)
 class Outcome:
     """The model followed the first `length` events of `run`. It did not follow the next if there is a `gap`, and was
-    not compared further if the run was `cut_short`. Either may say where it was `stuck`."""
+    not compared further if the run was `cut_short`. Either may say where it was `stuck`. If the last of them
+    `breaks` a clause of the spec's assumption, the run ends there."""
 
     run: Replay
     length: int
     stuck: Stuck | None = None
     cut_short: Reason | None = None
+    breaks: str | None = None
 
     @property
     def gap(self) -> Stuck | None:
@@ -86,13 +88,16 @@ class Model:
     cluster."""
 
     def __init__(self, spec: Spec) -> None:
+        self.name, self.has_assumption = spec.name, spec.all_features().get("assumption", "none") != "none"
+        if self.has_assumption:  # without the guards, a step outside the assumption can be told from a gap
+            spec = spec.changed(features={"assumption": "watched"})
         source = spec.protocol_source
         if not isinstance(source, KafkaSource) or not (
             source.rules.controller == "kraft" and source.rules.has_eligible_replicas and source.rules.acks == "all"
         ):
-            what = f"walks run with KRaft, eligible leader replicas and acks=all, and {spec.name} does not"
+            what = f"walks run with KRaft, eligible leader replicas and acks=all, and {self.name} does not"
             raise UsageError(what, instead="Use a spec such as releases/kafka-4.3")
-        self.name, self._source = spec.name, source
+        self._source = source
         self.outside = outside(spec.all_features())
         self.bounds: Bounds | None = None
         self._follower: Follower | None = None
@@ -104,7 +109,10 @@ class Model:
         follower = self._sized(replicas, size)
         delays_responses = "delayed-fetch-response" not in self.outside
         seen = observations(replace(run, steps=run.steps[:length]), replicas, delays_responses=delays_responses)
-        if stuck := follower.follow(seen, most_states or STATES_FOR_A_RUN):
+        stuck = follower.follow(seen, most_states or STATES_FOR_A_RUN)
+        if isinstance(stuck, Broken):
+            return Outcome(run, stuck.observation.length, breaks=stuck.clause)
+        if stuck:
             followed = max(0, stuck.observation.length - len(stuck.observation.events))
             return Outcome(run, followed, stuck, None if stuck.is_proved else "search-limit")
         return Outcome(run, length, None, reason)
@@ -130,7 +138,7 @@ class Model:
             if needed > largest:
                 return length, size, "bounds"
             # Recorder.java adds these two to avoid a case, and by themselves they change nothing.
-            if kind in UNMODELLED or (kind in self.outside and kind not in ("fetch-disconnect", "checkpoint")):
+            if kind in self.outside and kind not in ("fetch-disconnect", "checkpoint"):
                 return length, size, "left-out"
             size = needed
         if run.violation and run.violation.exception:
@@ -175,7 +183,8 @@ class Gap:
 @dataclass(slots=True)
 class Comparison:
     """`events`, `acknowledged` and `elections` count what the model followed, in all walks. A walk is `followed` only
-    if the model followed it to its end, which for `violations` of them was a violation."""
+    if the model followed it to its end. For `violations` of them that was a violation, and those in `broken` ended
+    before any, at the event that broke a clause of the assumption."""
 
     version: str
     seed: int
@@ -188,6 +197,7 @@ class Comparison:
     acknowledged: int = 0
     elections: int = 0
     cut_short: Counter[Reason] = field(default_factory=Counter)
+    broken: Counter[str] = field(default_factory=Counter)
     gaps: dict[str, Gap] = field(default_factory=dict)
     #: Shrunk runs for which the search neither found the model's steps nor ruled them out.
     undecided: dict[str, Gap] = field(default_factory=dict)
@@ -200,9 +210,9 @@ class Comparison:
 
     @property
     def left_out(self) -> list[str]:
-        """What the spec lacks, the kinds that `--events` did not ask for, and those that every spec lacks."""
+        """What the spec lacks, and the kinds that `--events` did not ask for."""
         unwanted = (kind for kind, group in GROUP_OF.items() if group not in self.groups)
-        return list(dict.fromkeys((*self.model.outside, *unwanted, *UNMODELLED)))
+        return list(dict.fromkeys((*self.model.outside, *unwanted)))
 
 
 def outcomes(ask: Ask, comparison: Comparison, walks: int) -> Iterator[Outcome]:
@@ -249,7 +259,10 @@ def _count(comparison: Comparison, outcome: Outcome, shortest: Outcome | None) -
         comparison.cut_short[outcome.cut_short] += 1
     elif not outcome.gap:
         comparison.followed += 1
-        comparison.violations += outcome.run.violation is not None
+        if outcome.breaks:
+            comparison.broken[outcome.breaks] += 1
+        elif outcome.run.violation:
+            comparison.violations += 1
     comparison.events += outcome.length
     comparison.acknowledged += outcome.acknowledged
     comparison.elections += outcome.elections

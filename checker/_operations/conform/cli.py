@@ -202,7 +202,7 @@ def replay(file: Path, version: str | None, against: str | None, patch: Path | N
     """Repeat the differences, or the run of `conform fuzz`, saved in FILE.
 
     Exit codes: 0 all resolved, 1 a difference, violation or gap remains, 2 invalid file, 3 the comparison was cut
-    short, or Java, Maven or Kafka is missing.
+    short or left the spec's assumption, or Java, Maven or Kafka is missing.
     """
     document = read_document(file, difference_file.SCHEMA, "record of differences", run_files.SCHEMA)
     if document["schema"] == run_files.SCHEMA:
@@ -241,4 +241,6 @@ def _replay_run(
         console.show(report_fuzz.run_lines(version, run, console.width, patch))
         return ExitCode.FAILED if run.violation else ExitCode.PASSED
     console.show(report_against.outcome_lines(version, model, outcome, cases, console.width))
-    return ExitCode.FAILED if outcome.gap else ExitCode.INCONCLUSIVE if outcome.cut_short else ExitCode.PASSED
+    if outcome.gap:
+        return ExitCode.FAILED
+    return ExitCode.INCONCLUSIVE if outcome.cut_short or outcome.breaks else ExitCode.PASSED

@@ -21,6 +21,7 @@ from tidegauge.checker.cache import user_cache
 from tidegauge.checker.compile._internal.python_calls import EXPAND
 from tidegauge.checker.compile.native import NativeProtocol, compile_native
 from tidegauge.checker.compile.packing import WORD_BITS, Packing
+from tidegauge.model.kafka._proofs.careful import CLAUSES
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.evaluate import apply
 from tidegauge.model.language.protocol import Protocol, Step
@@ -41,6 +42,13 @@ class Stuck:
     observation: Observation
     nearest: Values
     is_proved: bool
+
+
+class Broken(NamedTuple):
+    """The model reached `observation` by a step that breaks this clause of its assumption."""
+
+    observation: Observation
+    clause: str
 
 
 class _Target(NamedTuple):
@@ -118,8 +126,8 @@ class Follower:
         self._likely: dict[tuple[Event, ...], dict[str, frozenset[int]]] = {}
         self._left = math.inf
 
-    def follow(self, observations: Iterable[Observation], most_states: int) -> Stuck | None:
-        """None if the model follows. Each search that goes back to earlier events visits at most `most_states`."""
+    def follow(self, observations: Iterable[Observation], most_states: int) -> Stuck | Broken | None:
+        """None if it follows to the end. Each search that goes back to earlier events visits at most `most_states`."""
         first, *others = observations
         self._cached.clear()
         mask, value = self._packed(first.compared)
@@ -135,12 +143,20 @@ class Follower:
                 except _LimitError:
                     return Stuck(target.observation, self._nearest(kept[-1], target), is_proved=False)
                 # The last ones have taken most steps, such as a fetch whose offset will count later.
-                if not (found := target.matching(reached)[::-1][:_KEPT]):
+                if not (found := target.matching(reached)[::-1]):
                     return Stuck(target.observation, self._nearest(reached, target), is_proved=True)
+                found = sorted(found, key=self._broken)[:_KEPT]
             for move in target.observation.last_moves:
                 found = [next(iter(target.matching([self._moved(state, move, target)])), state) for state in found]
-            kept.append(found)
+            kept.append([state for state in found if not self._broken(state)])
+            if not kept[-1]:
+                return Broken(target.observation, list(CLAUSES)[self._broken(found[0]) - 1])
         return None
+
+    def _broken(self, state: _State) -> int:
+        """The number of the clause that a watched model has broken, or 0."""
+        shift, mask, *_ = self._cells.get(("broken",), (0, 0))
+        return (state & mask) >> shift
 
     def _guess(self, states: Sequence[_State], target: _Target) -> list[_State]:
         """Each state after the observation's moves, and the fewest likely steps that then match the target."""

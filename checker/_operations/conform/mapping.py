@@ -8,8 +8,8 @@ from operator import itemgetter
 from typing import Any, Final, TypeAlias
 
 from tidegauge.checker._operations.conform.comparison import NOBODY
-from tidegauge.checker._operations.conform.moves import Move, Moves, log_end
-from tidegauge.checker._operations.conform.run_files import BROKERS, GROUP_OF, Event, Replay
+from tidegauge.checker._operations.conform.moves import Move, Moves, log_end, min_isr
+from tidegauge.checker._operations.conform.run_files import BROKERS, Event, Replay
 
 #: Values of the model's cells, by their paths. A path that the model lacks is ignored, unless it is in `CONSTANTS`.
 Values: TypeAlias = "dict[tuple[str, ...], int]"
@@ -17,6 +17,7 @@ Values: TypeAlias = "dict[tuple[str, ...], int]"
 #: What a model without these variables assumes.
 CONSTANTS: Final[Values] = {
     ("quorum", "min_insync"): 2,
+    ("quorum", "elr_off"): False,
     **{("quorum", "removed", name): False for name in BROKERS},
     **{("replicas", name, "log_start"): 0 for name in BROKERS},
 }
@@ -41,10 +42,13 @@ _NEEDS: Final[dict[str, Callable[[Mapping[str, str]], bool]]] = {
     "set-min-isr": lambda has: has["min_insync_change"] != "none",
     "fail-directory": lambda has: has["failed_directory"] != "none",
     "delete-records": lambda has: has["retention"] != "none",
+    **dict.fromkeys(  # enabling ELR can raise min ISR
+        ("start-without-elr", "disable-elr", "enable-elr"),
+        lambda has: has["elr_switch"] == "any" and has["min_insync_change"] != "none",
+    ),
+    "set-cluster-min-isr": lambda has: has["min_insync_change"] != "none",
+    **dict.fromkeys(("delay-directory", "late-directory"), lambda has: has["offline_replicas"] == "unfenced"),
 }
-
-#: The kinds of event that no spec has a feature for.
-UNMODELLED: Final = tuple(kind for kind in GROUP_OF if kind not in _NEEDS)
 
 
 def outside(features: Mapping[str, str]) -> tuple[str, ...]:
@@ -139,7 +143,8 @@ class _Reader:
             ("quorum", "leader"): controller["leader"],
             ("quorum", "leader_epoch"): controller["leader_epoch"] + self.extra,
             ("quorum", "last_leader"): next(iter(controller["last_known_elr"]), NOBODY),
-            ("quorum", "min_insync"): controller["min_isr"],
+            ("quorum", "min_insync"): min_isr(controller),
+            ("quorum", "elr_off"): not controller.get("has_elr", True),
         }
         for number, name in enumerate(self.names):
             values["quorum", "isr", name] = number in controller["isr"]

@@ -33,9 +33,10 @@ _REPORT: Final = """begin_shutdown_and_elect begin_shutdown_of_last_leader begin
     remove_offline_leader repeat_election"""
 _REGISTER: Final = "register register_cleanly register_uncleanly register_uncleanly_and_elect drop_directory"
 #: Any partition change may also complete a reassignment, or elect a leader.
-_REMOVE: Final = f"remove_replica cancel_reassignment remove_replica_and_elect {_ELECT}"
+_REMOVE: Final = f"remove_replica cancel_reassignment remove_replica_and_elect replace_last_leader drop_elr {_ELECT}"
 _FENCE: Final = f"fence fence_leader fence_leader_and_elect {_REMOVE}"
 _ALTER: Final = f"controller_alters_isr controller_accepts_late_copy complete_reassignment {_REMOVE}"
+_SETTINGS: Final = ("set-min-isr", "set-cluster-min-isr", "start-without-elr", "disable-elr", "enable-elr")
 
 #: The actions that are searched first, if an event's moves do not reach Kafka's state.
 ACTIONS: Final = {
@@ -51,7 +52,7 @@ ACTIONS: Final = {
     "alter-disconnect": "retry_alter_partition",
     "late-alter": _ALTER,
     "heartbeat": f"unfence unfence_and_elect unfence_offline {_REPORT} {_FENCE}",
-    "assign-directory": _REMOVE,
+    **dict.fromkeys(("assign-directory", "late-directory"), f"remove_offline_follower remove_offline_leader {_REMOVE}"),
     "write": f"write {_COMMIT}",
     "isr-timer": "propose_shrink propose_shrink_of_several",
     "fence": _FENCE,
@@ -63,7 +64,7 @@ ACTIONS: Final = {
     "restart": f"{_REGISTER} {_ADOPT} {_REMOVE}",
     "reassign": f"assign_replica assign_replica_and_elect {_REMOVE}",
     "cancel-reassignment": _REMOVE,
-    "set-min-isr": "set_min_insync",
+    **dict.fromkeys(_SETTINGS, "set_min_insync trim_elr switch_elr drop_elr"),
     "fail-directory": "fail_directory delay_fetch retry_alter_partition",
     "delete-records": "delete_records",
 }
@@ -77,6 +78,12 @@ def _move(actions: str, *arguments: int) -> Move:
 
 def log_end(broker: _Json) -> int:
     return int(broker["log_start"] + len(broker["log"]))
+
+
+def min_isr(controller: _Json) -> int:
+    """The value that brokers come to use. The controller's differs only if both are static, so without ELR, and then it
+    has no effect."""
+    return int(controller.get("brokers_min_isr", controller["min_isr"]))
 
 
 def _leading(broker: _Json) -> _Json:
@@ -102,7 +109,7 @@ class Moves:
 
     def at_start(self) -> list[Move]:
         """The fourth broker is removed, if the model has it."""
-        moves = [_move("set_min_insync", self.states[0]["controller"]["min_isr"])]
+        moves = [_move("set_min_insync", min_isr(self.states[0]["controller"]))]
         if self.offset:
             moves += [_move("remove_replica", 3), _move("delete_log", 3), _move("become_leader", 0, self.offset)]
             moves += [_move("follow", follower, 0, self.offset) for follower in (1, 2)]
@@ -163,8 +170,17 @@ class Moves:
                 yield _move("register register_cleanly register_uncleanly", own)
                 if own not in step.state["controller"]["replicas"]:
                     yield _move("delete_log", own)
-            case "set-min-isr" if step.state["controller"] != self.states[number - 1]["controller"]:  # else no record
-                yield _move("set_min_insync", step.state["controller"]["min_isr"])
+            case _ if kind in _SETTINGS:
+                yield from self._of_setting(kind, self.states[number - 1]["controller"], step.state["controller"])
+
+    def _of_setting(self, kind: str, old: _Json, new: _Json) -> Iterator[Move]:
+        """Min ISR changes while ELR is off, if the event does both. Setting a topic's value again writes no record."""
+        if kind in ("start-without-elr", "disable-elr"):
+            yield _move("switch_elr")
+        if min_isr(old) != min_isr(new) or (kind.startswith("set-") and old != new):
+            yield _move("set_min_insync", min_isr(new))
+        if kind == "enable-elr":
+            yield _move("switch_elr")
 
     def _going_down(self, kind: str, number: int, own: int) -> Move:
         """A broker that has crashed may lose power later, so the model's loses at once what Kafka's will."""

@@ -9,11 +9,12 @@ from typing import Any, Final
 
 from tidegauge.checker._operations.conform.against_model import Comparison, Model, Outcome
 from tidegauge.checker._operations.conform.comparison import NOBODY
-from tidegauge.checker._operations.conform.mapping import UNMODELLED, Values, extra_epochs
+from tidegauge.checker._operations.conform.mapping import Values, extra_epochs
 from tidegauge.checker._operations.conform.report_fuzz import steps_lines
 from tidegauge.checker._operations.conform.run_files import BROKERS
 from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, seconds_text, wrapped
 from tidegauge.model.errors import ExitCode
+from tidegauge.model.kafka._proofs.careful import CLAUSES
 
 SCHEMA: Final = "tidegauge/fuzz-against/1"
 
@@ -32,6 +33,7 @@ _VARIABLES: Final = {
     "proposal": "pending ISR expansion",
     "shutting_down": "brokers in controlled shutdown",
     "min_insync": "min ISR",
+    "elr_off": "ELR feature",
     "up": "status",
     "acknowledged": "acknowledged records",
 }
@@ -65,6 +67,7 @@ def comparison_document(comparison: Comparison, stored: Mapping[str, Path]) -> d
         "bounds": comparison.model.bounds and asdict(comparison.model.bounds),
         **{name: getattr(comparison, name) for name in counts},
         "cut_short": dict(sorted(comparison.cut_short.items())),
+        "assumption_broken": dict(sorted(comparison.broken.items())) if comparison.model.has_assumption else None,
         "stopped": "interrupted" if comparison.is_interrupted else None,
         "gaps": [run for run in runs if run["kind"] in comparison.gaps],
         "undecided": [run for run in runs if run["kind"] not in comparison.gaps],
@@ -81,12 +84,14 @@ def comparison_lines(comparison: Comparison, stored: Mapping[str, Path], seconds
         yield from wrapped(f"{followed}. No gap was found; this is not a proof.", width)
     counts = _counts_text(comparison.events, comparison.acknowledged, comparison.elections)
     yield from labelled("followed", f"{counts}; seed {comparison.seed}", width)
+    if comparison.model.has_assumption:
+        yield from labelled("assumption", _broken_text(comparison), width)
     if comparison.violations:
-        yield from labelled("violated", f"in Kafka, in {comparison.violations:,} of the followed walks", width)
+        within = ", within the assumption" * comparison.model.has_assumption
+        yield from labelled("violated", f"in Kafka, in {comparison.violations:,} of the followed walks{within}", width)
     cut = (f"{count_text(count, 'walks')}: {_REASONS[why]}" for why, count in sorted(comparison.cut_short.items()))
     yield from labelled("cut short", "; ".join(cut), width, Style.WARNING)
-    yield from labelled("left out", ", ".join(each for each in comparison.left_out if each not in UNMODELLED), width)
-    yield from labelled("in no model", f"and so left out: {', '.join(UNMODELLED)}", width)
+    yield from labelled("left out", ", ".join(comparison.left_out), width)
     if bounds := comparison.model.bounds:
         size = f"{bounds.replicas} replicas, {bounds.records} records, {bounds.epochs} epochs"
         yield from labelled("bounds", f"up to {size}", width)
@@ -105,6 +110,12 @@ def comparison_lines(comparison: Comparison, stored: Mapping[str, Path], seconds
         yield from (BLANK, line("To run one again: tidegauge conform replay FILE"))
 
 
+def _broken_text(comparison: Comparison) -> str:
+    clauses = ", ".join(f"{clause} {count:,}" for clause, count in sorted(comparison.broken.items()))
+    ended = f"{comparison.broken.total():,} of the followed walks ended at an event that breaks it"
+    return f"{ended}: {clauses}" if clauses else "no followed walk breaks it"
+
+
 def outcome_lines(version: str, model: Model, outcome: Outcome, cases: Sequence[str], width: int) -> Iterator[Line]:
     """A stored run that was taken again. It has the `cases`, which the spec leaves out."""
     run = f"this run of Kafka {version}"
@@ -113,6 +124,9 @@ def outcome_lines(version: str, model: Model, outcome: Outcome, cases: Sequence[
     elif outcome.cut_short:
         where = f"at event {outcome.length + 1}: {_REASONS[outcome.cut_short]}"
         yield from wrapped(f"The comparison of {model.name} with {run} was cut short {where}.", width, Style.WARNING)
+    elif outcome.breaks:
+        where = f"up to event {outcome.length}, which breaks its assumption that {CLAUSES[outcome.breaks].text}"
+        yield from wrapped(f"{model.name} follows {run} {where}.", width, Style.WARNING)
     else:
         yield from wrapped(f"{model.name} follows {run}.", width, Style.GOOD)
     yield from labelled("followed", _counts_text(outcome.length, outcome.acknowledged, outcome.elections), width)
@@ -168,6 +182,8 @@ def _value_text(variable: tuple[str, ...], paths: list[tuple[str, ...]], values:
             return f"{{{', '.join(f'{path[-1]} at {values[path]}' for path in paths if values[path] != NOBODY)}}}"
         case "up":
             return "running" if values[variable] else "down"
+        case "elr_off":
+            return "disabled" if values[variable] else "enabled"
         case _ if variable not in values:
             return f"{{{', '.join(path[-1] for path in paths if values[path])}}}"
         case _ if values[variable] == NOBODY:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import json
-from dataclasses import replace
+from dataclasses import asdict, replace
 from functools import cache
 from pathlib import Path
 
@@ -17,6 +17,7 @@ from tidegauge.checker.spec import load_spec
 
 SPEC = "kraft/kafka-4"
 A, B, C = range(3)
+STAGED = against_model.Model._staged
 
 
 @pytest.fixture(autouse=True)
@@ -26,9 +27,9 @@ def _elsewhere(tmp_path, tmp_path_factory, monkeypatch):
 
 
 @cache
-def staged(bounds, stage=against_model.Model._staged):
+def staged(bounds):
     """Once for all tests, which have the same rules."""
-    return stage(model(), bounds)
+    return STAGED(model(), bounds)
 
 
 @cache
@@ -155,6 +156,27 @@ def test_walks_that_are_cut_short_do_not_count_as_followed(monkeypatch):
     assert "holds" not in ended.out
 
 
+@pytest.mark.slow
+def test_a_walk_ends_where_it_breaks_the_assumption_and_its_violation_does_not_count(monkeypatch):
+    within, careless = recorded("truncation"), recorded("truncation")
+    del within["steps"][3:], careless["steps"][3:]
+    state = within["steps"][-1]["state"]
+    for broker in (B, C, A):
+        brokers = [{**each, "status": "down", "replica": None} for each in state["brokers"]]
+        state = {**state, "brokers": [*state["brokers"][:broker], brokers[broker], *state["brokers"][broker + 1 :]]}
+        careless["steps"].append({"event": "crash", "broker": broker, "value": 0, "error": "NONE", "state": state})
+    careless["violation"] = asdict(run_files.Violation("NoAcknowledgedLoss", "unknown", [A], 0, 0, ""))
+    walking(monkeypatch, within, careless)
+    monkeypatch.setattr(against_model.Model, "_staged", STAGED)
+    spec = 'extends = "releases/kafka-4.3"\n[features]\nassumption = "careful-operation"\n'
+    Path("careful.toml").write_text(spec, encoding="utf-8")
+    ended, document = fuzzed(2, "--against", "careful.toml")
+    counts = [document[each] for each in ("followed", "violations", "events", "assumption_broken", "cut_short")]
+    assert (ended.code, counts, "unclean-stops 1" in ended.out) == (3, [2, 0, 3 + 5, {"unclean-stops": 1}, {}], True)
+    Path("run.json").write_text(json.dumps(run_files.run_document("4.3.1", run_files.replay_of(careless))), "utf-8")
+    assert tidegauge("conform", "replay", "run.json", "--against", "careful.toml").code == 3
+
+
 def test_a_stored_run_names_only_a_shipped_spec(monkeypatch):
     run = recorded("truncation")
     walking(monkeypatch, run)
@@ -172,15 +194,14 @@ def test_a_spec_of_another_cluster_is_refused_before_java_is_needed(spec, monkey
     assert (ended.code, ended.out) == (2, "")
 
 
-def test_every_optional_event_needs_a_feature_or_is_in_no_model():
-    without_one = {group for kind, group in run_files.GROUP_OF.items() if kind not in mapping._NEEDS}
-    assert without_one == {"elr", "cluster-min-isr", "late-directory"}
+def test_every_optional_event_needs_a_feature():
+    assert run_files.GROUP_OF.keys() <= mapping._NEEDS.keys()
     assert moves.ACTIONS.keys() <= {"start", *run_files.KINDS}
 
 
-@pytest.mark.parametrize("name", ["all-operations", "all-operations-fixed"])
-def test_the_specs_with_every_operation_leave_nothing_out(name):
-    assert against_model.Model(load_spec(ROOT / f"benchmarks/specs/{name}.toml")).outside == ()
+@pytest.mark.parametrize("name", ["current/kafka", "current/kafka-fixed"])
+def test_the_specs_of_current_kafka_leave_nothing_out(name):
+    assert against_model.Model(load_spec(name)).outside == ()
 
 
 def test_a_state_that_names_only_its_changes_is_completed():
@@ -206,6 +227,7 @@ def test_the_last_known_leader_is_compared():
     ("path", "value", "variable"),
     [
         (("controller", "min_isr"), 1, ("quorum", "min_insync")),
+        (("controller", "brokers_min_isr"), 1, ("quorum", "min_insync")),
         (("controller", "replicas"), [A, B], ("quorum", "removed")),
         (("brokers", A, "log_start"), 1, ("replicas", "A", "log_start")),
     ],

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import subprocess
 import sys
+from dataclasses import asdict
 from functools import cache
 
 import pytest
@@ -17,7 +18,7 @@ from tidegauge.checker.spec import load_spec
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka]
 
-RELEASED = ROOT / "benchmarks/specs/all-operations.toml"
+RELEASED = "current/kafka"
 
 
 @pytest.fixture(scope="module")
@@ -56,9 +57,9 @@ def test_walks_have_every_kind_of_event_that_is_not_left_out(kafka):
         asked = [{"do": "record-walk", "seed": 1, "number": number, "left_out": left_out} for number in range(count)]
         return [[step["event"] for step in walk["steps"]] for walk in kafka(asked)]
 
-    walks = kinds(mapping.UNMODELLED, 150)
-    assert {kind for walk in walks for kind in walk} == set(run_files.KINDS) - set(mapping.UNMODELLED)
-    assert kinds(mapping.UNMODELLED, 3) == walks[:3]
+    walks = kinds([], 150)
+    assert {kind for walk in walks for kind in walk} == set(run_files.KINDS)
+    assert kinds([], 3) == walks[:3]
     assert {kind for walk in kinds(run_files.OPTIONAL_KINDS, 20) for kind in walk}.isdisjoint(run_files.OPTIONAL_KINDS)
 
 
@@ -75,21 +76,40 @@ def stored(kafka, name):
     return run_files.replay(kafka, run_files.stored_run(json.loads(path.read_text(encoding="utf-8")), path)[1])
 
 
-def test_the_model_with_every_operation_follows_each_stored_loss(kafka):
-    runs = {path.stem: stored(kafka, path.stem) for path in (ROOT / "tests/data/kafka-runs").glob("*.json")}
-    released = model(RELEASED)
-    for name, length in (("disabled-elr", 9), ("last-replica-standing", 0)):
-        outcome = released.compare(runs.pop(name))
-        assert (outcome.stuck, outcome.cut_short, outcome.length) == (None, "left-out", length)
-    released.prepare(list(runs.values()), against_model.SIZES[-1])
-    outcomes = {name: released.compare(run) for name, run in runs.items()}
-    endings = {name: (each.stuck, each.length, each.run.violation.cause) for name, each in outcomes.items()}
-    assert endings == {name: (None, len(run.steps), name) for name, run in runs.items()}
-    assert len(runs) >= 8
+def test_the_model_of_current_kafka_follows_each_stored_loss(kafka):
+    folder = ROOT / "tests/data/kafka-runs"
+    names = [path.relative_to(folder).with_suffix("").as_posix() for path in sorted(folder.rglob("*.json"))]
+    runs = {name: stored(kafka, name) for name in [*names, "../open-runs/reused-offset"]}
+    model(RELEASED).prepare(list(runs.values()), against_model.SIZES[-1])
+    for name, run in runs.items():
+        outcome, throws = model(RELEASED).compare(run), bool(run.violation.exception)
+        expected = (None, "exception" if throws else None, len(run.steps) - throws)
+        assert (outcome.stuck, outcome.cut_short, outcome.length) == expected, name
+    assert len(runs) >= 19
+
+
+@pytest.mark.parametrize(
+    ("events", "length", "clause"),
+    [
+        ("crash 1, fence 1, restart 1, clock", 4, None),
+        ("crash 1, clock, fail-directory 2, clock", 3, "unclean-stops"),
+        ("fence 1, set-cluster-min-isr 0 1, set-min-isr 0 2, clock", 3, "min-isr"),
+        ("clock, disable-elr, enable-elr", 2, "elr"),
+        ("start-without-elr 0 1, clock", 1, "elr"),
+        ("fail-directory 1, begin-shutdown 1, stop 1, fence 1, restart 1 1, clock", 5, "dropped-directory"),
+    ],
+)
+def test_a_run_ends_at_the_event_that_breaks_the_assumption(events, length, clause, kafka):
+    """No patch changes these runs."""
+    parsed = [run_files.Event(kind, *map(int, numbers)) for kind, *numbers in map(str.split, events.split(","))]
+    (response,) = kafka([{"do": "record", "left_out": [], "events": list(map(asdict, parsed))}])
+    outcome = model("current/kafka-fixed").compare(run_files.replay_of(response))
+    assert len(outcome.run.steps) == len(parsed)
+    assert (outcome.stuck, outcome.cut_short, outcome.length, outcome.breaks) == (None, None, length, clause)
 
 
 @pytest.mark.parametrize(("number", "key", "value"), [(11, "isr", [1]), (21, "isr", [0, 1, 2]), (35, "elr", [])])
-def test_the_model_with_every_operation_stops_at_a_corrupted_value(number, key, value):
+def test_the_model_of_current_kafka_stops_at_a_corrupted_value(number, key, value):
     run = json.loads((ROOT / "tests/data/kafka-states/truncation.json").read_text(encoding="utf-8"))
     run["steps"][number - 1]["state"]["controller"][key] = value
     assert model(RELEASED).compare(run_files.replay_of(run), 300).stuck.observation.length == number
@@ -97,7 +117,7 @@ def test_the_model_with_every_operation_stops_at_a_corrupted_value(number, key, 
 
 @pytest.mark.thorough
 @pytest.mark.parametrize("rules", ["released", "fixed"])
-def test_the_models_with_every_operation_follow_walks(rules, tmp_path):
+def test_the_models_of_current_kafka_follow_walks(rules, tmp_path):
     command = [sys.executable, ROOT / "benchmarks/against.py", rules, "0", "500"]
     ended = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
     assert ended.returncode == 0, ended.stdout + ended.stderr

@@ -12,7 +12,6 @@ from kafka_sources import jars, mutant, scala_mutants
 
 from tidegauge.checker._operations.conform import against_model, fuzzing, run_files
 from tidegauge.checker._operations.conform.jars import DEFAULT
-from tidegauge.checker._operations.conform.mapping import UNMODELLED
 from tidegauge.checker.spec import load_spec
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka, pytest.mark.thorough]
@@ -46,7 +45,7 @@ def model():
 
 
 def walk(ask, number):
-    return ask([{"do": "record-walk", "seed": 0, "number": number, "left_out": [*model().outside, *UNMODELLED]}])[0]
+    return ask([{"do": "record-walk", "seed": 0, "number": number, "left_out": model().outside}])[0]
 
 
 def digest(response):

@@ -73,6 +73,11 @@ public final class Quorum extends Managers {
         return minIsr;
     }
 
+    /** Until then, the controller and the brokers each use their static min.insync.replicas. */
+    public boolean isConfigured() {
+        return !minIsrs.isEmpty();
+    }
+
     public boolean hasElr() {
         return features.isElrFeatureEnabled();
     }

@@ -65,6 +65,9 @@ final class Recorder {
                 sources.add(new Event(kind, broker, 0));
             }
         }
+        if (used.contains("elr") && random.nextBoolean()) {
+            take(new Event(Kind.START_WITHOUT_ELR, 0, random.nextInt(2)));
+        }
         while (steps.size() < LENGTH && cluster.violation == null) {
             double[] rates = sources.stream().mapToDouble(source -> rate(source.kind(), random)).toArray();
             for (int left = 1 + random.nextInt(EPISODE); left > 0; left--) {

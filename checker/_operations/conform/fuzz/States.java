@@ -21,7 +21,8 @@ final class States {
 
     static ObjectNode of(Cluster cluster) {
         ObjectNode state = JSON.createObjectNode();
-        state.set("controller", controller(cluster.quorum));
+        state.set("controller", controller(cluster.quorum).put("has_elr", cluster.quorum.hasElr())
+            .put("brokers_min_isr", cluster.quorum.isConfigured() ? cluster.quorum.minIsr() : cluster.staticMinIsr));
         ArrayNode brokers = state.putArray("brokers");
         Arrays.stream(cluster.brokers).forEach(broker -> brokers.add(broker(broker)));
         state.set("committed", records(cluster.ledger.committed));
