@@ -146,6 +146,18 @@ def describe_drop_elr(before: Snapshot, after: Snapshot) -> str:
     return "The controller empties the ELR, which is switched off."
 
 
+def describe_keep_offline_leader(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"{replica} reports its failed log directory as it is elected. It leaves the ISR, but stays the leader."
+
+
+def describe_fence_kept_leader(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"The controller fences {replica}, which is outside the ISR and so stays the leader."
+
+
+def describe_report_new_directory(before: Snapshot, after: Snapshot, replica: str) -> str:
+    return f"{replica} reports its new log directory, and the patched controller removes it from the ELR."
+
+
 def describe_promote_future_log(before: Snapshot, after: Snapshot, replica: str, kept: int) -> str:
     lost = before.replicas[replica].log[kept:]
     names = " and ".join(record.id for record in lost) + why_it_matters(before, lost, replica)

@@ -38,7 +38,8 @@ CLAUSES: Final = {
     ),
     "elr": Clause("ELR stays on, and no election is unclean", lambda _: True),
     "dropped-directory": Clause(
-        "no directory is dropped from log.dirs", lambda variant: variant.failed_directory == "dropped"
+        "no directory is dropped from log.dirs, and a broker reports a new one before it enters the ELR",
+        lambda variant: variant.failed_directory == "dropped",
     ),
     "deletion": Clause(
         "after a deletion, no follower whose diverged log ends at the leader's log start gets a fetch response",
@@ -146,4 +147,4 @@ def install(model: Model) -> None:
     # Only a model that is watched has these actions.
     attach(model.after, "trim_elr", _breaks("min-isr"))
     attach(model.after, "switch_elr elect_by_hand", _breaks("elr"))
-    attach(model.after, "drop_directory", _breaks("dropped-directory"))
+    attach(model.after, "drop_directory report_new_directory", _breaks("dropped-directory"))

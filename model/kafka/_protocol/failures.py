@@ -258,6 +258,9 @@ def remove_offline_leader(state: State, replica: Replica, successor: Successor) 
     """The leader reports its failed directory, and the same change elects its successor, if there is one."""
     require(successor != replica, state.quorum.leader == replica)
     _report(state, replica)
+    if features.has_elr_switch:  # without ELR the last member stays, unless one that is left in the ELR succeeds it
+        is_eligible = state.quorum.eligible.any(lambda each: successor == each)
+        state.quorum.isr = where(is_eligible, state.quorum.isr.without(replica), state.quorum.isr)
     hand_over(state, successor)
 
 
@@ -282,6 +285,29 @@ def repeat_election(state: State) -> None:
     quorum = state.quorum
     require(quorum.lost_directories.any(lambda replica: ~state.replicas[replica].up))
     enter_epoch(state, quorum.leader, quorum.isr)
+
+
+@action(describe=operations.describe_keep_offline_leader, draws=operations.draw_remove_offline)
+def keep_offline_leader(state: State, replica: Replica) -> None:
+    """The last ISR member of a partition that went offline without ELR sends a heartbeat after ELR is enabled. That
+    elects it and reports its failed directory, in two changes that do not see each other: it leads an empty ISR."""
+    require(state.quorum.leader == replica, state.quorum.isr.is_just(replica), ~state.quorum.elr_off)
+    _report(state, replica)
+
+
+@action(describe=operations.describe_fence_kept_leader)
+def fence_kept_leader(state: State, replica: Replica) -> None:
+    """Fencing changes only the partitions that have the broker in their ISR, so such a leader stays."""
+    quorum = state.quorum
+    require(quorum.leader == replica, ~quorum.isr.has(replica), ~quorum.fenced.has(replica))
+    quorum.fenced.add(replica)
+
+
+@action(describe=operations.describe_report_new_directory)
+def report_new_directory(state: State, replica: Replica) -> None:
+    """With the patch for dropped-directory, the report takes the broker out of the ELR even if it has caught up."""
+    require(state.quorum.lost_directories.has(replica), state.quorum.eligible.has(replica))
+    state.quorum.eligible.remove(replica)
 
 
 @action(describe=operations.describe_unfence_offline, draws=operations.draw_unfence_offline)
