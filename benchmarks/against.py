@@ -50,6 +50,7 @@ def first_breach(run: run_files.Replay) -> int | None:
             or (kind in ("set-min-isr", "set-cluster-min-isr") and new != old and len(isr) < least)
             or (set(old["replicas"]) - assigned and len((isr | set(new["elr"])) & assigned) < least)
             or not new["has_elr"]
+            or (kind in ("assign-directory", "late-directory") and broker in set(old["elr"]) - set(new["elr"]))
             or (kind == "restart" and has_failed and step.event.value and broker in stopped)
         ):
             return number
@@ -81,7 +82,9 @@ def follow(ask: Ask, rules: str, seed: int, walks: int) -> bool:
     comparison = against_model.Comparison(DEFAULT, seed, model, fuzzing.GROUPS)
     if model.outside:
         sys.exit(f"The spec leaves out {', '.join(model.outside)}.")
-    endings, kinds, totals = Counter[str](), Counter(dict.fromkeys(run_files.KINDS, 0)), Counter[str]()
+    # A walk with the fixes ends where ELR is disabled.
+    expected = (kind for kind in run_files.KINDS if (rules, kind) != ("fixed", "enable-elr"))
+    endings, kinds, totals = Counter[str](), Counter(dict.fromkeys(expected, 0)), Counter[str]()
     for number, outcome in enumerate(against_model.outcomes(ask, comparison, walks)):
         if why := fault(outcome, rules):
             store(outcome, f"{rules}-{seed}-{number}", why)

@@ -30,11 +30,11 @@ _RECEIVE: Final = """fetch_record_if_matching fetch_nothing_if_matching fetch_di
 _ADOPT: Final = f"become_leader follow delete_log {_LEARN}"
 _ELECT: Final = "elect_preferred elect_when_possible depose_offline_leader"
 _REPORT: Final = """begin_shutdown_and_elect begin_shutdown_of_last_leader begin_shutdown remove_offline_follower
-    remove_offline_leader repeat_election"""
+    remove_offline_leader repeat_election keep_offline_leader"""
 _REGISTER: Final = "register register_cleanly register_uncleanly register_uncleanly_and_elect drop_directory"
 #: Any partition change may also complete a reassignment, or elect a leader.
 _REMOVE: Final = f"remove_replica cancel_reassignment remove_replica_and_elect replace_last_leader drop_elr {_ELECT}"
-_FENCE: Final = f"fence fence_leader fence_leader_and_elect {_REMOVE}"
+_FENCE: Final = f"fence fence_leader fence_leader_and_elect fence_kept_leader unfence_offline {_REMOVE}"
 _ALTER: Final = f"controller_alters_isr controller_accepts_late_copy complete_reassignment {_REMOVE}"
 _SETTINGS: Final = ("set-min-isr", "set-cluster-min-isr", "start-without-elr", "disable-elr", "enable-elr")
 
@@ -51,8 +51,8 @@ ACTIONS: Final = {
     "alter-response": f"leader_learns_isr {_LEARN}",
     "alter-disconnect": "retry_alter_partition",
     "late-alter": _ALTER,
-    "heartbeat": f"unfence unfence_and_elect unfence_offline {_REPORT} {_FENCE}",
-    **dict.fromkeys(("assign-directory", "late-directory"), f"remove_offline_follower remove_offline_leader {_REMOVE}"),
+    "heartbeat": f"unfence unfence_and_elect {_REPORT} {_FENCE}",
+    **dict.fromkeys(("assign-directory", "late-directory"), f"{_REPORT} report_new_directory {_REMOVE}"),
     "write": f"write {_COMMIT}",
     "isr-timer": "propose_shrink propose_shrink_of_several",
     "fence": _FENCE,
@@ -61,7 +61,7 @@ ACTIONS: Final = {
     "crash": "crash lose_power delay_fetch retry_alter_partition",
     "power-loss": "lose_power delay_fetch retry_alter_partition",
     "checkpoint": "checkpoint_high_watermark",
-    "restart": f"{_REGISTER} {_ADOPT} {_REMOVE}",
+    "restart": f"{_REGISTER} {_ADOPT} fence unfence_offline {_REMOVE}",
     "reassign": f"assign_replica assign_replica_and_elect {_REMOVE}",
     "cancel-reassignment": _REMOVE,
     **dict.fromkeys(_SETTINGS, "set_min_insync trim_elr switch_elr drop_elr"),
