@@ -33,6 +33,9 @@ MORE = {
     "lowered-without-elr": ("NoAcknowledgedLoss", "disabled-elr"),
     "raised-before-elr": ("NoAcknowledgedLoss", "raised-min-isr"),
 }
+#: The fix for dropped-directory removes B from the ELR, although B has caught up on its new disk.
+_LATE = ROOT / "tests/data/open-runs/late-directory-report.json"
+REPORTED_LATE = run_files.stored_run(json.loads(_LATE.read_bytes()), _LATE)[1]
 SEED, WALKS = 301, 160
 #: As the release table has it: from 1 to 2, with one election. The stored run needs makeLeader to see the old value.
 RAISED_BY_ONE = """set-min-isr A 0, fence C, metadata A, set-min-isr A 1, write A, clock, isr-timer A, alter-request A,
@@ -388,6 +391,7 @@ def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
         assert scripted(ask, DROPPED_UNREPORTED).violation.cause == "dropped-directory"
         assert scripted(ask, f"{ELIGIBLE}, disable-elr, enable-elr, power-loss A").recovery == "caught-up"
         assert run_files.replay(ask, events_of(LUCKY)).violation.cause == "last-replica-standing"
+        assert run_files.replay(ask, REPORTED_LATE).violation.invariant == "NoAcknowledgedLoss"
         leads_alone = f"heartbeat A, {'metadata A, ' * 9}write A, fence A, heartbeat B"
         for change in (*(f"set-min-isr A {n}" for n in range(3)), "disable-elr, set-min-isr A 0, enable-elr"):
             offline = events_of(f"fence C, fence B, fence A, {change}, {leads_alone}")
@@ -399,6 +403,7 @@ def test_with_the_fixes_nothing_is_lost_and_every_replica_catches_up(tmp_path):
 
 def test_the_release_can_recover_by_electing_from_an_elr_that_the_fixes_drop(kafka):
     assert scripted(kafka, LUCKY).recovery == "caught-up"
+    assert run_files.replay(kafka, REPORTED_LATE).recovery == "caught-up"
 
 
 @pytest.mark.thorough
