@@ -48,7 +48,7 @@ def first_breach(run: run_files.Replay) -> int | None:
         if (
             len(recovering & assigned) >= least
             or (kind in ("set-min-isr", "set-cluster-min-isr") and new != old and len(isr) < least)
-            or (set(old["replicas"]) - assigned and len((isr | set(new["elr"])) & assigned) < least)
+            or (set(old["replicas"]) - assigned and len((isr | set(new["elr"]) | recovering) & assigned) < least)
             or not new["has_elr"]
             or (kind in ("assign-directory", "late-directory") and broker in set(old["elr"]) - set(new["elr"]))
             or (kind == "restart" and has_failed and step.event.value and broker in stopped)
