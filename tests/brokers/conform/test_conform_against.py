@@ -51,7 +51,7 @@ def corrupted(number, path, value):
     place = run["steps"][number - 1]["state"]
     for key in path[:-1]:
         place = place[key]
-    assert place[path[-1]] != value
+    assert place.get(path[-1]) != value
     place[path[-1]] = value
     return run
 
@@ -228,6 +228,7 @@ def test_the_last_known_leader_is_compared():
     [
         (("controller", "min_isr"), 1, ("quorum", "min_insync")),
         (("controller", "brokers_min_isr"), 1, ("quorum", "min_insync")),
+        (("controller", "has_elr"), False, ("quorum", "elr_off")),
         (("controller", "replicas"), [A, B], ("quorum", "removed")),
         (("brokers", A, "log_start"), 1, ("replicas", "A", "log_start")),
     ],
