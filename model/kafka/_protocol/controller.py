@@ -86,7 +86,10 @@ def store_isr(state: State, isr: SetValue) -> None:
     if features.keeps_elr:
         # KIP-966: below min ISR the high watermark is frozen, so whoever leaves then has everything committed.
         kept = quorum.eligible.union(before.minus(isr)).minus(isr)
-        kept = where(is_enough(state, isr, chosen.min_insync), set(), kept)
+        is_emptied = is_enough(state, isr, chosen.min_insync)
+        if keeps_stale_elr():
+            is_emptied = is_emptied & (isr != before)
+        kept = where(is_emptied, set(), kept)
         quorum.eligible = unless_elr_is_off(state, kept, quorum.eligible.minus(isr))
         quorum.isr = unless_elr_is_off(state, isr, where(isr.is_empty, before, isr))
     elif features.controller == "kraft":
@@ -98,6 +101,11 @@ def store_isr(state: State, isr: SetValue) -> None:
     elif features.isr_change == "in-flight":
         for leader in in_turn(state.replicas):  # KIP-497: their partition epoch is now stale
             state.replicas[leader].proposal.stands = False
+
+
+def keeps_stale_elr() -> bool:
+    """If min ISR fell while ELR was off, the ELR lasts until the partition changes. An assumption excludes that."""
+    return features.has_elr_switch and features.assumption == "none"
 
 
 def unless_elr_is_off(state: State, usual: Any, otherwise: Any) -> Any:

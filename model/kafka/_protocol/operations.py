@@ -13,7 +13,7 @@ from typing import Any, TypeAlias
 
 from tidegauge.model.kafka._display import controller
 from tidegauge.model.kafka._display import operations as text
-from tidegauge.model.kafka._extension.context import features, rule
+from tidegauge.model.kafka._extension.context import chosen, features, rule
 from tidegauge.model.kafka._extension.handlers import as_step_of
 from tidegauge.model.kafka._protocol.controller import (
     Successor,
@@ -21,7 +21,9 @@ from tidegauge.model.kafka._protocol.controller import (
     enter_epoch,
     hand_over,
     has_successor,
+    is_enough,
     is_up,
+    keeps_stale_elr,
     new_partition_epoch,
     store_isr,
     unless_elr_is_off,
@@ -282,6 +284,7 @@ def switch_elr(state: State) -> None:
 
 @action(describe=text.describe_drop_elr)
 def drop_elr(state: State) -> None:
-    """Once ELR is off, Kafka empties it with the next change of the partition. The model may do so at any time."""
-    require(state.quorum.elr_off, ~state.quorum.eligible.is_empty)
+    """Kafka empties an ELR that is off or stale with the partition's next change. The model may do so at any time."""
+    is_stale = is_enough(state, state.quorum.isr, chosen.min_insync) if keeps_stale_elr() else False
+    require(any_of(state.quorum.elr_off, is_stale), ~state.quorum.eligible.is_empty)
     state.quorum.eligible = set()

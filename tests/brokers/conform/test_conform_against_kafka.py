@@ -76,6 +76,13 @@ def stored(kafka, name):
     return run_files.replay(kafka, run_files.stored_run(json.loads(path.read_text(encoding="utf-8")), path)[1])
 
 
+def scripted(kafka, events):
+    parsed = [run_files.Event(kind, *map(int, numbers)) for kind, *numbers in map(str.split, events.split(","))]
+    (response,) = kafka([{"do": "record", "left_out": [], "events": list(map(asdict, parsed))}])
+    assert len(response["steps"]) == len(parsed)
+    return run_files.replay_of(response)
+
+
 def test_the_model_of_current_kafka_follows_each_stored_loss(kafka):
     folder = ROOT / "tests/data/kafka-runs"
     names = [path.relative_to(folder).with_suffix("").as_posix() for path in sorted(folder.rglob("*.json"))]
@@ -86,6 +93,21 @@ def test_the_model_of_current_kafka_follows_each_stored_loss(kafka):
         expected = (None, "exception" if throws else None, len(run.steps) - throws)
         assert (outcome.stuck, outcome.cut_short, outcome.length) == expected, name
     assert len(runs) >= 19
+
+
+@pytest.mark.parametrize(
+    "events",
+    [
+        "fence 1, fence 2, heartbeat 2, disable-elr, fail-directory 0, heartbeat 0",
+        "start-without-elr, fence 1, fence 2, fence 0, enable-elr, fail-directory 0, heartbeat 0, fence 0",
+        "fence 1, fence 2, disable-elr, set-min-isr 0 0, enable-elr, heartbeat 1, fence 1, crash 1, restart 1, fence 0",
+    ],
+    ids=["elected-from-a-disabled-elr", "leads-an-empty-isr", "stale-elr"],
+)
+def test_the_model_of_current_kafka_follows_what_switching_elr_leaves_behind(events, kafka):
+    run = scripted(kafka, events)
+    outcome = model(RELEASED).compare(run, 300)
+    assert (outcome.stuck, outcome.length) == (None, len(run.steps))
 
 
 @pytest.mark.parametrize(
@@ -101,10 +123,7 @@ def test_the_model_of_current_kafka_follows_each_stored_loss(kafka):
 )
 def test_a_run_ends_at_the_event_that_breaks_the_assumption(events, length, clause, kafka):
     """No patch changes these runs."""
-    parsed = [run_files.Event(kind, *map(int, numbers)) for kind, *numbers in map(str.split, events.split(","))]
-    (response,) = kafka([{"do": "record", "left_out": [], "events": list(map(asdict, parsed))}])
-    outcome = model("current/kafka-fixed").compare(run_files.replay_of(response))
-    assert len(outcome.run.steps) == len(parsed)
+    outcome = model("current/kafka-fixed").compare(scripted(kafka, events))
     assert (outcome.stuck, outcome.cut_short, outcome.length, outcome.breaks) == (None, None, length, clause)
 
 
