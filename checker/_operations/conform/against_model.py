@@ -89,7 +89,7 @@ class Model:
 
     def __init__(self, spec: Spec) -> None:
         self.name, self.has_assumption = spec.name, spec.all_features().get("assumption", "none") != "none"
-        if self.has_assumption:  # without the guards, a step outside the assumption can be told from a gap
+        if self.has_assumption:  # without the guards, a step outside the assumption is no gap
             spec = spec.changed(features={"assumption": "watched"})
         source = spec.protocol_source
         if not isinstance(source, KafkaSource) or not (
