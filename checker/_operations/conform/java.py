@@ -101,6 +101,9 @@ def _process(command: Sequence[str], space: Workspace, errors: IO[str]) -> Itera
             yield process
         finally:
             process.kill()
+            assert process.stdin is not None
+            with contextlib.suppress(BrokenPipeError):  # a JVM that did not start left the question unread
+                process.stdin.close()
 
 
 def _answers(process: subprocess.Popen[str], questions: Sequence[Question], errors: IO[str]) -> list[Any]:
