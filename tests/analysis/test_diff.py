@@ -213,6 +213,7 @@ def test_the_trace_is_one_of_the_spec_that_allows_it() -> None:
 # The report
 
 
+@pytest.mark.slow
 def test_settings_verdicts_and_the_exit_code() -> None:
     found = diff(
         load_spec("kip-279").changed(bounds=SMALL), load_spec("kip-320").changed(bounds={**SMALL, "epochs": 3})
@@ -237,6 +238,7 @@ def test_a_limit_is_inconclusive() -> None:
     assert found.exit_code == 3
 
 
+@pytest.mark.slow
 def test_specs_that_cannot_be_compared_step_by_step() -> None:
     ended = tidegauge(
         "diff", "kip-320", "kip-320-two-replicas", *("--replicas", "2"), "--epochs", "2", "--records", "1"

@@ -78,6 +78,7 @@ def test_several_invariants_stay_violated_together() -> None:
     assert {found.name: found.steps for found in check(found.spec).invariants} == found.violated
 
 
+@pytest.mark.slow
 def test_variants_called_safe_satisfy_every_property() -> None:
     for name in SAFE:
         specs = [load_spec(each) for each in shipped_specs() if not each.startswith(("examples/", "slow/"))]

@@ -198,6 +198,7 @@ def test_terminal_states_are_shown_and_a_lemma_on_request():
     assert names(counter("NotFour")) == ["not_four"]
 
 
+@pytest.mark.slow
 def test_what_the_garbage_collector_calls_is_no_part_of_the_protocol():
     def collecting(_phase, _info):
         collections.append(1)

@@ -93,6 +93,7 @@ def test_a_full_disk_is_reported_and_the_search_resumes_once_there_is_space(smal
     assert (ended.code, timeless(ended.out)) == (1, whole)
 
 
+@pytest.mark.slow
 def test_so_it_is_with_scratch(small_disk: Path) -> None:
     require_reported(as_if_large("--scratch", str(small_disk)))
     assert not list(small_disk.iterdir())

@@ -35,6 +35,7 @@ def counterexample(bug):
 
 
 @pytest.mark.parametrize("bug", CAUSES)
+@pytest.mark.slow
 def test_a_counterexample_follows_the_reported_cause(bug):
     trace = counterexample(bug)
     actions = iter(step.action for step in trace.steps)

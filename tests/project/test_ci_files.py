@@ -412,6 +412,7 @@ def test_the_gate_knows_every_option() -> None:
 
 
 @pytest.mark.parametrize(("text", "code"), [(PASSING, 0), (FAILING, 1)])
+@pytest.mark.slow
 def test_the_step_with_the_real_gate(runner: Runner, text: str, code: int, tmp_path_factory: Any) -> None:
     runner.program("tidegauge", f'#!/bin/sh\nexec "{sys.executable}" -m tidegauge.checker.cli "$@"\n')
     work = runner.folder / "work"

@@ -46,14 +46,19 @@ def test_blocks_print_what_the_page_says(name: str, request: pytest.FixtureReque
     assert today == page.path.read_text(encoding="utf-8"), "make accept, then read the difference"
 
 
+#: Their tables replay many counterexamples.
+REPLAYING = ("docs/kafka-model.md", "docs/losses.md", "counterexamples/README.md")
+
+
 @pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=slow_unless("counterexamples" not in name)) for name in doc_tables.PAGES]
+    "name", [pytest.param(name, marks=slow_unless(name not in REPLAYING)) for name in doc_tables.PAGES]
 )
 def test_generated_tables_are_current(name: str) -> None:
     text = (ROOT / name).read_text(encoding="utf-8")
     assert text.splitlines() == doc_tables.regenerated(name).splitlines(), "run make docs"
 
 
+@pytest.mark.slow
 def test_the_pictures_of_counterexamples_are_current() -> None:
     folder = ROOT / "counterexamples"
     files = {path: path.read_text(encoding="utf-8") for path in folder.glob("pictures/*")}

@@ -42,7 +42,7 @@ def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeyp
 LONG: Final = ("README", "custom-rules")
 THOROUGH: Final = (pytest.mark.slow, pytest.mark.thorough)
 #: The other pages are slow.
-QUICK: Final = ("ARCHITECTURE", "ci", "language", "performance")
+QUICK: Final = ("ARCHITECTURE", "ci", "language")
 
 
 @pytest.mark.parametrize(

@@ -25,6 +25,7 @@ def small(name, features=None):
     return load_spec(name).changed({**SMALL, "epochs": "unbounded"}, features)
 
 
+@pytest.mark.slow
 def test_any_number_of_elections():
     outcome = check(small("published/kip-320"))
     assert outcome.verdict is Verdict.HOLDS

@@ -187,6 +187,7 @@ KAFKA = {"replicas": 2, "log_size": 1, "records": 2, "epochs": 3, "crashes": 1, 
     [("two-phase-commit", {"managers": 2}, 6), pytest.param("policies/truncation", KAFKA, 100, marks=THOROUGH)],
     ids=["two-phase-commit", "kafka"],
 )
+@pytest.mark.slow
 def test_mutants_have_the_verdict_of_the_search(name, bounds, count):
     original, verdicts = load_spec(name).changed(bounds).protocol(), set()
     for mutant in random.Random(1).sample(mutants_of(original), count):

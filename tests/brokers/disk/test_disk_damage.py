@@ -91,6 +91,7 @@ def flipped(stopped: Path, count: int) -> set[int]:
     return codes
 
 
+@pytest.mark.slow
 def test_truncated_files_end_in_a_sentence(stopped: Path) -> None:
     truncated(stopped, step=97)
 
@@ -101,6 +102,7 @@ def test_every_truncation_of_every_file_ends_in_a_sentence(stopped: Path) -> Non
     truncated(stopped, step=1)
 
 
+@pytest.mark.slow
 def test_changed_bytes_end_in_a_sentence(stopped: Path) -> None:
     assert {1, 2} <= flipped(stopped, 150)
 
