@@ -162,6 +162,14 @@ def test_the_loss_of_a_missing_fix_is_a_run_of_the_release_within_the_assumption
 
 
 @pytest.mark.slow
+def test_a_step_that_the_proved_model_lacks_needs_a_broken_clause():
+    script = "fence B; fence C; fail_directory A; keep_offline_leader A"
+    assert ending(played(watched(), f"switch_elr; switch_elr; {script}"))[1].broken == "elr"
+    with pytest.raises(StaleTraceError):
+        played(watched(), script)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("name", WITHOUT)
 def test_the_fix_prevents_that_loss(name):
     try:

@@ -106,6 +106,11 @@ def _breaks(clause: str) -> Callable[..., None]:
     return break_clause
 
 
+def _is_already_broken(state: State, *_: Any) -> None:
+    """The proved model lacks the step, which follows from a time without ELR."""
+    require(state.broken != "none")
+
+
 @lemma
 def few_brokers_are_recovering(state: State) -> Truth:
     """Every broker that is down after an unclean stop is recovering, and fewer than min ISR assigned ones are."""
@@ -148,3 +153,4 @@ def install(model: Model) -> None:
     attach(model.after, "trim_elr", _breaks("min-isr"))
     attach(model.after, "switch_elr elect_by_hand", _breaks("elr"))
     attach(model.after, "drop_directory report_new_directory", _breaks("dropped-directory"))
+    attach(model.before, "keep_offline_leader fence_kept_leader", _is_already_broken)
