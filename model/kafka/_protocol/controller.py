@@ -86,12 +86,15 @@ def store_isr(state: State, isr: SetValue) -> None:
     if features.keeps_elr:
         # KIP-966: below min ISR the high watermark is frozen, so whoever leaves then has everything committed.
         kept = quorum.eligible.union(before.minus(isr)).minus(isr)
-        is_emptied = is_enough(state, isr, chosen.min_insync)
-        if keeps_stale_elr():
-            is_emptied = is_emptied & (isr != before)
-        kept = where(is_emptied, set(), kept)
-        quorum.eligible = unless_elr_is_off(state, kept, quorum.eligible.minus(isr))
-        quorum.isr = unless_elr_is_off(state, isr, where(isr.is_empty, before, isr))
+        if features.has_elr_switch:
+            is_emptied = is_enough(state, isr, chosen.min_insync)
+            if keeps_stale_elr():
+                is_emptied = is_emptied & (isr != before)
+            quorum.eligible = unless_elr_is_off(state, where(is_emptied, set(), kept), quorum.eligible.minus(isr))
+            quorum.isr = unless_elr_is_off(state, isr, where(isr.is_empty, before, isr))
+        else:
+            quorum.eligible = where(is_enough(state, isr, chosen.min_insync), set(), kept)
+            quorum.isr = isr
     elif features.controller == "kraft":
         quorum.isr = where(isr.is_empty, before, isr)  # the last member stays
     else:
@@ -298,7 +301,10 @@ def finish_election(state: State, successor: Replica) -> None:
     if features.has_eligible_replicas and features.controller == "kraft":
         state.quorum.eligible.remove(successor)
     if features.has_last_leader:
-        state.quorum.last_leader = unless_elr_is_off(state, none, state.quorum.last_leader)
+        if features.has_elr_switch:
+            state.quorum.last_leader = unless_elr_is_off(state, none, state.quorum.last_leader)
+        else:
+            state.quorum.last_leader = none
     hook("elect", state, successor)
 
 
@@ -314,7 +320,7 @@ def note_last_leader(state: State, replica: Replica) -> None:
     if features.has_elr_switch:  # one from before ELR was switched off is not replaced
         quorum.last_leader = where(quorum.elr_off | quorum.last_leader.is_some, quorum.last_leader, replica)
     elif features.has_last_leader:
-        quorum.last_leader = replica
+        state.quorum.last_leader = replica
     hook("leaderless", state, replica)
 
 
