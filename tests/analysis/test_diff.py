@@ -231,6 +231,7 @@ def test_settings_verdicts_and_the_exit_code() -> None:
     assert (same.settings, lengths(same), same.exit_code) == ({}, (None, None), 0)
 
 
+@pytest.mark.slow
 def test_a_limit_is_inconclusive() -> None:
     spec = load_spec("kip-320").changed(bounds=SMALL)
     found = diff(spec, spec, Options(max_states=10))

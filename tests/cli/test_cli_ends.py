@@ -149,6 +149,7 @@ def test_an_error_is_wrapped_on_a_terminal_only(
     assert max(map(len, shown.splitlines())) <= 80 < len(logged)
 
 
+@pytest.mark.slow
 def test_progress_is_a_line_now_and_then_where_there_is_no_terminal() -> None:
     often = "console.HEARTBEAT_SECONDS = 0.01"
     ended = driven(often, "check", "published/kip-320", *LARGE, "--max-states", "1000000", "--json", "-")

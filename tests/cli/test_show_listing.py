@@ -184,6 +184,7 @@ def meaning(steps):
 
 
 @pytest.mark.parametrize("kind", [each for each in KINDS if "lifecycle" not in str(each)])
+@pytest.mark.slow
 def test_running_the_listing_gives_the_same_steps(kind, monkeypatch):
     model, text, found = listed(kind)
     functions, spaces = executed(found, monkeypatch)

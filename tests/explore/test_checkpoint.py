@@ -173,6 +173,7 @@ def _ended_early(system: System, tmp_path: Path) -> Path:
     return tmp_path / "whole"
 
 
+@pytest.mark.slow
 def test_memory_is_asked_for_before_tables_are_made_anew(system: System, ended_early: Path) -> None:
     """Else a search that takes turns would have all of them at once when it is gone on with."""
     nothing = VisitedStore(system.functions, 0)
@@ -299,6 +300,7 @@ def _at_home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.usefixtures("at_home")
+@pytest.mark.slow
 def test_the_command_says_how_to_go_on_and_then_says_the_same() -> None:
     whole = tidegauge(*VIOLATES, "--json", "-")
     ended = tidegauge(*VIOLATES, "--checkpoint", "kept", "--max-states", "300")

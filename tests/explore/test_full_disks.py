@@ -99,6 +99,7 @@ def test_so_it_is_with_scratch(small_disk: Path) -> None:
     assert not list(small_disk.iterdir())
 
 
+@pytest.mark.slow
 def test_a_disk_that_is_full_from_the_start_is_a_mistake(small_disk: Path) -> None:
     with pytest.raises(OSError, match="No space left"):
         (small_disk / "other").write_bytes(bytes(2**20))

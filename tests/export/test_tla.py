@@ -26,6 +26,7 @@ def definitions(module):
     return re.findall(r"(?m)^(\w+)(?:\([^=]*\))? ==", module)
 
 
+@pytest.mark.slow
 def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
     spec = load_spec("kraft/kip-966")
     files, left_out = exported(spec)
@@ -63,6 +64,7 @@ def test_kip_966_is_short_and_only_its_configuration_has_the_bounds():
     ],
     ids=["kip-966", "awkward", "kafka-4.3"],
 )
+@pytest.mark.slow
 def test_rewriting_keeps_the_meaning_and_reads_nothing_undefined(name, bounds):
     walk_together(load_spec(name).changed(bounds), steps=25)
 
@@ -168,6 +170,7 @@ def test_custom_code_is_audited_above_its_numbers_or_refused(condition):
     assert Path(refused.value.where.file).name == "own.py"
 
 
+@pytest.mark.slow
 def test_custom_code_that_cannot_be_audited_is_exported_with_a_note():
     Path("s.toml").write_text(SPEC)
     notes = []

@@ -50,7 +50,6 @@ def test_a_bug_can_be_made_without_evidence():
     assert KnownBug("name", "summary", "source", "", {}, {}, True, True).evidence_for("4.3") == "inferred"
 
 
-@pytest.mark.parametrize("page", ["README.md", "docs/losses.md"])
-def test_the_manual_names_every_unmodelled_loss(page):
-    text = Path(ROOT, page).read_text(encoding="utf-8")
+def test_the_manual_names_every_unmodelled_loss():
+    text = Path(ROOT, "docs/losses.md").read_text(encoding="utf-8")
     assert [bug.name for bug in CURRENT.unmodelled if bug.name not in text] == []

@@ -82,6 +82,7 @@ def test_pytest_runs_in_a_project_with_packages_of_the_same_names(python: Path, 
 
 
 @pytest.mark.parametrize("file", ["model.py", "model/__init__.py", "model/namespace.py"])
+@pytest.mark.slow
 def test_a_users_own_model_wins_even_at_the_end_of_the_path(python, tmp_path, file):
     (tmp_path / "src" / file).parent.mkdir(parents=True)
     (tmp_path / "src" / file).touch()

@@ -76,6 +76,7 @@ UNFENCED = 'def install(model):\n    model.wrap("fetch_fencing", lambda rule: la
         pytest.param("def install(model):\n    model.variables(unread=Bool())\n", {LATE}, id="same name"),
     ],
 )
+@pytest.mark.slow
 def test_a_mechanism_keeps_the_messages_that_do_not_bypass_it(mechanism, kept):
     spec = extending(mechanism=mechanism)
     assert messages_of(spec) == kept

@@ -74,6 +74,7 @@ def cached(*arguments: str) -> dict[str, bool]:
 # Kept results
 
 
+@pytest.mark.slow
 def test_an_unchanged_spec_is_not_checked_again() -> None:
     written("mine/own.toml", OWN)
     written("mine/my_policy.py", POLICY)

@@ -55,6 +55,7 @@ def steps(page: Browser) -> list[str]:
     return [" ".join(text.split()) for text in texts]
 
 
+@pytest.mark.slow
 def test_clicks_lead_on_back_and_another_way(page: Browser) -> None:
     click(page, ".choice", ELECTED)
     shows(page, ELECTED)

@@ -87,11 +87,10 @@ def store_isr(state: State, isr: SetValue) -> None:
         # KIP-966: below min ISR the high watermark is frozen, so whoever leaves then has everything committed.
         kept = quorum.eligible.union(before.minus(isr)).minus(isr)
         if features.has_elr_switch:
-            is_emptied = is_enough(state, isr, chosen.min_insync)
-            if keeps_stale_elr():
-                is_emptied = is_emptied & (isr != before)
-            quorum.eligible = unless_elr_is_off(state, where(is_emptied, set(), kept), quorum.eligible.minus(isr))
-            quorum.isr = unless_elr_is_off(state, isr, where(isr.is_empty, before, isr))
+            is_full = is_enough(state, isr, chosen.min_insync)
+            is_emptied = is_full & (isr != before) if keeps_stale_elr() else is_full
+            quorum.eligible = where(quorum.elr_off, quorum.eligible.minus(isr), where(is_emptied, set(), kept))
+            quorum.isr = where(quorum.elr_off, where(isr.is_empty, before, isr), isr)
         else:
             quorum.eligible = where(is_enough(state, isr, chosen.min_insync), set(), kept)
             quorum.isr = isr
@@ -109,10 +108,6 @@ def store_isr(state: State, isr: SetValue) -> None:
 def keeps_stale_elr() -> bool:
     """If min ISR fell while ELR was off, the ELR lasts until the partition changes. An assumption excludes that."""
     return features.has_elr_switch and features.assumption == "none"
-
-
-def unless_elr_is_off(state: State, usual: Any, otherwise: Any) -> Any:
-    return where(state.quorum.elr_off, otherwise, usual) if features.has_elr_switch else usual
 
 
 def is_enough(state: State, isr: SetValue, min_insync: int) -> Truth:
@@ -300,11 +295,10 @@ def elect(state: State, successor: Replica) -> None:
 def finish_election(state: State, successor: Replica) -> None:
     if features.has_eligible_replicas and features.controller == "kraft":
         state.quorum.eligible.remove(successor)
-    if features.has_last_leader:
-        if features.has_elr_switch:
-            state.quorum.last_leader = unless_elr_is_off(state, none, state.quorum.last_leader)
-        else:
-            state.quorum.last_leader = none
+    if features.has_last_leader and features.has_elr_switch:
+        state.quorum.last_leader = where(state.quorum.elr_off, state.quorum.last_leader, none)
+    elif features.has_last_leader:
+        state.quorum.last_leader = none
     hook("elect", state, successor)
 
 

@@ -26,7 +26,6 @@ from tidegauge.model.kafka._protocol.controller import (
     keeps_stale_elr,
     new_partition_epoch,
     store_isr,
-    unless_elr_is_off,
 )
 from tidegauge.model.kafka._protocol.failures import forget_view, write_checkpoint
 from tidegauge.model.kafka._protocol.follower import truncate_log
@@ -253,7 +252,7 @@ def _unless_spared(state: State, cleared: Any, kept: Any) -> Any:
     """With the patch for raised-min-isr, a partition that is offline keeps its candidates."""
     if features.min_insync_fencing == "on-rise":
         cleared = where(state.quorum.isr.is_empty, kept, cleared)
-    return unless_elr_is_off(state, cleared, kept)
+    return where(state.quorum.elr_off, kept, cleared) if features.has_elr_switch else cleared
 
 
 @action(describe=text.describe_trim_elr)
