@@ -109,7 +109,7 @@ class Opening:
 
     def after_proof(self, proved: Collection[str]) -> Outcome | None:
         """The same with the rest of the budget, if an invariant is left."""
-        if self._slices is None or all(name in proved for name in self.protocol.invariant_names):
+        if all(name in proved for name in self.protocol.invariant_names) or self._slices is None:
             return None
         most = min(SECOND_SEARCH, self.options.max_states or SECOND_SEARCH)
         if self._search(replace(self._small, max_states=most)).exploration.stopped is not Stopped.MAX_STATES:
