@@ -33,6 +33,7 @@ checker/_restrictions  checker/_tla  checker/compile  checker/trace
 checker/outcome  checker/explore  checker/export
 checker/exercise  checker/search
 checker/audit  checker/progress  checker/reduced  checker/simulate
+checker/_width
 checker/_auto  checker/certify
 checker/_sizes
 checker/run
@@ -53,10 +54,10 @@ DOORS: dict[str, tuple[str, ...]] = {
     "kafka": ("checker._operations.lab.wire",),
     "jinja2": ("checker.export.template",),
     "crc32c": ("checker._operations.disk.checksums",),
-    "llvmlite": ("checker.compile.*", "checker.explore.core.numba_frontend", "checker.explore._kernels.intrinsics"),
+    "llvmlite": ("checker.compile.*", "checker.explore.core.numba_frontend", "checker.*.intrinsics"),
     "networkx": ("checker.export.graph",),
-    "numba": ("checker.explore.core.numba_frontend", "checker.explore._kernels.intrinsics"),
-    "numpy": ("checker.compile.*", "checker.explore.*", "checker.progress.*"),
+    "numba": ("checker.explore.core.numba_frontend", "checker.*.intrinsics"),
+    "numpy": ("checker._width.*", "checker.compile.*", "checker.explore.*", "checker.progress.*"),
     "psutil": ("checker.limits",),
     "pydot": ("checker.export.graph",),
     "pysat": ("checker.prove.sat",),

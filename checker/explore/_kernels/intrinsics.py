@@ -20,9 +20,9 @@ def _pointer(builder: Any, array: Any, index: Any, kind: ir.Type) -> Any:
     return builder.gep(builder.inttoptr(array, kind.as_pointer()), [index])
 
 
-def memory(bits: int) -> tuple[Any, Any]:
-    """How to read and to write an item of an array of unsigned numbers."""
-    number, kind = getattr(types, f"uint{bits}"), ir.IntType(bits)
+def memory(bits: int, sign: str = "uint") -> tuple[Any, Any]:
+    """How to read and to write an item of an array of numbers."""
+    number, kind = getattr(types, f"{sign}{bits}"), ir.IntType(bits)
 
     @intrinsic(number(types.int64, types.uint64))
     def read(_context: Any, builder: Any, array: Any, index: Any) -> Any:
