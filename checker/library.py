@@ -15,6 +15,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.plans import CHECK
 from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.certify.result import Certification
 from tidegauge.checker.export.formats import FORMATS, ExportOptions, format_for
@@ -25,7 +27,6 @@ from tidegauge.checker.outcome import Outcome as Found
 from tidegauge.checker.report.certify import certify_report
 from tidegauge.checker.report.check import check_report, headline
 from tidegauge.checker.report.console import live_progress
-from tidegauge.checker.run import check as run_check
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, load_spec
 from tidegauge.checker.spec._internal.meaning import spec_warnings
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
@@ -188,10 +189,9 @@ def check(
         cache=cache,
         reductions=reductions,
         method=method,
-        _may_stop_early=True,
     )
     with live_progress(quiet=not progress) as observer:
-        found = run_check(subject, options, observer)
+        found = decided(subject, options, observer, CHECK)
     _warn(subject, [*spec_warnings(subject), *design_of(found._spec or subject, found.explored.stopped).warnings])
     return _outcome(subject, found)
 

@@ -53,11 +53,7 @@ class Options:
     reduce_above: int = 1_000_000  # stored states; a smaller search is over before the proofs would be
     method: str | None = None  # `search`, `auto` or `quick`; by default the spec's
     _until: frozenset[str] = field(default=frozenset(), repr=False)  # the predicates that end a search once all are met
-    _exercised: bool = field(default=True, repr=False)  # whether to test that proved invariants are not vacuous
     _origin: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)  # for a checkpoint to record
-    _judges_idle: bool = field(default=False, repr=False)  # whether `never_enabled` is a claim, and not an excuse
-    _may_stop_early: bool = field(default=False, repr=False, kw_only=True)  # else a spec's `quick` means `auto`
-    _short_search: bool = field(default=True, repr=False, kw_only=True)  # whether `auto` searches before it proves
 
     def __post_init__(self) -> None:
         if self.method not in (None, *METHODS):

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tidegauge.checker.certify._internal.steps import diagnosed, updated, want_no_audit
+from tidegauge.checker._decide.claims import diagnosed, updated, want_no_audit
+from tidegauge.checker._decide.induction import Proof, certified
+from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.prove._internal.rounds import certificates
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import UsageError
@@ -28,12 +29,15 @@ def certify(
     found = Certification(spec, tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants), phases=clock.seconds)
     try:
         with clock.phase("staging"), sized_for_proofs(), prints_aside():
-            protocol = spec.full_protocol()
-            _, goals = protocol.lemmas, protocol.selecting(spec.invariants).invariants
-        for certificate in certificates(protocol, goals, options, clock):
-            found = updated(found, protocol, certificate)
-        if diagnose and not found.is_proved:
-            found = diagnosed(found, protocol, certificate, options, clock)
+            whole = spec.full_protocol()
+            _, protocol = whole.lemmas, whole.selecting(spec.invariants, ())
+        inquiry = Inquiry(protocol, whole, spec, options, clock).pursue([certified])
+        if certificate := inquiry.shared(Proof).certificate:
+            found = updated(found, whole, certificate)
+        if inquiry.limit:
+            return replace(found, stopped=reason_of(inquiry.limit))
+        if certificate and diagnose and not found.is_proved:
+            found = diagnosed(found, whole, certificate, options, clock)
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
     return found

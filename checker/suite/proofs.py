@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
+from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.files import readable
 from tidegauge.checker.observer import Stoppable
 from tidegauge.checker.options import Options
@@ -39,11 +40,11 @@ def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, Exi
 
     (subject, certify), store = requested(spec, all_sizes, {}), options.kept()
     lifted = lifted_bounds(subject, spec.proof.kept) if all_sizes and spec.proof else ()
-    mode = " ".join((options.symmetry, *lifted))
+    mode = " ".join((_PROVED, options.symmetry, *lifted))
     key = cheap_key(subject, mode)
     # The staged protocol does not show what code does beyond its bounds.
     content = b"" if all_sizes and subject.code else _content(subject)
-    if not content or key is None or store.load(_PROVED, key) != content:
+    if not content or recall(store, key, bytes) != content:
         try:
             found = certify(subject, options, Stoppable(), diagnose=False)
         except TidegaugeError as error:
@@ -55,8 +56,8 @@ def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, Exi
             missing = listed([each.name for each in found.unproved] or ["the range of every value"])
             why = f"run `tidegauge certify{' --all-sizes' * all_sizes}` to see why {missing} could not be proved"
             return unproved(spec, found.stopped.text if found.stopped else why, sizes_text(subject, lifted))
-        if content and key is not None and key == cheap_key(subject, mode):
-            store.store(_PROVED, key, content)
+        if content and key == cheap_key(subject, mode):
+            remember(store, key, content)
     fact = f"proved by induction ({sizes_text(subject, lifted)}): {listed(subject.invariants)}"
     return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED
 

@@ -4,7 +4,7 @@ import pytest
 from shipped import FOR_ALL_SIZES
 
 import tidegauge
-from tidegauge.checker.certify._internal.all_sizes import certify_all_sizes
+from tidegauge.checker._decide.sizes.proof import certify_all_sizes
 from tidegauge.checker.certify.result import Status
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove._all_sizes.formulas import conjuncts

@@ -6,7 +6,8 @@ import pytest
 from scripts import played
 from shipped import CURRENT_SPECS
 
-from tidegauge.checker._auto.stored_runs import stored_traces
+from tidegauge.checker._decide.known_runs import stored_runs
+from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.exercise import with_situations
 from tidegauge.checker.search import ANYWHERE
@@ -240,7 +241,7 @@ def test_a_move_may_complete_after_one_unclean_stop():
 @pytest.mark.slow
 def test_stored_runs_exercise_the_invariants_so_that_the_gate_need_not_search():
     protocol = with_situations(staged("kafka-fixed"))
-    assert stored_traces(protocol, protocol.witnesses)
+    assert len([*Replayer(protocol).traces(stored_runs(), protocol.witnesses)]) == len(protocol.witnesses)
 
 
 @pytest.mark.slow

@@ -5,6 +5,7 @@ A new module fails here until it has a layer, a new library until it has a door.
 
 from __future__ import annotations
 
+import ast
 import graphlib
 import re
 import subprocess
@@ -30,13 +31,15 @@ checker/options
 checker/_show  checker/mutants  checker/prove
 checker/coverage  checker/spec
 checker/_restrictions  checker/_tla  checker/compile  checker/trace
+checker/_decide/account
 checker/outcome  checker/explore  checker/export
-checker/exercise  checker/search
+checker/_decide/evidence  checker/exercise  checker/search
 checker/audit  checker/progress  checker/reduced  checker/simulate
 checker/_width
-checker/_auto  checker/certify
-checker/_sizes
-checker/run
+checker/certify
+checker/_decide
+checker/certify/run  checker/run
+checker/certify/_internal/request
 checker/suite
 checker/analysis  checker/pytest_plugin
 checker/report  checker/web
@@ -111,8 +114,10 @@ def fits(entry: str, module: str) -> bool:
 
 
 def room(module: str) -> str:
-    """`tidegauge.checker.explore.reference` is in `checker/explore`, `tidegauge.model.errors` is a room of its own."""
-    return "/".join(module.split(".")[1:3])
+    """`tidegauge.checker.explore.reference` is in `checker/explore`, `tidegauge.model.errors` is a room of its own.
+    So is a file that the picture names."""
+    parts = module.split(".")[1:]
+    return "/".join(parts) if "/".join(parts) in LAYER_OF else "/".join(parts[:2])
 
 
 def has_layer(module: str) -> bool:
@@ -198,6 +203,35 @@ def test_an_underscore_marks_a_package_and_nothing_that_another_module_imports()
     # `compat` is released, and all its modules are private.
     assert [name for name, path in modules().items() if is_private(path.stem) and has_layer(name)] == []
     assert [f"{name}: {each}" for name, path in modules().items() for each in private_names_used(path)] == []
+
+
+def creators_of(value, text):
+    """The functions in which the value is neither compared, matched nor looked up, or is made from its word."""
+    tree, kind = ast.parse(text), value.partition(".")[0]
+    parents = {child: node for node in ast.walk(tree) for child in ast.iter_child_nodes(node)}
+    for node in ast.walk(tree):
+        is_named = isinstance(node, ast.Attribute) and ast.unparse(node) == value
+        if is_named or (isinstance(node, ast.Call) and getattr(node.func, "id", "") == kind):
+            above = [node]
+            while above[-1] in parents:
+                above.append(parents[above[-1]])
+            is_read = any(isinstance(each, ast.Compare | ast.MatchValue | ast.Subscript) for each in above)
+            if not is_read and node not in getattr(above[1], "keys", ()):
+                yield next((each.name for each in above if isinstance(each, ast.FunctionDef)), "")
+
+
+def test_only_the_decider_creates_holds() -> None:
+    found = {
+        f"{name.removeprefix('tidegauge.checker.')}:{function}"
+        for name, path in modules().items()
+        for value in ("Verdict.HOLDS", "Status.PROVED")
+        if value.partition(".")[0] in (text := path.read_text(encoding="utf-8"))
+        for function in creators_of(value, text)
+    }
+    worst_of_several = {"outcome", "suite.sweep", "_operations.assess.assessment"}
+    allowed = {f"{name}:verdict" for name in (*worst_of_several, "spec.expectations")}  # the last: what a spec expects
+    allowed.add("suite._internal.stretch:worst_verdict")
+    assert found - allowed == {"_decide.evidence:judged", "_decide.claims:claim"}
 
 
 def test_model_knows_the_standard_library_and_itself_only() -> None:

@@ -9,7 +9,7 @@ import pytest
 from sized_protocols import ERROR, audited, certified, searched, staged
 from tiny_protocols import cases
 
-from tidegauge.checker.certify._internal import all_sizes
+from tidegauge.checker._decide.sizes import proof as all_sizes
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.processes import side_by_side
 from tidegauge.checker.prove._all_sizes import audit, proof, solver

@@ -399,7 +399,7 @@ def test_result_keys_have_the_options_and_the_content():
 
 def test_the_answer_key_has_all_that_steers_a_check_and_no_resource(monkeypatch):
     specs = [KAFKA, *(replace(KAFKA, **each) for each in ({"expect": {}}, {"never_enabled": ("a",)}, {"counts": None}))]
-    options = [Options(method="auto"), Options(fail_fast=True), Options(max_states=9), Options(_exercised=False)]
+    options = [Options(method="auto"), Options(fail_fast=True), Options(max_states=9), Options(_until=frozenset("a"))]
     keys = [answer_key(each, Options()) for each in specs] + [answer_key(KAFKA, each) for each in options]
     keys += [answer_key(KAFKA, Options(), "more")]
     assert answer_key(KAFKA, Options(time_limit=9, memory_limit=9, processes=9, workers=9)) == keys[0]
@@ -489,5 +489,5 @@ def test_only_complete_results_are_kept_and_they_come_back_whole(tmp_path):
     assert (again.traces, again.unreduced) == ({"Safe": "trace"}, outcome.explored)
     for part in ("explored", "symmetry", "invariants", "witnesses", "never_enabled", "reductions"):
         assert getattr(again.outcome, part) == getattr(outcome, part)
-    cache.store("results", "key", json.dumps({"explored": 1}).encode())
+    cache.store("decided", "key", json.dumps({"explored": 1}).encode())
     assert result_cache.load("key", cache) is None

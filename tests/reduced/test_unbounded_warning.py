@@ -43,7 +43,7 @@ def no_search(monkeypatch):
         raise LimitReached(Stopped.TIME_LIMIT, "searching")
 
     monkeypatch.setattr("tidegauge.checker.reduced.unbounded.probe", out_of_time)
-    monkeypatch.setattr("tidegauge.checker.run.symmetry_report", lambda *_: None)
+    monkeypatch.setattr("tidegauge.checker._decide.searches.symmetry_report", lambda *_: None)
     monkeypatch.setattr("tidegauge.checker.processes.available_cores", lambda: 1)
 
 

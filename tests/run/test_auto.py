@@ -9,9 +9,7 @@ from command_line import schema, tidegauge
 from tiny_protocols import cases, distances, never_refute, source, tiny
 
 from tidegauge import check as check_from_python
-from tidegauge.checker._auto import induction
 from tidegauge.checker.analysis.shrink import shrink
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove._internal import rounds as _rounds
 from tidegauge.checker.run import check, check_protocol
@@ -160,7 +158,7 @@ def test_a_cached_proof_is_used_only_for_the_same_steps_invariants_and_lemmas(mo
     assert results(check_protocol(tiny(NOT_INDUCTIVE + lemma), AUTO)) == {"Safe": "proof"}
     for old, new, steps in (("s.n == 9", "s.n == 2", 3), ("~s.x", "s.n < 2", 2)):
         assert results(check_protocol(tiny(NOT_INDUCTIVE.replace(old, new) + lemma), AUTO)) == {"Safe": steps}
-    monkeypatch.setattr(induction, "certificates", None)
+    monkeypatch.setattr(_rounds, "certificates", None)
     assert results(check_protocol(tiny(NOT_INDUCTIVE + lemma), AUTO)) == {"Safe": "proof"}
 
 
@@ -199,7 +197,7 @@ def test_a_query_gets_a_shortest_trace():
 
 
 def test_a_window_is_not_proved_in_place_of_an_unbounded_model(monkeypatch):
-    monkeypatch.setattr(induction, "certificates", None)
+    monkeypatch.setattr(_rounds, "certificates", None)
     spec = load_spec("policies/truncation").changed({"replicas": 2, "epochs": "unbounded"})
     with pytest.raises(UsageError, match="unbounded search"):
         check(spec, replace(AUTO, reductions=False))
@@ -319,5 +317,5 @@ def test_a_shortcut_spares_the_other_lemmas_only_if_it_is_enough(few):
     staged = set()
     sources = tuple(lambda each=each: staged.add(each.name) or each for each in made.lemmas)
     made = replace(made, lemma_sources=sources, _shortcuts={"Safe": sources[few]})
-    assert next(induction.proved_names(made, made.invariants, AUTO, AUTO.clock(SILENT))) == {"Safe"}
+    assert results(check_protocol(made, AUTO)) == {"Safe": "proof"}
     assert staged == ({"Low"} if few.start == 0 else {"Low", "Other"})

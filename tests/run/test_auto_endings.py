@@ -8,10 +8,10 @@ import pytest
 from tiny_protocols import distances, source, tiny
 
 from tidegauge.checker import run
-from tidegauge.checker._auto import actions, induction, quick, stored_runs
-from tidegauge.checker._auto.decide import Remainder
+from tidegauge.checker._decide import actions, induction, known_runs, searches
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.options import Options
+from tidegauge.checker.prove._internal import rounds
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.verdict import Stopped, Verdict
@@ -84,11 +84,18 @@ def test_liveness_needs_every_state(name, verdict):
         assert (short.verdict, short.explored.stopped) == (Verdict.INCONCLUSIVE, Stopped.MAX_STATES)
 
 
-def test_only_a_limit_on_the_search_is_harmless_once_all_is_found():
-    model = selected("Near")
-    left, outcome = Remainder.of(model, model, ["Proved"], exercised=True), check_protocol(model, AUTO)
-    ended = {each: left.settled(replace(outcome, explored=replace(outcome.explored, stopped=each))) for each in Stopped}
-    settled = {each.value for each in Stopped if ended[each].explored.stopped is Stopped.SETTLED}
+def test_only_a_limit_on_the_search_is_harmless_once_all_is_found(monkeypatch):
+    searched = searches._searched
+
+    def ending(stopped):
+        def changed(*arguments):
+            counts, found = searched(*arguments)
+            return replace(counts, explored=replace(counts.explored, stopped=stopped)), found
+
+        monkeypatch.setattr(searches, "_searched", changed)
+        return check_protocol(selected("Near"), AUTO).explored.stopped
+
+    settled = {each.value for each in Stopped if ending(each) is Stopped.SETTLED}
     assert settled == {"answered", "fail-fast", "max-states", "depth", "memory-limit", "settled"}
 
 
@@ -98,7 +105,7 @@ def test_an_interruption_keeps_only_what_is_proved(phase, stopped, monkeypatch):
     def interrupt(*_):
         raise KeyboardInterrupt if stopped is Stopped.INTERRUPTED else LimitReached(stopped)
 
-    monkeypatch.setattr(*((induction, "certificates") if phase == "proof" else (run, "_checked_by")), interrupt)
+    monkeypatch.setattr(*((rounds, "certificates") if phase == "proof" else (searches, "_searched")), interrupt)
     outcome = check_protocol(selected("Searched", "Ends"), replace(AUTO, cache=False))
     assert (outcome.verdict, outcome.explored.stopped) == (Verdict.INCONCLUSIVE, stopped)
     holding = {name for name, each in verdicts(outcome).items() if each is Verdict.HOLDS}
@@ -116,10 +123,7 @@ def test_an_interruption_keeps_only_what_is_proved(phase, stopped, monkeypatch):
     ],
 )
 def test_stored_runs_spare_the_search_only_if_they_reach_all_that_is_left(steps, names, is_searched, monkeypatch):
-    tree = {}
-    for step in steps:
-        tree = {step: tree}
-    monkeypatch.setattr(stored_runs, "_runs", lambda: tree)
+    monkeypatch.setattr(known_runs, "stored_runs", lambda: [steps])
     outcome, lengths = check_protocol(selected(*names), AUTO), distances(tiny(MODEL))
     assert bool(outcome.explored.distinct) is is_searched
     assert outcome.witnesses == {name: lengths.get(name) for name in outcome.witnesses}
@@ -133,12 +137,12 @@ def test_a_model_error_is_not_hidden_by_a_reached_witness():
             check_protocol(tiny(text).selecting(["Proved"], ["Near"]), AUTO)
 
 
-@pytest.mark.parametrize("stored", [b"[", b"1", b'["Late", "Other"]'])
-def test_a_cached_proof_counts_only_for_its_own_goals(stored, monkeypatch):
-    monkeypatch.setattr(type(AUTO.kept()), "load", lambda _, kind, _key: stored if kind == "inductions" else None)
-    model = tiny(MODEL)
-    found = induction.proved_names(model, model.invariants[:1], AUTO, AUTO.clock(run.SILENT))
-    assert set().union(*found) == (set() if b"Late" in stored else {"Proved"})
+def test_a_cached_proof_counts_only_for_its_own_goals(monkeypatch):
+    monkeypatch.setattr(induction, "recall", lambda *_: {"Late", "Other"})
+    assert [(each.method, each.steps) for each in check_protocol(selected("Late"), AUTO).invariants] == [
+        ("search", None),
+        ("search", 7),
+    ]
 
 
 @pytest.mark.parametrize("live", [0, 1, 2, 3], ids=["first", "middle", "last", "none"])
@@ -146,7 +150,7 @@ def test_an_action_is_proved_never_enabled_only_if_each_of_its_steps_is(live, mo
     """`n` stops at 8, so only the step with `k == live` can run, and neither the walks nor the search get that far."""
     for budget in ("WALKS", "STEPS", "MOST_STATES"):
         monkeypatch.setattr(actions, budget, 3)
-    monkeypatch.setattr(quick, "SHORT", 3)
+    monkeypatch.setattr(searches, "SHORT", 3)
     text = MODEL + f"action rare(k: Range(0, 2)): s.n == where(k == {live}, 8, 9) -> s.y = True\n"
     Path("own.py").write_text(source(text))
     Path("own.toml").write_text('title = "t"\nprotocol = "own.py:tiny"\ninvariants = ["Proved"]\nreachable = []\n')

@@ -8,7 +8,10 @@ from command_line import schema, tidegauge
 from tiny_protocols import source
 
 from tidegauge.checker import pytest_plugin
-from tidegauge.checker._auto import actions
+from tidegauge.checker._decide import actions
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.plans import GATE
+from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -100,7 +103,7 @@ def on_preset(text):
 
 @pytest.mark.slow
 def test_a_shipped_model_without_claims_is_not_walked():
-    assert "walking" not in check(load_spec(on_preset("")), Options(_judges_idle=True)).phases
+    assert not {"walking", "looking for actions"} & {*decided(load_spec(on_preset("")), Options(), SILENT, GATE).phases}
 
 
 @pytest.mark.slow

@@ -9,9 +9,9 @@ import pytest
 from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._decide.sizes import attempts, growth
 from tidegauge.checker._kafka.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
-from tidegauge.checker._sizes import attempts, decide
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.report.list_specs import list_report
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
@@ -70,8 +70,8 @@ def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch)
     def unproved(spec, *_, **__):
         return Certification(spec, (Claim("Durability", Status.UNKNOWN),), in_domains=True)
 
-    monkeypatch.setattr(decide, "certify_all_sizes", unproved)
-    monkeypatch.setattr(decide, "_LARGER", ())
+    monkeypatch.setattr(growth, "certify_all_sizes", unproved)
+    monkeypatch.setattr(growth, "_LARGER", ())
     code, found = checked("rewritten.py", "--invariant", "Durability")
     assert (code, found["Durability"]["verdict"]) == (3, "inconclusive")
     assert found["Durability"]["holds_within"]["log_size"] == 3

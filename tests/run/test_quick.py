@@ -11,8 +11,8 @@ from mutant_models import mutated
 from tiny_protocols import source, tiny
 
 from tidegauge import check as check_from_python
-from tidegauge.checker._auto import induction, quick, slices
-from tidegauge.checker._auto.lift import lifted
+from tidegauge.checker._decide import deep, induction, inquiry, searches, slices
+from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
@@ -41,18 +41,14 @@ TWO = GRID + "invariant low: s.n < 7\ninvariant apart: (s.n < 6) | (s.m < 6)\n"
 @pytest.fixture
 def _sliced_at_once(monkeypatch):
     """Small protocols take the path of large ones."""
-    monkeypatch.setattr(quick, "SHORT", 5)
-    monkeypatch.setattr(quick, "SECOND_SEARCH", 10)
+    monkeypatch.setattr(searches, "SHORT", 5)
+    monkeypatch.setattr(deep, "SECOND_SEARCH", 10)
     monkeypatch.setattr(slices, "MOST_SLICES", 4)
 
 
 @pytest.fixture
 def _no_proof(monkeypatch):
-    def proved_names(_protocol, goals, *_):
-        assert not goals
-        return []
-
-    monkeypatch.setattr(induction, "proved_names", proved_names)
+    monkeypatch.setattr(induction, "_stored_or_proved", None)
 
 
 def written(text, more=""):
@@ -102,7 +98,7 @@ def test_a_trace_of_the_short_search_is_a_shortest_one_and_the_rest_is_undecided
 
 @pytest.mark.usefixtures("_sliced_at_once")
 def test_a_trace_of_a_slice_is_shrunk_and_not_called_shortest(monkeypatch):
-    monkeypatch.setattr(quick, "_PROOF_SCALE", 1)
+    monkeypatch.setattr(deep, "_PROOF_SCALE", 1)
     code, document = reported(written(TWO), "--method", "quick")
     low = document["invariants"]["Low"]
     assert (code, low["steps"], low["method"], low["shortest"]) == (1, 7, "quick", False)
@@ -155,14 +151,18 @@ def test_an_interruption_keeps_the_counterexample(method, phase, steps):
 
 
 def test_a_small_model_that_is_not_proved_is_searched_without_slices(monkeypatch):
-    monkeypatch.setattr(quick, "SHORT", 5)
+    monkeypatch.setattr(searches, "SHORT", 5)
     outcome = check_protocol(tiny(TWO), QUICK)
-    assert (outcome.invariants[0].steps, outcome.invariants[0].method, outcome._sliced.slices) == (7, "search", 0)
+    assert (outcome.invariants[0].steps, outcome.invariants[0].method, outcome._account.sliced.slices) == (
+        7,
+        "search",
+        0,
+    )
 
 
 @pytest.mark.usefixtures("_sliced_at_once")
 def test_a_counterexample_at_smaller_bounds_only_is_a_warning_and_is_sought_once(monkeypatch):
-    monkeypatch.setattr(quick, "_PROOF_SCALE", 1)
+    monkeypatch.setattr(deep, "_PROOF_SCALE", 1)
     monkeypatch.setattr(Traits, "smaller_bounds", lambda _: [{"top": 0}])
     code, document = reported(written(GRID + "invariant low: s.n < 8 + top\n"), "--method", "quick")
     assert (code, document["invariants"]["Low"]["verdict"]) == (0, "holds")
@@ -173,7 +173,7 @@ def test_a_counterexample_at_smaller_bounds_only_is_a_warning_and_is_sought_once
 def test_a_cached_proof_needs_no_search(monkeypatch):
     model = tiny(GRID + "invariant low: s.n < 9\n")
     assert check_protocol(model, Options(method="auto")).verdict is Verdict.HOLDS
-    monkeypatch.setattr(quick, "compiled", None)
+    monkeypatch.setattr(inquiry, "compiled", None)
     assert check_protocol(model, Options(method="auto")).verdict is Verdict.HOLDS
 
 
@@ -221,8 +221,8 @@ def test_a_counterexample_carries_over_to_more_replicas_unless_a_bound_prevents_
     sizes = {"replicas": 2}
     spec = load_spec("policies/truncation-none").changed(sizes, invariants=["Agreement"])
     trace = check(spec).invariants[0].trace
-    assert lifted(trace, spec.changed({"replicas": 3}).protocol()).is_counterexample
-    assert lifted(trace, spec.changed({"epochs": 1}).protocol()) is None
+    assert Replayer(spec.changed({"replicas": 3}).protocol()).lifted(trace).is_counterexample
+    assert Replayer(spec.changed({"epochs": 1}).protocol()).lifted(trace) is None
 
 
 @pytest.mark.slow

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from tidegauge.checker.certify._internal import all_sizes
+from tidegauge.checker._decide.sizes import proof as all_sizes
 from tidegauge.checker.certify._internal.request import requested
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.certify import certification_document

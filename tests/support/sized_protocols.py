@@ -5,7 +5,7 @@ from unittest import mock
 
 from tiny_protocols import distances, source
 
-from tidegauge.checker.certify._internal import all_sizes
+from tidegauge.checker._decide.sizes import proof as all_sizes
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.system import System

@@ -30,6 +30,7 @@ from tidegauge.compat._names import (
     FIRST_RELEASE,
     FIRST_RENAMED,
     GAINED_FIELDS,
+    LOST_FIELDS,
     MOVED,
     PREFIXED,
     RENAMED,
@@ -280,7 +281,7 @@ class _ForwardingLoader(SourceFileLoader):
         vars(module).setdefault("__getattr__", partial(_attribute, module.__name__, warn=True))
         for each in vars(module).values() if module.__name__.removeprefix(_PREFIX) in GAINED_FIELDS else ():
             if isinstance(each, type) and each.__module__ == module.__name__ and "__setstate__" in vars(each):
-                each.__setstate__ = _unpickle  # type: ignore[attr-defined]
+                each.__getstate__, each.__setstate__ = _pickled, _unpickle  # type: ignore[attr-defined,method-assign,assignment]
         for entry in ALIASES.get(module.__name__.removeprefix(_PREFIX), "").split():
             _add_alias(module, entry)
         if "__all__" in vars(module) and isinstance(vars(module)["__getattr__"], partial):
@@ -290,14 +291,29 @@ class _ForwardingLoader(SourceFileLoader):
             setattr(module, name, partial(_call, *function.split(".")))
 
 
-def _unpickle(self: Any, values: list[Any]) -> None:
-    """A pickle lists the values of the fields. An old one lacks the last of them, or in a subclass its base's last."""
-    from dataclasses import MISSING, fields
+def _places(self: Any) -> Iterator[tuple[Any, bool]]:
+    """The fields that a pickle lists, with `None` for one that is gone, and whether each is keyword-only."""
+    from dataclasses import fields
 
-    own = fields(self)
-    for at, each in enumerate(own if len(values) == len(own) else sorted(own, key=lambda each: bool(each.kw_only))):
-        default = each.default if each.default_factory is MISSING else each.default_factory()
-        object.__setattr__(self, each.name, values[at] if at < len(values) else default)
+    for each in fields(self):
+        yield each, bool(each.kw_only)
+        lost = {LOST_FIELDS.get(f"{owner.__name__}.{each.name}", "") for owner in type(self).__mro__}
+        yield from ((None, name.startswith("*")) for name in max(lost).split())
+
+
+def _pickled(self: Any) -> list[Any]:
+    return [each and getattr(self, each.name) for each, _ in _places(self)]
+
+
+def _unpickle(self: Any, values: list[Any]) -> None:
+    """An old pickle lacks the last of the fields, or in a subclass its base's last."""
+    from dataclasses import MISSING
+
+    own = list(_places(self))
+    for at, (each, _) in enumerate(own if len(values) == len(own) else sorted(own, key=lambda place: place[1])):
+        if each:
+            default = each.default if each.default_factory is MISSING else each.default_factory()
+            object.__setattr__(self, each.name, values[at] if at < len(values) else default)
 
 
 def _call(module: str, name: str, *arguments: Any) -> Any:

@@ -86,6 +86,7 @@ MOVED: Final[dict[str, str]] = {
 
 #: Old `module:name` -> new `module:name`.
 RENAMED: Final[dict[str, str]] = {
+    "checker._operations.assess.replay:run_of": "checker._decide.replayer:run_of",
     "checker.run:NOBODY": "checker.observer:SILENT",
     "checker.run:Watch": "checker.observer:Observer",
     # checker
@@ -302,6 +303,14 @@ GAINED_FIELDS: Final = """
     checker.suite._internal.judgement checker.trace._internal.frames checker._operations.disk.findings
     checker._operations.lab.plan checker._operations.lab.run checker._operations.lab.settings model.language.parts
 """.split()  # noqa: SIM905  # a list would take a line for each
+
+#: Private fields that are gone, by the class and field that they followed. A pickle keeps their places. `*` marks those
+#: that were keyword-only.
+LOST_FIELDS: Final = {
+    "Options._until": "_exercised",
+    "Options._origin": "_judges_idle *_may_stop_early *_short_search",
+    "Outcome._unseen": "*_sliced *_is_replayed",
+}
 
 #: Modules whose functions got a prefix when they moved next to the actions of the same names.
 PREFIXED: Final = {"model.kafka.stories": "describe_", "model.kafka.arrows": "draw_"}

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
+from tidegauge.checker._decide.evidence import Evidence
+from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.known_runs import along
+from tidegauge.checker._decide.outcomes import replayed_outcome
 from tidegauge.checker._kafka.overview.entries import REPLAYABLE
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import AUTO, Options
-from tidegauge.checker.outcome import InvariantOutcome, Outcome, unfinished
+from tidegauge.checker.outcome import Outcome, unfinished
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.shipped import counterexamples_folder
@@ -18,9 +23,8 @@ from tidegauge.checker.suite.compare import Comparison, compare
 from tidegauge.checker.suite.result_cache import answer_key, recall, remember
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.trace.trace_file import file_name, load_within
-from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import TraceError
-from tidegauge.model.language.evaluate import evaluate
 
 REPLAY: Final = "replay"
 
@@ -53,27 +57,21 @@ def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome
     if spec.name not in REPLAYABLE:
         return check(spec, options, observer)
     try:
-        with options.clock(observer).phase("replaying"):
-            outcome = _replayed(spec)
+        inquiry = Inquiry.of(spec, options, options.clock(observer)).pursue([_shipped_traces])
     except KeyboardInterrupt as interruption:
         return unfinished(spec.invariants, reason_of(interruption))
+    if inquiry.limit or not inquiry.undecided:
+        return replayed_outcome(inquiry, AUTO)
     # The spec's own method: no search of current/kafka would end, so it replays the runs that it lists.
-    return outcome or check(spec, replace(options, method=None), observer)
+    return check(spec, replace(options, method=None), observer)
 
 
-def _replayed(spec: Spec) -> Outcome | None:
-    """None unless each invariant's stored trace violates it in the expected number of steps."""
-    protocol, found = spec.protocol(), []
+def _shipped_traces(inquiry: Inquiry) -> Iterator[Evidence]:
+    """Those that violate their invariant in the expected number of steps."""
+    spec = inquiry.spec
+    assert spec is not None
     for name in spec.invariants:
-        try:
-            trace = load_within(counterexamples_folder() / file_name(spec, name), spec, protocol).trace
-        except TraceError:
-            return None
-        if (trace.predicate.name, len(trace.steps)) != (name, spec.expect[name].steps):
-            return None
-        found.append(InvariantOutcome(name, Verdict.VIOLATED, trace, method=REPLAY))
-    witnesses = {
-        each.name: next((steps for steps, state in enumerate(trace.states) if evaluate(each.expr, state)), None)
-        for each in protocol.witnesses
-    }
-    return replace(unfinished((), Stopped.SETTLED), invariants=tuple(found), witnesses=witnesses, method=AUTO)
+        with suppress(TraceError):
+            trace = load_within(counterexamples_folder() / file_name(spec, name), spec, inquiry.protocol).trace
+            if (trace.predicate.name, len(trace.steps)) == (name, spec.expect[name].steps):
+                yield from along(inquiry, [trace], REPLAY)

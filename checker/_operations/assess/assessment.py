@@ -8,10 +8,10 @@ from dataclasses import dataclass, field, replace
 from itertools import product
 from typing import Final
 
+from tidegauge.checker._decide.replayer import Run
 from tidegauge.checker._operations.assess.bugs import EXPANSIONS, TRIGGERS, bugs_of
 from tidegauge.checker._operations.assess.decide import Answer, Decider
 from tidegauge.checker._operations.assess.groups import Group
-from tidegauge.checker._operations.assess.replay import Run
 from tidegauge.checker._operations.assess.settings import (
     ELR,
     SCENARIOS,

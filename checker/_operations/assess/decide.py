@@ -9,15 +9,21 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import Final
 
-from tidegauge.checker._operations.assess.replay import Loss, Run, replayed, run_of, steps_of, stored_runs
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.induction import induction
+from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.outcomes import outcome_of
+from tidegauge.checker._decide.plans import VERDICT_ONLY
+from tidegauge.checker._decide.replayer import Run, run_of
+from tidegauge.checker._operations.assess.replay import Loss, replayed, steps_of, stored_runs
 from tidegauge.checker._operations.assess.settings import LOSS, USUAL_REPLICATION
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import AUTO, SEARCH, Options
 from tidegauge.checker.outcome import PROOF
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.suite.result_cache import answer_key, recall, remember
 from tidegauge.checker.trace import Trace
@@ -78,7 +84,7 @@ class Decider:
         self.stopped: Stopped | None = None
         self._store = options.kept() if _reuses else None
         self._needs_traces = True  # else a replay stages only the steps that it tries
-        self._options = replace(options, max_states=options.max_states or MOST_STATES, fail_fast=True, _exercised=False)
+        self._options = replace(options, max_states=options.max_states or MOST_STATES, fail_fast=True)
         self._observer = observer
         self._answers: dict[object, Answer] = {}
         self._in_vain: set[object] = set()
@@ -157,18 +163,12 @@ class Decider:
 
     def _replayed_or_proved(self, spec: Spec) -> Answer | None:
         """By the lemmas alone. A second round is slow where it fails, and `check` has it."""
-        from tidegauge.checker._auto.induction import proved_names
-
         if (answer := self._replayed(spec)) or _is_unprovable(spec):
             return answer
-        clock = self._options.clock(self._observer)
-        with clock.phase("staging"):  # the replay may have staged only some steps
-            whole = spec.full_protocol()
-        goals = whole.selecting(spec.invariants, spec.reachable).invariants
-        rounds = proved_names(whole, goals, self._options, clock)
-        wanted = frozenset(goal.name for goal in goals)
-        is_proved = next(rounds, None) == wanted and all(rounds)  # the result is cached once they are exhausted
-        return Answer(Verdict.HOLDS, spec, PROOF) if is_proved else None
+        inquiry = Inquiry.of(replace(spec, expect={}), self._options, self._options.clock(self._observer))
+        if limit := inquiry.pursue([partial(induction, rounds=1)]).limit:
+            raise limit
+        return None if inquiry.unproved else Answer(outcome_of(inquiry, AUTO).verdict, spec, PROOF)
 
     def _settled(self, spec: Spec) -> Answer | None:
         """The cheapest method first. One record is enough for most losses, but says nothing about safety."""
@@ -189,7 +189,7 @@ class Decider:
         return [*stored_runs(), *sorted(found, key=len)]
 
     def _checked(self, spec: Spec, method: str = AUTO) -> Answer | None:
-        outcome = check(spec, replace(self._options, method=method, _short_search=False), self._observer)
+        outcome = decided(spec, replace(self._options, method=method), self._observer, VERDICT_ONLY)
         if outcome.explored.stopped in _FINAL:
             self.stopped = outcome.explored.stopped
         if found := next((each for each in outcome.invariants if each.trace), None):
@@ -197,7 +197,7 @@ class Decider:
         searched = [each for each in outcome.invariants if each.method != PROOF]
         if outcome.verdict is Verdict.INCONCLUSIVE or any(each.unexercised for each in searched):
             return None
-        return Answer(Verdict.HOLDS, spec, SEARCH if searched else PROOF)
+        return Answer(outcome.verdict, spec, SEARCH if searched else PROOF)
 
 
 def strengthened(spec: Spec) -> Spec:

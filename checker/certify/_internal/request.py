@@ -23,7 +23,7 @@ def requested(
     numbers: Collection[str] = [name for name, value in bounds.items() if value != UNBOUNDED]
     if not all_sizes and (request is None or request.is_bounded or any(name in numbers for name in SIZES)):
         return subject, certify
-    from tidegauge.checker.certify._internal.all_sizes import certify_all_sizes
+    from tidegauge.checker._decide.sizes.proof import certify_all_sizes
 
     if request is not None and request.all_sizes:
         subject = replace(subject, invariants=request.all_sizes)

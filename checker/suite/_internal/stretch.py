@@ -6,11 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.plans import STRETCH
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome
-from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.sweep import point_name
@@ -80,7 +81,7 @@ class _Stretcher:
     def __init__(self, spec: Spec, holding: Sequence[InvariantOutcome], options: Options, observer: Observer) -> None:
         # The check at the spec's own bounds has looked for the witnesses and situations.
         self._spec = replace(spec, reachable=(), queries=tuple(q for q in spec.queries if q.name not in spec.sought))
-        self._options = replace(options, max_states=options.max_states or MOST_STATES, _exercised=False)
+        self._options = replace(options, max_states=options.max_states or MOST_STATES)
         self._holding = holding
         self._observer = observer
         self._stopped: Stopped | None = None
@@ -108,7 +109,7 @@ class _Stretcher:
                 found = replace(found, spec=found.spec.changed(found.changes, invariants=names))
             if found.spec.changed_features != self._spec.changed_features:  # its messages no longer fit
                 return replace(found, reasons=(*found.reasons, "Not checked: these bounds would need other rules."))
-            outcome = check(found.spec, self._options, self._observer)
+            outcome = decided(found.spec, self._options, self._observer, STRETCH)
         except KeyboardInterrupt as interruption:
             stopped = reason_of(interruption)
             self._stopped = stopped if stopped in _ENDS_ALL else None

@@ -6,10 +6,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker._auto.decide import needing_search
+from tidegauge.checker._decide.bounded import needing_search
+from tidegauge.checker._decide.plans import PROOF_FIRST, VERDICT_ONLY
+from tidegauge.checker._decide.sizes.attempts import Attempts
+from tidegauge.checker._decide.sizes.proof import SMALL, certify_all_sizes
 from tidegauge.checker._internal.notes import tell_so_far
-from tidegauge.checker._sizes.attempts import Attempts
-from tidegauge.checker.certify._internal.all_sizes import SMALL, certify_all_sizes
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.options import AUTO, QUICK
 from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome, unfinished
@@ -31,7 +32,7 @@ _STATES: Final = 10_000_000
 _LIMITS: Final = (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED, Stopped.DISK_FULL)
 
 
-def decided(attempts: Attempts) -> Outcome:
+def at_chosen_bounds(attempts: Attempts) -> Outcome:
     """Given bounds, a query or another method ask for a bounded verdict. Liveness has small bounds of its own,
     unless it is all that is asked of given ones."""
     spec, options = attempts.spec, attempts.options
@@ -53,7 +54,8 @@ def decided(attempts: Attempts) -> Outcome:
 def _bounded(attempts: Attempts, safety: Sequence[str], liveness: Sequence[str]) -> Outcome:
     spec, options = replace(attempts.spec, invariants=tuple(safety), method=QUICK), attempts.options
     is_plain = not (options.method or needing_search(options) or spec.queries or spec.unbounded)
-    outcome = attempts.with_fewest_replicas(spec, _FIRST_STATES) if is_plain and options._may_stop_early else None
+    may_stop = is_plain and attempts.command.may_stop_early
+    outcome = attempts.with_fewest_replicas(spec, _FIRST_STATES) if may_stop else None
     if outcome and outcome.verdict is Verdict.VIOLATED:
         outcome = replace(outcome, explored=replace(outcome.explored, stopped=Stopped.FIRST_FOUND), method=QUICK)
     elif not (outcome and outcome.explored.stopped in _LIMITS):
@@ -97,8 +99,8 @@ class _Growth:
         yield attempts.with_fewest_replicas(self._sized(_FIRST), _FIRST_STATES)
         if self._liveness:
             yield attempts.liveness(self._liveness)
-        options = replace(attempts.limited(AUTO, _FIRST_STATES), reductions=False, _short_search=False)
-        yield (small := attempts.run(self._at(SMALL), options))
+        options = replace(attempts.limited(AUTO, _FIRST_STATES), reductions=False)
+        yield (small := attempts.run(self._at(SMALL), options, replace(attempts.command, auto=PROOF_FIRST)))
         larger = (attempts.with_fewest_replicas(self._sized(size), _STATES) for size in _LARGER)
         if is_inductive := all(each.method == PROOF for each in small.invariants):
             tell_so_far(attempts.observer, " ".join((*self._covered(), "Trying all sizes.")))
@@ -108,7 +110,7 @@ class _Growth:
         if all(self._found[name].verdict is Verdict.HOLDS for name in self._safety):
             return
         for size in () if is_inductive else _COMPLETE:
-            yield attempts.run(self._sized(size), replace(attempts.limited(AUTO, _STATES), _exercised=False))
+            yield attempts.run(self._sized(size), attempts.limited(AUTO, _STATES), VERDICT_ONLY)
         yield from larger
 
     def _sized(self, size: Sequence[int]) -> Spec:
@@ -120,8 +122,9 @@ class _Growth:
     def _for_all_sizes(self, small: Outcome) -> Outcome:
         """`small` has the witnesses, and knows which actions run."""
         attempts, spec = self._attempts, self._at(SMALL)
+        verdicts: dict[str, InvariantOutcome] = {}
         try:
-            proof = certify_all_sizes(spec, attempts.options, attempts.observer, diagnose=False, kept=self._kept)
+            proof = certify_all_sizes(spec, attempts.options, attempts.observer, False, self._kept, verdicts=verdicts)
         except ModelError as error:  # the code needs the value of a bound, which a search can give it
             self._obstacle = f"There is no proof for all sizes: {error}"
             return small
@@ -131,7 +134,7 @@ class _Growth:
         spec = replace(spec, unbounded=proof.any_size)
         self._obstacle = f"A limit stopped the check of {listed(self._liveness)}."  # all that can still be open
         for each in small.invariants:
-            self._found[each.name] = replace(each, _bounds=tuple(spec.stated_bounds().items()))
+            self._found[each.name] = replace(verdicts[each.name], exercise=each.exercise)
         return replace(small, invariants=(), _spec=spec)
 
     def _record(self, outcome: Outcome) -> None:

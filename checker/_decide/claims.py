@@ -1,9 +1,10 @@
-"""What the proof at fixed bounds and the proof for all sizes both do."""
+"""A proof as a `Certification`, at fixed bounds or for all sizes."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
+from tidegauge.checker._decide.evidence import Inductive, Scope, judged
 from tidegauge.checker.certify._internal.lemma_search import LemmaSearch
 from tidegauge.checker.certify.diagnosis import counterexample, root_cause, tested
 from tidegauge.checker.certify.result import Certification, Claim, Status
@@ -12,6 +13,7 @@ from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove.induction import InductionCertificate, Reason
 from tidegauge.checker.spec.protocol_source import MOST_BITS
+from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import UsageError
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
@@ -54,6 +56,9 @@ def _may_lack_a_lemma(found: Certification) -> bool:
 
 def updated(found: Certification, protocol: Protocol, certificate: InductionCertificate) -> Certification:
     dropped = {each.name: each for each in certificate.dropped}
+    # A claim is proved up to model errors, and `Certification.is_proved` asks that there are none.
+    proof = replace(Inductive.of(certificate, protocol, found.spec), in_domains=True)
+    scope = Scope.of(protocol, found.spec)
     by_name = {each.name: each for each in protocol.properties}
 
     def claim(predicate: Predicate) -> Claim:
@@ -61,7 +66,8 @@ def updated(found: Certification, protocol: Protocol, certificate: InductionCert
         if isinstance(predicate, LivenessProperty):
             return Claim(name, Status.LIVENESS, summary)
         if name not in dropped:
-            return Claim(name, Status.PROVED if name in certificate.names else Status.UNKNOWN, summary)
+            holds = judged(scope, predicate, [proof]).verdict is Verdict.HOLDS
+            return Claim(name, Status.PROVED if holds else Status.UNKNOWN, summary)
         number = dropped[name].step
         step = "" if number is None else step_text(protocol, protocol.steps[number])
         return Claim(name, _STATUS[dropped[name].reason], summary, step)

@@ -7,11 +7,13 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from tidegauge.checker.certify._internal.steps import diagnosed, updated, want_no_audit
+from tidegauge.checker._decide.claims import diagnosed, updated, want_no_audit
+from tidegauge.checker._decide.evidence import Inductive, Scope, judged
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.outcome import InvariantOutcome
 from tidegauge.checker.prove._all_sizes.audit import Audit
 from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.proof import Induction
@@ -23,6 +25,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.symbolic import lifted_bounds, staged_above, symbolic_form
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside, sized_for_proofs
+from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._symbolic import Form, Predicate
@@ -42,10 +45,11 @@ def certify_all_sizes(
     seed: int = 0,
     on_refuted: Callable[[str], None] | None = None,
     inherited: Collection[str] = (),
+    verdicts: dict[str, InvariantOutcome] | None = None,
 ) -> Certification:
     """As `certify`. The replicas and min.insync.replicas stay as they are, and so do crashes and losses that are 0 or
     `kept`. `inherited` ones stay, for every invariant, only if the proof of any one fails without them. Raises
-    `ModelError` for an action or selected invariant that needs the value of a bound."""
+    `ModelError` for an action or selected invariant that needs the value of a bound. `verdicts` is filled in."""
     want_no_audit(options)
     for name in (name for name in SIZES if name in kept and name not in spec.unbounded):
         raise UsageError(f"a proof for all sizes takes no number for {name}", instead=f"Leave out {option_of(name)}")
@@ -68,7 +72,11 @@ def certify_all_sizes(
             small = updated(found, attempt.protocol, first)
             found = _for_all_sizes(small, (), attempt.failures)
             proved = attempt.proved(first, hypothesis)
-            found = _for_all_sizes(small, proved, attempt.failures)
+            judgement = attempt.judged(proved, lifted)
+            holding = [name for name, each in judgement.items() if each.verdict is Verdict.HOLDS]
+            found = _for_all_sizes(small, holding, attempt.failures)
+            if verdicts is not None:
+                verdicts.update(judgement)
             found = replace(found, steps=attempt.steps[1], steps_checked=attempt.steps[0])
             if diagnose and not small.is_proved and not attempt.lacks_lemmas:
                 found = diagnosed(found, attempt.protocol, first, options, clock)
@@ -163,6 +171,13 @@ class _Attempt:
         first, *more = certificates(left, goals, self._options, self._clock)
         last, implied = [first, *more][-1], {each.name for each in goals if each.name in first.names}
         return last, [name for name in last.names if name not in implied]
+
+    def judged(self, proved: Collection[str], lifted: tuple[str, ...]) -> dict[str, InvariantOutcome]:
+        """The verdict on each lemma and goal, for any values of the `lifted` bounds."""
+        scope = Scope.of(self.protocol, replace(self._spec, unbounded=lifted))
+        claims = (*self.protocol.lemmas, *self._goals)
+        proof = Inductive(scope, [each for each in claims if each.name in proved], in_domains=True)
+        return {each.name: replace(judged(scope, each, [proof]), _bounds=scope.bounds) for each in claims}
 
     def proved(self, certificate: InductionCertificate, hypothesis: list[str]) -> list[str]:
         """Gives up the first claim that a step is not shown to preserve, and starts again with the others."""

@@ -13,7 +13,7 @@ from functools import cached_property
 from itertools import count
 from typing import Final
 
-from tidegauge.checker._auto.lift import lifted
+from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker._internal.notes import warn_cannot_hold
 from tidegauge.checker._internal.sliced import Sliced, only_smaller_text
 from tidegauge.checker.explore._kernels.beam import Beam
@@ -133,10 +133,10 @@ class Slices:
         return min(steps, self.options.depth - 1) if self.options.depth else steps
 
     def _at_own_bounds(self, size: _Size, trace: Trace) -> Trace | None:
-        own = lifted(trace, self.prepared.protocol) if size.bounds else trace
+        own = Replayer(self.prepared.protocol).lifted(trace) if size.bounds else trace
         if own is None:  # its idle steps may be what is in the way
             with self.clock.phase("shrinking"):
-                own = lifted(size.shrunk(trace), self.prepared.protocol)
+                own = Replayer(self.prepared.protocol).lifted(size.shrunk(trace))
         if own is not None:
             with suppress(KeyboardInterrupt), self.clock.phase("shrinking"):  # a limit costs only brevity
                 own = self._own.shrunk(own)

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import ast
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
-from tidegauge.checker._auto.lift import lifted
+from tidegauge.checker._decide.bounded import at_own_bounds
+from tidegauge.checker._decide.plans import Command
+from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.outcome import InvariantOutcome, Outcome, unfinished
@@ -25,12 +27,12 @@ _BETWEEN: Final = {"log_size": 4, "records": 5, "epochs": 4}
 
 @dataclass(frozen=True)
 class Attempts:
-    """`check` decides a spec at its own bounds. `phases` adds up the time of all attempts."""
+    """`phases` adds up the time of all attempts."""
 
     spec: Spec
     options: Options
     observer: Observer
-    check: Callable[[Spec, Options, Observer], Outcome]
+    command: Command
     phases: dict[str, float] = field(default_factory=dict)
 
     def at(self, bounds: Mapping[str, int], names: Sequence[str]) -> Spec:
@@ -39,8 +41,8 @@ class Attempts:
         resized = self.spec._resized({name: value for name, value in bounds.items() if name in used})
         return replace(resized, invariants=tuple(names), expect={}, counts=None, proof=None)
 
-    def run(self, spec: Spec, options: Options) -> Outcome:
-        outcome = self.check(spec, options, self.observer)
+    def run(self, spec: Spec, options: Options, command: Command | None = None) -> Outcome:
+        outcome = at_own_bounds(spec, options, self.observer, command or self.command)
         self.count(outcome.phases)
         return _labelled(outcome, spec)
 
@@ -75,7 +77,7 @@ class Attempts:
         nothing = unfinished(spec.invariants, outcome.explored.stopped or Stopped.SOME_SIZES)
         found = {each.name: each for each in nothing.invariants}
         for each in outcome.invariants:
-            if each.trace and (trace := lifted(each.trace, spec.protocol())):
+            if each.trace and (trace := Replayer(spec.protocol()).lifted(each.trace)):
                 found[each.name] = replace(each, trace=trace, method=QUICK)
         return _labelled(replace(nothing, invariants=tuple(found.values())), spec)
 

@@ -1,1 +1,0 @@
-"""`--method auto`: induction first, then a search for what is left."""

@@ -1,0 +1,20 @@
+"""How a verdict was reached or missed. It is for reports only."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Final
+
+from tidegauge.checker._internal.sliced import Sliced
+
+LISTED: Final = "the steps that the spec lists"
+KNOWN: Final = "a known counterexample"
+
+
+@dataclass(frozen=True)
+class Account:
+    replayed: str = ""  # `LISTED` or `KNOWN`, if the counterexample needed no search
+    sliced: Sliced | None = None
+    learned: int = 0  # the number of learned lemmas that the proof has
+    failure: str = ""  # a sentence on the step that induction failed on
+    counterexample: Any = None  # the `InductionCounterexample` for that

@@ -1,0 +1,123 @@
+"""Whether actions can run. A proof says nothing of that, and a rule that disables an action makes it easier.
+
+Searches see most actions run. Induction is asked to show that the others never do.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tidegauge.checker._decide.evidence import Evidence, Exhausted
+from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._restrictions.design import design_of
+from tidegauge.checker.limits import LimitReached
+from tidegauge.checker.reduced.probe import interruption_of
+from tidegauge.checker.search import by_action
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.keys import RESTRICTS
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model.language.expr import disjunction, negate
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import Predicate
+
+WALKS: Final = 10_000
+STEPS: Final = 100  # of each walk
+MOST_STATES: Final = 500_000
+
+
+@dataclass
+class Survey:
+    """The actions in question. An `optional` one is named if it is not seen, but it is no fault if it never runs."""
+
+    inquiry: Inquiry
+    names: Sequence[str] = ()
+    optional: Sequence[str] = ()
+
+    @property
+    def seen(self) -> tuple[str, ...]:
+        return tuple(filter(self.inquiry.taken.__contains__, self.names))
+
+    @property
+    def idle(self) -> tuple[str, ...]:
+        verdict = self.inquiry.verdict
+        return tuple(name for name in self._missing if verdict(self.disabled(name)).verdict is Verdict.HOLDS)
+
+    @property
+    def unseen(self) -> tuple[str, ...]:
+        known = {*self.idle, *self.seen}
+        return tuple(name for name in (*self._missing, *self.optional) if name not in known)
+
+    @property
+    def goals(self) -> list[Predicate]:
+        return [self.disabled(name) for name in self.unseen if name not in self.optional]
+
+    @property
+    def _missing(self) -> list[str]:
+        excused = {*self.inquiry.taken, *self.optional}
+        return [name for name in self.names if name not in excused]
+
+    def disabled(self, action: str) -> Predicate:
+        """The invariant that it is."""
+        each = [step.enabled for step in self.inquiry.protocol.steps if step.action == action]
+        return Predicate(f"{action} is never enabled", Formula(Shape.ATOM, negate(disjunction(each))), None, "")
+
+
+def actions(inquiry: Inquiry) -> Iterator[Evidence]:
+    """Of those that run custom code, if anything may be proved, and those that the user declares never enabled, if
+    that is judged."""
+    spec, protocol, survey = inquiry.spec, inquiry.whole, inquiry.shared(Survey)
+    if spec is None or not inquiry.tests_vacuity:
+        return
+    # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
+    claimed = () if inquiry.allowed_idle or spec.document._is_shipped("never_enabled") else spec.never_enabled
+    may_prove = {*inquiry.protocol.invariant_names} - inquiry.expected_violated
+    names = [*claimed, *(_touched(inquiry, spec) if may_prove else ())]
+    with_steps = {step.action for step in protocol.steps}.intersection(names)
+    yield Exhausted(inquiry.scope, [survey.disabled(name) for name in names if name not in with_steps])
+    if with_steps - inquiry.taken:
+        yield from _sought(inquiry, with_steps)
+    shipped = {each.name for each in protocol.actions if each.place and each.place.is_ours}
+    excused = {name for name in with_steps | shipped.intersection(names) if not protocol.action_named[name].possible}
+    survey.names = names
+    survey.optional = sorted(excused - {*claimed, *traits_of(spec.protocol_source).restricted_actions()})
+
+
+def _touched(inquiry: Inquiry, spec: Spec) -> list[str]:
+    if traits_of(spec.protocol_source).is_shipped and not spec.protocol_source.code:
+        return []
+    from tidegauge.checker._show.calls import runs_custom_code
+
+    protocol = inquiry.whole
+    names = [each.name for each in protocol.actions if each.name not in spec.never_enabled]
+    with inquiry.clock.phase("staging"), prints_aside():
+        # A changed variable of Kafka can disable an action that has no custom code.
+        watches_all = RESTRICTS in spec.document.data and bool(design_of(spec).effects)
+        usual = {each.name for each in protocol.actions if each.possible and watches_all}
+        return [name for name in names if name in usual or runs_custom_code(protocol._stagers.get(name))]
+
+
+def _sought(inquiry: Inquiry, wanted: set[str]) -> Iterator[Evidence]:
+    from tidegauge.checker.simulate._internal.walks import ground_of
+
+    options, clock, prepared = inquiry.options, inquiry.clock, inquiry.prepared
+    with clock.phase("walking", to_the_end=True):
+        ground = ground_of(prepared, STEPS + 1, 1, options)
+        walked = ground.walk(WALKS, deadline=options.deadline, interrupted=clock.observer.interrupted)
+    if walked.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
+        raise LimitReached(walked.stopped, "walking")
+    yield inquiry.ran([name for name, n in by_action(prepared.protocol, list(walked.steps_taken)).items() if n])
+    if wanted <= inquiry.taken:
+        return
+    with clock.phase("looking for actions", minds_memory=True):
+        small = replace(options, max_states=MOST_STATES, depth=None, workers=1, scratch=None)
+        search = prepared.search(small, clock.observer)
+    if stopped := interruption_of(search):
+        raise LimitReached(stopped, "looking for actions")
+    yield inquiry.ran([name for name, n in by_action(search.protocol, search.exploration.steps_taken).items() if n])
+    if search.exploration.complete:
+        idle = map(inquiry.shared(Survey).disabled, wanted - inquiry.taken)
+        yield Exhausted(inquiry.scope_of(search.protocol), list(idle))

@@ -1,0 +1,101 @@
+"""A check at the spec's own bounds: which plan the spec, the options and the command call for."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.known_runs import listed_runs
+from tidegauge.checker._decide.outcomes import cut_short, outcome_of, replayed_outcome
+from tidegauge.checker._decide.plans import Command
+from tidegauge.checker._decide.searches import full_search
+from tidegauge.checker.explore._origin.spec_origin import as_begun
+from tidegauge.checker.limits import LimitReached
+from tidegauge.checker.observer import Observer
+from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
+from tidegauge.checker.outcome import Outcome
+from tidegauge.checker.reduced._internal.advice import advised
+from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.text import listed
+from tidegauge.model.errors import ModelFault, UsageError
+from tidegauge.model.language.protocol import Protocol
+
+if TYPE_CHECKING:
+    from tidegauge.checker.spec import Spec
+
+
+def at_own_bounds(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
+    if (begun := as_begun(spec, options.resume)) is not spec:
+        return replace(at_own_bounds(begun, options, observer, command), _spec=begun)
+    clock = options.clock(observer)
+    try:
+        inquiry = Inquiry.of(spec, with_method(spec, options, command), clock)
+        if _has_runs(spec, inquiry.protocol) and not (options.method or needing_search(options)):
+            return replayed_outcome(inquiry.pursue([listed_runs]), QUICK)
+        inquiry.allowed_idle = () if command.judges_idle else spec.never_enabled
+        outcome = advised(spec, answered(inquiry, command))
+    except LimitReached as limit:
+        return cut_short(spec.invariants, limit, clock)
+    except ModelFault as fault:
+        raise spec.rephrase(fault) from fault
+    return outcome if outcome.fault is None else replace(outcome, fault=spec.rephrase(outcome.fault))
+
+
+def _has_runs(spec: Spec, protocol: Protocol) -> bool:
+    """The spec lists a counterexample for everything that is asked of it, and does not ask for a search."""
+    listed = all(name in spec.expect and spec.expect[name]._run for name in spec.invariants)
+    return listed and not (spec.queries or protocol.progress or spec.document.data.get("method") == SEARCH)
+
+
+def answered(inquiry: Inquiry, command: Command) -> Outcome:
+    """Raises `UsageError` for options that do not go together."""
+    options, protocol, method = inquiry.options, inquiry.protocol, inquiry.options.method or SEARCH
+    for option in needing_search(options) if method != SEARCH else ():
+        what = f"{option} needs the complete search, which the method {method} avoids"
+        raise UsageError(what, instead="Use --method search")
+    if inquiry.spec and inquiry.spec.unbounded:  # a proof would be about the window only
+        method = SEARCH
+    elif method == QUICK and (not protocol.invariants or inquiry.sought):  # shortest traces are wanted
+        method = AUTO
+    options = replace(_for_progress(protocol, options), method=method)
+    inquiry = replace(inquiry, options=options, tests_vacuity=command.tests_vacuity)
+    inquiry.pursue({SEARCH: [full_search], AUTO: command.auto, QUICK: command.quick}[method])
+    if method == SEARCH and inquiry.limit and not isinstance(inquiry.limit, LimitReached):
+        raise inquiry.limit  # Ctrl-C before there was anything to report
+    return outcome_of(inquiry, method)
+
+
+def with_method(spec: Spec, options: Options, command: Command) -> Options:
+    """With the spec's method, unless one is given or an option needs the complete search. Pinned counts are those of
+    the complete, unreduced search."""
+    own = AUTO if spec.method == SIZELESS or (spec.method == QUICK and not command.may_stop_early) else spec.method
+    options = replace(options, method=options.method or (SEARCH if needing_search(options) else own))
+    return options if spec.counts is None or options.method != SEARCH else replace(options, reductions=False)
+
+
+def needing_search(options: Options) -> list[str]:
+    """The given options that are about the complete search."""
+    given = {
+        "--coverage": options.coverage,
+        "--symmetry=audit": options.symmetry == "audit",
+        "--checkpoint": options.checkpoint is not None,
+        "--resume": options.resume is not None,
+    }
+    return [name for name, is_given in given.items() if is_given]
+
+
+def _for_progress(protocol: Protocol, options: Options) -> Options:
+    """Steps are found again by looking states up in one table, in memory. Raises `UsageError` if they are wanted
+    elsewhere."""
+    if not protocol.progress:
+        return options
+    elsewhere = {name: getattr(options, name) for name in ("scratch", "checkpoint", "resume", "cluster")}
+    for option in (name for name, place in elsewhere.items() if place is not None):
+        names = listed([each.name for each in protocol.progress])
+        what = f"liveness checking ({names}) needs all states in memory"
+        raise UsageError(what, instead=f"Leave out --{option}, or check invariants alone with --invariant")
+    if protocol.wants_fairness and options.symmetry == "audit":
+        what = "liveness is checked without symmetry, so there is nothing to audit"
+        raise UsageError(what, instead="Leave out --symmetry, or check invariants alone with --invariant")
+    return replace(options, workers=1)

@@ -1,0 +1,61 @@
+"""Methods without a search: the runs that a spec lists under `violated_by`, and the shipped counterexamples."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cache
+
+from tidegauge.checker._decide.account import LISTED
+from tidegauge.checker._decide.evidence import Evidence
+from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.replayer import Replayer, Run, run_of
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec.shipped import counterexamples_folder
+from tidegauge.checker.trace import Trace, compact
+from tidegauge.model.errors import SpecError, TraceError
+
+
+def listed_runs(inquiry: Inquiry) -> Iterator[Evidence]:
+    """Raises `SpecError` for a run that is no counterexample as it stands."""
+    spec, protocol, traces = inquiry.spec, inquiry.protocol, []
+    assert spec is not None
+    for each in protocol.invariants:
+        try:
+            traces.append(compact.replayed({"steps": list(spec.expect[each.name]._run)}, protocol, each))
+        except TraceError as error:
+            what = f"the listed steps are no counterexample to {each.name}: {str(error).rstrip('.')}"
+            instead = "To search for another, run `tidegauge check --method quick`"
+            raise SpecError(what, where=spec.place_of(each.name), instead=instead) from error
+    inquiry.note(replayed=LISTED)
+    yield from along(inquiry, traces, QUICK)
+
+
+def along(inquiry: Inquiry, traces: Sequence[Trace], method: str) -> Iterator[Evidence]:
+    """These counterexamples, with the witnesses and actions on their way."""
+    for each in (*traces, *Replayer(inquiry.protocol).traces(map(run_of, traces), inquiry.protocol.witnesses)):
+        found = inquiry.reached(each, method)
+        yield replace(found, scope=replace(found.scope, bounds=inquiry.scope.bounds))  # a window's runs are runs too
+    yield inquiry.ran({step.action for trace in traces for step in trace.steps})
+
+
+def known_witnesses(inquiry: Inquiry) -> Iterator[Evidence]:
+    """If they spare the search. A query asks for a shortest trace."""
+    if not (inquiry.unproved or inquiry.protocol.progress or inquiry.sought):
+        found = stored_witnesses(inquiry)
+        yield from found if len(found) == len(inquiry.unreached) else ()
+
+
+def stored_witnesses(inquiry: Inquiry) -> list[Evidence]:
+    """Shipped counterexamples pass through acknowledgements, failovers and conflicting logs before they go wrong, so a
+    safe protocol usually reaches its witnesses along them."""
+    with inquiry.clock.phase("replaying"):
+        traces = Replayer(inquiry.watched).traces(stored_runs(), goals) if (goals := inquiry.unreached) else ()
+        return [inquiry.reached(each, QUICK) for each in traces]
+
+
+@cache
+def stored_runs() -> tuple[Run, ...]:
+    documents = (json.loads(path.read_bytes()) for path in sorted(counterexamples_folder().glob("*.json")))
+    return tuple(dict.fromkeys(tuple(map(str, each.get("steps", ()))) for each in documents))

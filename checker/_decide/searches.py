@@ -1,0 +1,189 @@
+"""The breadth-first methods. Their traces are shortest ones, and a search that is complete decides everything."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Final
+
+from tidegauge.checker._decide.counts import explored_by, summary_of
+from tidegauge.checker._decide.evidence import Evidence, Exhausted, Ran, Reached, Scope, best_trace
+from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker.cache import Cache, code_hash, key_of
+from tidegauge.checker.explore._origin.spec_origin import origin_of
+from tidegauge.checker.limits import LimitReached
+from tidegauge.checker.observer import Clock
+from tidegauge.checker.options import QUICK, SEARCH, Options
+from tidegauge.checker.outcome import Outcome, SymmetryUsed, unfinished
+from tidegauge.checker.prove.group import Group
+from tidegauge.checker.reduced.probe import interruption_of
+from tidegauge.checker.reduced.search import CutShort, best_search, may_reduce
+from tidegauge.checker.reduced.unbounded import WindowSearch, unbounded_search
+from tidegauge.checker.search import Search, by_action, gathered, symmetry_report
+from tidegauge.checker.verdict import Stopped
+from tidegauge.model.language.protocol import Protocol
+
+if TYPE_CHECKING:
+    from tidegauge.checker.explore.cluster.proxy import ClusterProxy
+    from tidegauge.checker.prove.prover import SymmetryReport
+    from tidegauge.checker.spec import ExpectedCounts, Spec
+
+SHORT: Final = 50_000
+#: The states that the last search of `quick` may store.
+LAST_SEARCH: Final = 5_000_000
+SIZES: Final = "sizes"
+#: Ends of a search that do not matter if it has found all its targets.
+HARMLESS: Final = (Stopped.ANSWERED, Stopped.FAIL_FAST, Stopped.MAX_STATES, Stopped.DEPTH, Stopped.MEMORY_LIMIT)
+
+
+def short_search(inquiry: Inquiry) -> Iterator[Evidence]:
+    """Spares a proof that would fail, and shows whether the model is large."""
+    if inquiry.options.method == QUICK:
+        is_useful = not inquiry.is_shipped or bool(inquiry.expected_violated)
+    else:
+        is_useful = not inquiry.is_shipped and bool(inquiry.provable)
+    yield from first_states(inquiry, SHORT) if is_useful else ()
+
+
+def first_states(inquiry: Inquiry, states: int) -> Iterator[Evidence]:
+    """Counterexamples among them. If there is none, that is stored, so that a stored proof needs no compiler."""
+    options, clock, goals = inquiry.options, inquiry.clock, inquiry.protocol.invariants
+    most, cache = min(states, options.max_states or states), options.kept()
+    limits = str((most, options.depth, options.symmetry))
+    key = key_of(code_hash(__name__), inquiry.watched.content_hash, limits)
+    if (counts := recall(cache, key, Outcome)) is None:
+        prepared, every = inquiry.prepared, (1 << len(goals)) - 1
+        with clock.phase("searching", minds_memory=True):
+            small = replace(options, max_states=most, workers=1, scratch=None)
+            stops = options.fail_fast or options.method == QUICK
+            search = prepared.search(small, clock.observer, stop_mask=every * stops, enough=every)
+        if stopped := interruption_of(search):
+            raise LimitReached(stopped, "searching")
+        with clock.phase("replaying", to_the_end=True):
+            found = [inquiry.reached(trace, SEARCH) for trace in map(search.trace_to, goals) if trace]
+        yield from found
+        group = inquiry.symmetry.group if inquiry.symmetry else Group()
+        counts = Outcome(explored_by(search), SymmetryUsed(group.name, group.order, not group.is_trivial), (), {}, ())
+        if not found and counts.explored.stopped in (None, Stopped.MAX_STATES):
+            remember(cache, key, counts)
+    inquiry.opening = counts
+    inquiry.is_large = counts.explored.stopped is Stopped.MAX_STATES and most >= SHORT
+    yield inquiry.ran([name for name, count in counts.explored.steps_taken.items() if count])
+
+
+def full_search(inquiry: Inquiry) -> Iterator[Evidence]:
+    """Every state, whatever is found on the way."""
+    options = inquiry.options
+    if options.checkpoint or options.resume:
+        options = replace(options, _origin=origin_of(inquiry.spec, inquiry.protocol, inquiry.watched))
+    inquiry.searched, found = _searched(inquiry, inquiry.watched, options)
+    yield from found
+
+
+def remaining_search(inquiry: Inquiry) -> Iterator[Evidence]:
+    """For what is not proved, until all of it is found."""
+    options = inquiry.options
+    if not (inquiry.unproved or inquiry.unreached or inquiry.protocol.progress):
+        return
+    is_capped = options.method == QUICK and options.max_states is None
+    counts, found = _for_remainder(inquiry, replace(options, max_states=LAST_SEARCH) if is_capped else options)
+    if is_capped and counts.explored.stopped is Stopped.MAX_STATES:
+        counts = replace(counts, _advice=f"Under quick it is {LAST_SEARCH:,}; --max-states raises it.")
+    inquiry.searched = counts
+    yield from found
+
+
+def trial_search(inquiry: Inquiry, states: int) -> Iterator[Evidence]:
+    """The remaining search, if it ends within this many states. Otherwise only its counterexamples count."""
+    most = min(states, inquiry.options.max_states or states)
+    counts, found = _for_remainder(inquiry, replace(inquiry.options, max_states=most, scratch=None, cluster=None))
+    if counts.explored.stopped in (Stopped.MAX_STATES, Stopped.MEMORY_LIMIT):
+        yield from (each for each in found if isinstance(each, Reached) and not each.trace.is_of_witness)
+    else:
+        inquiry.searched = counts
+        yield from found
+
+
+def _for_remainder(inquiry: Inquiry, options: Options) -> tuple[Outcome, list[Evidence]]:
+    protocol, is_quick = replace(inquiry.watched, invariants=inquiry.unproved), options.method == QUICK
+    targets = () if protocol.progress else (*protocol.invariants, *inquiry.unreached)  # liveness needs every state
+    options = replace(options, fail_fast=options.fail_fast or is_quick, _until=frozenset(each.name for each in targets))
+    counts, found = _searched(inquiry, protocol, options)
+    stopped = counts.explored.stopped
+    if targets and stopped in HARMLESS and all(best_trace(each, found) for each in targets):
+        stopped = Stopped.SETTLED
+    elif is_quick and stopped is Stopped.FAIL_FAST:
+        stopped = Stopped.FIRST_FOUND
+    return replace(counts, explored=replace(counts.explored, stopped=stopped)), found
+
+
+def _searched(inquiry: Inquiry, protocol: Protocol, options: Options) -> tuple[Outcome, list[Evidence]]:
+    clock = inquiry.clock
+    with gathered(options, clock) as cluster:
+        report = None if protocol.wants_fairness else symmetry_report(protocol, options, clock)
+        try:
+            search = _search(cluster, protocol, report, options, clock, inquiry.spec)
+        except CutShort as limit:
+            inquiry.limit = limit
+            return unfinished((), limit.stopped), [inquiry.reached(each, SEARCH) for each in limit.settled.values()]
+        is_unbounded = isinstance(search, WindowSearch)
+        scope = Scope.of(search.protocol, inquiry.spec) if is_unbounded else inquiry.scope_of(search.protocol)
+        counts, found = summary_of(inquiry, search, report), list[Evidence]()
+        if protocol.progress:
+            from tidegauge.checker.progress.findings import Findings
+
+            found, reason = Findings(search, options.kept())._evidence(scope, clock)
+            counts = counts.with_reason(reason) if reason else counts
+        with clock.phase("replaying", to_the_end=True):
+            return replace(counts, fault=search.fault()), [*found, *_evidence(search, scope)]
+
+
+def _evidence(search: Search, scope: Scope) -> Iterator[Evidence]:
+    """A violation that was found together with a model error came first: it was seen on a level that the search had
+    stored before it took the faulty step."""
+    for goal in (*search.protocol.invariants, *search.protocol.witnesses):
+        if trace := search.trace_to(goal):
+            yield Reached(scope, (goal,), trace)
+        elif search.exploration.complete:
+            yield Exhausted(scope, (goal,))
+    taken = by_action(search.protocol, search.exploration.steps_taken)
+    yield Ran(scope, (), frozenset(name for name, count in taken.items() if count))
+
+
+def _search(
+    cluster: ClusterProxy | None,
+    protocol: Protocol,
+    report: SymmetryReport | None,
+    options: Options,
+    clock: Clock,
+    spec: Spec | None,
+) -> Search:
+    symmetry, order = (report.certificate, report.certificate.group.order) if report else (None, 1)
+    if spec and spec.unbounded:
+        return unbounded_search(spec, protocol, symmetry, options, clock, cluster)
+    size = _Size(options.kept(), f"{protocol.content_hash}-{order}{'-reduced' * may_reduce(protocol, options)}")
+    if (known := size.known(spec.counts if spec else None, is_reduced=order > 1)) is not None:
+        clock.observer.expecting(known)
+    search = best_search(protocol, symmetry, options, clock, cluster)
+    if search.exploration.complete:
+        size.keep(search.exploration.distinct)
+    return search
+
+
+@dataclass(frozen=True, slots=True)
+class _Size:
+    """How many states a search will store, for progress reports. Nothing else relies on it."""
+
+    cache: Cache
+    key: str
+
+    def known(self, counts: ExpectedCounts | None, is_reduced: bool) -> int | None:
+        """As an earlier search found it, else as the spec has it."""
+        kept = self.cache.load(SIZES, self.key)
+        if kept is not None:
+            return int(kept)
+        return None if counts is None else counts.orbits if is_reduced else counts.distinct
+
+    def keep(self, stored: int) -> None:
+        self.cache.store(SIZES, self.key, str(stored).encode())
