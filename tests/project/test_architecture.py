@@ -33,7 +33,7 @@ checker/coverage  checker/spec
 checker/_restrictions  checker/_tla  checker/compile  checker/trace
 checker/_decide/account
 checker/outcome  checker/explore  checker/export
-checker/_decide/evidence  checker/exercise  checker/search
+checker/_decide/evidence  checker/_learn  checker/exercise  checker/search
 checker/audit  checker/progress  checker/reduced  checker/simulate
 checker/_width
 checker/certify
@@ -57,14 +57,19 @@ DOORS: dict[str, tuple[str, ...]] = {
     "kafka": ("checker._operations.lab.wire",),
     "jinja2": ("checker.export.template",),
     "crc32c": ("checker._operations.disk.checksums",),
-    "llvmlite": ("checker.compile.*", "checker.explore.core.numba_frontend", "checker.*.intrinsics"),
+    "llvmlite": (
+        "checker.compile.*",
+        "checker.explore.core.numba_frontend",
+        "checker.*.intrinsics",
+        "checker._learn.intrinsics",
+    ),
     "networkx": ("checker.export.graph",),
-    "numba": ("checker.explore.core.numba_frontend", "checker.*.intrinsics"),
-    "numpy": ("checker._width.*", "checker.compile.*", "checker.explore.*", "checker.progress.*"),
+    "numba": ("checker.explore.core.numba_frontend", "checker.*.intrinsics", "checker._learn.intrinsics"),
+    "numpy": ("checker._width.*", "checker.compile.*", "checker.explore.*", "checker.progress.*", "checker._learn.*"),
     "psutil": ("checker.limits",),
     "pydot": ("checker.export.graph",),
-    "pysat": ("checker.prove.sat",),
-    "pysolvers": ("checker.prove.sat",),
+    "pysat": ("checker.prove.sat", "checker._learn.solver"),
+    "pysolvers": ("checker.prove.sat", "checker._learn.solver"),
     "pytest": ("checker.pytest_plugin",),
     "ray": ("checker.explore.cluster.ray_actors",),
     "rich": ("checker.report.console",),
@@ -103,7 +108,10 @@ COMPOSITION = {
 LONGEST_FILE = 500
 LONGEST_FUNCTION = 60
 # "path" or "path:function", with the reason why splitting it would make it worse.
-LONG_FOR_A_REASON = {"model/replication.py:replication": "a specification: short definitions that share their bounds"}
+LONG_FOR_A_REASON = {
+    "model/replication.py:replication": "a specification: short definitions that share their bounds",
+    "tests/data/learning/nats-old-term/raft.py:raft": "a specification, as above",
+}
 
 # Homes and workplaces as they are usually called; the test adds those of the machine it runs on.
 SOMEBODYS_FOLDER = r"(?<![\w.~-])/(?:home|root|Users|work|workspace)/[\w.]"

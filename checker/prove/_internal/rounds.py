@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import partial
+from itertools import count
 
 from tidegauge.checker.observer import Clock, Observer
 from tidegauge.checker.options import Options
@@ -40,3 +42,21 @@ def certificates(
         with clock.phase("proving invariants"):
             second = prove([each for name, each in candidates.items() if name not in first.names], given=first)
         yield second
+
+
+def confirmed(
+    protocol: Protocol,
+    goals: Sequence[Predicate],
+    certificate: InductionCertificate,
+    learned: Sequence[Predicate],
+    options: Options,
+    clock: Clock,
+) -> InductionCertificate:
+    """The certificate with what induction proves of the goals and of some untrusted lemmas. These get names that no
+    claim has, since callers look claims up by name."""
+    taken = {*certificate.names, *(each.name for each in (*goals, *protocol.lemmas, *protocol.properties))}
+    names = (name for number in count(1) if (name := f"learned lemma {number}") not in taken)
+    lemmas = [replace(each, name=next(names)) for each in learned]
+    unproved = [each for each in goals if each.name not in certificate.names]
+    with clock.phase("proving learned lemmas"):
+        return prove_as_asked(protocol, [*lemmas, *unproved], options, clock.observer, given=certificate)

@@ -1,0 +1,117 @@
+"""What the lemma learner proves with its one configuration, and what it does not. Times are CPU seconds.
+
+python benchmarks/learning.py [--work UNITS] [PROBLEM ...]
+"""
+
+from __future__ import annotations
+
+import argparse
+import random
+import resource
+import time
+from concurrent.futures import ProcessPoolExecutor
+from dataclasses import replace
+from itertools import pairwise
+from pathlib import Path
+
+from tidegauge.checker._learn.learner import Learner
+from tidegauge.checker._learn.lemmas import Learned
+from tidegauge.checker._learn.net import Net
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.prove._internal.rounds import certificates, confirmed
+from tidegauge.checker.prove.induction import InductionCertificate
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.model.language.expr import TRUE
+from tidegauge.model.language.protocol import Predicate, Protocol
+
+DATA = Path(__file__).resolve().parent.parent / "tests" / "data"
+KIP_279 = "strong/policy-kip-279 log_size=2 records=2 crashes=2 losses=2"
+
+#: A spec, with bounds and features. `without=N` removes N of its lemmas at random, and `@` is the folder of test data.
+PROBLEMS = {
+    "uploads": "@/learning/uploads/uploads.toml",
+    "two-phase-commit": "examples/two-phase-commit managers=8 without=all",
+    "lock-service": "examples/lock-service clients=4 grants=6 writes=6",
+    "raft-election": "examples/raft-election nodes=5",
+    "multi-paxos": "examples/multi-paxos",
+    "unclean-recovery": "examples/unclean-recovery replicas=3",
+    "late-marker": "@/learning/late-marker/design.toml marker_check=appends-again",
+    "caught-up-expansion": "@/designs/caught-up-expansion/fixed.toml",
+    "stale-shrink": "@/designs/stale-shrink/fixed.toml",
+    "polled-recovery": "@/learning/polled-recovery/spec.toml",
+    "connected-commit": "@/learning/connected-commit/spec.toml",
+    "quorum-acks": "@/learning/quorum-acks/spec.toml",
+    "batches": "lifecycle/batches",
+    "compaction": "lifecycle/compaction",
+    "tiering": "lifecycle/tiered-storage",
+    "kip-279-less-1": f"{KIP_279} epochs=3 without=1",
+    "kip-279-less-5": f"{KIP_279} epochs=3 without=5",
+    "kip-279-bare": f"{KIP_279} epochs=3 without=all",
+    "kafka-4.4-less-3": "releases/kafka-4.4-fixed without=3",
+    "coordinator-listener": "@/learning/coordinator-listener/bug.toml listener=while-leader",
+    "designated": "@/learning/designated/bug.toml designation=with-epochs",
+    "nats-old-term": "@/learning/nats-old-term/bug.toml own_term_only=1",
+    "keeps-committed": f"{KIP_279} epochs=4 truncation=@/policies/keeps_committed.py",
+    # These have a violation.
+    "nats-bug": "@/learning/nats-old-term/bug.toml",
+    "paxos-3-ballots": "examples/multi-paxos ballots=3",
+    "batches-3-epochs": "lifecycle/batches epochs=3",
+    "compaction-4-epochs": "lifecycle/compaction replicas=3 epochs=4 log_size=3 records=3",
+}
+ROW = "{:22}{:>14}{:>8}{:>7}{:>10}{:>7}{:>6}{:>6}"
+UNCACHED = Options(cache=False)
+
+
+def staged(problem: str) -> tuple[Protocol, tuple[Predicate, ...]]:
+    path, *words = (each.replace("@", str(DATA)) for each in PROBLEMS.get(problem, problem).split())
+    settings = dict(each.split("=", 1) for each in words)
+    without = settings.pop("without", "0")
+    bounds = {name: int(value) for name, value in settings.items() if value.isdigit()}
+    with sized_for_proofs():
+        spec = load_spec(path).changed(bounds, {name: settings[name] for name in settings if name not in bounds})
+        protocol = spec.full_protocol()
+        lemmas = [each for each in protocol.lemmas if each.expr is not TRUE]
+        removed = lemmas if without == "all" else random.Random(1).sample(lemmas, int(without))
+        kept = tuple(lambda each=each: each for each in lemmas if each not in removed)
+        return replace(protocol, lemma_sources=kept), protocol.selecting(spec.invariants).invariants
+
+
+def is_proved(certificate: InductionCertificate, goals: tuple[Predicate, ...]) -> bool:
+    return certificate.in_domains and all(each.name in certificate.names for each in goals)
+
+
+def measured(problem: str, work: int) -> str:
+    (protocol, goals), clock = staged(problem), DEFAULTS.clock(SILENT)
+    Net(DEFAULTS.kept())  # compiles the kernels
+    times = [time.process_time()]
+    *_, certificate = certificates(protocol, goals, UNCACHED, clock)
+    times.append(time.process_time())
+    learner = Learner(
+        protocol, [each for each in goals if each.name not in certificate.names], certificate, DEFAULTS, clock
+    )
+    found = None if is_proved(certificate, goals) else learner.advance(work)
+    times.append(time.process_time())
+    answer, lemmas = "violated" if found else "no answer" if learner.work else "inductive", 0
+    if isinstance(found, Learned):
+        certificate = confirmed(protocol, goals, certificate, found.lemmas, UNCACHED, clock)
+        answer, lemmas = "proved" if is_proved(certificate, goals) else "NOT CONFIRMED", len(found.new)
+    seconds = (f"{end - begin:.1f}" for begin, end in pairwise([*times, time.process_time()]))
+    memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
+    return ROW.format(problem, answer, learner.work, lemmas, *seconds, memory)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("problems", nargs="*", default=list(PROBLEMS), help="a name, or a spec with its settings")
+    parser.add_argument("--work", type=int, default=150_000)
+    arguments = parser.parse_args()
+    print(ROW.format("problem", "answer", "work", "lemmas", "induction", "learn", "check", "MiB"))
+    with ProcessPoolExecutor(1, max_tasks_per_child=1) as processes:
+        for problem in arguments.problems:
+            print(processes.submit(measured, problem, arguments.work).result(), flush=True)
+
+
+if __name__ == "__main__":
+    main()

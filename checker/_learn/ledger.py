@@ -1,0 +1,174 @@
+"""Which lemmas are believed, which steps are known to preserve each, and on which other lemmas that rests."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from functools import cached_property
+from typing import Final, TypeAlias
+
+from tidegauge.checker._learn.net import Array, Cone
+from tidegauge.checker._learn.solver import Solver
+from tidegauge.checker._learn.system import Lemma, System, Transition
+from tidegauge.checker.prove.circuit import Literal
+
+#: A set that keeps its order, so that runs repeat.
+Lemmas: TypeAlias = dict[Lemma, None]
+
+_MOST_VARIABLES: Final = 1_500_000  # in all solvers together
+
+
+class Ledger:
+    """`live` has each lemma that is not refuted, with its open steps and the price of the guess that waits for each.
+    The goals rest on the `needed` lemmas. A lemma is `proved` if nothing on which it rests has an open step."""
+
+    def __init__(self, system: System) -> None:
+        self.system, self.unmet = system, Cone(system.net, [-fact for fact in system.given])
+        self.steps = [Obligations(self, each) for each in system.transitions if self._is_first_of_orbit(each)]
+        self.live: dict[Lemma, dict[Obligations, int]] = {}
+        self.support: dict[Lemma, dict[Obligations, Lemmas]] = {}
+        self.goals: Lemmas = {}
+        self.needed: Lemmas = {}
+        self.proved: set[Lemma] = set()
+        self.banned: Lemma | None = None  # what `prune` tries to do without
+
+    def _is_first_of_orbit(self, transition: Transition) -> bool:
+        twins = (self.system.protocol.permuted_step(transition.step, swap.permutation) for swap in self.system.swaps)
+        return all(twin is None or twin.number >= transition.step.number for twin in twins)
+
+    def add(self, lemma: Lemma) -> None:
+        self.live[lemma], self.support[lemma] = dict.fromkeys(self.steps, 0), {}
+        vars(self).pop("watched", None)
+
+    def remove(self, lemma: Lemma) -> None:
+        """Reopens the proofs that used it."""
+        del self.live[lemma], self.support[lemma]
+        vars(self).pop("watched", None)
+        for user, supports in self.support.items():
+            for step in (step for step, used in supports.items() if lemma in used):
+                self.live[user].setdefault(step, 0)
+
+    @cached_property
+    def watched(self) -> tuple[Cone, list[Lemma]]:
+        """All images of the live lemmas, and the lemma of each."""
+        images = [bad for each in self.live for bad in each.bad]
+        return Cone(self.system.net, images), [each for each in self.live for _ in each.bad]
+
+    def is_free(self, lemma: Lemma) -> bool:
+        """Whether using it adds no guess to what must be proved."""
+        return lemma is not self.banned and (lemma in self.needed or not lemma.cost or lemma in self.proved)
+
+    def _premises(self, lemma: Lemma) -> Lemmas:
+        found: Lemmas = {}
+        for used in self.support[lemma].values():
+            found |= used
+        return found
+
+    def collect(self) -> None:
+        """Works out what is needed, nearest to the goals first."""
+        self.needed, queue = dict(self.goals), list(self.goals)
+        for lemma in queue:
+            new = [each for each in self._premises(lemma) if each not in self.needed and each in self.live]
+            self.needed |= dict.fromkeys(new)
+            queue += new
+        if sum(len(step.solver.gates) for step in self.steps if step.solver) > _MOST_VARIABLES:
+            for step in self.steps:
+                step.solver = None
+
+    def unproved_guesses(self) -> list[Lemma]:
+        closed = {each: self._premises(each).keys() for each in self.needed if not self.live[each]}
+        while resting := [each for each, premises in closed.items() if not premises <= closed.keys()]:
+            for each in resting:
+                del closed[each]
+        self.proved.update(closed)
+        return [each for each in self.live if each.cost and each not in self.proved]
+
+    def prune(self, suspect: Lemma) -> None:
+        """Early guesses treat symptoms, so this tries to do without one."""
+        uses = [(user, step) for user in self.needed for step, used in self.support[user].items() if suspect in used]
+        self.banned = suspect
+        for user, step in uses:
+            if user is not suspect and step not in self.live[user]:
+                if not step.preserves(user, support := Lemmas()):
+                    break
+                self.support[user][step] = support
+        self.banned = None
+        self.collect()
+
+
+class Obligations:
+    """The questions about one step. Its solver gets a premise only when a model violates it, and so stays small."""
+
+    def __init__(self, ledger: Ledger, transition: Transition) -> None:
+        self._ledger, self.transition, self._facts = ledger, transition, [transition.guard]
+        self.solver: Solver | None = None
+        self._switches: dict[Lemma, int] = {}
+        self._limit = 0
+
+    def preserves(self, lemma: Lemma, support: Lemmas | None = None) -> bool:
+        extra: set[Lemma] = set()
+        return all(self.counterexample(lemma, each, extra, support) is None for each in self.transition.targets(lemma))
+
+    def counterexample(
+        self, lemma: Lemma, target: Literal, extra: set[Lemma], support: Lemmas | None, like: Array | None = None
+    ) -> Array | None:
+        """A state that satisfies the target and the live lemmas. If there is none, `support` gets the lemmas that show
+        it. `extra` collects the premises that are not free."""
+        ledger, solver = self._ledger, self._solver_with(lemma)
+        if like is None and support is not None and not extra and not solver.allows(target, [self._switches[lemma]]):
+            return None
+        for refuted in [each for each in self._switches if each not in ledger.live and each is not lemma]:
+            solver.switch_off(self._switches.pop(refuted))
+        while True:
+            usable = [each for each in self._switches if support is None or ledger.is_free(each) or each in extra]
+            usable = [lemma, *sorted(usable, key=lambda each: (each not in ledger.proved, each.cost))]
+            if like is not None:
+                solver.resemble(like)
+            if (used := self._core(solver, target, usable)) is not None:
+                if support is not None:
+                    support |= dict.fromkeys(self._fewest_new(solver, target, usable, used, support))
+                return None
+            if not self._excluded(solver, state := solver.model(), extra):
+                return state
+
+    def _solver_with(self, lemma: Lemma) -> Solver:
+        """A new one whenever the gates of earlier questions have piled up."""
+        if self.solver is None or len(self.solver.gates) > self._limit:
+            self.solver, self._switches = self._ledger.system.solver(self._facts), {}
+            self._limit = len(self.solver.gates) * 3 // 2 + 4_000
+        if lemma not in self._switches:
+            self._switches[lemma] = self.solver.switch(lemma.images)
+        return self.solver
+
+    def _core(self, solver: Solver, target: Literal, lemmas: Sequence[Lemma]) -> list[Lemma] | None:
+        if solver.allows(target, map(self._switches.__getitem__, lemmas)):
+            return None
+        core = solver.core()
+        return [each for each in lemmas if self._switches[each] in core]
+
+    def _fewest_new(
+        self, solver: Solver, target: Literal, usable: list[Lemma], used: list[Lemma], support: Collection[Lemma]
+    ) -> list[Lemma]:
+        def is_old(lemma: Lemma) -> bool:
+            return lemma in self._ledger.needed or lemma in self._ledger.proved or lemma in support
+
+        for new in [each for each in used if not is_old(each)]:
+            others = [each for each in usable if each is not new and (is_old(each) or each in used)]
+            if new in used and (core := self._core(solver, target, others)) is not None:
+                used = core
+        return used
+
+    def _excluded(self, solver: Solver, state: Array, extra: set[Lemma]) -> bool:
+        """Adds premises that the state violates: proved facts, or else free lemmas, or else the cheapest other one."""
+        ledger, size = self._ledger, len(solver.gates)
+        if facts := [ledger.system.given[at] for at in ledger.unmet.at(state).nonzero()[0][:20]]:
+            self._facts += facts
+            solver.require(facts)
+            return True
+        cone, owners = ledger.watched
+        violated = dict.fromkeys(owners[at] for at in cone.at(state).nonzero()[0])
+        if not (chosen := [each for each in violated if ledger.is_free(each) or each in extra][:8]):
+            cheaper = (each for each in violated if not ledger.banned or each.cost < ledger.banned.cost - 500)
+            extra.update(chosen := sorted(cheaper, key=lambda each: each.cost)[:1])
+        self._switches |= {each: solver.switch(each.images) for each in chosen if each not in self._switches}
+        self._limit += len(solver.gates) - size
+        return bool(chosen)

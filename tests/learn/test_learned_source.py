@@ -1,0 +1,68 @@
+"""Learned lemmas as source: pasted into a design, they prove it by induction alone."""
+
+import shutil
+
+import pytest
+from source_tree import ROOT
+from tiny_protocols import tiny
+
+from tidegauge.checker._learn.learner import Learner
+from tidegauge.checker._learn.lemmas import learned
+from tidegauge.checker._learn.source import suggestion
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.prove._internal.rounds import certificates
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec.staged import spec_of
+
+#: A domain for `x`, how to mark a node in it, and whether the node is marked.
+MARKS = [
+    ("Set(Node)", "s.x.add(n)", "s.x.has(n)"),
+    ("Option(Node)", "s.x = n", "s.x == n"),
+    ("Map(Node, Enum('E', ('off', 'it\\'s on')))", 's.x[n] = "it\'s on"', "s.x[n] != 'off'"),
+    ("Map(Node, Option(Range(0, 1)))", "s.x[n] = 1", "s.x[n] != none"),
+    ("Sequence(Node, 1)", "require(s.x.length == 0); s.x.append(n)", "s.x.has(0), s.x[0] == n"),
+    ("Messages(go=Record(sender=Node))", "s.x.go.send(sender=n)", "s.x.go.any(sender=n)"),
+]
+RELAY = """
+var x: {}
+var begun ended: Set(Node)
+action begin(n: Node): {}; s.begun.add(n)
+action end(n: Node): {} -> s.ended.add(n)
+invariant in_order: all_of(implies(s.ended.has(n), s.begun.has(n)) for n in Node)
+"""
+
+
+def induction(spec):
+    protocol = spec.full_protocol()
+    goals = protocol.selecting(spec.invariants).invariants
+    *_, certificate = certificates(protocol, goals, DEFAULTS, DEFAULTS.clock(SILENT))
+    return protocol, [each for each in goals if each.name not in certificate.names], certificate
+
+
+def suggested(spec):
+    protocol, unproved, certificate = induction(spec)
+    assert unproved
+    found = Learner(protocol, unproved, certificate, DEFAULTS, DEFAULTS.clock(SILENT)).advance(20_000)
+    return suggestion(spec, protocol, found)
+
+
+@pytest.mark.parametrize("mark", MARKS, ids=[each[0] for each in MARKS])
+def test_each_kind_of_cell_is_written(mark):
+    assert suggested(spec_of(tiny(RELAY.format(*mark)))).verified
+
+
+def test_source_that_does_not_complete_the_proof_is_not_suggested():
+    protocol = tiny(RELAY.format(*MARKS[0]))
+    assert suggestion(spec_of(protocol), protocol, learned(protocol, [[protocol.cells[0].read()]])) is None
+
+
+@pytest.mark.slow
+def test_pasted_source_proves_a_kafka_design(tmp_path):
+    folder = shutil.copytree(ROOT / "tests/data/learning/uploads", tmp_path / "uploads")
+    found = suggested(load_spec(folder / "uploads.toml"))
+    assert "claims.py" in found.text
+    with (folder / "claims.py").open("a") as claims:
+        claims.write(found.declaration)
+    _, unproved, certificate = induction(load_spec(folder / "uploads.toml"))
+    assert (unproved, certificate.in_domains) == ([], True)
