@@ -27,7 +27,7 @@ from tidegauge.model.kafka._extension import context, handlers
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.kafka._extension.loader import PASSED, is_custom
-from tidegauge.model.kafka._protocol.logs import Logs
+from tidegauge.model.kafka._protocol.assumption import note_rejoined
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language._internal.draft import drafts
@@ -49,6 +49,8 @@ _LONGEST: Final = 120
 
 
 class KafkaPrinter(Pruner):
+    endings = ((note_rejoined, "state, before"),)
+
     def __init__(self, listing: Listing, called: Called, node: Definition) -> None:
         super().__init__(listing, called, node)
         code, inside = called.code, [each for part in ast.iter_child_nodes(node) for each in ast.walk(part)]
@@ -62,8 +64,7 @@ class KafkaPrinter(Pruner):
             name
             for each in self.contexts
             for name, value in each.names.items()
-            if isinstance(value, Policy | Features | Model)
-            or (name in requested and isinstance(value, bool | str | Logs))
+            if isinstance(value, Policy | Features | Model) or (name in requested and isinstance(value, bool | str))
         }
         self.needs: list[Key] = []
         self.types: list[Function] = []
@@ -332,9 +333,7 @@ def _distinct(contexts: Iterable[Context], rules: set[str], assigned: set[str]) 
         names = {
             name: value
             for name, value in each.names.items()
-            if name not in assigned
-            and (name in rules or is_dataclass(value) or isinstance(value, Logs))
-            and _may_be_rule(value)
+            if name not in assigned and (name in rules or is_dataclass(value)) and _may_be_rule(value)
         }
         passed = {**each.mechanisms, **each.mechanisms.get(PASSED, {})}
         key = (

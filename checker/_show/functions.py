@@ -12,9 +12,9 @@ from dataclasses import dataclass
 from functools import lru_cache
 from importlib.util import decode_source
 from pathlib import Path
-from typing import Any, Final, TypeAlias
+from typing import Any, ClassVar, Final, TypeAlias
 
-from tidegauge.checker._show.calls import Called, Key, calls
+from tidegauge.checker._show.calls import Called, Key, calls, key_of
 from tidegauge.model.errors import SourceLocation, UsageError
 from tidegauge.model.language.marks import Role
 from tidegauge.model.text_files import decode_text, read_bytes
@@ -43,6 +43,9 @@ class Function:
 
 class Printer:
     """Prints one function as it is written. A subclass may rewrite the files that it knows."""
+
+    #: Functions that end every step in which they run, each with its arguments.
+    endings: ClassVar[Sequence[tuple[Any, str]]] = ()
 
     def __init__(self, listing: Listing, called: Called, node: Definition) -> None:
         self.listing, self.called, self.definition = listing, called, node
@@ -74,7 +77,7 @@ class Listing:
     def __init__(self, stagers: Mapping[str, Callable[[], object]], printer: type[Printer]) -> None:
         self._stagers, self._printer = stagers, printer
         self.called: dict[Key, Called] = {}
-        ran = {name: self._watch(stage) for name, stage in stagers.items()}
+        ran = self._ran = {name: self._watch(stage) for name, stage in stagers.items()}
         observed = set(self.called)
         self.has_custom_code = not all(SourceLocation(file, 0).is_ours for file, _, _ in observed)
         self.names: Counter[str] = Counter()
@@ -94,11 +97,12 @@ class Listing:
         """The calls that make up a step: those of the action and of the handlers before and after it, if it has any."""
         stager: Any = self._stagers[action]
         runs = self._printer.runs(stager.args[-1].function)
-        lines = []
-        for code, taken in ((each.__code__, taken) for each, taken in runs if runs[1:]):
+        endings = (each for each in self._printer.endings if key_of(each[0].__code__) in self._ran[action])
+        lines, last = [], [f"{function.__name__}({given})" for function, given in endings]
+        for code, taken in ((each.__code__, taken) for each, taken in runs if runs[1:] or last):
             file = f"  # in {SourceLocation(code.co_filename, 0).portable_file}" * (self.names[code.co_name] > 1)
             lines.append(f"{code.co_name}({', '.join(arguments[:taken])}){file}")
-        return lines
+        return lines + last
 
     def function(self, key: Key) -> Function | None:
         if key not in self._printed:

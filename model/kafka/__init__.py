@@ -7,21 +7,37 @@
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import Feature
 from tidegauge.model.kafka._protocol.calls import send_alter_partition, withdraw_alter_partition, write_record
+from tidegauge.model.kafka._protocol.follower import truncate_log
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial, InitialReplica
+from tidegauge.model.kafka.core.state import Epoch, Offset, Replica
+from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochEnd, end_offset_for, latest
+from tidegauge.model.kafka.hooks import fire
 from tidegauge.model.kafka.protocol import kafka
+from tidegauge.model.kafka.truncation.policy import Cut, either_cut
 from tidegauge.model.kafka.variant import NAMED_VARIANTS, Variant
 
 __all__ = [
     "NAMED_VARIANTS",
+    "UNDEFINED",
     "Bounds",
+    "Cut",
+    "Epoch",
+    "EpochEnd",
     "Feature",
     "Initial",
     "InitialReplica",
     "Model",
+    "Offset",
+    "Replica",
     "Variant",
+    "either_cut",
+    "end_offset_for",
+    "fire",
     "kafka",
+    "latest",
     "send_alter_partition",
+    "truncate_log",
     "withdraw_alter_partition",
     "write_record",
 ]

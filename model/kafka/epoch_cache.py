@@ -128,6 +128,19 @@ def assigned_if_newer(cache: MapValue, epoch: Number | int, offset: Number | int
     return where(accepted, cache.mapped(lambda known, start: where(known == epoch, offset, start)), cache)
 
 
+def trimmed(cache: MapValue, start: Number | int) -> MapValue:
+    """LeaderEpochFileCache.truncateFromStart: of the entries up to `start` only the latest stays, moved up to it."""
+    kept = epoch_at(cache, start)
+    return cache.mapped(lambda epoch, offset: where(epoch == kept, start, where(offset <= start, none, offset)))
+
+
+def epoch_at(cache: MapValue, offset: Number | int) -> Number:
+    """The epoch of an offset according to a cache, or UNDEFINED."""
+    return maximum(
+        UNDEFINED, (where(cache[epoch].is_some & (cache[epoch] <= offset), epoch, UNDEFINED) for epoch in cache)
+    )
+
+
 def truncated(cache: MapValue, log_end: Number | int) -> MapValue:
     """Entries at or beyond the log end go, records or not (`truncateFromEnd`, KAFKA-10706)."""
     return cache.mapped(lambda _, start: where(start.is_some & (start >= log_end), none, start))

@@ -17,11 +17,13 @@ from types import SimpleNamespace
 
 import pytest
 from command_line import tidegauge
+from source_tree import ROOT
 
 from tidegauge.checker._show.calls import runs_custom_code
 from tidegauge.checker.report._internal.show import protocol_report
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.kafka.truncation.policy import _inside
+from tidegauge.model.kafka._extension.rejoining import _before
+from tidegauge.model.kafka.truncation.policy import FetchCheck, _inside
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.draft import Draft, drafts
 from tidegauge.model.language.signature import mechanisms_for
@@ -83,6 +85,7 @@ SPECS = {
     "zookeeper": 'extends = "brokers/kip-320-two-replicas"\n',
     "4.4": 'extends = "releases/kafka-4.4"\n[bounds]\nepochs = 2\n',
     "operations": f'extends = "releases/kafka-4.4"\n{SMALL}[features]\n{FEATURES}',
+    "fixed": f'extends = "current/kafka-fixed"\n{SMALL}',
     "lifecycle": 'extends = "lifecycle/all-defaults"\n',
     "compaction": 'extends = "lifecycle/compaction"\n',
     "tiered": 'extends = "lifecycle/tiered-storage"\n',
@@ -149,7 +152,7 @@ def executed(found, monkeypatch):
         module = vars(module_of(file if file.startswith("model/") else "model/language.py"))
         usable = {n: v for n, v in module.items() if n not in ("features", "rules", "chosen")}
         usable = {n: v for n, v in usable.items() if inspect.isclass(v) or not (callable(v) and is_of_the_model(v))}
-        space = spaces.setdefault(file, usable | {"only_if": only_if})
+        space = spaces.setdefault(file, usable | {"only_if": only_if, "FetchCheck": FetchCheck})
         exec(compile(source, file, "exec", __future__.annotations.compiler_flag), space, own := Defaults(module))
         name = ast.parse(source).body[0].name
         functions[name] = space[name] = with_rules(own[name])
@@ -199,7 +202,8 @@ def test_running_the_listing_gives_the_same_steps(kind, monkeypatch):
 
         @wraps(marked.function)
         def step(*arguments, body=body, names=names, **_):
-            exec(body, functions | dict(zip(names, arguments, strict=True)))
+            before = {"before": _before(arguments[0])} if kind == "fixed" else {}
+            exec(body, functions | before | dict(zip(names, arguments, strict=True)))
 
         _, steps = stager.func(stage, replace(marked, function=step))
         assert meaning(steps) == meaning(each for each in model.steps if each.action == action.name), action.name
@@ -221,6 +225,35 @@ def test_a_flow_of_kafka_4_4_is_in_three_files(actions):
     shown = [tidegauge("show", "releases/kafka-4.4", each, "--replicas", "2").out for each in actions]
     files = {file for each in shown for file, source in definitions(each) if source.startswith("def ")}
     assert len(files) in (2, 3), files
+
+
+def of_proved_model(*names):
+    """The file and source of each function that these actions or invariants run."""
+    shown = (tidegauge("show", "current/kafka-fixed", each, "--replicas", "2", "--epochs", "2").out for each in names)
+    return [(Path(file).stem, source) for file, source in definitions("== ".join(shown)) if source.startswith("def ")]
+
+
+def test_a_fetch_of_the_proved_model_is_in_four_files():
+    found = of_proved_model("send_fetch", "receive_record", "receive_nothing", "receive_one_of_several")
+    assert {file for file, _ in found} == {"fetch", "state", "epoch_cache", "kip_279"}
+
+
+@pytest.mark.parametrize(("name", "term"), [("Durability", "keeps"), ("Agreement", "agree_at")])
+def test_an_invariant_of_the_proved_model_opens_with_its_statement_and_calls_its_terms_by_name(name, term):
+    source = {ast.parse(each).body[0].name: each for _, each in of_proved_model(name)}
+    assert next(iter(source)) == name.lower()
+    statement = ast.get_docstring(ast.parse(source[name.lower()]).body[0])
+    manual = (ROOT / "docs/kafka-model.md").read_text(encoding="utf-8")
+    assert f"`{name}`: {re.split('[,.]', statement)[0].lower()}" in manual
+    assert re.search(rf"[ (]{term}\(state", source[name.lower()])
+    assert "state.deleted_records" in "".join(source.values())
+    assert not re.search(r"stands for|\b(self|rules|features)\b[.,]", "".join(source.values()))
+
+
+def test_the_assumption_is_called_by_name_from_one_file():
+    found = of_proved_model("set_min_insync", "remove_replica", "lose_power")
+    assert {file for file, source in found if "recovering" in source or "_assume(" in source} == {"assumption"}
+    assert found[0][1].endswith("    isr_has_min_isr(state)\n")
 
 
 @pytest.mark.slow

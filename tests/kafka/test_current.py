@@ -15,8 +15,8 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.checker.trace import replay
 from tidegauge.model.errors import StaleTraceError, TidegaugeError
-from tidegauge.model.kafka._proofs.careful import CLAUSES
 from tidegauge.model.kafka._proofs.lemmas.features import of_operations
+from tidegauge.model.kafka._protocol.assumption import CLAUSES
 from tidegauge.model.kafka.releases import CURRENT
 from tidegauge.model.language.evaluate import evaluate, step_text
 from tidegauge.model.language.show import snapshot

@@ -18,7 +18,7 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import UsageError
-from tidegauge.model.kafka._proofs.careful import CLAUSES
+from tidegauge.model.kafka._protocol.assumption import CLAUSES
 from tidegauge.model.kafka.releases import CURRENT, RELEASES, release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

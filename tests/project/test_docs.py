@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import importlib.util
+import re
 import sys
 from itertools import pairwise
 from types import ModuleType
@@ -47,3 +48,10 @@ def test_the_toy_checker_prints_a_counterexample(toy_checker: ModuleType) -> Non
     assert lines[2] == "WeakIsr is violated in 8 steps:"
     assert "StrongIsr is violated in 9 steps:" in lines
     assert "  1. The controller elects A leader of epoch 0 with ISR {A, B}." in lines
+
+
+def test_the_manual_and_the_starter_projects_import_the_model_from_two_packages():
+    files = [ROOT / "README.md", *ROOT.glob("docs/*.md"), *ROOT.glob("checker/_kafka/new/skeleton/*.txt")]
+    text = "".join(each.read_text(encoding="utf-8") for each in files)
+    imported = re.findall(r"(?:from|import) `?tidegauge\.model\.([\w.]+)", text)
+    assert set(imported) == {"kafka", "language"}

@@ -38,7 +38,7 @@ from tidegauge.model.language import Map, Number, Record, declares
 from tidegauge.model.language._internal.source_location import in_user_code
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction, Role
 
-_ROLES: Final = "controller leader follower fetch isr_changes failures restarts operations"
+_ROLES: Final = "controller leader follower fetch late_fetches isr_changes failures restarts operations"
 _TODAY: Final = {name: each for role in _ROLES.split() for name, each in vars(getattr(_protocol, role)).items()}
 
 # Actions
@@ -189,6 +189,7 @@ def features_of(variables: Record) -> Selected:
     signs = (each.replace("=", ":").split(":") for each in _SIGNS.split())
     choices = {feature: choice for name, feature, choice in signs if name in declared}
     features = Selected(Choices(asdict(Variant()) | choices), losses=1)
+    features.has_retention = features.checks_log_start = False  # such a protocol moves its log start itself
     features.has_broker_epochs, features.limits_losses = (
         "replica.registration" in declared,
         "state.losses_left" in declared,

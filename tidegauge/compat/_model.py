@@ -10,7 +10,7 @@ from tidegauge.compat import _kafka_rules as old
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.context import SELECTED, SHIPPED_RULES, Selected
 from tidegauge.model.kafka._extension.handlers import LISTED
-from tidegauge.model.kafka._protocol import leader, state
+from tidegauge.model.kafka._protocol import assumption, failures, fetch, follower, leader, state
 from tidegauge.model.kafka.core.rules import BUNDLES, always, nothing
 
 
@@ -38,6 +38,14 @@ def _handlers(has: Selected) -> list[tuple[str, Any, bool, str, object]]:
         ("restart", old.note_registration, has.has_broker_epochs, "has_broker_epochs", False),
         ("restart", old.unmark_clean, has.restart == "as-stopped", "restart", ""),
         ("restart", old.end_shutdown, has.shutdown == "controlled", "shutdown", "none"),
+        ("fetch", fetch.is_in_range, has.has_retention, "has_retention", False),
+        ("fetch", fetch.forget_unverified_offset, has.fetch_at_log_start == "not-counted", "fetch_at_log_start", ""),
+        ("fetch_response", fetch.adopt_log_start, has.has_retention, "has_retention", False),
+        ("truncate", follower.lower_log_start, has.has_retention, "has_retention", False),
+        ("power_loss", failures.keep_log_start, has.has_retention, "has_retention", False),
+        ("forget", fetch.bound_high_watermark, has.has_retention, "has_retention", False),
+        ("crash", failures.recover_log_start, has.has_retention, "has_retention", False),
+        ("crash", assumption.count_unclean_stop, has.has_clauses, "has_clauses", False),
     ]
 
 

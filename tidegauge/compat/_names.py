@@ -279,6 +279,12 @@ FEATURES_BY_MODULE: Final = {
     "mechanisms.replication.positions": "positions",
     "mechanisms.replication.late_answers": "answer_fencing",
 }
+for _home, _moved in {
+    "epoch_cache": "trimmed epoch_at",
+    "_protocol.fetch": "is_in_range adopt_log_start bound_high_watermark",
+    "_protocol.failures": "lower_log_start keep_log_start recover_log_start",
+}.items():
+    RENAMED.update(_each("model.kafka._optional.storage.log_start:*", f"model.kafka.{_home}:*", _moved))
 for _old in FEATURES_BY_MODULE:
     RENAMED[f"model.kafka.{_old}:FEATURES"] = f"model.kafka.deprecated:FEATURES_OF_{_old.rpartition('.')[2].upper()}"
 for _old, _homes in (*_KAFKA_MOVED.items(), *DOCUMENTED.items()):

@@ -21,7 +21,7 @@ from tidegauge.checker.cache import user_cache
 from tidegauge.checker.compile._internal.python_calls import EXPAND
 from tidegauge.checker.compile.native import NativeProtocol, compile_native
 from tidegauge.checker.compile.packing import WORD_BITS, Packing
-from tidegauge.model.kafka._proofs.careful import CLAUSES
+from tidegauge.model.kafka._protocol.assumption import CLAUSES
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.evaluate import apply
 from tidegauge.model.language.protocol import Protocol, Step

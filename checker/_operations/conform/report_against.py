@@ -14,7 +14,7 @@ from tidegauge.checker._operations.conform.report_fuzz import steps_lines
 from tidegauge.checker._operations.conform.run_files import BROKERS
 from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, seconds_text, wrapped
 from tidegauge.model.errors import ExitCode
-from tidegauge.model.kafka._proofs.careful import CLAUSES
+from tidegauge.model.kafka._protocol.assumption import CLAUSES
 
 SCHEMA: Final = "tidegauge/fuzz-against/1"
 

@@ -134,7 +134,8 @@ def _is_usual(inputs: set[str] | None) -> bool:
 
 def _add_optional(model: Model, *actions: ActionFunction) -> None:
     missing = [each for each in actions if name_of(each) not in map(name_of, model.parts)]
-    model.add(*(with_keywords(each, model.rules[SELECTED]) for each in missing))
+    features = model.rules[SELECTED].changed({"has_clauses": False})  # as for the user's own actions
+    model.add(*(with_keywords(each, features) for each in missing))
     model.optional.update(map(name_of, actions))
 
 

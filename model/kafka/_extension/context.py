@@ -18,6 +18,7 @@ from tidegauge.model.kafka.core import rules as types
 from tidegauge.model.kafka.core.initial import Initial
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.kafka.truncation.whole_logs import Truncation
+from tidegauge.model.language import Truth
 from tidegauge.model.language._internal.draft import draft_of
 
 Shipped = TypeVar("Shipped", bound=Callable[..., Any])
@@ -58,6 +59,11 @@ class Selected(Choices):
         self.has_late_fetches = self.fetch_requests == "may-be-late" or self.fetch_recording == "after-check"
         self.has_kip_841 = self.isr_members == "running" and (self.controller == "kraft" or self.shutdown != "none")
         self.has_expired_records = self.retention != "none" and self.compaction != "none"
+        self.has_retention = self.retention != "none"
+        # These two are false in an action that custom code imports: see `released._PATCHED`.
+        self.checks_log_start = self.has_retention
+        self.has_clauses = self.assumption != "none"
+        self.excuses_deleted = False  # true in the invariants of a variant that deletes records on purpose
         self.has_isr_responses = self.isr_messages == "separate"
         self.has_kip_903 = self.admission == "this-life"
         self.is_as_in_0_4 = AS_IN_0_4.get()
@@ -99,6 +105,9 @@ class Rules:
     flushing: bool
     deposed: Callable[..., None]
     initial: Initial | None
+    advance_start: Callable[..., None]
+    is_stored: Callable[..., Truth]
+    _may_lack: Callable[..., Truth]
     _receive_record: Callable[..., None]
 
 

@@ -16,7 +16,7 @@ from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.kafka._extension.context import SELECTED, Selected, passing, selected
 from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language._internal.source_location import in_user_code
-from tidegauge.model.language.marks import ActionFunction, Function
+from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction
 
 _ACTIONS_BY_KEYWORDS: Final = {
     "membership": """fence fence_outsider controller_alters_isr controller_expands_isr leader_learns_isr begin_shutdown
@@ -74,8 +74,13 @@ _PATCHED: Final[dict[str, tuple[Any, ...]]] = {
     "remove_replica": ("reassignment_completes", "all-in-sync", "added-in-sync"),
     "delete_log stop": ("checkpoint", "periodic", "exact"),
     "crash flush": ("page_cache", "survives", "lost-or-flushed"),
+    "send_fetch send_diverging_fetch fetch_diverging": ("checks_log_start", True, False),
+    "late_fetch_arrives further_fetch_arrives": ("checks_log_start", True, False),
+    """assign_replica assign_replica_and_elect remove_replica remove_replica_and_elect cancel_reassignment
+    complete_reassignment set_min_insync trim_elr switch_elr elect_by_hand drop_directory keep_offline_leader
+    fence_kept_leader""": ("has_clauses", True, False),
 }
-_PATCHES: Final = {name: patch for names, patch in _PATCHED.items() for name in names.split()}
+_PATCHES: Final = [(name, *patch) for names, patch in _PATCHED.items() for name in names.split()]
 
 #: Shipped code used these variables wherever they were declared. Each has its flag in `Selected`.
 _FLAGS: Final = {
@@ -97,11 +102,8 @@ def adopt_variables(features: Selected, custom: Collection[str]) -> None:
 
 
 def _undoing(name: str, features: Selected) -> dict[str, object]:
-    """The choice with which an action does no more than the imported one; empty if it has that."""
-    if name not in _PATCHES:
-        return {}
-    feature, *patched, plain = _PATCHES[name]
-    return {feature: plain} if getattr(features, feature) in patched else {}
+    """The choices with which an action does no more than the imported one; empty if it has them."""
+    return {key: plain for each, key, *patched, plain in _PATCHES if each == name and getattr(features, key) in patched}
 
 
 def with_keywords(action: ActionFunction, features: Selected) -> ActionFunction:
@@ -127,7 +129,7 @@ def as_imported(action: ActionFunction, controller: str) -> ActionFunction:
         with passing({SELECTED: features.changed(other)} if other else {}):
             return action.function(*arguments, **parameters)
 
-    function = imported if controller or name in _PATCHES else action.function
+    function = imported if controller or any(each[0] == name for each in _PATCHES) else action.function
     return replace(action, function=takes(*_KEYWORDS.get(name, ()))(function))
 
 
@@ -151,6 +153,19 @@ def takes(*keywords: str) -> Callable[[Function], Function]:
         return requesting(function, passes, *keywords)
 
     return mark
+
+
+def excusing_deleted(stated: PredicateFunction, formula: Function, may_lack: Function) -> PredicateFunction:
+    """An invariant as a model that deletes records has it. The one that custom code imports excuses nothing."""
+
+    def restated(state: Any, *, is_stored: Function, _may_lack: Function = may_lack, **rules: Any) -> Any:
+        features = selected().changed({"excuses_deleted": True})
+        with passing({SELECTED: features, "is_stored": is_stored, "_may_lack": _may_lack}):
+            return formula(state, **rules)
+
+    function = requesting(stated.function, restated, "is_stored", "_may_lack")
+    function.__doc__ = f"{inspect.getdoc(stated.function)} A record that was deleted on purpose is not missing."
+    return replace(stated, function=function)
 
 
 def requesting(function: Function, wrapper: Function, *rules: str) -> Function:

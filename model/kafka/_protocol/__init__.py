@@ -1,5 +1,5 @@
-"""Kafka's replication protocol, by role: `state`, `controller`, `leader`, `follower`, `fetch`, `isr_changes`,
-`failures`, `restarts`, `operations` and `invariants`. `actions` lists the steps that a variant has.
+"""Kafka's replication protocol, by role: `state`, `controller`, `leader`, `follower`, `fetch`, `late_fetches`,
+`isr_changes`, `failures`, `restarts`, `operations`, `assumption` and `invariants`. `actions` lists a variant's steps.
 
 Besides the language, these files use:
 

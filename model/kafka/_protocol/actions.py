@@ -15,10 +15,12 @@ from tidegauge.model.kafka._protocol import (
     fetch,
     follower,
     isr_changes,
+    late_fetches,
     leader,
     operations,
     restarts,
 )
+from tidegauge.model.kafka._protocol.assumption import may_break_clauses
 from tidegauge.model.language.marks import ActionFunction
 
 _AS_ONE_STEP: Final[dict[str, Any]] = {
@@ -46,7 +48,7 @@ def of_controller(features: Features) -> Iterator[ActionFunction]:
         yield from (controller.unfence, controller.unfence_and_elect, controller.elect_preferred)
         if features.election == "longest-log-of-all":
             yield controller.unfence_and_elect_another
-        if features.election_by_hand == "unclean" and features.assumption != "careful-operation":
+        if features.election_by_hand == "unclean" and may_break_clauses(features):
             yield controller.elect_by_hand
     else:
         yield from (controller.controller_shrinks_isr, controller.elect_from_isr)
@@ -129,11 +131,11 @@ def of_messages(features: Features) -> Iterator[ActionFunction]:
         yield from (isr_changes.controller_refuses_isr, isr_changes.controller_accepts_late_copy)
         yield isr_changes.change_partition_otherwise
     if features.fetch_requests == "may-be-late":
-        yield from (fetch.delay_fetch, fetch.late_fetch_arrives)
+        yield from (late_fetches.delay_fetch, late_fetches.late_fetch_arrives)
     if features.late_fetches == "three":
-        yield from (fetch.delay_further_fetch, fetch.further_fetch_arrives)
+        yield from (late_fetches.delay_further_fetch, late_fetches.further_fetch_arrives)
     if features.fetch_recording == "after-check":
-        yield from (fetch.stall_fetch, fetch.record_stalled_fetch)
+        yield from (late_fetches.stall_fetch, late_fetches.record_stalled_fetch)
 
 
 def of_operations(features: Features) -> Iterator[ActionFunction]:
@@ -151,7 +153,7 @@ def of_operations(features: Features) -> Iterator[ActionFunction]:
         yield from (restarts.begin_shutdown_of_last_leader, restarts.stop_unannounced)
     if features.failed_directory != "none":
         yield failures.fail_directory
-    if features.failed_directory == "dropped" and features.assumption != "careful-operation":
+    if features.failed_directory == "dropped" and may_break_clauses(features):
         yield failures.drop_directory
     if features.page_cache == "survives":
         yield failures.crash
@@ -171,7 +173,7 @@ def of_operations(features: Features) -> Iterator[ActionFunction]:
 
 
 def of_later_operations(features: Selected) -> Iterator[ActionFunction]:
-    if features.min_insync_fencing == "on-rise" and features.has_elr and features.assumption != "careful-operation":
+    if features.min_insync_fencing == "on-rise" and features.has_elr and may_break_clauses(features):
         yield operations.trim_elr
     if features.removed_leader == "never-last-known":
         yield operations.replace_last_leader

@@ -24,6 +24,8 @@ from typing import Any, Final, TypeAlias
 from tidegauge.model.kafka._display import controller as text
 from tidegauge.model.kafka._extension.context import bounds, chosen, features, rule, rules
 from tidegauge.model.kafka._extension.handlers import announce, event, hook
+from tidegauge.model.kafka._protocol import assumption
+from tidegauge.model.kafka._protocol.assumption import keeps_stale_elr
 from tidegauge.model.kafka.core.state import Epoch, LogRecord, Replica, State
 from tidegauge.model.kafka.epoch_cache import UNDEFINED
 from tidegauge.model.language import (
@@ -103,11 +105,6 @@ def store_isr(state: State, isr: SetValue) -> None:
     elif features.isr_change == "in-flight":
         for leader in in_turn(state.replicas):  # KIP-497: their partition epoch is now stale
             state.replicas[leader].proposal.stands = False
-
-
-def keeps_stale_elr() -> bool:
-    """If min ISR fell while ELR was off, the ELR lasts until the partition changes. An assumption excludes that."""
-    return features.has_elr_switch and features.assumption == "none"
 
 
 def is_enough(state: State, isr: SetValue, min_insync: int) -> Truth:
@@ -281,6 +278,7 @@ def elect_by_hand(state: State, replica: Replica) -> None:
     store_isr(state, alone)
     enter_epoch(state, replica, state.quorum.isr)
     finish_election(state, replica)
+    assumption.break_clause(state, "elr")
 
 
 def elect(state: State, successor: Replica) -> None:

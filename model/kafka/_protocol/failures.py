@@ -16,12 +16,15 @@ from tidegauge.model.kafka._display import failures as text
 from tidegauge.model.kafka._display import operations
 from tidegauge.model.kafka._extension.context import bounds, features, rules
 from tidegauge.model.kafka._extension.handlers import event, hook
+from tidegauge.model.kafka._protocol import assumption
 from tidegauge.model.kafka._protocol.controller import Successor, enter_epoch, hand_over, leave_leaderless, store_isr
-from tidegauge.model.kafka._protocol.follower import truncate_log
+from tidegauge.model.kafka._protocol.fetch import bound_high_watermark
+from tidegauge.model.kafka._protocol.follower import lower_log_start, truncate_log
 from tidegauge.model.kafka._protocol.leader import forget_leadership
 from tidegauge.model.kafka._protocol.state import forget_answers
 from tidegauge.model.kafka.core.rules import Checkpoint, Recovery
 from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.epoch_cache import trimmed
 from tidegauge.model.language import Number, Truth, action, minimum, none, require, reset, where
 
 # Crashes
@@ -47,7 +50,13 @@ def count_power_loss(state: State, replica: Replica, kept: Offset) -> None:
         count_loss(state, kept < state.replicas[replica].log.length)
     if features.counts_recovered:
         reset(state.replicas[replica], "recovered")
+    if features.has_retention:
+        keep_log_start(state, replica, kept)
     hook("power_loss", state, replica, kept)
+
+
+def keep_log_start(state: State, replica: Replica, kept: Offset) -> None:
+    require(kept >= state.replicas[replica].log_start)
 
 
 def count_loss(state: State, is_lost: Truth) -> None:
@@ -82,7 +91,16 @@ def limit_unclean_stops(state: State, replica: Replica) -> None:
         state.recovering.add(replica)
         limit = state.quorum.min_insync if features.min_insync_change == "any" else bounds.min_insync
         require(state.recovering.size < limit)
+    if features.has_retention:
+        recover_log_start(state, replica)
+    assumption.count_unclean_stop(state, replica)
     hook("crash", state, replica)
+
+
+def recover_log_start(state: State, replica: Replica) -> None:
+    own = state.replicas[replica]
+    lower_log_start(own)
+    own.epoch_cache = trimmed(own.epoch_cache, own.log_start)
 
 
 def go_down(state: State, replica: Replica) -> None:
@@ -109,6 +127,8 @@ def forget_progress(own: ReplicaState) -> None:
         forget_answers(own)
     if features.response_records == "several":
         reset(own, "fetched_log")
+    if features.has_retention:
+        bound_high_watermark(own)
     hook("forget", own)
 
 
@@ -229,6 +249,7 @@ def drop_directory(state: State, replica: Replica) -> None:
         own.clean = True
     if features.has_shutdowns:
         state.quorum.shutting_down.remove(replica)
+    assumption.break_clause(state, "dropped-directory")
 
 
 @action(describe=operations.describe_promote_future_log, draws=operations.draw_promote_future_log)
@@ -291,6 +312,7 @@ def repeat_election(state: State) -> None:
 def keep_offline_leader(state: State, replica: Replica) -> None:
     """The last ISR member of a partition that went offline without ELR sends a heartbeat after ELR is enabled. That
     elects it and reports its failed directory, in two changes that do not see each other: it leads an empty ISR."""
+    assumption.is_already_broken(state)
     require(state.quorum.leader == replica, state.quorum.isr.is_just(replica), ~state.quorum.elr_off)
     _report(state, replica)
 
@@ -298,6 +320,7 @@ def keep_offline_leader(state: State, replica: Replica) -> None:
 @action(describe=operations.describe_fence_kept_leader)
 def fence_kept_leader(state: State, replica: Replica) -> None:
     """Fencing changes only the partitions that have the broker in their ISR, so such a leader stays."""
+    assumption.is_already_broken(state)
     quorum = state.quorum
     require(quorum.leader == replica, ~quorum.isr.has(replica), ~quorum.fenced.has(replica))
     quorum.fenced.add(replica)

@@ -1,34 +1,33 @@
 """A fetch: the request, the leader serving it, the response, and the follower applying it.
 
-Most actions take these four parts in one step. Others keep the request or the response in the state between two steps.
+Most actions take these four parts in one step. Others keep the response in the state between two steps, and those of
+`late_fetches` the request.
 
-Source: Partition.readRecords, ReplicaFetcherThread.processPartitionData (4.3.1, read and run); Partition.fetchRecords
-and updateFollowerFetchState, Replica.updateFetchStateOrThrow, KRaftMetadataCache.getAliveBrokerEpoch (4.3.1, read);
+Source: Partition.readRecords, ReplicaFetcherThread.processPartitionData (4.3.1, read and run);
 AbstractFetcherThread.processFetchRequest (3.9.2 to 4.3.1, read, and before KAFKA-18991).
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, Final, NamedTuple, TypeAlias
+from typing import Any, Final, NamedTuple
 
-from tidegauge.model.kafka._display import messages
 from tidegauge.model.kafka._display import replication as text
 from tidegauge.model.kafka._extension.context import chosen, features, rule, rules
-from tidegauge.model.kafka._extension.handlers import announce, event, hook, is_handled
+from tidegauge.model.kafka._extension.handlers import announce, event, hook
 from tidegauge.model.kafka._protocol.follower import truncate_log
-from tidegauge.model.kafka._protocol.leader import flushed_end, follows, is_caught_up, may_wait_for, presumes_leadership
+from tidegauge.model.kafka._protocol.leader import flushed_end, is_caught_up, presumes_leadership
 from tidegauge.model.kafka._protocol.state import forget_answer
 from tidegauge.model.kafka.core.rules import FetchFencing
 from tidegauge.model.kafka.core.state import Answer, Epoch, Offset, Replica, ReplicaState, State
-from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochEnd
+from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochEnd, trimmed
 from tidegauge.model.kafka.truncation.policy import FetchCheck
 from tidegauge.model.language import (
     Number,
     Truth,
     action,
-    all_of,
     copy_of,
+    maximum,
     minimum,
     none,
     record,
@@ -36,9 +35,6 @@ from tidegauge.model.language import (
     reset,
     where,
 )
-from tidegauge.model.language._internal.conditional import only_if
-
-FetchSlot: TypeAlias = Number
 
 # 1. The request
 
@@ -101,8 +97,36 @@ def fetched(state: State, leader: Replica, follower: Replica) -> None:
 def finish_serving(state: State, follower: Replica, leader: Replica) -> None:
     if features.outsider_offsets == "kept":
         state.replicas[leader].last_offsets[follower] = state.replicas[leader].positions[follower]
+    if features.has_retention:
+        is_in_range(state, follower, leader)
+    if features.fetch_at_log_start == "not-counted":
+        forget_unverified_offset(state, follower, leader)
     hook("fetch", state, follower, leader)
     announce("fetch_offset", state, follower, leader, state.replicas[follower].log.length)
+
+
+def is_in_range(state: State, follower: Replica, leader: Replica) -> None:
+    require(state.replicas[follower].log.length >= state.replicas[leader].log_start)
+
+
+# The patch for trimmed-epoch, which `_optional/storage/fetch_range.py` explains
+
+
+def ends_at_log_start(state: State, follower: Replica, leader: Replica) -> Truth:
+    """The follower has records, and the leader has deleted just up to the last of them."""
+    own, start = state.replicas[follower], state.replicas[leader].log_start
+    ends_there: Truth = (own.log.length == start) & (own.log_start < start)
+    return ends_there
+
+
+def forget_unverified_offset(state: State, follower: Replica, leader: Replica) -> None:
+    positions = state.replicas[leader].positions
+    positions[follower] = where(ends_at_log_start(state, follower, leader), none, positions[follower])
+
+
+def accepts_response(state: State, follower: Replica, leader: Replica) -> None:
+    """A response that the follower drops is a lost one, followed by `restart_log`."""
+    require(~(state.replicas[follower].truncating & ends_at_log_start(state, follower, leader)))
 
 
 # 3. The response
@@ -151,7 +175,31 @@ def apply(state: State, follower: Replica, leader: Replica, response: Response) 
 def finish_fetch(state: State, follower: Replica, leader: Replica, has_record: bool, log_start: Any = None) -> None:
     if features.fetched_epoch == "not-when-idle":
         state.replicas[follower].idle = not has_record
+    if features.has_retention:
+        adopt_log_start(state, follower, leader, has_record, advance_start=rules.advance_start, _log_start=log_start)
     hook("fetch_response", state, follower, leader, has_record, _log_start=log_start)
+
+
+def adopt_log_start(
+    state: State,
+    follower: Replica,
+    leader: Replica,
+    _has_record: bool,
+    *,
+    advance_start: Callable[[ReplicaState, Number], None],
+    _log_start: Number | None = None,
+) -> None:
+    bound_high_watermark(state.replicas[follower])
+    advance_start(state.replicas[follower], state.replicas[leader].log_start if _log_start is None else _log_start)
+
+
+def bound_high_watermark(own: ReplicaState) -> None:
+    own.high_watermark = maximum(own.high_watermark, minimum(own.log_start, own.log.length))
+
+
+def raise_log_start(own: ReplicaState, offset: Number) -> None:
+    own.epoch_cache = where(offset > own.log_start, trimmed(own.epoch_cache, offset), own.epoch_cache)
+    own.log_start = maximum(own.log_start, offset)
 
 
 # All four parts in one step
@@ -200,6 +248,8 @@ def fetch_nothing(state: State, follower: Replica, leader: Replica) -> None:
 @action(describe=text.describe_fetch_diverging, draws=text.draw_fetch_diverging, fair="weak")
 def fetch_diverging(state: State, follower: Replica, leader: Replica) -> None:
     """The fetch response is a diverging epoch, and the follower truncates."""
+    if features.checks_log_start:
+        is_in_range(state, follower, leader)
     fetches_diverging(state, follower, leader)
     own = state.replicas[follower]
     truncate_log(own, rules.truncation_policy.round(own, state.replicas[leader]).offset)
@@ -230,11 +280,11 @@ def fetch_out_of_range(state: State, follower: Replica, leader: Replica) -> None
 @action(describe=text.describe_fetch_unanswered, draws=text.draw_fetch_unanswered)
 def fetch_unanswered(state: State, follower: Replica, leader: Replica) -> None:
     """The fetch response is lost: the leader records the fetch offset, and the follower learns nothing."""
-    _validate(state, follower, leader)
+    validate(state, follower, leader)
     serve(state, follower, leader)
 
 
-def _validate(state: State, follower: Replica, leader: Replica) -> None:
+def validate(state: State, follower: Replica, leader: Replica) -> None:
     fetches(state, follower, leader)
     require(checked(state, follower, leader).served)
     require(state.replicas[follower].log.length <= state.replicas[leader].log.length)
@@ -252,108 +302,6 @@ def replicate(state: State, follower: Replica, leader: Replica) -> None:
     apply(state, follower, leader, read(source, offset))
 
 
-# Late requests. Only the offset that the leader records matters: if the follower still waits for the response, that is
-# an ordinary fetch. The state has room for one or three delayed requests of each follower, and one stalled thread.
-
-
-@action(describe=messages.describe_delay_fetch, draws=messages.draw_delay_fetch)
-def delay_fetch(state: State, follower: Replica) -> None:
-    """A follower sends a fetch that is delayed, perhaps to a leader that has yet to start the epoch."""
-    _delay(state, follower, state.replicas[follower].late_fetch)
-
-
-@action(describe=messages.describe_delay_fetch, draws=messages.draw_delay_fetch)
-def delay_further_fetch(state: State, follower: Replica, slot: FetchSlot) -> None:
-    """As `delay_fetch`, while other fetches may be delayed."""
-    _delay(state, follower, state.replicas[follower].further_fetches[slot])
-
-
-def _delay(state: State, follower: Replica, fetch: Any) -> None:
-    own = state.replicas[follower]
-    if features.flush == "before-it-counts":
-        require(flushed_end(own) == own.log.length)
-    require(own.leader != none, own.leader != follower)
-    last_epoch = rules.truncation_policy.epoch_asked_by(own)
-    is_unknown = last_epoch == UNDEFINED
-    if features.has_idle_fetchers:
-        is_unknown = is_unknown | own.idle
-    if features.fetch_at_log_start == "not-counted":  # without records, it has nothing for the leader to compare
-        is_unknown = is_unknown | (own.log_start == own.log.length)
-    fetch.epoch = own.leader_epoch
-    fetch.offset = own.log.length
-    fetch.last_epoch = where(is_unknown, none, last_epoch)
-    fetch.restarted = False
-    if features.stale_broker_epoch == "accepted-if-fenced":
-        fetch.superseded = False
-
-
-@action(describe=messages.describe_late_fetch, draws=messages.draw_late_fetch)
-def late_fetch_arrives(state: State, follower: Replica, leader: Replica) -> None:
-    """The leader of that epoch records the offset, whatever the follower has done since. One of an earlier broker epoch
-    matters only while the leader counts the follower in its ISR."""
-    _arrive(state, follower, leader, state.replicas[follower].late_fetch)
-
-
-@action(describe=messages.describe_late_fetch, draws=messages.draw_late_fetch)
-def further_fetch_arrives(state: State, follower: Replica, leader: Replica, slot: FetchSlot) -> None:
-    """As `late_fetch_arrives`. Delayed fetches may arrive in any order."""
-    _arrive(state, follower, leader, state.replicas[follower].further_fetches[slot])
-
-
-def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> None:
-    source = state.replicas[leader]
-    require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)
-    is_accepted = ~fetch.restarted | may_wait_for(state, leader, follower)
-    if is_handled("fetch_offset"):  # the handler also sees a fetch whose offset does not matter
-        matters, is_accepted = is_accepted, all_of()
-    if features.stale_broker_epoch == "accepted-if-fenced":
-        # Kafka checks no broker epoch of a follower that its metadata cache shows as fenced. The model takes the
-        # controller's fenced brokers for the cache's. A deposed leader has seen only what was fenced during its epoch,
-        # when the fetch could have arrived as well.
-        is_unchecked = state.quorum.fenced.has(follower) & (source.leader_epoch == state.quorum.leader_epoch)
-        is_accepted = where(fetch.superseded, is_unchecked, is_accepted)
-        if is_handled("fetch_offset"):
-            matters = matters | fetch.superseded
-        fetch.superseded = False
-    require(is_accepted)
-    check = rules.truncation_policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset)
-    require(check.served)
-    require(fetch.offset <= source.log.length)
-    counted = fetch.offset
-    if features.fetch_at_log_start == "not-counted":  # the patch for trimmed-epoch: see `fetch_range`
-        counted = where(fetch.last_epoch.is_some & (fetch.offset == source.log_start), none, counted)
-    if is_handled("fetch_offset"):
-        with only_if(matters):
-            _record(source, follower, counted)
-    else:
-        _record(source, follower, counted)
-    announce("fetch_offset", state, follower, leader, fetch.offset)
-    reset(fetch, "epoch", "offset", "last_epoch", "restarted")
-
-
-def _record(source: ReplicaState, follower: Replica, offset: Offset) -> None:
-    source.positions[follower] = offset
-    if features.outsider_offsets == "kept":
-        source.last_offsets[follower] = source.positions[follower]
-
-
-@action(describe=messages.describe_stall_fetch, draws=messages.draw_stall_fetch)
-def stall_fetch(state: State, follower: Replica, leader: Replica) -> None:
-    """A request thread validates a fetch and releases the partition's lock, then stalls."""
-    _validate(state, follower, leader)
-    state.replicas[leader].stalled_fetches[follower] = state.replicas[follower].log.length
-
-
-@action(describe=messages.describe_record_stalled, draws=messages.draw_record_stalled)
-def record_stalled_fetch(state: State, follower: Replica, leader: Replica) -> None:
-    """The thread records the offset in its `Replica` object, which a leader keeps when it is elected again."""
-    own = state.replicas[leader]
-    require(follower != leader, presumes_leadership(state, leader), own.stalled_fetches[follower] != none)
-    _record(own, follower, own.stalled_fetches[follower])
-    own.stalled_fetches[follower] = none
-    announce("fetch_offset", state, follower, leader, own.positions[follower])
-
-
 # Late responses, applied in whatever role and epoch the follower has by then. A partition may be taken from a fetcher
 # thread and given back; the response then counts if the log still ends where the fetch began.
 
@@ -361,12 +309,14 @@ def record_stalled_fetch(state: State, follower: Replica, leader: Replica) -> No
 def is_awaited(state: State, follower: Replica, leader: Replica) -> Truth:
     """The answer to the follower's last fetch from this leader will count: the log still ends where the fetch began."""
     own = state.replicas[follower]
-    return follows(state, follower, leader) & (own.answers[leader].fetched_from == own.log.length)
+    return (own.leader == leader) & (own.answers[leader].fetched_from == own.log.length)
 
 
 @action(describe=text.describe_send_fetch, draws=text.draw_send_fetch, fair="weak")
 def send_fetch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader finds that the logs agree, records the fetch offset, and sends its response."""
+    if features.checks_log_start and features.fetch_at_log_start == "not-counted":
+        accepts_response(state, follower, leader)
     fetch_unanswered(state, follower, leader)
     own, source = state.replicas[follower], state.replicas[leader]
     offset, answer = own.log.length, own.answers[leader]
@@ -379,11 +329,15 @@ def send_fetch(state: State, follower: Replica, leader: Replica) -> None:
     answer.diverges_at = none
     if features.response_records == "several":
         own.fetched_log = source.log.take(where(source.log.has(offset + 1), source.log.length, 0))
+    if features.checks_log_start:
+        answer.log_start = source.log_start
 
 
 @action(describe=text.describe_send_fetch, draws=text.draw_send_fetch, fair="weak")
 def send_diverging_fetch(state: State, follower: Replica, leader: Replica) -> None:
     """The leader finds that the logs diverge, and responds with the diverging epoch and its end offset."""
+    if features.checks_log_start:
+        is_in_range(state, follower, leader)
     fetches_diverging(state, follower, leader)
     own = state.replicas[follower]
     end = rules.truncation_policy.answered_by(state.replicas[leader], rules.truncation_policy.epoch_asked_by(own))
@@ -393,6 +347,8 @@ def send_diverging_fetch(state: State, follower: Replica, leader: Replica) -> No
     answer.record = none
     answer.epoch = where(end.epoch == UNDEFINED, none, end.epoch)
     answer.diverges_at = where(end.end_offset == UNDEFINED, none, end.end_offset)
+    if features.checks_log_start:
+        answer.log_start = 0
 
 
 @action(describe=text.describe_receive_record, draws=text.draw_receive_answer, fair="weak")

@@ -102,7 +102,13 @@ def finish_truncation(own: ReplicaState) -> None:
         own.flushed = minimum(own.flushed, own.log.length)
     if features.counts_recovered:
         own.recovered = minimum(own.recovered, own.log.length)
+    if features.has_retention:
+        lower_log_start(own)
     hook("truncate", own)
+
+
+def lower_log_start(own: ReplicaState) -> None:
+    own.log_start = minimum(own.log_start, own.log.length)
 
 
 # Before Kafka 2.7: OffsetsForLeaderEpoch

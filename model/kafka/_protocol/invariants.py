@@ -7,9 +7,19 @@ from functools import partial
 from itertools import combinations, pairwise
 from typing import Final
 
+from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.kafka._protocol.leader import is_true_leader, presumes_leadership
-from tidegauge.model.kafka._protocol.logs import WHOLE, Logs, Serves, serves_reads
+from tidegauge.model.kafka._protocol.logs import (
+    Serves,
+    agree_at,
+    cases,
+    has_committed,
+    has_copy,
+    keeps,
+    serves_at,
+    serves_reads,
+)
 from tidegauge.model.kafka._protocol.situations import DIVERGENCE, FAILOVER, LOSS
 from tidegauge.model.kafka.core.rules import Brokers
 from tidegauge.model.kafka.core.state import LogRecord, Replica, ReplicaState, State
@@ -20,24 +30,24 @@ from tidegauge.model.language.marks import PredicateFunction
 
 
 @invariant(exercised_by=LOSS)
-def durability(state: State, *, _logs: Logs = WHOLE) -> Truth:
+def durability(state: State) -> Truth:
     """Every acknowledged record is in some replica's log, and in the leader's while that is up and has taken over."""
     is_in_some_log = all_of(
-        implies(is_acknowledged, any_of(_logs.keeps(state, replica, offset, record) for replica in state.replicas))
+        implies(is_acknowledged, any_of(keeps(state, replica, offset, record) for replica in state.replicas))
         for record in state.acknowledged
-        for offset, is_acknowledged in _logs.cases(state.acknowledged[record], state.visible)
+        for offset, is_acknowledged in cases(state.acknowledged[record], state.visible)
     )
-    return all_of(is_in_some_log, no_acknowledged_loss(state, _logs=_logs))
+    return all_of(is_in_some_log, no_acknowledged_loss(state))
 
 
 @invariant(exercised_by=DIVERGENCE)
-def agreement(state: State, *, _logs: Logs = WHOLE) -> Truth:
+def agreement(state: State) -> Truth:
     """No two replicas hold different records below both high watermarks."""
 
     def agree(one: Replica, other: Replica) -> Truth:
         left, right = state.replicas[one], state.replicas[other]
         return all_of(
-            implies((at < left.high_watermark) & (at < right.high_watermark), _logs.agree_at(state, one, other, at))
+            implies((at < left.high_watermark) & (at < right.high_watermark), agree_at(state, one, other, at))
             for at in left.log.offsets
         )
 
@@ -54,27 +64,27 @@ STRONGER: Final = {
 
 
 @invariant(exercised_by=LOSS)
-def no_acknowledged_loss(state: State, *, _logs: Logs = WHOLE) -> Truth:
+def no_acknowledged_loss(state: State) -> Truth:
     """Every acknowledged record is in the current leader's log, at its offset."""
     return all_of(
-        implies(is_true_leader(state, leader) & is_acknowledged, _logs.keeps(state, leader, offset, record))
+        implies(is_true_leader(state, leader) & is_acknowledged, keeps(state, leader, offset, record))
         for leader in state.replicas
         for record in state.acknowledged
-        for offset, is_acknowledged in _logs.cases(state.acknowledged[record], state.visible)
+        for offset, is_acknowledged in cases(state.acknowledged[record], state.visible)
     )
 
 
 @invariant(exercised_by=DIVERGENCE)
-def no_divergence_below_high_watermark(state: State, *, _logs: Logs = WHOLE) -> Truth:
+def no_divergence_below_high_watermark(state: State) -> Truth:
     """Two replicas that have truncated for the same leader epoch hold the same records below both high watermarks."""
-    return all_pairs(state.replicas, lambda one, other: _do_not_diverge(state, one, other, _logs))
+    return all_pairs(state.replicas, lambda one, other: _do_not_diverge(state, one, other))
 
 
-def _do_not_diverge(state: State, one: Replica, other: Replica, logs: Logs) -> Truth:
+def _do_not_diverge(state: State, one: Replica, other: Replica) -> Truth:
     left, right = state.replicas[one], state.replicas[other]
     same_epoch, ends = left.leader_epoch == right.leader_epoch, (left.high_watermark, right.high_watermark)
     settled = left.leader_epoch.is_some & same_epoch & ~left.truncating & ~right.truncating
-    agree = numbered(listed(partial(logs.agree_at, state, one, other), left.log.offsets))
+    agree = numbered(listed(partial(agree_at, state, one, other), left.log.offsets))
     return all_of(implies(settled, implies((offset < ends[0]) & (offset < ends[1]), each)) for offset, each in agree)
 
 
@@ -83,12 +93,12 @@ def _do_not_diverge(state: State, one: Replica, other: Replica, logs: Logs) -> T
 
 @invariant
 def only_committed_is_read(
-    state: State, *, readable: Callable[[ReplicaState], Number], serves: Serves = serves_reads, _logs: Logs = WHOLE
+    state: State, *, readable: Callable[[ReplicaState], Number], serves: Serves = serves_reads
 ) -> Truth:
     """KIP-392: every record that a leader or follower serves to consumers is the committed record at its offset."""
     return all_of(
         implies(
-            _logs.serves(state, replica, offset, readable(state.replicas[replica]), serves),
+            serves_at(state, replica, offset, readable(state.replicas[replica]), serves),
             state.replicas[replica].log[offset].id == state.visible[offset],
         )
         for replica in state.replicas
@@ -97,24 +107,24 @@ def only_committed_is_read(
 
 
 @invariant(exercised_by=FAILOVER)
-def no_visible_rollback(state: State, *, serves: Serves = serves_reads, _logs: Logs = WHOLE) -> Truth:
+def no_visible_rollback(state: State, *, serves: Serves = serves_reads) -> Truth:
     """A record that consumers could read stays in the current leader's log, and no replica serves another at its
     offset."""
 
     def must_keep(replica: Replica, offset: Number, is_visible: Truth) -> Truth:
         leads, end = is_true_leader(state, replica), state.replicas[replica].high_watermark
-        if _logs.deletes:
+        if features.excuses_deleted:
             return leads & is_visible
-        return is_visible & (leads | _logs.serves(state, replica, offset, end, serves))
+        return is_visible & (leads | serves_at(state, replica, offset, end, serves))
 
     stays = all_of(
-        implies(must_keep(replica, offset, is_visible), _logs.keeps(state, replica, offset, record))
+        implies(must_keep(replica, offset, is_visible), keeps(state, replica, offset, record))
         for replica in state.replicas
         for offset in state.visible
-        for record, is_visible in _logs.cases(state.visible[offset], state.acknowledged)
+        for record, is_visible in cases(state.visible[offset], state.acknowledged)
     )
-    if _logs.deletes:  # a follower may lack a record, but not serve another
-        return all_of(stays, only_committed_is_read(state, readable=lambda own: own.high_watermark, _logs=_logs))
+    if features.excuses_deleted:  # a follower may lack a record, but not serve another
+        return all_of(stays, only_committed_is_read(state, readable=lambda own: own.high_watermark))
     return stays
 
 
@@ -150,14 +160,14 @@ def no_epoch_ahead_of_replica(state: State) -> Truth:
 
 
 @invariant
-def loss_is_certain(state: State, *, _logs: Logs = WHOLE) -> Truth:
+def loss_is_certain(state: State) -> Truth:
     """Every leader lacks an acknowledged record. For a given initial state, a counterexample is a recovery without
     loss."""
     leads, ledger = partial(is_true_leader, state), state.acknowledged
     return all_of(
         implies(
             leads(leader),
-            any_of(ledger[record].is_some & ~_logs.keeps(state, leader, ledger[record], record) for record in ledger),
+            any_of(ledger[record].is_some & ~keeps(state, leader, ledger[record], record) for record in ledger),
         )
         for leader in state.replicas
     )
@@ -167,17 +177,17 @@ def loss_is_certain(state: State, *, _logs: Logs = WHOLE) -> Truth:
 
 
 @invariant(exercised_by=FAILOVER)
-def weak_isr(state: State, *, brokers: Brokers, _logs: Logs = WHOLE) -> Truth:
+def weak_isr(state: State, *, brokers: Brokers) -> Truth:
     """Every replica that considers itself leader agrees, below its high watermark, with each live member of its own
     ISR."""
-    return all_of(_agrees_with(state, leader, state.replicas[leader].isr, brokers, _logs) for leader in state.replicas)
+    return all_of(_agrees_with(state, leader, state.replicas[leader].isr, brokers) for leader in state.replicas)
 
 
 @invariant(exercised_by=FAILOVER)
-def strong_isr(state: State, *, brokers: Brokers, _logs: Logs = WHOLE) -> Truth:
+def strong_isr(state: State, *, brokers: Brokers) -> Truth:
     """Every replica that considers itself leader agrees, below its high watermark, with each live member of the
     controller's ISR."""
-    return all_of(_agrees_with(state, leader, state.quorum.isr, brokers, _logs) for leader in state.replicas)
+    return all_of(_agrees_with(state, leader, state.quorum.isr, brokers) for leader in state.replicas)
 
 
 @invariant
@@ -186,14 +196,13 @@ def leader_in_isr(state: State) -> Truth:
     return implies(state.quorum.leader.is_some, state.quorum.isr.has(state.quorum.leader))
 
 
-def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers, logs: Logs) -> Truth:
+def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers) -> Truth:
     """If the replica leads, every member that is up holds what it counts as committed."""
-    below = listed(partial(logs.has_committed, state, leader), state.replicas[leader].log.offsets)
+    below = listed(partial(has_committed, state, leader), state.replicas[leader].log.offsets)
 
     def has_all(member: Replica) -> Truth:
         return all_of(
-            implies(is_committed, logs.has_copy(state, leader, member, offset))
-            for offset, is_committed in numbered(below)
+            implies(is_committed, has_copy(state, leader, member, offset)) for offset, is_committed in numbered(below)
         )
 
     leads = presumes_leadership(state, leader)

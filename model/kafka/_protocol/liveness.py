@@ -12,7 +12,7 @@ from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.kafka._protocol.checks import for_every_follower
 from tidegauge.model.kafka._protocol.controller import is_active
 from tidegauge.model.kafka._protocol.leader import is_true_leader
-from tidegauge.model.kafka._protocol.logs import WHOLE, Logs
+from tidegauge.model.kafka._protocol.logs import are_equal
 from tidegauge.model.kafka.core.rules import Brokers, Succession
 from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.language import (
@@ -32,12 +32,12 @@ from tidegauge.model.language.runs import Claim
 
 
 @invariant
-def quiet_replicas_agree(state: State, *, brokers: Brokers, _logs: Logs = WHOLE) -> Truth:
+def quiet_replicas_agree(state: State, *, brokers: Brokers) -> Truth:
     """In a quiescent state, every live replica has the leader's log and high watermark."""
 
     def has_caught_up(state: State, follower: Replica, leader: Replica) -> Truth:
-        leads = is_true_leader(state, leader) if _logs.deletes else _leads(state, leader, brokers)
-        return implies(leads & takes_part(state, follower, brokers), _logs.are_equal(state, follower, leader))
+        leads = is_true_leader(state, leader) if features.excuses_deleted else _leads(state, leader, brokers)
+        return implies(leads & takes_part(state, follower, brokers), are_equal(state, follower, leader))
 
     return implies(quiet(), for_every_follower(state, has_caught_up))
 

@@ -1,13 +1,19 @@
-"""How the invariants read a log."""
+"""How the invariants read a log.
+
+Where records are deleted on purpose, a log keeps an entry for every offset. The rule `is_stored` says which entries
+still hold a record, and `_may_lack` when a deletion excuses a replica that does not store a committed one.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Final, TypeAlias
+from typing import TypeAlias
 
+from tidegauge.model.kafka._extension.context import features, rules
 from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.kafka.truncation.whole_logs import holds_the_same
-from tidegauge.model.language import Number, Truth
+from tidegauge.model.language import Number, Truth, all_of, any_of, implies
+from tidegauge.model.language._internal.sizeless import listed
 
 Serves: TypeAlias = Callable[[ReplicaState], Truth]
 
@@ -17,33 +23,62 @@ def serves_reads(own: ReplicaState) -> Truth:
     return own.leader_epoch.is_some
 
 
-class Logs:
-    """The terms in which invariants speak of logs. `deletion` redefines them for logs that lose records on purpose."""
-
-    deletes = False
-
-    def cases(self, value: Number, _values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:
-        """What an entry of the ledger may be, each with the condition under which it is."""
-        return [(value, value.is_some)]
-
-    def keeps(self, state: State, replica: Replica, offset: Number, record: Number) -> Truth:
-        log = state.replicas[replica].log
-        return log.has(offset) & (log[offset].id == record)
-
-    def has_committed(self, state: State, leader: Replica, offset: int) -> Truth:
-        return offset < state.replicas[leader].high_watermark
-
-    def serves(self, state: State, replica: Replica, offset: Number, end: Number, serves: Serves) -> Truth:
-        return serves(state.replicas[replica]) & (offset < end)
-
-    def agree_at(self, state: State, one: Replica, other: Replica, offset: int) -> Truth:
-        return holds_the_same(state.replicas[one], state.replicas[other], offset)
-
-    has_copy = agree_at  # the second replica has the first one's record
-
-    def are_equal(self, state: State, one: Replica, other: Replica) -> Truth:
-        left, right = state.replicas[one], state.replicas[other]
-        return (left.log == right.log) & (left.high_watermark == right.high_watermark)
+def cases(value: Number, values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:
+    """What an entry of the ledger may be, each with the condition under which it is."""
+    if features.excuses_deleted:
+        return listed(lambda each: (each, value == each), values)  # the rules of deletion take constants
+    return [(value, value.is_some)]
 
 
-WHOLE: Final = Logs()
+def keeps(state: State, replica: Replica, offset: Number | int, record: Number) -> Truth:
+    """The record is in the replica's log, at this offset."""
+    log = state.replicas[replica].log
+    if features.excuses_deleted:  # A record that was deleted on purpose is exempt.
+        holds = rules.is_stored(state, replica, offset) & (log[offset].id == record)
+        return any_of(rules._may_lack(state, replica, offset, record), holds)
+    return log.has(offset) & (log[offset].id == record)
+
+
+def agree_at(state: State, one: Replica, other: Replica, offset: int) -> Truth:
+    """Both replicas hold the same record at this offset."""
+    if features.excuses_deleted:
+        # Any deletion on purpose is exempt, as a lagging replica may have fetched a gap and not yet its cause.
+        left, right = state.replicas[one].log, state.replicas[other].log
+        in_left, in_right = rules.is_stored(state, one, offset), rules.is_stored(state, other, offset)
+        return all_of(
+            implies(in_left & in_right, left[offset] == right[offset]),
+            implies(in_left & ~in_right, state.deleted_records.has(left[offset].id)),
+            implies(in_right & ~in_left, state.deleted_records.has(right[offset].id)),
+        )
+    return holds_the_same(state.replicas[one], state.replicas[other], offset)
+
+
+def has_copy(state: State, one: Replica, other: Replica, offset: int) -> Truth:
+    """The second replica has the first one's record."""
+    if features.excuses_deleted:
+        return keeps(state, other, offset, state.replicas[one].log[offset].id)
+    return agree_at(state, one, other, offset)
+
+
+def has_committed(state: State, leader: Replica, offset: int) -> Truth:
+    own = state.replicas[leader]
+    if features.excuses_deleted:
+        is_acknowledged = own.log.has(offset) & (state.acknowledged[own.log[offset].id] == offset)
+        return (offset < own.high_watermark) & (rules.is_stored(state, leader, offset) | is_acknowledged)
+    return offset < own.high_watermark
+
+
+def serves_at(state: State, replica: Replica, offset: Number, end: Number, serves: Serves) -> Truth:
+    if features.excuses_deleted:
+        return serves_reads(state.replicas[replica]) & (offset < end) & rules.is_stored(state, replica, offset)
+    return serves(state.replicas[replica]) & (offset < end)
+
+
+def are_equal(state: State, one: Replica, other: Replica) -> Truth:
+    left, right = state.replicas[one], state.replicas[other]
+    if features.excuses_deleted:
+        same_ends = (left.log.length == right.log.length) & (left.high_watermark == right.high_watermark)
+        return same_ends & all_of(
+            implies(offset < left.log.length, agree_at(state, one, other, offset)) for offset in left.log.offsets
+        )
+    return (left.log == right.log) & (left.high_watermark == right.high_watermark)

@@ -15,6 +15,8 @@ from tidegauge.model.kafka._display import controller
 from tidegauge.model.kafka._display import operations as text
 from tidegauge.model.kafka._extension.context import chosen, features, rule
 from tidegauge.model.kafka._extension.handlers import as_step_of
+from tidegauge.model.kafka._protocol import assumption
+from tidegauge.model.kafka._protocol.assumption import keeps_stale_elr
 from tidegauge.model.kafka._protocol.controller import (
     Successor,
     elect,
@@ -23,7 +25,6 @@ from tidegauge.model.kafka._protocol.controller import (
     has_successor,
     is_enough,
     is_up,
-    keeps_stale_elr,
     new_partition_epoch,
     store_isr,
 )
@@ -57,6 +58,7 @@ def assign_replica(state: State, replica: Replica) -> None:
     """The replica is assigned again, outside the ISR and with whatever log it still has."""
     _assign(state, replica)
     require((state.quorum.leader != none) | ~has_successor(state))
+    assumption.few_recover(state)
 
 
 @action(describe=controller.describe_assign_replica, draws=controller.draw_assign_replica)
@@ -65,6 +67,7 @@ def assign_replica_and_elect(state: State, replica: Replica) -> None:
     require(state.quorum.leader == none)
     _assign(state, replica)
     elect(state, replica)
+    assumption.few_recover(state)
 
 
 def _assign(state: State, replica: Replica) -> None:
@@ -99,6 +102,7 @@ def remove_replica(state: State, replica: Replica) -> None:
     _unassign(state, isr, replica)
     enter_epoch(state, quorum.leader, quorum.isr)
     quorum.adding = set()
+    assumption.enough_remain(state)
 
 
 @action(describe=text.describe_cancel_reassignment, draws=text.draw_cancel_reassignment)
@@ -113,6 +117,7 @@ def cancel_reassignment(state: State, replica: Replica) -> None:
         _unassign(state, quorum.isr.without(replica), replica)
         enter_epoch(state, quorum.leader, quorum.isr)
         quorum.adding.remove(replica)
+    assumption.enough_remain(state)
 
 
 @action(describe=text.describe_complete_reassignment, draws=text.draw_complete_reassignment)
@@ -129,6 +134,7 @@ def complete_reassignment(state: State, added: Replica, replica: Replica, succes
     _unassign(state, isr, replica)
     quorum.adding = set()
     _hand_over(state, replica, successor, is_cancelled=False)
+    assumption.enough_remain(state)
 
 
 @action(describe=text.describe_remove_and_elect, draws=text.draw_remove_and_elect)
@@ -141,6 +147,7 @@ def remove_replica_and_elect(state: State, replica: Replica, successor: Successo
     _unassign(state, isr, replica)
     quorum.adding = where(is_cancelled, quorum.adding.without(replica), set())
     _hand_over(state, replica, successor, is_cancelled=is_cancelled)
+    assumption.enough_remain(state)
 
 
 def _hand_over(state: State, removed: Replica, successor: Successor, is_cancelled: Truth | bool) -> None:
@@ -258,6 +265,7 @@ def set_min_insync(state: State, value: MinInsync) -> None:
             own.min_insync = where(presumes_leadership(state, replica), own.min_insync, minimum(own.min_insync, value))
     else:
         new_partition_epoch(state, when=features.min_insync_fencing == "partition-epoch" or is_rise)
+    assumption.isr_has_min_isr(state)
 
 
 def _unless_spared(state: State, cleared: Any, kept: Any) -> Any:
@@ -273,6 +281,7 @@ def trim_elr(state: State, kept: Replica) -> None:
     quorum = state.quorum
     require(quorum.isr.is_empty, quorum.eligible.has(kept), quorum.eligible.size > 1)
     quorum.eligible = quorum.eligible.just(kept)
+    assumption.break_clause(state, "min-isr")
 
 
 @action(describe=text.describe_read_min_insync, draws=text.draw_read_min_insync, fair="weak")
@@ -291,6 +300,7 @@ def leader_reads_min_insync(state: State, leader: Replica) -> None:
 def switch_elr(state: State) -> None:
     """An operator changes eligible.leader.replicas.version. That leaves the partition as it is."""
     state.quorum.elr_off = ~state.quorum.elr_off
+    assumption.break_clause(state, "elr")
 
 
 @action(describe=text.describe_drop_elr)

@@ -7,11 +7,10 @@ Source (4.3.1, read): LogCleanerManager.cleanableOffsets; Cleaner.shouldRetainRe
 
 from __future__ import annotations
 
-from functools import partial
 from typing import Any, Final, TypeAlias
 
 from tidegauge.model.kafka._extension.assembly import Model, name_of, structural
-from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._extension.context import features, rules
 from tidegauge.model.kafka._extension.features import Feature, rule_feature
 from tidegauge.model.kafka._extension.handlers import Unfinished, as_step_of, run_handler
 from tidegauge.model.kafka._extension.loader import OFFSET, RuleKind
@@ -178,11 +177,11 @@ def _has_expired(state: State, written: Number) -> Truth:
     return state.expired_records.has(written) if features.has_expired_records else any_of()
 
 
-def _may_lack(is_stored: IsStored, state: State, replica: Replica, offset: Number | int, written: Number) -> Truth:
+def _may_lack(state: State, replica: Replica, offset: Number | int, written: Number) -> Truth:
     """Compaction excuses a missing record only while the replica has its outcome: a later record of the key, or no
     value after a tombstone that was removed on purpose."""
     log, content = state.replicas[replica].log, state.keyed_records
-    stored = {at: is_stored(state, replica, at) for at in log.offsets}
+    stored = {at: rules.is_stored(state, replica, at) for at in log.offsets}
     same_key = {at: log.has(at) & (content[log[at].id].key == content[written].key) for at in log.offsets}
     follows = {at: same_key[at] & (log[offset].id == written) for at in log.offsets if at > offset}
     is_superseded = any_of(follows[at] & stored[at] for at in follows)
@@ -328,7 +327,7 @@ def install(model: Model) -> None:
     model.provide(serve_fetch=serve_if_matching if model.features.truncates == "on-fetch" else serve_after_asking)
     model.provide(**{each.name: model.chosen(each) for each in _RULES})
     model.wrap("is_stored", unless_compacted)
-    model.override("_may_lack", partial(_may_lack, model.final("is_stored")))
+    model.override("_may_lack", _may_lack)
     if model.features.retention != "none":
         model.variables(expired_records=(Set(model.record), "History: the deleted records that retention removed."))
         model.add(*structural(_expired_records_are_deleted))

@@ -1,5 +1,5 @@
-"""Delayed fetch responses with retention and batches. A response keeps the log start offset and the whole batch that
-the leader read, and the follower judges them by its own log when they arrive.
+"""Delayed fetch responses with batches. A response keeps the whole batch that the leader read, and the follower judges
+it by its own log when it arrives.
 
 Source (4.3.1, read): Partition.readRecords and appendRecordsToFollowerOrFutureReplica;
 ReplicaFetcherThread.processPartitionData; AbstractFetcherThread.processFetchRequest.
@@ -17,7 +17,7 @@ from tidegauge.model.kafka._optional.storage.batches import (
     is_inside_batch,
     restart_with,
 )
-from tidegauge.model.kafka._optional.storage.log_start import AdvanceStart, is_in_range
+from tidegauge.model.kafka._optional.storage.log_start import AdvanceStart
 from tidegauge.model.kafka._proofs.reductions import follows_old_epoch
 from tidegauge.model.kafka._protocol.fetch import Entry, Response, is_awaited
 from tidegauge.model.kafka._protocol.state import forget_answer
@@ -26,20 +26,6 @@ from tidegauge.model.kafka.core.state import Answer, Replica, State
 from tidegauge.model.language import Truth, action, any_of, copy_of, first, late, none, reachable, record, require
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.scalars import as_truth
-
-# Retention
-
-
-def send_log_start(state: State, follower: Replica, leader: Replica) -> None:
-    state.replicas[follower].answers[leader].log_start = state.replicas[leader].log_start
-
-
-def send_no_log_start(state: State, follower: Replica, leader: Replica) -> None:
-    """A follower takes neither high watermark nor log start from a diverging epoch."""
-    state.replicas[follower].answers[leader].log_start = 0
-
-
-# Batches
 
 
 def send_whole_batch(state: State, follower: Replica, leader: Replica) -> None:
@@ -130,10 +116,6 @@ def install(model: Model) -> None:
     features = model.features
     if features.fetch_answers != "may-be-late":
         return
-    if features.retention != "none":
-        model.before("send_diverging_fetch", is_in_range)
-        model.after("send_fetch", send_log_start)
-        model.after("send_diverging_fetch", send_no_log_start)
     if features.batches != "one-record":
         model.after("send_fetch", send_whole_batch)
         model.after("send_diverging_fetch", send_no_batch)

@@ -1,30 +1,23 @@
-"""What the invariants mean when records may be deleted on purpose, and what retention and compaction share.
-
-A log keeps an entry for every offset, and the rule `is_stored` says which entries still hold a record. The rule
-`_may_lack` says when a deletion on purpose excuses a replica that does not store a committed record.
-"""
+"""What retention, compaction and batches share. `_protocol/logs.py` says what deletion means for the invariants."""
 
 from __future__ import annotations
 
-import inspect
-from collections.abc import Callable, Iterable
-from dataclasses import dataclass, replace
+from collections.abc import Callable
 from typing import Any, Final, TypeAlias
 
 from tidegauge.model.kafka._extension.assembly import Model, structural
 from tidegauge.model.kafka._extension.context import features
-from tidegauge.model.kafka._extension.released import requesting
+from tidegauge.model.kafka._extension.loader import is_custom
+from tidegauge.model.kafka._extension.released import excusing_deleted
 from tidegauge.model.kafka._optional.storage.released_formulas import REGROUPED
 from tidegauge.model.kafka._protocol import invariants as core
 from tidegauge.model.kafka._protocol import liveness
-from tidegauge.model.kafka._protocol.logs import Logs, serves_reads
 from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.language import Number, Set, Truth, all_of, any_of, implies, lemma, reachable, where
-from tidegauge.model.language._internal.sizeless import listed
 from tidegauge.model.language.marks import PredicateFunction
 
 IsStored: TypeAlias = Callable[[State, Replica, Number | int], Truth]
-_MayLack: TypeAlias = Callable[[State, Replica, Number | int, Number], Truth]
+
 
 #: These mechanisms are judged by the ledger, and some apply a fetch response in the step that sends it.
 WITH_LEDGER: Final = ("synchrony=position with acks=all", "synchrony=position with acks=1")
@@ -79,60 +72,8 @@ def skips_only_deleted(state: State, leader: Replica, position: Number) -> Truth
     )
 
 
-@dataclass(frozen=True)
-class _WithDeletion(Logs):
-    is_stored: IsStored
-    may_lack: _MayLack
-    deletes = True
-
-    def cases(self, value: Number, values: Iterable[Number]) -> Iterable[tuple[Number, Truth]]:
-        """One for each value, as the rules take constants."""
-        return listed(lambda each: (each, value == each), values)
-
-    def keeps(self, state: State, replica: Replica, offset: Number | int, record: Number) -> Truth:
-        holds = self.is_stored(state, replica, offset) & (state.replicas[replica].log[offset].id == record)
-        return any_of(self.may_lack(state, replica, offset, record), holds)
-
-    def has_copy(self, state: State, one: Replica, other: Replica, offset: int) -> Truth:
-        return self.keeps(state, other, offset, state.replicas[one].log[offset].id)
-
-    def has_committed(self, state: State, leader: Replica, offset: int) -> Truth:
-        log = state.replicas[leader].log
-        is_acknowledged = log.has(offset) & (state.acknowledged[log[offset].id] == offset)
-        return super().has_committed(state, leader, offset) & (self.is_stored(state, leader, offset) | is_acknowledged)
-
-    def serves(self, state: State, replica: Replica, offset: Number, end: Number, _serves: object) -> Truth:
-        return super().serves(state, replica, offset, end, serves_reads) & self.is_stored(state, replica, offset)
-
-    def agree_at(self, state: State, one: Replica, other: Replica, offset: int) -> Truth:
-        """A lagging replica may have fetched a gap and not yet its cause, so any deletion on purpose counts here."""
-        left, right = state.replicas[one].log, state.replicas[other].log
-        in_left, in_right = self.is_stored(state, one, offset), self.is_stored(state, other, offset)
-        return all_of(
-            implies(in_left & in_right, left[offset] == right[offset]),
-            implies(in_left & ~in_right, state.deleted_records.has(left[offset].id)),
-            implies(in_right & ~in_left, state.deleted_records.has(right[offset].id)),
-        )
-
-    def are_equal(self, state: State, one: Replica, other: Replica) -> Truth:
-        left, right = state.replicas[one], state.replicas[other]
-        same_ends = (left.log.length == right.log.length) & (left.high_watermark == right.high_watermark)
-        return same_ends & all_of(
-            implies(offset < left.log.length, self.agree_at(state, one, other, offset)) for offset in left.log.offsets
-        )
-
-
 def _with_deletion(stated: PredicateFunction) -> PredicateFunction:
-    """The same invariant in these terms."""
-
-    def restated(state: State, *, is_stored: IsStored, _may_lack: _MayLack = _is_deleted, **rules: Any) -> Any:
-        return REGROUPED.get(stated.function.__name__, stated)(
-            state, _logs=_WithDeletion(is_stored, _may_lack), **rules
-        )
-
-    function = requesting(stated.function, restated, "is_stored", "_may_lack")
-    function.__doc__ = f"{inspect.getdoc(stated.function)} A record that was deleted on purpose is not missing."
-    return replace(stated, function=function)
+    return excusing_deleted(stated, REGROUPED.get(stated.function.__name__, stated), _is_deleted)
 
 
 no_acknowledged_loss = _with_deletion(core.no_acknowledged_loss)
@@ -142,6 +83,8 @@ no_visible_rollback = _with_deletion(core.no_visible_rollback)
 weak_isr = _with_deletion(core.weak_isr)
 strong_isr = _with_deletion(core.strong_isr)
 quiet_replicas_agree = _with_deletion(liveness.quiet_replicas_agree)
+_READ_LOGS: Final = """NoAcknowledgedLoss NoDivergenceBelowHighWatermark OnlyCommittedIsRead NoVisibleRollback WeakIsr
+    StrongIsr QuietReplicasAgree LossIsCertain"""
 
 
 @lemma
@@ -166,5 +109,5 @@ def allow_deletion(model: Model) -> None:
     for parts in model._on_request.values():
         parts[0] = _with_deletion(parts[0])
     for each in list(model.parts):
-        if isinstance(each, PredicateFunction) and "_logs" in inspect.signature(each.function).parameters:
+        if isinstance(each, PredicateFunction) and each.name in _READ_LOGS.split() and not is_custom(each.function):
             model.replace(each, _with_deletion(each))

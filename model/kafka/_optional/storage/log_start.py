@@ -1,6 +1,7 @@
 """The log start offset: retention and DeleteRecords, and followers that fall behind the leader's log start.
 
 Time and size are abstracted away: a replica may delete at any moment. The log start offset survives crashes.
+What a fetch, a truncation and a crash do with it is in their own files, under `features.has_retention`.
 
 Source (4.3.1, read): UnifiedLog.deletableSegments, maybeIncrementLogStartOffset, truncateFullyAndStartAt, truncateTo;
 Partition.readRecords; AbstractFetcherThread.fetchOffsetAndTruncate; ReplicaFetcherThread.processPartitionData.
@@ -28,12 +29,10 @@ from tidegauge.model.kafka._optional.storage.deletion import (
     record_fetch,
 )
 from tidegauge.model.kafka._proofs.reductions import follows_old_epoch, is_behind
-from tidegauge.model.kafka._protocol.fetch import fetches
+from tidegauge.model.kafka._protocol.fetch import fetches, raise_log_start
 from tidegauge.model.kafka._protocol.follower import truncate_log
 from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
-from tidegauge.model.kafka.epoch_cache import UNDEFINED
 from tidegauge.model.language import (
-    MapValue,
     Number,
     Truth,
     action,
@@ -44,9 +43,7 @@ from tidegauge.model.language import (
     invariant,
     late,
     lemma,
-    maximum,
     minimum,
-    none,
     require,
     where,
 )
@@ -142,24 +139,6 @@ def expire(state: State, own: ReplicaState, end: Number) -> None:
             state.expired_records = where(expires(offset) & log.has(offset), expired.including(log[offset].id), expired)
 
 
-def raise_log_start(own: ReplicaState, offset: Number) -> None:
-    own.epoch_cache = where(offset > own.log_start, trimmed(own.epoch_cache, offset), own.epoch_cache)
-    own.log_start = maximum(own.log_start, offset)
-
-
-def trimmed(cache: MapValue, start: Number | int) -> MapValue:
-    """LeaderEpochFileCache.truncateFromStart: of the entries up to `start` only the latest stays, moved up to it."""
-    kept = epoch_at(cache, start)
-    return cache.mapped(lambda epoch, offset: where(epoch == kept, start, where(offset <= start, none, offset)))
-
-
-def epoch_at(cache: MapValue, offset: Number | int) -> Number:
-    """The epoch of an offset according to a cache, or UNDEFINED."""
-    return maximum(
-        UNDEFINED, (where(cache[epoch].is_some & (cache[epoch] <= offset), epoch, UNDEFINED) for epoch in cache)
-    )
-
-
 def begin_at(own: ReplicaState, history: Any, end: Number) -> None:
     """Empty the log, and let it end at `end`. The caller hides the entries of `history` that fill the offsets below."""
     truncate_log(own, 0)
@@ -174,46 +153,8 @@ def announce_restart(state: State, replica: Replica) -> None:
         announce("append", state, replica, offset, when=log.has(offset))
 
 
-# What the core actions do with the log start
-
-
-def is_in_range(state: State, follower: Replica, leader: Replica) -> None:
-    require(state.replicas[follower].log.length >= state.replicas[leader].log_start)
-
-
 def is_done_truncating(state: State, follower: Replica, *_: Any) -> None:
     require(~state.replicas[follower].truncating)
-
-
-def adopt_log_start(
-    state: State,
-    follower: Replica,
-    leader: Replica,
-    _has_record: bool,
-    *,
-    advance_start: AdvanceStart,
-    _log_start: Number | None = None,
-) -> None:
-    bound_high_watermark(state.replicas[follower])
-    advance_start(state.replicas[follower], state.replicas[leader].log_start if _log_start is None else _log_start)
-
-
-def bound_high_watermark(own: ReplicaState) -> None:
-    own.high_watermark = maximum(own.high_watermark, minimum(own.log_start, own.log.length))
-
-
-def lower_log_start(own: ReplicaState) -> None:
-    own.log_start = minimum(own.log_start, own.log.length)
-
-
-def keep_log_start(state: State, replica: Replica, kept: Offset) -> None:
-    require(kept >= state.replicas[replica].log_start)
-
-
-def recover_log_start(state: State, replica: Replica) -> None:
-    own = state.replicas[replica]
-    lower_log_start(own)
-    own.epoch_cache = trimmed(own.epoch_cache, own.log_start)
 
 
 def from_log_start(usual: IsStored) -> IsStored:
@@ -320,12 +261,4 @@ def install(model: Model) -> None:
         model.provide(fetch_one=model._as_part(record_fetch(model)), _delete=model._as_part(delete_records))
     if features.truncates != "on-fetch":
         model.before(restart_log, is_done_truncating)
-    elif features.fetch_answers != "may-be-late":
-        model.before("fetch_diverging", is_in_range)
-    model.on("fetch", is_in_range)
-    model.on("fetch_response", adopt_log_start)
-    model.on("truncate", lower_log_start)
-    model.on("power_loss", keep_log_start)
-    model.on("forget", bound_high_watermark)
-    model.on("crash", recover_log_start)
     text.redraw(model, text.draw_log_start, "log_start")

@@ -8,39 +8,43 @@ from typing import Final
 
 from tidegauge.model.kafka._protocol.invariants import no_acknowledged_loss
 from tidegauge.model.kafka._protocol.leader import is_true_leader, presumes_leadership
-from tidegauge.model.kafka._protocol.logs import Logs
+from tidegauge.model.kafka._protocol.logs import (
+    agree_at,
+    has_committed,
+    has_copy,
+)
 from tidegauge.model.kafka.core.rules import Brokers
 from tidegauge.model.kafka.core.state import Replica, State
 from tidegauge.model.language import SetValue, Truth, all_of, any_of, implies, minimum
 from tidegauge.model.language._internal.sizeless import all_pairs, listed, numbered
 
 
-def weak_isr(state: State, *, brokers: Brokers, _logs: Logs) -> Truth:
-    return all_of(_agrees_with(state, leader, state.replicas[leader].isr, brokers, _logs) for leader in state.replicas)
+def weak_isr(state: State, *, brokers: Brokers) -> Truth:
+    return all_of(_agrees_with(state, leader, state.replicas[leader].isr, brokers) for leader in state.replicas)
 
 
-def strong_isr(state: State, *, brokers: Brokers, _logs: Logs) -> Truth:
-    return all_of(_agrees_with(state, leader, state.quorum.isr, brokers, _logs) for leader in state.replicas)
+def strong_isr(state: State, *, brokers: Brokers) -> Truth:
+    return all_of(_agrees_with(state, leader, state.quorum.isr, brokers) for leader in state.replicas)
 
 
-def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers, logs: Logs) -> Truth:
+def _agrees_with(state: State, leader: Replica, isr: SetValue, brokers: Brokers) -> Truth:
     leads = presumes_leadership(state, leader)
-    below = listed(partial(logs.has_committed, state, leader), state.replicas[leader].log.offsets)
+    below = listed(partial(has_committed, state, leader), state.replicas[leader].log.offsets)
 
     def has_all(member: Replica, *given: Truth | bool) -> Truth:
         return all_of(
-            implies(all_of(leads, is_below, *given), logs.has_copy(state, leader, member, offset))
+            implies(all_of(leads, is_below, *given), has_copy(state, leader, member, offset))
             for offset, is_below in numbered(below)
         )
 
     return all_of(has_all(member, isr.has(member), brokers.works(state, member)) for member in state.replicas)
 
 
-def no_divergence_below_high_watermark(state: State, *, _logs: Logs) -> Truth:
+def no_divergence_below_high_watermark(state: State) -> Truth:
     def do_not_diverge(one: Replica, other: Replica) -> Truth:
         left, right = state.replicas[one], state.replicas[other]
         settled = left.leader_epoch.is_some & ~left.truncating & right.leader_epoch.is_some & ~right.truncating
-        agree = numbered(listed(partial(_logs.agree_at, state, one, other), left.log.offsets))
+        agree = numbered(listed(partial(agree_at, state, one, other), left.log.offsets))
         end = minimum(left.high_watermark, right.high_watermark)
         same_epoch = left.leader_epoch == right.leader_epoch
         return implies(settled & same_epoch, all_of(implies(offset < end, each) for offset, each in agree))
@@ -48,9 +52,9 @@ def no_divergence_below_high_watermark(state: State, *, _logs: Logs) -> Truth:
     return all_pairs(state.replicas, do_not_diverge)
 
 
-def loss_is_certain(state: State, *, _logs: Logs) -> Truth:
+def loss_is_certain(state: State) -> Truth:
     is_led = any_of(is_true_leader(state, leader) for leader in state.replicas)
-    return implies(is_led, ~no_acknowledged_loss(state, _logs=_logs))
+    return implies(is_led, ~no_acknowledged_loss(state))
 
 
 REGROUPED: Final = {

@@ -22,10 +22,8 @@ from tidegauge.model.kafka._optional.storage.log_start import (
     OffsetRule,
     announce_restart,
     begin_at,
-    epoch_at,
     expire,
     is_done_truncating,
-    trimmed,
 )
 from tidegauge.model.kafka._optional.storage.remote_segments import (
     Segment,
@@ -41,7 +39,7 @@ from tidegauge.model.kafka._protocol.fetch import checked, fetches
 from tidegauge.model.kafka._protocol.leader import is_true_leader, presumes_leadership
 from tidegauge.model.kafka.core.rules import always
 from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, ReplicaState, State
-from tidegauge.model.kafka.epoch_cache import of_log
+from tidegauge.model.kafka.epoch_cache import epoch_at, of_log, trimmed
 from tidegauge.model.language import (
     Map,
     Number,

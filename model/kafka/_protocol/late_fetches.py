@@ -1,0 +1,153 @@
+"""Fetch requests that take effect late, because the network delays them or a request thread stalls.
+
+Only the offset that the leader records matters: if the follower still waits for the response, that is an ordinary
+fetch. The state has room for one or three delayed requests of each follower, and one stalled thread.
+
+Source: Partition.fetchRecords and updateFollowerFetchState, Replica.updateFetchStateOrThrow,
+KRaftMetadataCache.getAliveBrokerEpoch (4.3.1, read).
+"""
+
+from __future__ import annotations
+
+from typing import Any, TypeAlias
+
+from tidegauge.model.kafka._display import messages
+from tidegauge.model.kafka._extension.context import features, rules
+from tidegauge.model.kafka._extension.handlers import announce, is_handled
+from tidegauge.model.kafka._protocol.fetch import validate
+from tidegauge.model.kafka._protocol.leader import flushed_end, may_wait_for, presumes_leadership
+from tidegauge.model.kafka.core.state import Offset, Replica, ReplicaState, State
+from tidegauge.model.kafka.epoch_cache import UNDEFINED
+from tidegauge.model.language import (
+    Number,
+    Truth,
+    action,
+    all_of,
+    none,
+    require,
+    reset,
+    where,
+)
+from tidegauge.model.language._internal.conditional import only_if
+
+FetchSlot: TypeAlias = Number
+
+
+@action(describe=messages.describe_delay_fetch, draws=messages.draw_delay_fetch)
+def delay_fetch(state: State, follower: Replica) -> None:
+    """A follower sends a fetch that is delayed, perhaps to a leader that has yet to start the epoch."""
+    _delay(state, follower, state.replicas[follower].late_fetch)
+
+
+@action(describe=messages.describe_delay_fetch, draws=messages.draw_delay_fetch)
+def delay_further_fetch(state: State, follower: Replica, slot: FetchSlot) -> None:
+    """As `delay_fetch`, while other fetches may be delayed."""
+    _delay(state, follower, state.replicas[follower].further_fetches[slot])
+
+
+def _delay(state: State, follower: Replica, fetch: Any) -> None:
+    own = state.replicas[follower]
+    if features.flush == "before-it-counts":
+        require(flushed_end(own) == own.log.length)
+    require(own.leader != none, own.leader != follower)
+    last_epoch = rules.truncation_policy.epoch_asked_by(own)
+    is_unknown = last_epoch == UNDEFINED
+    if features.has_idle_fetchers:
+        is_unknown = is_unknown | own.idle
+    if features.fetch_at_log_start == "not-counted":  # without records, it has nothing for the leader to compare
+        is_unknown = is_unknown | (own.log_start == own.log.length)
+    fetch.epoch = own.leader_epoch
+    fetch.offset = own.log.length
+    fetch.last_epoch = where(is_unknown, none, last_epoch)
+    fetch.restarted = False
+    if features.stale_broker_epoch == "accepted-if-fenced":
+        fetch.superseded = False
+
+
+@action(describe=messages.describe_late_fetch, draws=messages.draw_late_fetch)
+def late_fetch_arrives(state: State, follower: Replica, leader: Replica) -> None:
+    """The leader of that epoch records the offset, whatever the follower has done since."""
+    _arrive(state, follower, leader, state.replicas[follower].late_fetch)
+
+
+@action(describe=messages.describe_late_fetch, draws=messages.draw_late_fetch)
+def further_fetch_arrives(state: State, follower: Replica, leader: Replica, slot: FetchSlot) -> None:
+    """As `late_fetch_arrives`. Delayed fetches may arrive in any order."""
+    _arrive(state, follower, leader, state.replicas[follower].further_fetches[slot])
+
+
+def _arrive(state: State, follower: Replica, leader: Replica, fetch: Any) -> None:
+    source = state.replicas[leader]
+    if features.checks_log_start:
+        _require_in_range(fetch, source)
+    require(follower != leader, presumes_leadership(state, leader), source.leader_epoch == fetch.epoch)
+    require(_is_accepted(state, follower, leader, fetch))
+    check = rules.truncation_policy.fetch_check(source.epoch_cache, source.log.length, fetch.last_epoch, fetch.offset)
+    require(check.served)
+    require(fetch.offset <= source.log.length)
+    _record_late(state, follower, leader, fetch)
+    announce("fetch_offset", state, follower, leader, fetch.offset)
+    reset(fetch, "epoch", "offset", "last_epoch", "restarted")
+
+
+def _require_in_range(fetch: Any, leader: ReplicaState) -> None:
+    require(fetch.offset >= leader.log_start)
+    if features.fetch_at_log_start == "out-of-range":
+        require(fetch.last_epoch.is_none | (fetch.offset > leader.log_start))
+
+
+def _is_accepted(state: State, follower: Replica, leader: Replica, fetch: Any) -> Any:
+    """The model leaves out a fetch that does not matter, unless a custom handler would see it."""
+    is_accepted = all_of() if is_handled("fetch_offset") else _matters(state, follower, leader, fetch)
+    if features.stale_broker_epoch == "accepted-if-fenced":
+        return where(fetch.superseded, _skips_broker_epoch(state, follower, leader), is_accepted)
+    return is_accepted
+
+
+def _matters(state: State, follower: Replica, leader: Replica, fetch: Any) -> Any:
+    """An offset of an earlier broker epoch matters only while the leader counts the follower in its ISR."""
+    return ~fetch.restarted | may_wait_for(state, leader, follower)
+
+
+def _skips_broker_epoch(state: State, follower: Replica, leader: Replica) -> Truth:
+    """The bug pre-crash-fetch: Kafka checks no broker epoch of a follower that its metadata cache shows as fenced. The
+    model takes the controller's fenced brokers for the cache's. A deposed leader has seen only what was fenced during
+    its epoch, when the fetch could have arrived as well."""
+    return state.quorum.fenced.has(follower) & (state.replicas[leader].leader_epoch == state.quorum.leader_epoch)
+
+
+def _record_late(state: State, follower: Replica, leader: Replica, fetch: Any) -> None:
+    source, counted = state.replicas[leader], fetch.offset
+    if features.fetch_at_log_start == "not-counted":  # the patch for trimmed-epoch
+        counted = where(fetch.last_epoch.is_some & (fetch.offset == source.log_start), none, counted)
+    if is_handled("fetch_offset"):
+        matters = _matters(state, follower, leader, fetch)
+        with only_if(matters | fetch.superseded if features.stale_broker_epoch == "accepted-if-fenced" else matters):
+            _record(source, follower, counted)
+    else:
+        _record(source, follower, counted)
+    if features.stale_broker_epoch == "accepted-if-fenced":
+        fetch.superseded = False
+
+
+def _record(source: ReplicaState, follower: Replica, offset: Offset) -> None:
+    source.positions[follower] = offset
+    if features.outsider_offsets == "kept":
+        source.last_offsets[follower] = source.positions[follower]
+
+
+@action(describe=messages.describe_stall_fetch, draws=messages.draw_stall_fetch)
+def stall_fetch(state: State, follower: Replica, leader: Replica) -> None:
+    """A request thread validates a fetch and releases the partition's lock, then stalls."""
+    validate(state, follower, leader)
+    state.replicas[leader].stalled_fetches[follower] = state.replicas[follower].log.length
+
+
+@action(describe=messages.describe_record_stalled, draws=messages.draw_record_stalled)
+def record_stalled_fetch(state: State, follower: Replica, leader: Replica) -> None:
+    """The thread records the offset in its `Replica` object, which a leader keeps when it is elected again."""
+    own = state.replicas[leader]
+    require(follower != leader, presumes_leadership(state, leader), own.stalled_fetches[follower] != none)
+    _record(own, follower, own.stalled_fetches[follower])
+    own.stalled_fetches[follower] = none
+    announce("fetch_offset", state, follower, leader, own.positions[follower])
