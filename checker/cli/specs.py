@@ -9,13 +9,13 @@ from typing import Final
 
 import click
 
-from tidegauge.checker._kafka.spec.missing_features import missing_features
 from tidegauge.checker.cli.application import ARGUMENTS, NAME
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.report.console import warn
 from tidegauge.checker.spec import Spec, load_shipped, load_spec
+from tidegauge.checker.spec._internal.choice import shipped_model
 from tidegauge.checker.spec.protocol_source import require_use_for
 from tidegauge.checker.spec.query import Query
 from tidegauge.checker.spec.wording import one_size
@@ -111,7 +111,7 @@ def _working_command(requests: Sequence[tuple[Spec, ModelChoice]]) -> str:
     context = click.get_current_context(silent=True)
     if context is None or ARGUMENTS not in context.meta:
         return ""
-    for extra in missing_features([(spec, model.features, model.bounds) for spec, model in requests]):
+    for extra in shipped_model().missing_features([(spec, model.features, model.bounds) for spec, model in requests]):
         try:
             for spec, model in requests:
                 _changed(spec, replace(model, features=model.features | extra))

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.checker.options import AUTO, METHODS, QUICK, SEARCH
-from tidegauge.checker.spec._internal.choice import shipped_source, shipped_source_of, traits_of
+from tidegauge.checker.spec._internal.choice import shipped_model, traits_of
 from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, RESTRICTS, START, VARIANT
 from tidegauge.checker.spec._internal.traits import OLDER_RULES
 from tidegauge.checker.spec.expectations import expectations, expected_counts, wants_exact_counts
@@ -191,7 +191,7 @@ def _expected_beyond_base(top: Table, vocabulary: Vocabulary) -> list[str]:
 
 
 def _protocol_source(top: Table) -> ProtocolSource:
-    source: ProtocolSource = user_source(top) if PROTOCOL in top.values else shipped_source(top)
+    source: ProtocolSource = user_source(top) if PROTOCOL in top.values else shipped_model().source(top)
     bounds = top.table("bounds")
     begun = _begun(source if bounds is None else source.with_bounds_table(bounds), top)
     return traits_of(begun).fitted(top.values.get(FEATURES, ()))
@@ -320,4 +320,4 @@ def _protocol_source_of(document: Mapping[str, Any], spec: Spec | None, known: K
     if spec is not None and PROTOCOL in spec.model_document():
         what = f"the trace uses the Kafka protocol, but {spec.name} uses a custom one"
         raise TraceError(what, instead="Pass the spec that produced the trace")
-    return shipped_source_of(document, spec.protocol_source.code if spec else (), known.policy)
+    return shipped_model().source_of_trace(document, spec.protocol_source.code if spec else (), known.policy)

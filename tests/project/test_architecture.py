@@ -89,16 +89,10 @@ variant releases _staging protocol
 """
 
 KAFKA_ROOMS = ("model/kafka", "model/replication", "checker/_kafka", "checker/_operations")
-# All that the rest imports from them. The table of commands in `cli/application.py` also names their `cli` modules.
+# All that the rest imports from them: the model only, since `checker/_kafka` registers itself.
 COMPOSITION = {
-    # Where a spec's source is chosen.
-    ("checker.spec._internal.choice", "checker._kafka.spec.source"),
-    ("checker.spec._internal.choice", "checker._kafka.spec.traits"),
-    # `--set`: its completion, and the command that works after a refusal.
+    # The completion of `--set`.
     ("checker.cli.completion", "model.kafka"),
-    ("checker.cli.specs", "checker._kafka.spec.missing_features"),
-    # `check --policy`.
-    ("checker.cli._subject", "checker._kafka.policy"),
     # Released: the types of `Spec.variant` and `Spec.bounds`, and how a custom protocol called `kafka()` in 0.3.0.
     ("checker.spec.spec", "model.kafka"),
     ("checker.spec.user_protocol", "model.kafka._staging.fallback"),
@@ -137,7 +131,7 @@ def may_import(importer: str, target: str) -> bool:
     if not has_layer(importer):
         return (importer, target) == ("tidegauge", FACE) or importer.startswith("tidegauge.compat")
     above, below = room(importer), room(target)
-    return above == below or LAYER_OF[below] < LAYER_OF[above] or arrow(importer, target) in COMPOSITION
+    return above == below or LAYER_OF[below] < LAYER_OF[above]
 
 
 def arrow(importer: str, target: str) -> tuple[str, str]:
@@ -204,6 +198,18 @@ def test_arrows_go_down_so_that_rooms_have_no_circle() -> None:
 def test_the_generic_checker_imports_kafka_only_where_the_two_are_composed() -> None:
     generic = (found for found in imports() if has_layer(found.importer) and room(found.importer) not in KAFKA_ROOMS)
     assert {arrow(each.importer, each.target) for each in generic if room(each.target) in KAFKA_ROOMS} == COMPOSITION
+
+
+def test_the_generic_checker_names_kafkas_packages_only_as_a_plugin_and_as_commands() -> None:
+    generic = (path for name, path in modules().items() if has_layer(name) and room(name) not in KAFKA_ROOMS)
+    naming = [path.name for path in generic if re.search(r"\b_(kafka|operations)\.", path.read_text(encoding="utf-8"))]
+    assert sorted(naming) == ["application.py", "choice.py"]
+
+
+def test_kafka_registers_itself_when_a_spec_is_first_loaded() -> None:
+    plugin, start = "tidegauge.checker._kafka.plugin", "from tidegauge.checker.spec import load_spec\n"
+    assert plugin not in newly_loaded(start)
+    assert plugin in newly_loaded(f"{start}assert load_spec('published/kip-101').bounds.replicas == 3")
 
 
 def test_an_underscore_marks_a_package_and_nothing_that_another_module_imports() -> None:
@@ -323,6 +329,7 @@ def test_help_loads_no_engine() -> None:
     ask = "from tidegauge.checker.cli.application import run\nassert run(['--help']) == 0"
     loaded = newly_loaded(ask)
     assert "click" in loaded, "the help was not shown by click: what was measured?"
+    assert not [name for name in loaded if "kafka" in name]
     assert not loaded.intersection(HEAVY)
 
 

@@ -1,1 +1,1 @@
-"""Specs of the Kafka model. The generic checker meets them in `spec/_internal/choice.py`."""
+"""Specs of the Kafka model. The generic checker meets them through `plugin.py`."""

@@ -6,12 +6,12 @@ from collections.abc import Sequence
 
 import click
 
-from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.cli.specs import LOADING, changed, chosen_spec
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import shipped_model
 from tidegauge.checker.spec.query import Query
 from tidegauge.checker.text import BLANK, Line, Style, line, wrapped
 from tidegauge.model.errors import UsageError
@@ -19,7 +19,7 @@ from tidegauge.model.errors import UsageError
 policy_option = click.option(
     "--policy",
     metavar="NAME|FILE",
-    help=f"Check a truncation policy in place of a SPEC: a Python file, or {', '.join(POLICIES)}.",
+    help=f"Check a truncation policy in place of a SPEC: a Python file, or {', '.join(shipped_model().policies)}.",
 )
 
 
@@ -33,7 +33,7 @@ def chosen(
         try:
             return chosen_spec(name, model, options, queries)
         except UsageError as error:
-            if name in POLICIES:
+            if name in shipped_model().policies:
                 error.command = error.command or f"tidegauge check --policy {name}"
             raise
     if name is not None:
@@ -42,13 +42,13 @@ def chosen(
     if "truncation" in model.features:
         raise UsageError("--policy and --set truncation both choose the policy", instead="Leave one of them out")
     with options.clock(SILENT).phase(LOADING):
-        spec = changed(policy_spec(policy), model)
+        spec = changed(shipped_model().policy_spec(policy), model)
         return spec.asking(queries, model.invariants) if queries else spec
 
 
 def with_other_meaning(report: Sequence[Line], name: str | None, spec: Spec, width: int) -> Sequence[Line]:
     """Below the headline, the other spec that a short name may have been meant for."""
-    text, _, command = other_meaning(name or "", spec).partition("\n")
+    text, _, command = shipped_model().other_meaning(name or "", spec).partition("\n")
     if not text:
         return report
     end = report.index(BLANK)

@@ -1,40 +1,50 @@
-"""Which kind of source a spec has. The Kafka package builds on this one, so it is imported on first use."""
+"""Which kind of source a spec has. The shipped model builds on this package, and registers itself here."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from functools import cache
+from importlib import import_module
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any, Final, NamedTuple
 
 from tidegauge.checker.spec._internal.traits import Traits
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.checker.spec.table import Table
 
-if TYPE_CHECKING:
-    from tidegauge.checker._kafka.spec.source import KafkaSource
+#: Loaded on first use, like the module of a command. An entry point would cost a scan of all installed packages.
+PLUGIN: Final = "tidegauge.checker._kafka.plugin"
 
 
-def shipped_source(top: Table) -> ProtocolSource:
-    """That of a spec which names no custom protocol."""
-    from tidegauge.checker._kafka.spec.source import kafka_source
+class ShippedModel(NamedTuple):
+    """The model of a spec or trace that names no custom protocol. A `Spec` is `Any` here, as it imports this module."""
 
-    return kafka_source(top)
-
-
-def shipped_source_of(document: Mapping[str, Any], code: Sequence[Path], policy: Path | None) -> ProtocolSource:
-    """That of a trace which names no custom protocol."""
-    from tidegauge.checker._kafka.spec.source import kafka_source_of
-
-    return kafka_source_of(document, code, policy)
+    source: Callable[[Table], ProtocolSource]
+    source_of_trace: Callable[[Mapping[str, Any], Sequence[Path], Path | None], ProtocolSource]
+    traits: Callable[[ProtocolSource], Traits]  # also of a custom protocol, which may borrow from the model
+    missing_features: Callable[[Any], Iterable[dict[str, str]]]
+    policies: Collection[str]
+    policy_spec: Callable[[str], Any]
+    other_meaning: Callable[[str, Any], str]
 
 
-def as_kafka(source: ProtocolSource | None) -> KafkaSource | None:
-    from tidegauge.checker._kafka.spec.source import KafkaSource
+_registered: Final[list[ShippedModel]] = []
 
-    return source if isinstance(source, KafkaSource) else None
+
+def register(model: ShippedModel) -> None:
+    _registered.append(model)
+
+
+@cache
+def shipped_model() -> ShippedModel:
+    import_module(PLUGIN)
+    return _registered[0]
 
 
 def traits_of(source: ProtocolSource) -> Traits:
-    from tidegauge.checker._kafka.spec.traits import CustomTraits, KafkaTraits
+    return shipped_model().traits(source)
 
-    return KafkaTraits(kafka) if (kafka := as_kafka(source)) else CustomTraits(source)
+
+def as_kafka(source: ProtocolSource | None) -> Any:
+    """For the released `Spec.variant` and `Spec.bounds`: the source if it is of the shipped model, else None."""
+    return source if source is not None and traits_of(source).is_shipped else None
