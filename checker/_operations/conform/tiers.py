@@ -8,7 +8,8 @@ from typing import Any, Final
 
 from tidegauge.checker._operations.conform.comparison import Ask, Comparison, Difference, Question, differing
 from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
-from tidegauge.model.kafka._optional.storage import log_start, remote_segments
+from tidegauge.model.kafka import epoch_cache
+from tidegauge.model.kafka._optional.storage import remote_segments
 from tidegauge.model.language import Bool, Map, Option, Protocol, Range, action, apply, protocol
 
 PROGRAM: Final = "Tiers"
@@ -18,7 +19,7 @@ EPOCHS, LOG_SIZE = 4, 4
 @action
 def trim(state: Any) -> None:
     """The log starts at `offset`."""
-    state.cache = log_start.trimmed(state.cache, state.offset)
+    state.cache = epoch_cache.trimmed(state.cache, state.offset)
 
 
 @action
