@@ -204,6 +204,7 @@ _OF_CACHES: Final = tuple(
 #: What a policy may import from tidegauge, by module.
 _OURS: Final = {
     "tidegauge.model.language": _COMPUTING,
+    "tidegauge.model.kafka": ("UNDEFINED", "Cut", "EpochEnd", "either_cut", "end_offset_for", "latest"),
     "tidegauge.model.kafka.epoch_cache": _OF_CACHES,
     "tidegauge.model.kafka.truncation.policy": ("Cut", "either_cut"),
 }
