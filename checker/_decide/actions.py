@@ -9,6 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from tidegauge.checker._decide.deep import BRIEFLY, width_of
 from tidegauge.checker._decide.evidence import Evidence, Exhausted
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._restrictions.design import design_of
@@ -19,13 +20,11 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec.protocol_source import prints_aside
-from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.checker.verdict import Verdict
 from tidegauge.model.language.expr import disjunction, negate
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate
 
-WALKS: Final = 10_000
-STEPS: Final = 100  # of each walk
 MOST_STATES: Final = 500_000
 
 
@@ -78,7 +77,7 @@ def actions(inquiry: Inquiry) -> Iterator[Evidence]:
     names = [*claimed, *(_touched(inquiry, spec) if may_prove else ())]
     with_steps = {step.action for step in protocol.steps}.intersection(names)
     yield Exhausted(inquiry.scope, [survey.disabled(name) for name in names if name not in with_steps])
-    if with_steps - inquiry.taken:
+    if with_steps - inquiry.taken and inquiry.is_searchable:
         yield from _sought(inquiry, with_steps)
     shipped = {each.name for each in protocol.actions if each.place and each.place.is_ours}
     excused = {name for name in with_steps | shipped.intersection(names) if not protocol.action_named[name].possible}
@@ -101,15 +100,9 @@ def _touched(inquiry: Inquiry, spec: Spec) -> list[str]:
 
 
 def _sought(inquiry: Inquiry, wanted: set[str]) -> Iterator[Evidence]:
-    from tidegauge.checker.simulate._internal.walks import ground_of
-
-    options, clock, prepared = inquiry.options, inquiry.clock, inquiry.prepared
-    with clock.phase("walking", to_the_end=True):
-        ground = ground_of(prepared, STEPS + 1, 1, options)
-        walked = ground.walk(WALKS, deadline=options.deadline, interrupted=clock.observer.interrupted)
-    if walked.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
-        raise LimitReached(walked.stopped, "walking")
-    yield inquiry.ran([name for name, n in by_action(prepared.protocol, list(walked.steps_taken)).items() if n])
+    options, clock, prepared, width = inquiry.options, inquiry.clock, inquiry.prepared, inquiry.shared(width_of)
+    width.advance(BRIEFLY, actions=wanted - inquiry.taken)
+    yield inquiry.ran(width.taken)
     if wanted <= inquiry.taken:
         return
     with clock.phase("looking for actions", minds_memory=True):

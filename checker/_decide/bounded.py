@@ -60,6 +60,7 @@ def answered(inquiry: Inquiry, command: Command) -> Outcome:
         method = AUTO
     options = replace(_for_progress(protocol, options), method=method)
     inquiry = replace(inquiry, options=options, tests_vacuity=command.tests_vacuity)
+    inquiry.needs_shortest = method == AUTO and command.compares_lengths
     inquiry.pursue({SEARCH: [full_search], AUTO: command.auto, QUICK: command.quick}[method])
     if method == SEARCH and inquiry.limit and not isinstance(inquiry.limit, LimitReached):
         raise inquiry.limit  # Ctrl-C before there was anything to report

@@ -1,20 +1,27 @@
-"""A proof as a `Certification`, at fixed bounds or for all sizes."""
+"""An inquiry as a `Certification`, at fixed bounds or as the first part of a proof for all sizes."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
 
-from tidegauge.checker._decide.evidence import Inductive, Scope, judged
-from tidegauge.checker.certify._internal.lemma_search import LemmaSearch
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.actions import Survey
+from tidegauge.checker._decide.evidence import Evidence, Inductive, Scope, judged
+from tidegauge.checker._decide.induction import Proof
+from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.learning import Lessons
 from tidegauge.checker.certify.diagnosis import counterexample, root_cause, tested
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Clock
-from tidegauge.checker.options import Options
+from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.prove.induction import InductionCertificate, Reason
-from tidegauge.checker.spec.protocol_source import MOST_BITS
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.protocol_source import MOST_BITS, prints_aside, sized_for_proofs
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.errors import UsageError
+from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
@@ -26,47 +33,105 @@ def want_no_audit(options: Options) -> None:
         raise UsageError("--symmetry=audit compares two searches", instead="Use --no-symmetry to check every step")
 
 
-def diagnosed(
-    found: Certification, protocol: Protocol, certificate: InductionCertificate, options: Options, clock: Clock
-) -> Certification:
+def for_proof(spec: Spec, options: Options, clock: Clock) -> Inquiry:
+    """Like `quick`, it ends at the first counterexample."""
+    with clock.phase("staging"), sized_for_proofs(), prints_aside():
+        whole = spec.full_protocol()
+        _, protocol = whole.lemmas, replace(whole.selecting(spec.invariants, ()), progress=())
+    return Inquiry(protocol, whole, spec, replace(options, method=QUICK), clock, spec.never_enabled, needs_proof=True)
+
+
+def certification(found: Certification, inquiry: Inquiry, diagnose: bool) -> Certification:
+    """The diagnosis comes between a short attempt and a long one, which it may show to be useless."""
+    if (certificate := inquiry.pursue(plans.CERTIFY).shared(Proof).certificate) is None:
+        return _with_limit(found, inquiry)
+
+    def with_evidence() -> Certification:
+        return _with_limit(updated(found, inquiry.whole, certificate, inquiry.evidence), inquiry)
+
+    failed = with_evidence()
+    if diagnose and not failed.is_proved:
+        failed = diagnosed(failed, inquiry, certificate)
+    if not is_hopeless(failed):
+        inquiry.pursue(plans.CERTIFY_FURTHER if diagnose else plans.LONG_TURNS)
+    if inquiry.unproved or not inquiry.protocol.invariants:
+        shown = None if failed._refutation else inquiry.account.counterexample
+        return with_refutations(replace(failed, counterexample=shown) if shown else failed, inquiry)
+    found = replace(with_evidence(), _learned=inquiry.account.learned)
+    if diagnose and found.spec.code and (learned := inquiry.shared(Lessons).learned):
+        from tidegauge.checker._learn.source import suggestion
+
+        with suppress(KeyboardInterrupt), inquiry.clock.phase("writing lemmas"):  # the proof stands without it
+            found = replace(
+                found,
+                suggestion=suggestion(found.spec, inquiry.whole, learned, inquiry.options, inquiry.clock.observer),
+            )
+    return with_actions(found, inquiry) if diagnose else found
+
+
+def diagnosed(found: Certification, inquiry: Inquiry, certificate: InductionCertificate) -> Certification:
     """With the cause of a failed proof, as far as the limits allow."""
-    spec = found.spec
-    goals = protocol.selecting(spec.invariants).invariants
+    protocol, clock = inquiry.whole, inquiry.clock
     try:
-        if cause := root_cause(certificate, protocol.lemmas, goals):
+        if cause := root_cause(certificate, protocol.lemmas, inquiry.protocol.invariants):
+            found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause, _as_it_is=True))
+        if cause and not found.stopped:
             with clock.phase("minimising"):
-                found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause))
+                found = replace(found, counterexample=counterexample(protocol, cause))
             with clock.phase("small search", to_the_end=True):  # which keeps to the limits by itself
-                found = tested(found, options, clock.observer)
-            if spec.code and _may_lack_a_lemma(found):
-                with clock.phase("guessing lemmas"):
-                    search = LemmaSearch(protocol, goals, certificate, options, clock.observer)
-                    found = replace(found, suggestion=search.suggestion(spec, cause))
+                found = tested(found, inquiry.options, clock.observer)
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
     return found
 
 
-def _may_lack_a_lemma(found: Certification) -> bool:
-    """No lemma helps if the search has found an invariant or the cause false, or has reached a model error."""
-    claims = (*found.invariants, *(each for each in found.lemmas if each.name == found.cause))
-    is_false = any(each.status is Status.FALSE for each in claims) or bool(found.search and found.search.fault)
-    return found.counterexample is not None and not is_false and found.stopped is None
+def is_hopeless(found: Certification) -> bool:
+    is_false = any(each.status is Status.FALSE for each in found.invariants)
+    return is_false or bool(found.stopped or (found.search and found.search.fault))
 
 
-def updated(found: Certification, protocol: Protocol, certificate: InductionCertificate) -> Certification:
-    dropped = {each.name: each for each in certificate.dropped}
-    # A claim is proved up to model errors, and `Certification.is_proved` asks that there are none.
-    proof = replace(Inductive.of(certificate, protocol, found.spec), in_domains=True)
-    scope = Scope.of(protocol, found.spec)
-    by_name = {each.name: each for each in protocol.properties}
+def with_refutations(found: Certification, inquiry: Inquiry) -> Certification:
+    """Those that the small search has missed."""
+    traces = {each.name: inquiry.trace_to(each) for each in inquiry.refuted}
+    is_new = bool(traces) and not any(each.trace for each in found.invariants)
+    claims = (
+        replace(each, status=Status.FALSE, trace=traces[each.name]) if is_new and each.name in traces else each
+        for each in found.invariants
+    )
+    return _with_limit(replace(found, invariants=tuple(claims), _is_deep=is_new), inquiry)
+
+
+def with_actions(found: Certification, inquiry: Inquiry) -> Certification:
+    """With the actions of custom code that never run. At other bounds than the proof's, they are only not seen."""
+    spec, is_exact = found.spec, inquiry.is_searchable and not found.any_size
+    if not spec.code:
+        return found
+    if not inquiry.is_searchable and spec.written_source:
+        with suppress(ModelError, SpecError, UsageError):
+            inquiry = for_proof(spec._resized(spec.written_source.used_bounds()), inquiry.options, inquiry.clock)
+    survey = inquiry.pursue(plans.ACTIONS).shared(Survey)
+    idle, unseen = (survey.idle, survey.unseen) if is_exact else ((), survey.idle + survey.unseen)
+    return _with_limit(replace(found, _idle=idle, _unseen=unseen), inquiry)
+
+
+def _with_limit(found: Certification, inquiry: Inquiry) -> Certification:
+    return replace(found, stopped=reason_of(inquiry.limit)) if inquiry.limit else found
+
+
+def updated(
+    found: Certification, protocol: Protocol, certificate: InductionCertificate, evidence: Sequence[Evidence]
+) -> Certification:
+    """A claim is proved up to model errors, and `Certification.is_proved` asks that there are none."""
+    dropped, by_name = {each.name: each for each in certificate.dropped}, {e.name: e for e in protocol.properties}
+    proofs = [each for each in evidence if isinstance(each, Inductive)]
+    scope, up_to_errors = Scope.of(protocol, found.spec), [replace(each, in_domains=True) for each in proofs]
 
     def claim(predicate: Predicate) -> Claim:
         name, summary = predicate.name, " ".join(predicate.summary.split())
         if isinstance(predicate, LivenessProperty):
             return Claim(name, Status.LIVENESS, summary)
-        if name not in dropped:
-            holds = judged(scope, predicate, [proof]).verdict is Verdict.HOLDS
+        holds = judged(scope, predicate, up_to_errors).verdict is Verdict.HOLDS
+        if holds or name not in dropped:
             return Claim(name, Status.PROVED if holds else Status.UNKNOWN, summary)
         number = dropped[name].step
         step = "" if number is None else step_text(protocol, protocol.steps[number])
@@ -76,7 +141,7 @@ def updated(found: Certification, protocol: Protocol, certificate: InductionCert
         found,
         invariants=tuple(claim(by_name[name]) for name in found.spec.invariants),
         lemmas=tuple(map(claim, protocol.lemmas)),
-        in_domains=certificate.in_domains,
+        in_domains=any(each.in_domains for each in proofs),
         searchable=sum(cell.domain.bits for cell in protocol.cells) <= MOST_BITS,
         steps=len(protocol.steps),
         steps_checked=certificate.steps_checked,

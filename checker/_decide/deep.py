@@ -1,48 +1,133 @@
-"""Methods for counterexamples that lie too deep for a breadth-first search."""
+"""Methods for what lies too deep for a breadth-first search. They sample, so they never support `holds`."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
 from tidegauge.checker._decide.evidence import Evidence
 from tidegauge.checker._decide.inquiry import Inquiry
-from tidegauge.checker._decide.searches import trial_search
+from tidegauge.checker._decide.known_runs import stored_witnesses
+from tidegauge.checker._decide.replayer import Replayer
+from tidegauge.checker._decide.searches import SECOND_SEARCH, trial_search
+from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker._internal.notes import tell_so_far, warn_cannot_hold
+from tidegauge.checker._internal.sliced import Sliced, only_smaller_text
+from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.options import QUICK
+from tidegauge.checker.search import compiled
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.text import steps_text
 from tidegauge.checker.trace import Trace
+from tidegauge.model.errors import ModelError, ModelFault, UsageError
 
 if TYPE_CHECKING:
-    from tidegauge.checker._decide.slices import Slices
+    from tidegauge.checker._width.search import Width
 
-SECOND_SEARCH: Final = 1_000_000
-_PROOF_SCALE: Final = 2_500
+#: Before the proof, a model gets its size² / this many states, so that they take less time than the proof would.
+PROOF_SCALE: Final = 2_500
+MOST_BEFORE_PROOF: Final = 8_000_000
+_WORTH_COMPILING: Final = 20_000
+#: For witnesses, for actions, and at each of the smaller bounds.
+BRIEFLY: Final = 3_000_000
 
 
-def second_search(inquiry: Inquiry) -> Iterator[Evidence]:
-    if inquiry.is_large and inquiry.undecided:
+def width_of(inquiry: Inquiry) -> Width:
+    from tidegauge.checker._width.search import Width
+
+    return Width(inquiry.prepared, inquiry.options, inquiry.clock)
+
+
+def before_proof(inquiry: Inquiry) -> Iterator[Evidence]:
+    """If it finds nothing, that is stored, so that a stored proof needs no search."""
+    if not inquiry.is_large:
+        return
+    _count(inquiry, 0)
+    if (states := min(MOST_BEFORE_PROOF, int(inquiry.size**2 / PROOF_SCALE))) < _WORTH_COMPILING:
+        return
+    key = key_of(code_hash(__name__), inquiry.watched.content_hash, str((states, inquiry.options.depth)))
+    if (taken := recall(inquiry.options.kept(), key, set)) is not None:
+        yield inquiry.ran(taken)
+        return
+    yield from width(inquiry, states)
+    if not inquiry.refuted:
+        remember(inquiry.options.kept(), key, inquiry.taken)
+
+
+def width(inquiry: Inquiry, states: int) -> Iterator[Evidence]:
+    """Continues the width search for counterexamples, up to this many states in all."""
+    while inquiry.is_large and (goals := inquiry.refutable):
+        search = inquiry.shared(width_of)
+        before, had_fault = search.states, search.met_fault
+        trace = search.advance(states, [each.name for each in goals])
+        _count(inquiry, search.states - before)
+        yield inquiry.ran(search.taken)
+        if trace is None:
+            if search.met_fault and not had_fault:  # no error yet: a complete search might meet a counterexample first
+                warn_cannot_hold(inquiry.clock.observer, "A step leaves its domain; `tidegauge simulate` may show it.")
+            return
+        yield from sampled(inquiry, trace)
+
+
+def sampled(inquiry: Inquiry, trace: Trace) -> Iterator[Evidence]:
+    """A counterexample as it was found, in case a limit comes, and then shortened."""
+    yield inquiry.reached(trace, QUICK)
+    if inquiry.is_searchable:
+        yield inquiry.reached(trace := inquiry.shared(width_of).shrunk(trace), QUICK)
+    if inquiry.options.method != QUICK:
+        found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
+        tell_so_far(inquiry.clock.observer, f"{found} A shortest trace may take long; --method quick shows this one.")
+
+
+def smaller_bounds(inquiry: Inquiry) -> Iterator[Evidence]:
+    """A counterexample counts only if it carries over to the spec's own bounds."""
+    if inquiry.spec is None or not inquiry.is_large:
+        return
+    for bounds in traits_of(inquiry.spec.protocol_source).smaller_bounds():
+        if not inquiry.refutable or (trace := _at(inquiry, bounds)) is None:
+            continue
+        with inquiry.clock.phase("replaying"):
+            own, name, depth = Replayer(inquiry.protocol).lifted(trace), trace.predicate.name, inquiry.options.depth
+        if own is None and name not in (known := (inquiry.account.sliced or Sliced()).only_smaller):
+            _count(inquiry, 0, only_smaller={**known, name: dict(bounds)})
+            warn_cannot_hold(inquiry.clock.observer, only_smaller_text(name, dict(bounds)))
+        elif own and (depth is None or len(own.steps) < depth):
+            _count(inquiry, 0, found_at=dict(bounds))
+            yield from sampled(inquiry, own)
+
+
+def _at(inquiry: Inquiry, bounds: Mapping[str, int]) -> Trace | None:
+    from tidegauge.checker._width.search import Width
+
+    options, clock, names = inquiry.options, inquiry.clock, [each.name for each in inquiry.refutable]
+    assert inquiry.spec is not None
+    try:
+        with clock.phase("staging"):
+            protocol = inquiry.spec._resized(bounds).full_protocol().selecting(names, ())
+    except (UsageError, ModelError, ModelFault):  # the rules need these bounds: a query may name the third replica
+        return None
+    search = Width(compiled(protocol, None, options, clock), options, clock)
+    trace = search.advance(BRIEFLY, names)
+    _count(inquiry, search.states)
+    return trace and search.shrunk(trace)
+
+
+def _count(inquiry: Inquiry, states: int, **more: Any) -> None:
+    old = inquiry.account.sliced or Sliced()
+    inquiry.note(sliced=replace(old, slices=old.slices + bool(states), states=old.states + states, **more))
+
+
+def witnesses(inquiry: Inquiry) -> Iterator[Evidence]:
+    """If nothing else needs a search. A query asks for a shortest trace, and a small model is simply searched."""
+    if inquiry.unproved or inquiry.protocol.progress or inquiry.sought:
+        return
+    if len(stored := stored_witnesses(inquiry)) == len(inquiry.unreached):
+        yield from stored
+    elif inquiry.is_large:
         yield from trial_search(inquiry, SECOND_SEARCH)
-
-
-def early_slices(inquiry: Inquiry) -> Iterator[Evidence]:
-    if inquiry.is_large:
-        size = len(inquiry.protocol.steps) * len(inquiry.protocol.cells)
-        yield from _noted(inquiry, inquiry.shared(_slices).counterexample(min(2_000_000, size**2 // _PROOF_SCALE)))
-
-
-def late_slices(inquiry: Inquiry) -> Iterator[Evidence]:
-    if inquiry.is_large and inquiry.undecided:
-        slices = inquiry.shared(_slices)
-        yield from _noted(inquiry, slices.walked_to() or slices.counterexample(10_000_000))
-
-
-def _noted(inquiry: Inquiry, trace: Trace | None) -> Iterator[Evidence]:
-    inquiry.note(sliced=inquiry.shared(_slices).so_far)
-    yield from [inquiry.reached(trace, QUICK)] if trace else ()
-
-
-def _slices(inquiry: Inquiry) -> Slices:
-    from tidegauge.checker._decide.slices import Slices
-
-    options = replace(inquiry.options, max_states=None, workers=1, scratch=None)
-    return Slices(inquiry.prepared, inquiry.spec, options, inquiry.clock)
+        yield from () if inquiry.searched else stored
+        while not inquiry.searched and (names := [each.name for each in inquiry.unreached]):
+            if (trace := inquiry.shared(width_of).advance(BRIEFLY, names)) is None:
+                return
+            yield inquiry.reached(inquiry.shared(width_of).shrunk(trace), QUICK)

@@ -38,6 +38,21 @@ class Proof:
             self.certificate = each
             yield Inductive.of(each, protocol, self.inquiry.spec)
 
+    def failed(self) -> InductionCertificate | None:
+        """The certificate, made again if the store had only the result. None where induction does not apply."""
+        from tidegauge.checker.prove.circuit import TooWide
+
+        if self.certificate is None and self.goals:
+            with suppress(TooWide):
+                list(self.rounds(self.inquiry.whole))
+        return self.certificate
+
+    def key(self, protocol: Protocol) -> str:
+        with self.inquiry.clock.phase("staging"), prints_aside():
+            everything = replace(protocol, invariants=(*self.goals, *protocol.invariants), witnesses=protocol.lemmas)
+            question = everything.content_hash, str(len(self.goals)), self.inquiry.options.symmetry
+        return key_of(code_hash(__name__), version_of("python-sat"), *question)
+
 
 def induction(inquiry: Inquiry, rounds: int | None = None) -> Iterator[Inductive]:
     """Of the invariants, and that the actions which were not seen never run. One round uses the lemmas alone."""
@@ -49,6 +64,11 @@ def induction(inquiry: Inquiry, rounds: int | None = None) -> Iterator[Inductive
         if not inquiry.provable:
             return
     yield from _stored_or_proved(inquiry, whole, goals, rounds)
+
+
+def idle_induction(inquiry: Inquiry) -> Iterator[Inductive]:
+    if goals := inquiry.shared(Survey).goals:
+        yield from _stored_or_proved(inquiry, inquiry.whole, goals, None)
 
 
 def certified(inquiry: Inquiry) -> Iterator[Inductive]:
@@ -65,10 +85,7 @@ def _stored_or_proved(
 
     proof, cache = inquiry.shared(Proof), inquiry.options.kept()
     proof.goals, proof.certificate = goals, None
-    with inquiry.clock.phase("staging"), prints_aside():
-        everything = replace(protocol, invariants=(*goals, *protocol.invariants), witnesses=protocol.lemmas)
-        key = key_of(code_hash(__name__), version_of("python-sat"), everything.content_hash, str(len(goals)))
-    key, proved = key_of(key, inquiry.options.symmetry, str(rounds)), set[str]()
+    key, proved = key_of(proof.key(protocol), str(rounds)), set[str]()
     if (stored := recall(cache, key, set)) is not None:
         yield Inductive(inquiry.scope_of(protocol), [each for each in goals if each.name in stored], in_domains=True)
         return

@@ -16,6 +16,7 @@ from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome
 from tidegauge.checker.search import Prepared, compiled, confirmed, symmetry_report
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.protocol_source import MOST_BITS
 from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.language.expr import FALSE
@@ -42,6 +43,9 @@ class Inquiry:
     allowed_idle: Sequence[str] = ()
     #: Whether a proved invariant must also be exercised, and actions be seen to run.
     tests_vacuity: bool = True
+    #: Whether only a shortest counterexample is an answer, and whether only induction may show that a goal holds.
+    needs_shortest: bool = False
+    needs_proof: bool = False
 
     evidence: list[Evidence] = field(default_factory=list, init=False)
     account: Account = field(default_factory=Account, init=False)
@@ -94,7 +98,17 @@ class Inquiry:
     @property
     def is_shipped(self) -> bool:
         """Whether the project's gate checks this very question, so that it needs no exploratory methods."""
-        return bool(self.spec and self.spec.section and self.spec.expect)
+        return bool(self.spec and self.spec.section and self.spec.expect) and not self.needs_proof
+
+    @property
+    def size(self) -> int:
+        """A search costs about this much for each state, and a proof its square."""
+        return len(self.protocol.steps) * len(self.protocol.cells)
+
+    @property
+    def is_searchable(self) -> bool:
+        """A proof can take states that are too large for a search."""
+        return not self.needs_proof or sum(cell.domain.bits for cell in self.protocol.cells) <= MOST_BITS
 
     # What is known
 
@@ -120,6 +134,13 @@ class Inquiry:
     def provable(self) -> list[Predicate]:
         """No proof is tried of an invariant that the spec expects to be violated."""
         return [each for each in self.undecided if each.name not in self.expected_violated]
+
+    @property
+    def refutable(self) -> list[Predicate]:
+        """Those for which any counterexample is of use. An expected length calls for a shortest one."""
+        if self.refuted and (self.options.fail_fast or self.options.method == QUICK):
+            return []
+        return self.undecided if self.options.method == QUICK else self.provable
 
     @property
     def unreached(self) -> list[Predicate]:

@@ -6,15 +6,21 @@ import json
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache
+from itertools import chain, islice
+from typing import Final
 
-from tidegauge.checker._decide.account import LISTED
+from tidegauge.checker._decide.account import KNOWN, LISTED
 from tidegauge.checker._decide.evidence import Evidence
 from tidegauge.checker._decide.inquiry import Inquiry
-from tidegauge.checker._decide.replayer import Replayer, Run, run_of
+from tidegauge.checker._decide.replayer import Replayer, Run, recast, run_of, without_needless_steps
 from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.shipped import counterexamples_folder
+from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.checker.trace import Trace, compact
 from tidegauge.model.errors import SpecError, TraceError
+
+_MOST_CASTS: Final = 20
 
 
 def listed_runs(inquiry: Inquiry) -> Iterator[Evidence]:
@@ -40,11 +46,23 @@ def along(inquiry: Inquiry, traces: Sequence[Trace], method: str) -> Iterator[Ev
     yield inquiry.ran({step.action for trace in traces for step in trace.steps})
 
 
-def known_witnesses(inquiry: Inquiry) -> Iterator[Evidence]:
-    """If they spare the search. A query asks for a shortest trace."""
-    if not (inquiry.unproved or inquiry.protocol.progress or inquiry.sought):
-        found = stored_witnesses(inquiry)
-        yield from found if len(found) == len(inquiry.unreached) else ()
+def known_runs(inquiry: Inquiry) -> Iterator[Evidence]:
+    """The runs that the spec's files list, also for other rules and numbers of replicas, and the shipped ones."""
+    spec, depth = inquiry.spec, inquiry.options.depth
+    if not (goals := inquiry.refutable) or (inquiry.is_shipped and not inquiry.expected_violated):
+        return
+    expected = spec.document.data.get(EXPECT, {}).values() if spec else ()
+    own = [tuple(each[VIOLATED_BY]) for each in expected if isinstance(each, dict) and VIOLATED_BY in each]
+    replicas = spec.all_bounds().get("replicas", 0) if spec else 0
+    adapted = [each for run in own for each in islice(recast(run, replicas), _MOST_CASTS)]
+    with inquiry.clock.phase("replaying"):
+        replayer = Replayer(inquiry.protocol)
+        as_they_are = (replayer.traces(runs, goals) for runs in (own, stored_runs()))
+        trace = next(chain(*as_they_are, replayer.traces([*own, *adapted], goals, skips=True)), None)
+        trace = trace and without_needless_steps(trace)
+    if trace and (depth is None or len(trace.steps) < depth):
+        inquiry.note(replayed=KNOWN)
+        yield inquiry.reached(trace, QUICK)
 
 
 def stored_witnesses(inquiry: Inquiry) -> list[Evidence]:

@@ -12,8 +12,9 @@ from tidegauge.checker.exercise import with_exercise
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.outcome import Outcome, unfinished
-from tidegauge.checker.verdict import Stopped
+from tidegauge.checker.outcome import InvariantOutcome, Outcome, unfinished
+from tidegauge.checker.text import listed
+from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.expr import FALSE, TRUE
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
@@ -38,6 +39,12 @@ def outcome_of(inquiry: Inquiry, method: str) -> Outcome:
         method=method,
         _account=inquiry.account,
     )
+    if inquiry.needs_shortest and (long := [each.name for each in outcome.invariants if each.method == QUICK]):
+        left = (InvariantOutcome(e.name, Verdict.INCONCLUSIVE) if e.name in long else e for e in outcome.invariants)
+        advice = f"`tidegauge check --method quick` finds a counterexample to {listed(long)}, but no shortest one."
+        outcome = replace(outcome, invariants=tuple(left), _advice=advice)
+    if not inquiry.provable or inquiry.refuted:
+        outcome = replace(outcome, _account=replace(inquiry.account, failure="", counterexample=None))
     if not outcome.explored.complete:  # a complete search knows better
         outcome = replace(outcome, never_enabled=survey.idle, _seen=survey.seen, _unseen=survey.unseen)
     return with_exercise(outcome, protocol, inquiry.watched).or_fault()

@@ -4,35 +4,61 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import partial
 from typing import Final
 
 from tidegauge.checker._decide.actions import actions
-from tidegauge.checker._decide.deep import early_slices, late_slices, second_search
-from tidegauge.checker._decide.induction import induction
+from tidegauge.checker._decide.deep import before_proof, smaller_bounds, width, witnesses
+from tidegauge.checker._decide.induction import certified, idle_induction, induction
 from tidegauge.checker._decide.inquiry import Method
-from tidegauge.checker._decide.known_runs import known_witnesses
-from tidegauge.checker._decide.searches import remaining_search, short_search
+from tidegauge.checker._decide.known_runs import known_runs
+from tidegauge.checker._decide.learning import diagnosis, failed_step, learning, recalled_lemmas
+from tidegauge.checker._decide.searches import last_search, remaining_search, second_search, short_search, third_search
 
-_LAST: Final = (known_witnesses, remaining_search)
-#: For a caller that has looked for a counterexample already.
-PROOF_FIRST: Final = (actions, induction, *_LAST)
+#: After a failed induction, the searches for a bug and for lemmas take ever longer turns.
+SHORT_TURNS: Final = (
+    partial(width, states=200_000),
+    partial(learning, work=1_000),
+    partial(width, states=4_000_000),
+    partial(learning, work=6_000),
+)
+LONG_TURNS: Final = (
+    partial(width, states=10_000_000),
+    partial(learning, work=60_000),
+    smaller_bounds,
+    partial(width, states=20_000_000),
+    partial(learning, work=120_000),
+)
+_IF_UNPROVED: Final = (recalled_lemmas, failed_step, second_search, *SHORT_TURNS, third_search, *LONG_TURNS, diagnosis)
+
+AUTO: Final = (short_search, actions, induction, *_IF_UNPROVED, witnesses, remaining_search)
+QUICK: Final = (known_runs, short_search, before_proof, *AUTO[1:])
+#: For a caller that has looked for a counterexample already, and has more to try.
+PROOF_FIRST: Final = (actions, induction, witnesses, remaining_search)
+
+CERTIFY: Final = (certified, recalled_lemmas, known_runs, short_search, failed_step, *SHORT_TURNS)
+CERTIFY_FURTHER: Final = (*LONG_TURNS, diagnosis, last_search)
+#: Learned lemmas are for one size, so a proof for all sizes has no use for them.
+REFUTE: Final = (known_runs, short_search, partial(width, states=20_000_000), smaller_bounds, last_search)
+ACTIONS: Final = (actions, idle_induction)
 
 
 @dataclass(frozen=True)
 class Command:
     """The plans for the methods `auto` and `quick`, and what is asked beyond the verdicts."""
 
-    auto: Sequence[Method] = (short_search, *PROOF_FIRST)
-    quick: Sequence[Method] = (short_search, early_slices, actions, induction, second_search, late_slices, *_LAST)
+    auto: Sequence[Method] = AUTO
+    quick: Sequence[Method] = QUICK
     may_stop_early: bool = False  # else a spec's `quick` means `auto`
+    compares_lengths: bool = False  # then `auto` gives a shortest counterexample or none
     judges_idle: bool = False  # whether `never_enabled` is a claim, and not an excuse
     tests_vacuity: bool = True
 
 
-#: For `compare`, `overview` and whatever else needs every invariant decided.
-EXACT: Final = Command()
 CHECK: Final = Command(may_stop_early=True)
 GATE: Final = Command(judges_idle=True)
+#: For `compare`, `overview`, `diff` and `shrink`.
+EXACT: Final = Command(compares_lengths=True)
 STRETCH: Final = Command(tests_vacuity=False)
 #: For `assess`, and for one size among several.
 VERDICT_ONLY: Final = Command(auto=PROOF_FIRST, tests_vacuity=False)

@@ -13,6 +13,7 @@ from string import ascii_uppercase
 from typing import Final, NamedTuple, TypeAlias
 
 from tidegauge.checker.search import confirmed
+from tidegauge.checker.simulate._internal.walks import without_idle
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text, successors
@@ -99,6 +100,10 @@ class Replayer:
                         seen.add(after)
                         waiting.append(Point(start, (*prefix, step), after))
                         yield waiting[-1]
+
+
+def without_needless_steps(trace: Trace) -> Trace:
+    return confirmed(replay(trace.protocol, trace.predicate, trace.states[0], without_idle(trace, trace.steps)))
 
 
 def run_of(trace: Trace) -> Run:

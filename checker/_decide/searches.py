@@ -30,6 +30,11 @@ if TYPE_CHECKING:
     from tidegauge.checker.spec import ExpectedCounts, Spec
 
 SHORT: Final = 50_000
+#: After a failed proof, a search that ends within this many states is cheaper than anything else.
+SECOND_SEARCH: Final = 1_000_000
+#: Divided by a model's size, the states that cost about as much as a long turn of learning.
+_THIRD_SEARCH: Final = 200_000_000_000
+_MOST_IN_THIRD: Final = 30_000_000
 #: The states that the last search of `quick` may store.
 LAST_SEARCH: Final = 5_000_000
 SIZES: Final = "sizes"
@@ -43,7 +48,26 @@ def short_search(inquiry: Inquiry) -> Iterator[Evidence]:
         is_useful = not inquiry.is_shipped or bool(inquiry.expected_violated)
     else:
         is_useful = not inquiry.is_shipped and bool(inquiry.provable)
-    yield from first_states(inquiry, SHORT) if is_useful else ()
+    yield from first_states(inquiry, SHORT) if is_useful and inquiry.undecided and inquiry.is_searchable else ()
+
+
+def second_search(inquiry: Inquiry) -> Iterator[Evidence]:
+    """A model that is small enough is simply searched."""
+    if inquiry.is_large and inquiry.undecided:
+        yield from trial_search(inquiry, SECOND_SEARCH)
+
+
+def third_search(inquiry: Inquiry) -> Iterator[Evidence]:
+    """So is a larger one whose states are cheap."""
+    if inquiry.is_large and inquiry.undecided:
+        states = min(_THIRD_SEARCH // inquiry.size, inquiry.options.max_states or _MOST_IN_THIRD, _MOST_IN_THIRD)
+        yield from trial_search(inquiry, states) if states > 2 * SECOND_SEARCH else ()
+
+
+def last_search(inquiry: Inquiry) -> Iterator[Evidence]:
+    """For `certify`: whatever counterexample the last search of `quick` would find."""
+    if inquiry.is_large and inquiry.undecided:
+        yield from first_states(inquiry, inquiry.options.max_states or LAST_SEARCH)
 
 
 def first_states(inquiry: Inquiry, states: int) -> Iterator[Evidence]:
@@ -86,7 +110,10 @@ def remaining_search(inquiry: Inquiry) -> Iterator[Evidence]:
     options = inquiry.options
     if not (inquiry.unproved or inquiry.unreached or inquiry.protocol.progress):
         return
-    is_capped = options.method == QUICK and options.max_states is None
+    # A spec that states `quick` is content with any trace, so the gate does not fill the memory to shorten one.
+    is_content = bool(inquiry.spec and inquiry.spec.method == QUICK) and not inquiry.needs_shortest
+    is_sampled = not inquiry.undecided and any(inquiry.verdict(each).method == QUICK for each in inquiry.refuted)
+    is_capped = options.max_states is None and (options.method == QUICK or (is_content and is_sampled))
     counts, found = _for_remainder(inquiry, replace(options, max_states=LAST_SEARCH) if is_capped else options)
     if is_capped and counts.explored.stopped is Stopped.MAX_STATES:
         counts = replace(counts, _advice=f"Under quick it is {LAST_SEARCH:,}; --max-states raises it.")

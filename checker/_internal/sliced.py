@@ -1,4 +1,4 @@
-"""What `--method quick` did with slices."""
+"""What the partial searches did. The fields are those of the released JSON."""
 
 from __future__ import annotations
 

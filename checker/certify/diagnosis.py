@@ -49,13 +49,13 @@ def root_cause(
     return cause
 
 
-def counterexample(protocol: Protocol, cause: Dropped) -> InductionCounterexample | None:
+def counterexample(protocol: Protocol, cause: Dropped, *, _as_it_is: bool = False) -> InductionCounterexample | None:
     """Minimised, and confirmed by the evaluator; none if no step is known to break the claim."""
     if cause.state is None or cause.step is None:
         return None
     step, hypothesis = protocol.steps[cause.step], conjunction(cause.assumed)
     claim = next((each for each in (*protocol.lemmas, *protocol.properties) if each.name == cause.name), None)
-    state = _minimised(protocol, step, hypothesis, claim, cause.state)
+    state = cause.state if _as_it_is else _minimised(protocol, step, hypothesis, claim, cause.state)
     if isinstance(claim, StepInvariant):
         is_broken = bool(evaluate(claim.violation(step), state))
     else:

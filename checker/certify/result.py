@@ -21,7 +21,7 @@ class Status(enum.Enum):
 
     PROVED = "proved"
     NOT_INDUCTIVE = "not inductive"
-    FALSE = "false"  # in an initial state, or in one that the small search reached
+    FALSE = "false"  # in an initial state, or in one that a search reached
     UNKNOWN = "unknown"  # the solver's budget or a limit ran out
     LIVENESS = "liveness"
 
@@ -87,6 +87,17 @@ class Certification:
     any_size: tuple[str, ...] = ()
     obstacle: str = ""  # why such a proof does not show that values stay in their domains
     inherited: tuple[str, ...] = field(default=(), kw_only=True)  # the counts that it keeps as the spec's base does
+    _learned: int = field(default=0, kw_only=True)  # lemmas
+    _is_deep: bool = field(default=False, kw_only=True)  # an invariant is false at `spec`'s bounds, beyond the `search`
+    #: Actions with custom code that never run, and those that were only not seen to.
+    _idle: tuple[str, ...] = field(default=(), kw_only=True)
+    _unseen: tuple[str, ...] = field(default=(), kw_only=True)
+
+    @property
+    def _refutation(self) -> Trace | None:
+        """A real trace to where an invariant is false, or else the lemma that the proof failed on."""
+        claims = (*self.invariants, *(each for each in self.lemmas if each.name == self.cause))
+        return next((each.trace for each in claims if each.trace), None)
 
     @property
     def _design(self) -> Design:

@@ -1,18 +1,15 @@
-"""One proof: spec -> lemmas -> induction -> diagnosis of what is left."""
+"""One proof: spec -> lemmas -> induction -> learning -> diagnosis of what is left."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
-from tidegauge.checker._decide.claims import diagnosed, updated, want_no_audit
-from tidegauge.checker._decide.induction import Proof, certified
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.claims import certification, for_proof, want_no_audit
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import UsageError
 
 
@@ -28,16 +25,6 @@ def certify(
     clock = options.clock(observer)
     found = Certification(spec, tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants), phases=clock.seconds)
     try:
-        with clock.phase("staging"), sized_for_proofs(), prints_aside():
-            whole = spec.full_protocol()
-            _, protocol = whole.lemmas, whole.selecting(spec.invariants, ())
-        inquiry = Inquiry(protocol, whole, spec, options, clock).pursue([certified])
-        if certificate := inquiry.shared(Proof).certificate:
-            found = updated(found, whole, certificate)
-        if inquiry.limit:
-            return replace(found, stopped=reason_of(inquiry.limit))
-        if certificate and diagnose and not found.is_proved:
-            found = diagnosed(found, whole, certificate, options, clock)
+        return certification(found, for_proof(spec, options, clock), diagnose)
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
-    return found

@@ -8,9 +8,10 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
 
-from tidegauge.checker.certify.result import Certification, Claim, InductionCounterexample, Status
-from tidegauge.checker.prove._internal.places import custom_place
+from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.report._internal.suggestion import suggestion_lines
+from tidegauge.checker.report._proofs.caveats import idle_texts, learned_text
+from tidegauge.checker.report._proofs.induction import fitted, induction_document, induction_lines
 from tidegauge.checker.spec._internal.meaning import assuming, assumption_of, sizes_text, skipped
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
@@ -22,8 +23,6 @@ from tidegauge.checker.text import (
     Style,
     agreeing,
     count_text,
-    faint,
-    grid,
     labelled,
     line,
     listed,
@@ -32,12 +31,7 @@ from tidegauge.checker.text import (
     steps_text,
     wrapped,
 )
-from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace.lanes import Lanes
 from tidegauge.checker.trace.story import tell_briefly
-from tidegauge.checker.trace.trace_file import parameters_of
-from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.show import differences, to_json
 
 CERTIFICATION: Final = "tidegauge/certification/1"
 
@@ -52,6 +46,13 @@ def certify_report(found: Certification, width: int, every_lemma: bool = False) 
     yield from _table(found.invariants, width)
     for name, text in skipped(found.spec, (each.name for each in found.invariants if each.is_proved)).items():
         yield from wrapped(f"{name} {text}.", width, Style.WARNING, "  ")
+    is_refuted = any(each.trace for each in found.invariants)
+    if trace := found._refutation:
+        claim = trace.predicate.name if is_refuted else f"The lemma {found.cause}"
+        yield from (BLANK, *wrapped(f"{claim} is false after these steps:", width, Style.HEADING))
+        yield from (each for each in tell_briefly(trace, width) if each != BLANK)
+    if found.counterexample and not is_refuted:
+        yield from induction_lines(found.counterexample, width)
     unproved = [each for each in found.lemmas if not each.is_proved]
     if found.any_size:  # the others were only given up with these
         unproved = [each for each in unproved if each.reason or each.status is not Status.UNKNOWN]
@@ -60,26 +61,18 @@ def certify_report(found: Certification, width: int, every_lemma: bool = False) 
         for each in found.lemmas:
             yield from _table([each], width)
             yield from wrapped(each.summary, width, Style.FAINT, "    ")
-    elif unproved and not found.is_proved:
+    elif unproved and not found.is_proved and not is_refuted:
         yield from (BLANK, line("Lemmas that are not proved", Style.HEADING), *_table(unproved, width))
-    if trace := _refutation(found):
-        yield from (BLANK, *wrapped(f"The lemma {found.cause} is false after these steps:", width, Style.HEADING))
-        yield from (each for each in tell_briefly(trace, width) if each != BLANK)
-    if found.counterexample:
-        yield from _counterexample(found.counterexample, width)
     if not found.is_proved:
         yield from _advice(found, width)
+    if found.suggestion:
+        yield from (BLANK, *suggestion_lines(found.suggestion, width))
 
 
 def _expected_violations(found: Certification) -> dict[str, int]:
     """The unproved invariants for which the spec expects a counterexample, with its length."""
     expected = {each.name: found.spec.expect[each.name] for each in found.unproved if each.name in found.spec.expect}
     return {name: each.steps for name, each in expected.items() if each.steps is not None}
-
-
-def _refutation(found: Certification) -> Trace | None:
-    """A real trace to a state in which the lemma that the proof failed on is false."""
-    return next((each.trace for each in found.lemmas if each.name == found.cause), None)
 
 
 def _headline(found: Certification) -> str:
@@ -90,7 +83,13 @@ def _headline(found: Certification) -> str:
     if found.is_proved:
         hold = agreeing(len(claims), "hold")
         proved = f"PROVED: {found.spec.name}. {names} {hold}{sizes or ' in every reachable state at these bounds'}."
-        return " ".join(filter(None, (proved, found._design.caveat, assuming(found.spec), weakened_text(found.spec))))
+        limits = found._design.caveat, assuming(found.spec), weakened_text(found.spec)
+        caveats = learned_text(found._learned, found.spec), *idle_texts(found._idle, found._unseen)
+        untested = f"Whether every action can run is not known: {found.stopped.text}." if found.stopped else ""
+        return " ".join(filter(None, (proved, *limits, *caveats, untested)))
+    for each in (each for each in found.invariants if each.trace):
+        where = bounds_text(found.search.spec if found.search and not found._is_deep else found.spec)
+        return f"NOT PROVED: {found.spec.name}. {each.name} is false{f' with {where}' if where else ''}."
     what = f"of {names}" if found.unproved else "that every value stays in its domain"
     stopped = f": {found.stopped.text}" if found.stopped else ""
     return f"NOT PROVED: {found.spec.name}. No inductive proof {what} was found{sizes}{stopped}."
@@ -109,7 +108,13 @@ def _summary(found: Certification, width: int) -> Iterator[Line]:
         proved = sum(each.is_proved for each in found.lemmas)
         spare = "; the others are not needed" if found.is_proved and proved < len(found.lemmas) else ""
         yield from labelled(
-            "lemmas", f"{proved} of {len(found.lemmas)} proved{spare}" if found.lemmas else "none", width
+            "lemmas",
+            f"{proved} of {len(found.lemmas)} proved{spare}"
+            if found.lemmas
+            else "none written"
+            if found._learned
+            else "none",
+            width,
         )
         group = "" if found.any_size else f", {found.group}"
         rest = f"; the others follow by symmetry{group}" if found.steps_checked < found.steps else ""
@@ -127,15 +132,7 @@ def _summary(found: Certification, width: int) -> Iterator[Line]:
 
 def _table(claims: Sequence[Claim], width: int) -> Iterator[Line]:
     rows = [[plain(each.name), (_status(each), Style.GOOD if each.is_proved else Style.WARNING)] for each in claims]
-    yield from _fitted(rows, width, "  ")
-
-
-def _fitted(rows: Sequence[Sequence[tuple[str, Style]]], width: int, margin: str) -> Iterator[Line]:
-    """Two columns; where a row is too wide, its second goes below its first."""
-    for (name, (text, style)), row in zip(rows, grid(rows, margin), strict=True):
-        yield from (
-            [row] if len(row.text) <= width else [line(*name, margin), *wrapped(text, width, style, f"{margin}  ")]
-        )
+    yield from fitted(rows, width, "  ")
 
 
 def _status(claim: Claim) -> str:
@@ -156,34 +153,10 @@ def _status(claim: Claim) -> str:
             return "liveness, which needs `tidegauge check`"
 
 
-def _counterexample(found: InductionCounterexample, width: int) -> Iterator[Line]:
-    protocol, margin = found.protocol, "    "
-    yield from (BLANK, line("Counterexample to induction (possibly unreachable)", Style.HEADING))
-    place = custom_place(protocol, found.step.action)
-    step = step_text(protocol, found.step) + (f" at {place}" if place else "")
-    broken = f"{step} does not preserve {found.predicate.name}" if found.predicate else found.fault
-    yield from (*wrapped(f"{broken}.", width), BLANK)
-    unusual = [[faint(c.path), plain(c.after)] for c in differences(protocol, protocol.initial[0], found.before)]
-    before = line("  Before (variables not listed have their initial values)")
-    if found.predicate is None or found.after is None:
-        yield from (before, *_fitted(unusual, width, margin))
-        return
-    # For drawing only: it starts in no initial state, so it is never stored or handed out as a trace.
-    pair = Trace(protocol, found.predicate, (found.step,), (found.before, found.after))
-    lanes, reason = Lanes(pair, width, full=True), pair.reason()
-    yield from (*lanes.legend(), before, *lanes.rows(0, margin), *_fitted(unusual, width, margin), BLANK)
-    yield from wrapped(f"After: {pair.sentences()[0]}", width, margin="  ")
-    changes = [[faint(c.path), plain(f"{c.before} -> {c.after}")] for c in differences(protocol, *pair.states)]
-    yield from (*lanes.rows(1, margin), *_fitted(changes, width, margin), BLANK)
-    yield from labelled("claim", " ".join(found.predicate.summary.split()), width)
-    yield from labelled("fails for", reason.bindings_text, width)
-    yield from labelled("fails at", reason.where, width)
-
-
 def _advice(found: Certification, width: int) -> Iterator[Line]:
     yield BLANK
     if any(each.status is Status.FALSE for each in found.invariants):
-        advice = "There is a real counterexample at the bounds of this search:"
+        advice = "There is a real counterexample. To see it in full:"
     elif _expected_violations(found):
         advice = "To see the counterexample that the spec expects:"
     else:
@@ -191,10 +164,8 @@ def _advice(found: Certification, width: int) -> Iterator[Line]:
         if found.any_size and not found.counterexample and not found.stopped:
             hint = "A fault may begin only at a large epoch, offset or count, or the solver may need another lemma."
             yield from wrapped(hint, width)
-        if found.counterexample and not _refutation(found):
+        if found.counterexample and not found._refutation:
             yield from wrapped("If the first state is unreachable, add a lemma that excludes it.", width)
-        if found.suggestion:
-            yield from (*suggestion_lines(found.suggestion, width), BLANK)
     if command := check_command(found):
         yield from (*wrapped(advice, width), line(command, margin="  "))
 
@@ -206,6 +177,7 @@ def check_command(found: Certification) -> str:
         return ""
     refuted = [each for each in found.invariants if each.trace]
     spec = found.search.spec if found.search and (refuted or not found.searchable) else found.spec
+    spec = found.spec if found._is_deep and found.searchable else spec
     is_shipped = (
         spec.name in shipped_specs() and shipped_specs()[spec.name].resolve() == Path(spec.path or "").resolve()
     )
@@ -218,6 +190,8 @@ def check_command(found: Certification) -> str:
         words += ["--set", f"{name}={rule}"]
     for each in refuted or found.unproved:
         words += ["--invariant", each.name]
+    if found._is_deep:
+        return shlex.join([*words, "--method", "quick"])
     is_live = any(each.status is Status.LIVENESS for each in found.invariants)
     return shlex.join(words if is_live else [*words, "--fail-fast"])
 
@@ -238,7 +212,7 @@ def certification_document(found: Certification) -> dict[str, Any]:
         "invariants": [_claim_document(each) for each in found.invariants],
         "lemmas": [_claim_document(each) for each in found.lemmas],
         "steps": {"total": found.steps, "checked": found.steps_checked, "group": found.group},
-        "counterexample_to_induction": _counterexample_document(found.counterexample) if found.counterexample else None,
+        "counterexample_to_induction": induction_document(found.counterexample) if found.counterexample else None,
         "search": None
         if search is None
         else {
@@ -247,6 +221,9 @@ def certification_document(found: Certification) -> dict[str, Any]:
             "complete": search.complete,
             "fault": search.fault or None,
         },
+        "learned_lemmas": found._learned,
+        "never_enabled": list(found._idle),
+        "not_seen": list(found._unseen),
         "suggestion": found.suggestion and asdict(found.suggestion),
         "check_command": check_command(found) or None,
         "stopped": found.stopped.value if found.stopped else None,
@@ -263,15 +240,4 @@ def _claim_document(claim: Claim) -> dict[str, Any]:
         "step": claim.step or None,
         **({"reason": claim.reason} if claim.reason else {}),
         "false_after": steps if claim.status is Status.FALSE else None,
-    }
-
-
-def _counterexample_document(found: InductionCounterexample) -> dict[str, Any]:
-    return {
-        "claim": found.predicate.name if found.predicate else None,
-        "fault": found.fault or None,
-        "action": found.step.action,
-        "parameters": parameters_of(found.protocol, found.step),
-        "before": to_json(found.protocol, found.before),
-        "after": None if found.after is None else to_json(found.protocol, found.after),
     }

@@ -44,6 +44,7 @@ def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, Exi
     key = cheap_key(subject, mode)
     # The staged protocol does not show what code does beyond its bounds.
     content = b"" if all_sizes and subject.code else _content(subject)
+    how = "induction"
     if not content or recall(store, key, bytes) != content:
         try:
             found = certify(subject, options, Stoppable(), diagnose=False)
@@ -56,9 +57,11 @@ def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, Exi
             missing = listed([each.name for each in found.unproved] or ["the range of every value"])
             why = f"run `tidegauge certify{' --all-sizes' * all_sizes}` to see why {missing} could not be proved"
             return unproved(spec, found.stopped.text if found.stopped else why, sizes_text(subject, lifted))
-        if content and key == cheap_key(subject, mode):
+        if found._learned:  # which the induction checker confirms on every run
+            how = "induction with learned lemmas"
+        elif content and key == cheap_key(subject, mode):
             remember(store, key, content)
-    fact = f"proved by induction ({sizes_text(subject, lifted)}): {listed(subject.invariants)}"
+    fact = f"proved by {how} ({sizes_text(subject, lifted)}): {listed(subject.invariants)}"
     return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED
 
 

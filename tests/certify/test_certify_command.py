@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import elsewhere, schema, tidegauge
 
+from tidegauge.checker._decide.learning import Lessons
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.prove.induction import prove_inductive
@@ -40,6 +41,11 @@ GOOD = "(state.x == state.y) & (state.x <= top)"
 @pytest.fixture(autouse=True)
 def _folder(tmp_path, tmp_path_factory, monkeypatch):
     elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "certify-cache", monkeypatch)
+
+
+@pytest.fixture
+def _no_learning(monkeypatch):
+    monkeypatch.setattr(Lessons, "goals", [])
 
 
 def project(claim, more=""):
@@ -78,6 +84,7 @@ def test_a_lemma_in_an_invariants_file_gets_the_bounds():
     assert statuses(document(project(GOOD), "--set", "top=50")) == ["proved", "proved"]
 
 
+@pytest.mark.usefixtures("_no_learning")
 def test_a_true_invariant_that_is_not_inductive_gets_the_smallest_counterexample():
     found = document(project("True"))
     pair = found["counterexample_to_induction"]
@@ -87,12 +94,14 @@ def test_a_true_invariant_that_is_not_inductive_gets_the_smallest_counterexample
     assert found["search"]["complete"]
 
 
+@pytest.mark.usefixtures("_no_learning")
 def test_a_false_lemma_is_found_out_and_blamed():
     found = document(project("(state.x == state.y) & (state.x < top)"))
     assert statuses(found) == ["not inductive", "false"]
     assert (found["lemmas"][0]["false_after"], found["counterexample_to_induction"]["claim"]) == (3, "Helper")
 
 
+@pytest.mark.usefixtures("_no_learning")
 def test_a_real_trace_comes_before_the_state_that_may_be_unreachable():
     out = tidegauge("certify", project("(state.x == state.y) & (state.x < top)"), "--workers", "1").out
     assert out.index("Helper is false after") < out.index("possibly unreachable")
@@ -130,12 +139,14 @@ def test_a_failed_proof_of_kafka_suggests_a_working_command():
     assert tidegauge(*shlex.split(found["check_command"])[1:]).code == 1
 
 
+@pytest.mark.usefixtures("_no_learning")
 def test_a_value_that_may_leave_its_domain_leaves_the_proof_open():
     found = document(project("True"), "--set", "room=0")
     assert (found["proved"], found["in_domains"]) == (False, False)
     assert "4" in found["counterexample_to_induction"]["fault"]
 
 
+@pytest.mark.usefixtures("_no_learning")
 def test_the_limit_on_a_state_applies_to_searches_only():
     assert document(project(GOOD), "--set", "padding=600")["proved"]
     assert tidegauge("check", "spec.toml", "--set", "padding=600").code == 2

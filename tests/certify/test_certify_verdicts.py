@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from tiny_protocols import cases, never_refute, source
 
+from tidegauge.checker._decide.learning import Lessons
 from tidegauge.checker.certify import run
 from tidegauge.checker.certify.result import Status
 from tidegauge.checker.certify.run import certify
@@ -82,7 +83,8 @@ def test_liveness_is_never_proved():
     assert (statuses(found), found.is_proved) == ("PROVED LIVENESS", False)
 
 
-def test_a_complete_small_search_proves_nothing():
+def test_a_complete_small_search_proves_nothing(monkeypatch):
+    monkeypatch.setattr(Lessons, "goals", [])
     found = certify(spec_of(SOUND + "action a: s.x = s.z"))
     assert (statuses(found), found.search.complete, found.is_proved) == ("NOT_INDUCTIVE PROVED", True, False)
 

@@ -147,9 +147,9 @@ def test_a_cached_proof_counts_only_for_its_own_goals(monkeypatch):
 
 @pytest.mark.parametrize("live", [0, 1, 2, 3], ids=["first", "middle", "last", "none"])
 def test_an_action_is_proved_never_enabled_only_if_each_of_its_steps_is(live, monkeypatch):
-    """`n` stops at 8, so only the step with `k == live` can run, and neither the walks nor the search get that far."""
-    for budget in ("WALKS", "STEPS", "MOST_STATES"):
-        monkeypatch.setattr(actions, budget, 3)
+    """`n` stops at 8, so only the step with `k == live` can run, and no search gets that far."""
+    monkeypatch.setattr(actions, "BRIEFLY", 0)
+    monkeypatch.setattr(actions, "MOST_STATES", 3)
     monkeypatch.setattr(searches, "SHORT", 3)
     text = MODEL + f"action rare(k: Range(0, 2)): s.n == where(k == {live}, 8, 9) -> s.y = True\n"
     Path("own.py").write_text(source(text))

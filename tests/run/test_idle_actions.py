@@ -23,7 +23,7 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 SMALL = "var n: Range(0, 9)\nvar x y: Bool()\naction count: s.n < 8 -> s.n = s.n + 1\ninvariant safe: ~s.x\n"
 LARGE = SMALL + "var pad: Set(Range(0, 19))\naction grow(k: Range(0, 19)): s.pad.add(k)\n"
 DEAD = "action dead: s.n == 9 -> s.y = True\n"
-#: No walk is long enough for it.
+#: Only a search that goes deep sees it.
 DEEP = "var m: Range(0, 200)\naction climb: s.m < 200 -> s.m = s.m + 1\naction deep: s.m == 200 -> s.y = True\n"
 IDLE, NOT_IDLE, UNSEEN = "action never enabled", "action enabled after all", "action not seen"
 LOSS = "NoAcknowledgedLoss"
@@ -64,7 +64,7 @@ def gated(*arguments):
     ],
 )
 def test_only_what_is_shown_is_called_never_enabled(monkeypatch, text, idle, unseen):
-    monkeypatch.setattr(actions, "WALKS", 100)
+    monkeypatch.setattr(actions, "BRIEFLY", 100)
     monkeypatch.setattr(actions, "MOST_STATES", 5000)
     outcome = check(load_spec(written(text)))
     assert (outcome.invariants[0].method, outcome.never_enabled, outcome._unseen) == ("proof", idle, unseen)
@@ -88,10 +88,16 @@ def test_a_false_never_enabled_fails_strict_and_a_spec_that_asks_for_auto_itself
 
 
 @pytest.mark.slow
+def test_width_search_sees_a_deep_action():
+    assert gated(written(LARGE + DEEP), "--strict") == (0, {}, {})
+
+
+@pytest.mark.slow
 def test_an_action_that_is_not_seen_is_named_and_passes_strict():
-    assert gated(written(LARGE + DEEP), "--strict") == (0, {}, {"deep": UNSEEN})
-    assert gated(written(LARGE + DEEP, ["deep"], "base.toml"))[:2] == (3, {"deep": "inconclusive"})
-    ended = tidegauge("check", written(LARGE + DEEP), "--workers", "1", "--json", "out.json")
+    rare = LARGE + "var m: Range(0, 3)\naction twice: s.m < 2 -> s.m = s.m + 2\naction deep: s.m == 3 -> s.y = True\n"
+    assert gated(written(rare), "--strict") == (0, {}, {"deep": UNSEEN})
+    assert gated(written(rare, ["deep"], "base.toml"))[:2] == (3, {"deep": "inconclusive"})
+    ended = tidegauge("check", written(rare), "--workers", "1", "--json", "out.json")
     assert (json.loads(Path("out.json").read_text())["not_seen"], "deep" in ended.out) == (["deep"], True)
 
 
@@ -103,7 +109,9 @@ def on_preset(text):
 
 @pytest.mark.slow
 def test_a_shipped_model_without_claims_is_not_walked():
-    assert not {"walking", "looking for actions"} & {*decided(load_spec(on_preset("")), Options(), SILENT, GATE).phases}
+    assert not {"searching deeper", "looking for actions"} & {
+        *decided(load_spec(on_preset("")), Options(), SILENT, GATE).phases
+    }
 
 
 @pytest.mark.slow

@@ -11,7 +11,8 @@ from mutant_models import mutated
 from tiny_protocols import source, tiny
 
 from tidegauge import check as check_from_python
-from tidegauge.checker._decide import deep, induction, inquiry, searches, slices
+from tidegauge.checker._decide import deep, induction, inquiry, searches
+from tidegauge.checker._decide.learning import Lessons
 from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.observer import Observer
@@ -39,11 +40,13 @@ TWO = GRID + "invariant low: s.n < 7\ninvariant apart: (s.n < 6) | (s.m < 6)\n"
 
 
 @pytest.fixture
-def _sliced_at_once(monkeypatch):
+def _sampled_at_once(monkeypatch):
     """Small protocols take the path of large ones."""
     monkeypatch.setattr(searches, "SHORT", 5)
-    monkeypatch.setattr(deep, "SECOND_SEARCH", 10)
-    monkeypatch.setattr(slices, "MOST_SLICES", 4)
+    monkeypatch.setattr(searches, "SECOND_SEARCH", 10)
+    monkeypatch.setattr(searches, "_THIRD_SEARCH", 0)
+    monkeypatch.setattr(deep, "_WORTH_COMPILING", 1)
+    monkeypatch.setattr(Lessons, "goals", [])
 
 
 @pytest.fixture
@@ -96,16 +99,16 @@ def test_a_trace_of_the_short_search_is_a_shortest_one_and_the_rest_is_undecided
     assert (code, low["steps"], low["shortest"], apart["verdict"]) == (1, 7, True, "inconclusive")
 
 
-@pytest.mark.usefixtures("_sliced_at_once")
-def test_a_trace_of_a_slice_is_shrunk_and_not_called_shortest(monkeypatch):
-    monkeypatch.setattr(deep, "_PROOF_SCALE", 1)
+@pytest.mark.usefixtures("_sampled_at_once")
+def test_a_trace_of_width_search_is_shrunk_and_not_called_shortest(monkeypatch):
+    monkeypatch.setattr(deep, "PROOF_SCALE", 0.001)
     code, document = reported(written(TWO), "--method", "quick")
     low = document["invariants"]["Low"]
     assert (code, low["steps"], low["method"], low["shortest"]) == (1, 7, "quick", False)
     assert document["slices"]["slices"] == 1
 
 
-@pytest.mark.usefixtures("_sliced_at_once")
+@pytest.mark.usefixtures("_sampled_at_once")
 def test_holds_needs_a_proof_or_a_complete_search():
     safe = GRID + "var x: Bool()\ninvariant safe: ~s.x\n"
     unproved = tiny(safe + "action trip: s.n == 9 -> s.x = True\n")
@@ -115,14 +118,14 @@ def test_holds_needs_a_proof_or_a_complete_search():
     assert check_protocol(unproved, replace(QUICK, max_states=40)).verdict is Verdict.INCONCLUSIVE
 
 
-@pytest.mark.usefixtures("_sliced_at_once")
-def test_a_limit_on_the_depth_binds_slices_too():
+@pytest.mark.usefixtures("_sampled_at_once")
+def test_a_limit_on_the_depth_binds_width_search_too():
     outcome = check_protocol(tiny(TWO), replace(QUICK, depth=7))
     assert (outcome.verdict, outcome.explored.stopped) == (Verdict.INCONCLUSIVE, Stopped.DEPTH)
     assert violation(check_protocol(tiny(TWO), replace(QUICK, depth=8)), tiny(TWO)).steps == 7
 
 
-@pytest.mark.usefixtures("_sliced_at_once")
+@pytest.mark.usefixtures("_sampled_at_once")
 def test_the_step_that_violates_a_step_invariant_may_pass_the_depth():
     names = {}
     exec(source(GRID + "invariant early: after.n < 6\n").replace("early(s, ", "early(s, after"), names)
@@ -131,13 +134,13 @@ def test_the_step_that_violates_a_step_invariant_may_pass_the_depth():
     assert [each.steps for each in (*exact.invariants, *found.invariants)] == [6, 6]
 
 
-@pytest.mark.usefixtures("_sliced_at_once")
+@pytest.mark.usefixtures("_sampled_at_once")
 def test_a_model_error_behind_a_counterexample_does_not_hide_it():
     model = tiny(GRID + "action over: s.n == 8 -> s.m = s.m + 9\ninvariant far: (s.n < 1) | (s.m < 7)\n")
     assert violation(check_protocol(model, QUICK), model).steps == 8
 
 
-@pytest.mark.usefixtures("_sliced_at_once")
+@pytest.mark.usefixtures("_sampled_at_once")
 @pytest.mark.parametrize(("method", "phase", "steps"), [("quick", "shrinking", 7), ("auto", "proving lemmas", 1)])
 def test_an_interruption_keeps_the_counterexample(method, phase, steps):
     class Interrupting(Observer):
@@ -150,7 +153,7 @@ def test_an_interruption_keeps_the_counterexample(method, phase, steps):
         assert violation(check_protocol(model, Options(method=method), Interrupting()), model).steps >= steps
 
 
-def test_a_small_model_that_is_not_proved_is_searched_without_slices(monkeypatch):
+def test_a_small_model_that_is_not_proved_is_searched_without_sampling(monkeypatch):
     monkeypatch.setattr(searches, "SHORT", 5)
     outcome = check_protocol(tiny(TWO), QUICK)
     assert (outcome.invariants[0].steps, outcome.invariants[0].method, outcome._account.sliced.slices) == (
@@ -160,14 +163,15 @@ def test_a_small_model_that_is_not_proved_is_searched_without_slices(monkeypatch
     )
 
 
-@pytest.mark.usefixtures("_sliced_at_once")
-def test_a_counterexample_at_smaller_bounds_only_is_a_warning_and_is_sought_once(monkeypatch):
-    monkeypatch.setattr(deep, "_PROOF_SCALE", 1)
+@pytest.mark.usefixtures("_sampled_at_once")
+def test_a_counterexample_at_smaller_bounds_only_is_a_warning(monkeypatch):
+    monkeypatch.setattr(deep, "PROOF_SCALE", 0.001)
     monkeypatch.setattr(Traits, "smaller_bounds", lambda _: [{"top": 0}])
-    code, document = reported(written(GRID + "invariant low: s.n < 8 + top\n"), "--method", "quick")
+    code, document = reported(
+        written(GRID + "action trip: s.m == 9 -> s.n = 9\ninvariant low: s.n < 8 + top\n"), "--method", "quick"
+    )
     assert (code, document["invariants"]["Low"]["verdict"]) == (0, "holds")
     assert document["slices"]["only_smaller"] == {"Low": {"top": 0}}
-    assert document["slices"]["slices"] < slices.MOST_SLICES
 
 
 def test_a_cached_proof_needs_no_search(monkeypatch):
@@ -192,7 +196,7 @@ def test_options_that_need_every_result_are_refused(option):
 KAFKA = {"replicas": 2, "log_size": 1, "records": 2, "epochs": 3, "crashes": 1, "losses": 1}
 
 
-@pytest.mark.usefixtures("_sliced_at_once")
+@pytest.mark.usefixtures("_sampled_at_once")
 @pytest.mark.parametrize(
     ("name", "bounds", "count"),
     [("two-phase-commit", {"managers": 2}, 6), pytest.param("policies/truncation", KAFKA, 100, marks=THOROUGH)],

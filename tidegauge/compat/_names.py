@@ -308,6 +308,7 @@ GAINED_FIELDS: Final = """
     checker.export.state_graph checker.outcome checker.spec.protocol_source checker.spec.user_protocol
     checker.suite._internal.judgement checker.trace._internal.frames checker._operations.disk.findings
     checker._operations.lab.plan checker._operations.lab.run checker._operations.lab.settings model.language.parts
+    checker.certify.result
 """.split()  # noqa: SIM905  # a list would take a line for each
 
 #: Private fields that are gone, by the class and field that they followed. A pickle keeps their places. `*` marks those

@@ -6,8 +6,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from tidegauge.checker._decide.account import Account
 from tidegauge.checker._decide.bounded import needing_search
-from tidegauge.checker._decide.plans import PROOF_FIRST, VERDICT_ONLY
+from tidegauge.checker._decide.plans import PROOF_FIRST, STRETCH, VERDICT_ONLY
 from tidegauge.checker._decide.sizes.attempts import Attempts
 from tidegauge.checker._decide.sizes.proof import SMALL, certify_all_sizes
 from tidegauge.checker._internal.notes import tell_so_far
@@ -83,6 +84,7 @@ class _Growth:
             name: InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=name in liveness)
             for name in (*safety, *liveness)
         }
+        self._account = Account()
         self._obstacle = "Beyond that, no counterexample was found, and the induction fails."
 
     def run(self) -> Outcome:
@@ -112,6 +114,8 @@ class _Growth:
         for size in () if is_inductive else _COMPLETE:
             yield attempts.run(self._sized(size), attempts.limited(AUTO, _STATES), VERDICT_ONLY)
         yield from larger
+        if not is_inductive:  # with learned lemmas
+            yield attempts.run(self._at(SMALL), options, STRETCH)
 
     def _sized(self, size: Sequence[int]) -> Spec:
         return replace(self._at(dict(zip(SIZES, size, strict=True)) | dict.fromkeys(COUNTS, 1)), reachable=())
@@ -138,17 +142,19 @@ class _Growth:
         return replace(small, invariants=(), _spec=spec)
 
     def _record(self, outcome: Outcome) -> None:
+        self._account = outcome._account
         for each in outcome.invariants:
             if each.verdict is Verdict.VIOLATED or each.name in self._liveness:
                 self._found[each.name] = each
-            elif each.verdict is Verdict.HOLDS and self._found[each.name].method != PROOF:
+            elif each.verdict is Verdict.HOLDS and (self._found[each.name].method != PROOF or self._account.learned):
                 self._found[each.name] = replace(each, verdict=Verdict.INCONCLUSIVE, exercise=None)
 
     def _covered(self) -> Iterator[str]:
         names: dict[str, list[str]] = {}
         for each in (self._found[name] for name in self._safety if self._found[name]._bounds):
             names.setdefault(scope_text(each._bounds), []).append(each.name)
-        return (f"{listed(some)} {agreeing(len(some), 'are')} proved {scope}." for scope, some in names.items())
+        how = ", by learned lemmas" * bool(self._account.learned)
+        return (f"{listed(some)} {agreeing(len(some), 'are')} proved {scope}{how}." for scope, some in names.items())
 
     def ended_by(self, last: Outcome) -> Outcome:
         spec, found, stopped = self._attempts.spec, tuple(self._found.values()), last.explored.stopped
@@ -167,4 +173,5 @@ class _Growth:
             method=SIZELESS,
             _spec=replace(shown, invariants=spec.invariants, expect=spec.expect),
             _advice=advice,
+            _account=self._account,
         )

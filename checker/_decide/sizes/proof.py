@@ -7,8 +7,17 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from tidegauge.checker._decide.claims import diagnosed, updated, want_no_audit
+from tidegauge.checker._decide.claims import (
+    diagnosed,
+    for_proof,
+    is_hopeless,
+    updated,
+    want_no_audit,
+    with_actions,
+    with_refutations,
+)
 from tidegauge.checker._decide.evidence import Inductive, Scope, judged
+from tidegauge.checker._decide.plans import REFUTE
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import SILENT, Clock, Observer
@@ -69,7 +78,7 @@ def certify_all_sizes(
             with clock.phase("comparing stagings"):
                 attempt.audit(lifted)
             first, hypothesis = attempt.at_small_bounds()
-            small = updated(found, attempt.protocol, first)
+            small = updated(found, attempt.protocol, first, attempt.bounded)
             found = _for_all_sizes(small, (), attempt.failures)
             proved = attempt.proved(first, hypothesis)
             judgement = attempt.judged(proved, lifted)
@@ -78,8 +87,12 @@ def certify_all_sizes(
             if verdicts is not None:
                 verdicts.update(judgement)
             found = replace(found, steps=attempt.steps[1], steps_checked=attempt.steps[0])
-            if diagnose and not small.is_proved and not attempt.lacks_lemmas:
-                found = diagnosed(found, attempt.protocol, first, options, clock)
+        inquiry = for_proof(found.spec, options, clock) if diagnose else None
+        if inquiry and found.is_proved:
+            found = with_actions(found, inquiry)
+        elif inquiry and not small.is_proved:
+            found = found if attempt.lacks_lemmas else diagnosed(found, inquiry, first)
+            found = found if is_hopeless(found) else with_refutations(found, inquiry.pursue(REFUTE))
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
     return found
@@ -119,6 +132,7 @@ class _Attempt:
         self._symbolic: dict[str, Predicate] = {each.name: self._staged(each) for each in self._goals}
         self.failures: dict[str, str] = {}
         self.steps = (0, 0)
+        self.bounded: list[Inductive] = []
         for each in (*protocol.lemmas, *protocol.invariants):
             try:
                 self._symbolic[each.name] = self._symbolic.get(each.name) or self._staged(each)
@@ -170,6 +184,7 @@ class _Attempt:
         goals = [each for each in self._goals if each.name not in failures]
         first, *more = certificates(left, goals, self._options, self._clock)
         last, implied = [first, *more][-1], {each.name for each in goals if each.name in first.names}
+        self.bounded = [Inductive.of(last, left, self._spec)]
         return last, [name for name in last.names if name not in implied]
 
     def judged(self, proved: Collection[str], lifted: tuple[str, ...]) -> dict[str, InvariantOutcome]:

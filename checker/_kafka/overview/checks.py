@@ -44,7 +44,9 @@ def checked(
 
     def done(number: int, row: Row) -> None:
         verdicts = {found.verdict for found in row.outcome.invariants}
-        if not (row.outcome.reasons or row.outcome.fault or Verdict.INCONCLUSIVE in verdicts):
+        if not (
+            row.outcome.reasons or row.outcome.fault or row.outcome._account.learned or Verdict.INCONCLUSIVE in verdicts
+        ):
             remember(keys[left[number]], (row.outcome, row.traces), store)
         rows[left[number]] = row
         on_row(left[number], row)

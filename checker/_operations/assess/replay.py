@@ -13,12 +13,11 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
-from tidegauge.checker._decide.replayer import Replayer, Run, recast
+from tidegauge.checker._decide.replayer import Replayer, Run, recast, without_needless_steps
 from tidegauge.checker._operations.assess.settings import LOSS
 from tidegauge.checker.limits import want_time
-from tidegauge.checker.simulate._internal.walks import without_idle
 from tidegauge.checker.spec.shipped import counterexamples_folder
-from tidegauge.checker.trace import Trace, compact, replay
+from tidegauge.checker.trace import Trace, compact
 from tidegauge.model.language.protocol import Protocol
 
 #: Runs begin in the initial state in which A leads. `losses.txt` explains this mark.
@@ -60,7 +59,7 @@ def replayed(protocol: Protocol, replicas: int, runs: Iterable[Run]) -> Trace | 
     for invariant in protocol.invariants:
         ends = ([*replayer.follow(each, skips=True)][-1] for run in usable for each in _recast(run, replicas))
         for trace in replayer.met(ends, [invariant]):
-            return replay(protocol, invariant, trace.states[0], without_idle(trace, trace.steps))
+            return without_needless_steps(trace)
     return None
 
 

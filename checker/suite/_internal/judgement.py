@@ -295,7 +295,7 @@ def _expected(spec: Spec, name: str) -> str:
 
 def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kind, str]:
     if found.verdict is Verdict.INCONCLUSIVE:
-        return Kind.INCONCLUSIVE, f"is inconclusive: {_why_stopped(outcome)}"
+        return Kind.INCONCLUSIVE, f"is inconclusive: {_why_stopped(outcome)}. {outcome._account.failure}".rstrip(". ")
     is_searched = found.method != PROOF and not (found.is_about_runs and found._bounds)  # or by a search of its own
     if found.verdict is Verdict.HOLDS and is_searched and not _can_move(outcome.explored):
         return Kind.INCONCLUSIVE, "is inconclusive: no action changes the state"
@@ -303,7 +303,10 @@ def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kin
     holds = found.exercise.text if found.exercise else "holds"
     text = holds if steps is None else f"is violated in {steps_text(steps)}"
     text = f"{text} {scope_text(found._bounds)}".rstrip()
+    text += ", by learned lemmas" * bool(found.method == PROOF and outcome._account.learned)
     expected = spec.expect.get(found.name)
+    if outcome._is_sampled(found.name) and not (expected and (expected.steps is None or expected._run)):
+        return Kind.INCONCLUSIVE, f"{text}, but a shorter trace may exist"
     if expected is None:
         return Kind.OPEN, text
     if steps == expected.steps or (expected._run and steps is not None):

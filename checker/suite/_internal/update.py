@@ -70,18 +70,14 @@ def rewritten(specs: Sequence[SpecResult]) -> list[Rewritten]:
 def accepted(judged: SpecResult) -> SpecResult:
     """The same findings once the spec expects them."""
     notices = tuple(each for each in judged.notices if each not in acceptable(judged))
-    return replace(judged, findings=tuple(map(_accepted, judged.findings)), notices=notices)
+    findings = (replace(e, kind=Kind.PASSED, expected="") if e in acceptable(judged) else e for e in judged.findings)
+    return replace(judged, findings=tuple(findings), notices=notices)
 
 
 def acceptable(judged: SpecResult) -> list[Finding]:
     outdated = (each for each in judged.notices if each.about is About.COUNT)
-    return [*(each for each in judged.findings if each.kind in ACCEPTED), *outdated]
-
-
-def _accepted(found: Finding) -> Finding:
-    if found.kind not in ACCEPTED:
-        return found
-    return replace(found, kind=Kind.PASSED, expected="")
+    exact = (each for each in judged.findings if not (judged.outcome and judged.outcome._is_sampled(each.name)))
+    return [*(each for each in exact if each.kind in ACCEPTED), *outdated]
 
 
 def _edits(judged: SpecResult) -> Iterator[Edit]:

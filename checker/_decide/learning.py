@@ -1,0 +1,149 @@
+"""After a failed induction: learn the missing lemmas, or else show the step that the proof fails on.
+
+The learner is not trusted, and neither are stored lemmas. Only the induction checker's certificate is evidence.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from tidegauge.checker._decide.deep import sampled
+from tidegauge.checker._decide.evidence import Evidence, Inductive
+from tidegauge.checker._decide.induction import Proof
+from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker._internal.notes import tell_so_far
+from tidegauge.checker.cache import code_hash, key_of
+from tidegauge.checker.trace import Trace
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.protocol import Predicate
+
+if TYPE_CHECKING:
+    from tidegauge.checker._learn.learner import Learner
+    from tidegauge.checker._learn.lemmas import Learned
+    from tidegauge.checker.prove.induction import Dropped, InductionCertificate
+
+
+@dataclass
+class Lessons:
+    """The learner works on the goals with these `names`. What it has `learned` is confirmed."""
+
+    inquiry: Inquiry
+    names: Sequence[str] = ()
+    learner: Learner | None = None
+    learned: Learned | None = None
+
+    @property
+    def goals(self) -> list[Predicate]:
+        """None where a search decides them: in a small model, or because liveness needs every state anyway."""
+        inquiry = self.inquiry
+        is_needed = inquiry.needs_proof or (inquiry.is_large and not inquiry.protocol.progress)
+        return inquiry.provable if is_needed and inquiry.refutable else []
+
+    @cached_property
+    def exact_key(self) -> str:
+        """Has all that decides whether learning is reached, so that a second run gives the result of the first."""
+        inquiry, options = self.inquiry, self.inquiry.options
+        steering = inquiry.needs_proof, options.method, options.max_states, options.depth, options.reductions
+        return key_of(code_hash(__name__), inquiry.shared(Proof).key(inquiry.whole), str(steering))
+
+    @property
+    def lasting_key(self) -> str:
+        """Survives edits to the spec and its code."""
+        spec = self.inquiry.spec
+        return key_of(code_hash(__name__), str(spec.path.resolve()) if spec and spec.path else self.exact_key)
+
+    def confirm(self, given: InductionCertificate, learned: Learned) -> Iterator[Evidence]:
+        from tidegauge.checker.prove._internal.rounds import confirmed
+        from tidegauge.checker.prove.circuit import TooWide
+
+        inquiry, goals = self.inquiry, self.goals
+        try:
+            certificate = confirmed(inquiry.whole, goals, given, learned.lemmas, inquiry.options, inquiry.clock)
+        except TooWide:
+            return
+        found = Inductive.of(certificate, inquiry.whole, inquiry.spec)
+        if found.in_domains and any(map(found.covers, goals)):
+            self.learned = learned
+            inquiry.note(learned=len(learned.new or learned.lemmas))
+            for key in (self.exact_key, self.lasting_key):
+                remember(inquiry.options.kept(), key, learned.stored)
+            yield found
+
+
+def recalled_lemmas(inquiry: Inquiry) -> Iterator[Evidence]:
+    """Those that an earlier run has learned for this very question."""
+    lessons = inquiry.shared(Lessons)
+    stored = recall(inquiry.options.kept(), lessons.exact_key, dict) if lessons.goals else None
+    if stored and (given := inquiry.shared(Proof).failed()):
+        from tidegauge.checker._learn.lemmas import restored
+
+        yield from lessons.confirm(given, restored(inquiry.whole, stored))
+
+
+def learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
+    """Continues up to this much work in all. It starts again when a goal turns out to be false."""
+    lessons, options = inquiry.shared(Lessons), inquiry.options
+    if not (goals := lessons.goals) or (given := inquiry.shared(Proof).failed()) is None:
+        return
+    from tidegauge.checker._learn.learner import Learner
+    from tidegauge.checker.prove.circuit import TooWide
+
+    if lessons.names != (names := [each.name for each in goals]):
+        guesses = recall(options.kept(), lessons.lasting_key, dict)
+        unproved = [each for each in goals if each.name not in given.names]
+        lessons.names, lessons.learner = names, Learner(inquiry.whole, unproved, given, options, inquiry.clock, guesses)
+    found = None
+    with suppress(TooWide):
+        found = lessons.learner.advance(work) if lessons.learner else None
+    if found is None:
+        return
+    lessons.learner = None
+    if not isinstance(found, Trace):
+        yield from lessons.confirm(given, found)
+    elif options.depth is None or len(found.steps) < options.depth:
+        yield from sampled(inquiry, found)
+
+
+def failed_step(inquiry: Inquiry) -> Iterator[Evidence]:
+    """Says at once where induction failed, since what follows may take minutes."""
+    if cause := _cause(inquiry):
+        inquiry.note(failure=_failure(inquiry, cause))
+        if inquiry.is_large or inquiry.needs_proof:
+            tell_so_far(inquiry.clock.observer, f"{inquiry.account.failure} Looking for a bug and for lemmas.")
+    yield from ()
+
+
+def diagnosis(inquiry: Inquiry) -> Iterator[Evidence]:
+    """The counterexample to induction: the one nearest to a reachable state if the learner knows it, else a small
+    one."""
+    if cause := _cause(inquiry):
+        from tidegauge.checker.certify.diagnosis import counterexample
+
+        lessons = inquiry.shared(Lessons)
+        nearest, lessons.learner = lessons.learner and lessons.learner.nearest(), None  # a search may need its memory
+        with inquiry.clock.phase("minimising"):
+            shown = counterexample(inquiry.whole, nearest or cause, _as_it_is=nearest is not None)
+        inquiry.note(failure=_failure(inquiry, nearest or cause), counterexample=shown)
+    yield from ()
+
+
+def _cause(inquiry: Inquiry) -> Dropped | None:
+    will_be_searched = (inquiry.opening.explored.complete if inquiry.opening else True) and not inquiry.needs_proof
+    if will_be_searched or not inquiry.provable or (certificate := inquiry.shared(Proof).failed()) is None:
+        return None
+    from tidegauge.checker.certify.diagnosis import root_cause
+
+    return root_cause(certificate, inquiry.whole.lemmas, inquiry.provable)
+
+
+def _failure(inquiry: Inquiry, cause: Dropped) -> str:
+    if cause.step is None:
+        return f"Induction fails: {cause.name} is false initially."
+    step = step_text(inquiry.whole, inquiry.whole.steps[cause.step])
+    claim = f"that {cause.name}" if cause.name[0].islower() and " " in cause.name else cause.name
+    return f"Induction fails: {step} is not shown to preserve {claim}."

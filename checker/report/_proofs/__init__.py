@@ -1,0 +1,1 @@
+"""What both `check` and `certify` say about a proof."""

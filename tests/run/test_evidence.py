@@ -1,0 +1,105 @@
+"""Evidence counts only for the goal and the runs that it is about."""
+
+from dataclasses import replace
+
+import pytest
+from tiny_protocols import tiny
+
+from tidegauge.checker._decide import store
+from tidegauge.checker._decide.evidence import Exhausted, Inductive, Ran, Reached, Scope, judged
+from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.replayer import Replayer
+from tidegauge.checker.cache import Cache
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.prove.induction import prove_inductive
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.trace import replay
+from tidegauge.model.errors import InternalError
+
+TEXT = """var n: Range(0, 3)
+action up: s.n < 3 -> s.n = s.n + 1
+action jump: s.n = 2
+invariant low: s.n < 2
+always_reachable top: s.n == 3
+"""
+MODEL = tiny(TEXT)
+SCOPE, GOALS = Scope.of(MODEL), MODEL.invariants
+LONG, SHORT = (next(Replayer(MODEL).traces([run], GOALS)) for run in (("up()",) * 3, ("jump()",)))
+SPEC = load_spec("policies/truncation")
+
+
+def inquiry_of(spec=None):
+    return Inquiry(MODEL, MODEL, spec, DEFAULTS, DEFAULTS.clock(SILENT))
+
+
+@pytest.mark.parametrize(
+    ("evidence", "expected"),
+    [
+        ([], "inconclusive search None"),
+        ([Ran(SCOPE, GOALS, frozenset())], "inconclusive search None"),
+        ([Exhausted(SCOPE, GOALS)], "holds search None"),
+        ([Inductive(SCOPE, GOALS, True)], "holds proof None"),
+        ([Inductive(SCOPE, GOALS, False), Inductive(SCOPE, (), True)], "inconclusive search None"),
+        ([Exhausted(SCOPE, tiny(TEXT.replace("n < 2", "n < 3")).invariants)], "inconclusive search None"),
+        ([Reached(SCOPE, [replace(GOALS[0], name="Other")], LONG)], "inconclusive search None"),
+        ([Reached(SCOPE, GOALS, each, "quick") for each in (LONG, SHORT, LONG)], "violated quick 1"),
+        ([Reached(SCOPE, GOALS, SHORT, each) for each in ("quick", "search", "quick")], "violated search 1"),
+    ],
+)
+def test_the_verdict(evidence, expected):
+    found = judged(SCOPE, GOALS[0], evidence)
+    assert f"{found.verdict.value} {found.method} {found.steps}" == expected
+
+
+def test_induction_says_nothing_of_liveness():
+    assert judged(SCOPE, MODEL.progress[0], [Inductive(SCOPE, MODEL.progress, True)]).verdict.value == "inconclusive"
+
+
+@pytest.mark.parametrize("proof", [Exhausted(SCOPE, GOALS), Inductive(SCOPE, GOALS, True)])
+def test_a_contradiction_is_an_internal_error(proof):
+    with pytest.raises(InternalError):
+        judged(SCOPE, GOALS[0], [proof, Reached(SCOPE, GOALS, SHORT)])
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"steps": MODEL.steps[:1]},
+        {"initial": ((1,),)},
+        {"rewrites": MODEL.steps[:1]},
+        {"variables": tiny(TEXT.replace("0, 3", "0, 4")).variables},
+        {"_assumes": "nobody jumps"},
+        {},
+    ],
+    ids=lambda change: next(iter(change), "bounds"),
+)
+def test_evidence_about_other_runs_is_refused(change):
+    other = Exhausted(Scope.of(replace(MODEL, **change), None if change else SPEC), GOALS)
+    with pytest.raises(InternalError):
+        judged(SCOPE, GOALS[0], [other])
+    with pytest.raises(InternalError):
+        inquiry_of().pursue([lambda _: [other]])
+
+
+def test_a_result_about_a_window_is_refused_for_unbounded_epochs():
+    inquiry = inquiry_of(replace(SPEC, unbounded=("epochs",)))
+    for each in (Inductive.of(prove_inductive(MODEL, ()), MODEL, inquiry.spec), Exhausted(inquiry.scope_of(MODEL), ())):
+        with pytest.raises(InternalError):
+            inquiry.scope.require(each)
+
+
+def test_a_certificate_of_another_protocol_is_refused():
+    with pytest.raises(InternalError):
+        Inductive.of(prove_inductive(replace(MODEL, steps=()), GOALS), MODEL, None)
+
+
+def test_a_trace_that_violates_nothing_is_refused():
+    with pytest.raises(InternalError):
+        inquiry_of().reached(replay(MODEL, GOALS[0], MODEL.initial[0], ()), "quick")
+
+
+@pytest.mark.parametrize("stored", [b"[", b"1", b"\x80\x04K\x01.", b"cgone\nClass\n."])
+def test_an_odd_entry_of_the_store_is_absent(stored, tmp_path):
+    Cache(tmp_path).store(store.KIND, "key", stored)
+    assert store.recall(Cache(tmp_path), "key", set) is None

@@ -1,0 +1,176 @@
+"""Each command finds a deep bug, learns a proof, or says where the proof fails."""
+
+import json
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+from tiny_protocols import source, tiny
+
+from tidegauge.checker._decide import known_runs, learning, searches
+from tidegauge.checker._learn.learner import Learner
+from tidegauge.checker._learn.lemmas import learned
+from tidegauge.checker.certify import diagnosis
+from tidegauge.checker.processes import WorkResult
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+#: A million states, of which the searches below see few.
+PAD = "var pad: Set(Range(0, 19))\naction grow(k: Range(0, 19)): s.pad.add(k)\n"
+RIGHT = """var end sent acked: Range(0, 9)
+action write: s.end < 9 -> s.end = s.end + 1
+action send: s.sent = s.end
+action ack: s.acked = s.sent
+invariant safe: s.acked <= s.end
+"""
+#: Violated in 12 steps.
+WRONG = RIGHT + "action cut: s.sent == 9, s.acked == 0 -> s.end = 8\n"
+FEW = "--max-states=200"
+
+
+@pytest.fixture(autouse=True)
+def _small_budgets(tmp_path, monkeypatch):
+    monkeypatch.setattr(searches, "SHORT", 100)
+    monkeypatch.setattr(diagnosis, "SMALL_SEARCH", 100)
+    # Nothing that another test has learned is recalled.
+    monkeypatch.setattr(learning, "code_hash", lambda _: str(tmp_path))
+
+
+def written(text, more='expect.Safe = "holds"'):
+    Path("own.py").write_text(source(text))
+    Path("own.toml").write_text(
+        f'title = "t"\nprotocol = "own.py:tiny"\ninvariants = ["Safe"]\nmethod = "auto"\n{more}\n'
+    )
+    return "own.toml"
+
+
+def reported(*arguments):
+    ended = tidegauge(*arguments, "--workers=1", "--json=out.json")
+    document = json.loads(Path("out.json").read_text())
+    schema("result").validate(document)
+    return ended, document
+
+
+@pytest.mark.parametrize("command", [["check"], ["check", "--method=quick"], ["certify"]], ids=" ".join)
+def test_a_right_design_is_proved_and_the_second_run_learns_nothing(command, monkeypatch):
+    first, document = reported(*command, written(PAD + RIGHT), FEW)
+    monkeypatch.setattr(Learner, "advance", None)
+    second, again = reported(*command, "own.toml", FEW)
+    assert (first.code, second.code, again["learned_lemmas"]) == (0, 0, document["learned_lemmas"])
+    assert again["learned_lemmas"] > 0
+    assert "learned" in second.out.partition("\n\n")[0]
+
+
+def test_a_small_model_is_simply_searched():
+    _, document = reported("check", written(RIGHT))
+    assert (document["explored"]["complete"], "learned_lemmas" in document) == (True, False)
+
+
+def test_after_an_edit_the_earlier_lemmas_are_guesses_and_no_more(monkeypatch):
+    assert tidegauge("certify", written(RIGHT)).code == 0
+    guesses, begin = [], Learner.__init__
+    monkeypatch.setattr(Learner, "__init__", lambda *given: guesses.append(given[-1]) or begin(*given))
+    assert tidegauge("certify", written(RIGHT + "action back: s.sent = 0")).code == 0
+    assert guesses[0]["new"]
+    assert tidegauge("certify", written(WRONG)).code == 3
+
+
+@pytest.mark.parametrize("command", ["check", "certify"])
+@pytest.mark.parametrize("lemma", ["s.sent <= s.end", "s.end < 9", "s.end > 9 + s.sent - s.acked"])
+def test_false_lemmas_from_the_learner_and_the_store_prove_nothing(command, lemma, monkeypatch):
+    model = tiny(f"{PAD}{WRONG}lemma planted: {lemma}\nlemma true_at_first: s.sent <= s.end")
+    planted = learned(model, [[each.expr] for each in model.lemmas])
+    monkeypatch.setattr("tidegauge.checker._width.search.Width.advance", lambda *_, **__: None)
+    monkeypatch.setattr(Learner, "advance", lambda *_: planted)
+    monkeypatch.setattr(learning, "recall", lambda *_: planted.stored)
+    ended, document = reported(command, written(PAD + WRONG), FEW)
+    assert (ended.code, document.get("learned_lemmas", 0)) == (3, 0)
+
+
+def test_learned_lemmas_do_not_hide_a_model_error(monkeypatch):
+    text = PAD + RIGHT + "action over: s.acked == 9 -> s.end = s.end + 1\n"
+    model = tiny(text + "lemma planted: s.sent <= s.end")
+    monkeypatch.setattr("tidegauge.checker._width.search.Width.advance", lambda *_, **__: None)
+    monkeypatch.setattr(Learner, "advance", lambda *_: learned(model, [[model.lemmas[0].expr]]))
+    assert [tidegauge(each, written(text), FEW).code for each in ("check", "certify")] == [3, 3]
+
+
+def test_a_sample_of_the_learner_becomes_a_counterexample(monkeypatch):
+    monkeypatch.setattr("tidegauge.checker._width.search.Width.advance", lambda *_, **__: None)
+    ended, document = reported("check", written(PAD + WRONG), "--method=quick", FEW)
+    assert (ended.code, document["invariants"]["Safe"]["steps"]) == (1, 12)
+
+
+def test_certify_refutes_what_check_refutes():
+    ended, document = reported("certify", written(PAD + WRONG))
+    assert (ended.code, document["invariants"][0]["status"], document["invariants"][0]["false_after"]) == (
+        3,
+        "false",
+        12,
+    )
+    assert tidegauge(*document["check_command"].split()[1:], FEW).code == 1
+
+
+def test_certify_names_an_action_that_never_runs():
+    ended, document = reported("certify", written(RIGHT + "action dead: s.acked > s.end -> s.end = 0"))
+    assert (ended.code, document["never_enabled"], "dead" in ended.out.partition("\n\n")[0]) == (0, ["dead"], True)
+
+
+def test_an_inconclusive_check_shows_the_failed_step_cold_and_warm():
+    for _ in range(2):
+        ended, document = reported("check", written(PAD + RIGHT), "--max-states=50")
+        assert (ended.code, document["counterexample_to_induction"]["action"]) == (3, "ack")
+        assert "ack()" in ended.out.partition("\n\n")[0]
+
+
+def test_the_failed_step_is_shown_before_the_long_work_and_after_ctrl_c(monkeypatch):
+    def interrupt(*_):
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(searches, "trial_search", interrupt)
+    ended, document = reported("check", written(PAD + RIGHT))
+    assert (ended.code, "ack()" in ended.err, "ack()" in document["induction_failure"]) == (3, True, True)
+
+
+def test_auto_marks_a_sampled_trace_and_comparisons_do_not_use_it():
+    ended, document = reported("check", written(PAD + WRONG), FEW)
+    assert (ended.code, document["invariants"]["Safe"]["shortest"]) == (1, False)
+    assert reported("compare", "own.toml", FEW)[1]["results"][0]["invariants"]["Safe"]["steps"] is None
+
+
+def test_auto_goes_on_to_a_shortest_trace(monkeypatch):
+    monkeypatch.setattr(searches, "SECOND_SEARCH", 101)
+    found = reported("check", written(WRONG))[1]
+    assert (found["invariants"]["Safe"]["method"], found["slices"]["states"] > 0) == ("search", True)
+
+
+def test_a_sampled_trace_fails_the_gate_but_decides_no_length(monkeypatch):
+    def in_this_process(work, pieces, _stopped, done, *_):
+        for number, (spec, options) in enumerate(pieces):
+            done(number, WorkResult(work(spec, replace(options, max_states=200))))
+
+    monkeypatch.setattr("tidegauge.checker.suite.gate.side_by_side", in_this_process)
+    for expected, code in (('expect.Safe = "holds"', 1), ("expect.Safe.violated = 12", 3), ("", 3)):
+        before = Path(written(PAD + WRONG, expected)).read_text()
+        assert (tidegauge("gate", "own.toml", "--update").code, Path("own.toml").read_text()) == (code, before)
+
+
+def test_a_deep_witness_is_found_by_width_search():
+    spec = written(PAD + RIGHT + "lemma l: s.sent <= s.end\nwitness all: s.acked == 9", 'reachable = ["All"]')
+    ended, document = reported("check", spec, FEW)
+    assert (ended.code, document["witnesses"]) == (0, {"All": 11})
+
+
+RUN = [*["write()"] * 9, "send()", "cut()", "ack()"]
+
+
+@pytest.mark.parametrize("is_listed", [True, False])
+def test_a_known_run_is_replayed_first_after_a_change(is_listed, monkeypatch):
+    listed = ["gone()", "grow(k=1)", *RUN]
+    monkeypatch.setattr(known_runs, "stored_runs", lambda: () if is_listed else (RUN,))
+    spec = written(PAD + WRONG, f"expect.Safe.violated_by = {listed}" * is_listed)
+    ended, document = reported("check", spec, "--set=top=2", "--method=quick")
+    found = document["invariants"]["Safe"]
+    assert (ended.code, found["steps"], found["shortest"], document["explored"]["distinct"]) == (1, 12, False, 0)
+    assert tidegauge("check", spec, "--method=quick", "--depth=2").code == 3
