@@ -153,7 +153,7 @@ def test_a_sampled_trace_fails_the_gate_but_decides_no_length(monkeypatch):
     monkeypatch.setattr("tidegauge.checker.suite.gate.side_by_side", in_this_process)
     for expected, code in (('expect.Safe = "holds"', 1), ("expect.Safe.violated = 12", 3), ("", 3)):
         before = Path(written(PAD + WRONG, expected)).read_text()
-        assert (tidegauge("gate", "own.toml", "--update").code, Path("own.toml").read_text()) == (code, before)
+        assert (tidegauge("gate", "own.toml", "--update", "--yes").code, Path("own.toml").read_text()) == (code, before)
 
 
 def test_a_deep_witness_is_found_by_width_search():
