@@ -22,7 +22,7 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
-.PHONY: help install check check-all gate test test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples clean
+.PHONY: help install check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -52,13 +52,16 @@ check-all: $(INSTALLED) ## every shipped spec except slow/, as tables
 gate: $(INSTALLED) ## check the shipped specs against their expectations, starting from an empty cache
 	cache=$$(mktemp -d) && trap 'rm -rf "$$cache"' EXIT && TIDEGAUGE_CACHE_DIR=$$cache $(BIN)/tidegauge gate
 
-test: layout ## lint, types (tests/project/test_architecture.py asks mypy) and every test but the slow ones
-	$(PYTEST) -n $(WORKERS) -m "not slow and not thorough" $(ARGS)
-	@echo "The tests marked slow were left out: make test-slow runs them."
+test: layout ## lint, types (tests/project/test_architecture.py asks mypy) and the tests that verdicts rest on
+	$(PYTEST) -n $(WORKERS) -m "not slow and not tools and not periphery and not thorough" $(ARGS)
+	@echo "make test-tools and make test-slow run the other tests that need no Java or Ray."
 
-test-slow: $(INSTALLED) ## the tests at larger bounds, a fresh installation, and random tests with more examples
+test-tools: $(INSTALLED) ## assess, disk, conform and lab, as far as they need no Kafka
+	$(PYTEST) -n $(WORKERS) -m "tools and not kafka and not thorough" $(ARGS)
+
+test-slow: $(INSTALLED) ## larger bounds, pictures and pages, a fresh installation, and random tests with more examples
 	@# Exit code 5: ARGS leaves no test of that kind.
-	$(PYTEST) -n $(WORKERS) -m "slow and not cluster and not kafka and not peers and not thorough" $(ARGS) || [ $$? -eq 5 ]
+	$(PYTEST) -n $(WORKERS) -m "(slow or periphery) and not tools and not cluster and not kafka and not peers and not thorough" $(ARGS) || [ $$? -eq 5 ]
 	$(PYTEST) -n $(WORKERS) -m "hypothesis and not slow and not thorough" --hypothesis-profile=thorough $(ARGS) || [ $$? -eq 5 ]
 	@echo "Searches on a Ray cluster were left out: make test-cluster runs them."
 

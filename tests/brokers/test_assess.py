@@ -36,6 +36,7 @@ def losses(group):
     return {name: cell["fix"]["changes"] for name, cell in group["scenarios"].items() if cell["trace"]}
 
 
+@pytest.mark.smoke
 def test_a_single_replica_with_every_output():
     server = "ssl.key.password=hunter2\nbroker.rack=hunter2\nlog.flush.interval.messages=1\n"
     name = "power-loss-and-stop"

@@ -324,7 +324,6 @@ def chained(replicas: int, clients: int, ballast: int) -> Calls:
 @pytest.mark.parametrize("ballast", [0, 2**30])
 @settings(deadline=None, max_examples=30)
 @given(data=st.data())
-@pytest.mark.slow
 def test_members_in_rings_tie_and_are_distinguished_by_trying(
     counts: tuple[int, int], ballast: int, data: st.DataObject
 ) -> None:

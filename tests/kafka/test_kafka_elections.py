@@ -77,7 +77,6 @@ def expected(case: Row, quorum: dict[str, Any]) -> dict[str, Any]:
 
 @pytest.mark.parametrize("min_insync", [1, 2, 3])
 @pytest.mark.parametrize("rule", every(2, RULES))
-@pytest.mark.slow
 def test_the_model_does_what_kafka_does(rule: str, min_insync: int) -> None:
     made = model(rule, min_insync)
     chosen = [case for case in TABLE if (case.rule, case.min_insync) == (rule, str(min_insync))]

@@ -118,7 +118,6 @@ def install(model):
 """
 
 
-@pytest.mark.slow
 def test_a_broker_that_stops_and_restarts_in_one_step_is_counted_only_outside_the_isr():
     Path("own.py").write_text(BOUNCE)
     Path("own.toml").write_text('title = "t"\nextends = "strong/policy-kip-279"\nmechanisms = ["own.py"]')

@@ -4,8 +4,6 @@ import enum
 import gc
 import weakref
 
-import pytest
-
 from tidegauge.model.language import Range, action, protocol
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import INT
@@ -22,7 +20,6 @@ def test_an_unused_expression_is_freed_in_the_end_and_a_used_one_stays_unique() 
     assert made(100_000) is used
 
 
-@pytest.mark.slow
 def test_a_content_hash_does_not_depend_on_the_constants_of_earlier_protocols() -> None:
     def hash_with(value: int) -> str:
         @action

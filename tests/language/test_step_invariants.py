@@ -70,7 +70,6 @@ def none_joins_late(before, after):
     return lang.implies(before.closed, after.joined == before.joined)
 
 
-@pytest.mark.slow
 def test_a_violation_by_a_late_step_alone_is_found():
     outcome = check_protocol(race(none_joins_late), REDUCED)
     assert (used(outcome) >= {"late steps"}, outcome.symmetry.order) == (True, 2)

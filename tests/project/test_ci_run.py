@@ -1,14 +1,27 @@
 """CI runs every required job, and fails if one fails or skips a test."""
 
+import itertools
 import os
+import re
 import shutil
 import subprocess
 import sys
 
 import pytest
+from slow import AREAS
 from source_tree import ROOT
 
-JOBS = ["test", "gate", "test-slow", "test-kafka", "test-fixes", "test-cluster", "test-peers", "test-pythons"]
+JOBS = [
+    "test",
+    "gate",
+    "test-tools",
+    "test-slow",
+    "test-kafka",
+    "test-fixes",
+    "test-cluster",
+    "test-peers",
+    "test-pythons",
+]
 
 
 @pytest.mark.parametrize("failing", [None, *JOBS])
@@ -36,3 +49,22 @@ def test_a_skipped_test_fails(tmp_path, source, code):
     environment = os.environ | {"PYTHONPATH": str(ROOT / "tests/support"), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
     command = [sys.executable, "-m", "pytest", "-p", "required_tests", "--forbid-skips"]
     assert subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True).returncode == code
+
+
+def test_some_job_selects_every_test_that_is_not_thorough(pytestconfig):
+    """Whatever its marks are. A command that names or ignores a file counts only for the files that it runs."""
+    recipes = dict(re.findall(r"(?m)^([\w-]+):.*\n((?:\t.*\n)+)", (ROOT / "Makefile").read_text(encoding="utf-8")))
+    commands = [each for job in JOBS for each in re.findall(r'PYTEST\).* -m "(.*)"(.*)', recipes[job])]
+    names = sorted({*re.findall(r"\w+", " ".join(each for each, _ in commands))} - {"and", "or", "not", "thorough"})
+    assert {*AREAS} < {*names} <= {re.match(r"\w+", each)[0] for each in pytestconfig.getini("markers")}
+    for excluding in ("--ignore=$(UPSTREAM)", " $(UPSTREAM)"):
+        selections = [expression for expression, rest in commands if excluding not in rest]
+        for values in itertools.product((False, True), repeat=len(names)):
+            marks = dict(zip(names, values, strict=True), thorough=False)
+            assert any(eval(each, {}, marks) for each in selections), marks
+
+
+def test_every_path_of_an_area_exists_and_every_tool_has_a_smoke_test():
+    assert [path for paths in AREAS.values() for path in paths.split() if not any(ROOT.glob(f"tests/{path}*"))] == []
+    smoking = (path for path in ROOT.glob("tests/brokers/**/*.py") if b"@pytest.mark.smoke" in path.read_bytes())
+    assert {path.stem for path in smoking} >= {"test_assess", "test_disk", "test_conform", "test_lab"}

@@ -85,7 +85,6 @@ def test_seeded_mutants(number):
     assert found(ON) == found(OFF)
 
 
-@pytest.mark.slow
 def test_the_normaliser_that_would_hide_a_stale_high_watermark_is_dropped():
     spec = replace(load_spec("kraft/stale-high-watermark-broken"), counts=None)
     outcome = check(spec, ON)

@@ -52,7 +52,6 @@ def cube() -> System:
 
 @pytest.mark.parametrize("workers", [1, 2])
 @pytest.mark.parametrize("depth", [1, 2, 13, 27, 28, 29])
-@pytest.mark.slow
 def test_counts_are_those_of_the_levels(
     cube: System, depth: int, workers: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -49,7 +49,6 @@ def counter(near=4):
     ("records", "epochs", "missing"),
     [(1, 2, {DIVERGENCE: "records"}), (2, 1, {LOSS: "epochs", DIVERGENCE: "epochs"}), (2, 2, {})],
 )
-@pytest.mark.slow
 def test_kafka_names_the_bound_to_raise(records, epochs, missing):
     bounds = {"records": records, "epochs": epochs, "log_size": 1}
     spec = load_spec("brokers/kip-320-two-replicas").changed(bounds, invariants=[LOSS, DIVERGENCE])

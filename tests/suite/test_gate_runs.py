@@ -87,7 +87,6 @@ def test_an_unchanged_spec_is_not_checked_again() -> None:
     assert [(spec["cached"], spec["exit_code"]) for spec in found["specs"]] == [(True, 1), (True, 0)]
 
 
-@pytest.mark.slow
 def test_a_change_of_a_policy_runs_its_specs_again_and_no_other() -> None:
     written("mine/own.toml", OWN)
     written("mine/my_policy.py", POLICY)
@@ -112,7 +111,6 @@ def test_a_change_of_a_file_that_custom_code_loads_runs_its_spec_again():
     assert cached("own.toml") == {"own": False}
 
 
-@pytest.mark.slow
 def test_other_bounds_or_invariants_are_another_result() -> None:
     written("mine.toml", HOLDS)
     gate("mine.toml")
@@ -122,7 +120,6 @@ def test_other_bounds_or_invariants_are_another_result() -> None:
     assert cached("mine.toml") == {"mine": True}
 
 
-@pytest.mark.slow
 def test_what_is_inconclusive_is_not_kept() -> None:
     written("mine.toml", spec_text('WeakIsr = "holds"\n', bounds=ENDLESS))
     for _ in range(2):

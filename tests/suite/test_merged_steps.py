@@ -62,7 +62,6 @@ def says_why(text):
 
 
 @pytest.mark.parametrize("statement", ['reset(own, "proposal")', "own.isr = own.isr.without(leader)"])
-@pytest.mark.slow
 def test_code_that_assigns_what_a_leader_knows_gets_merged_steps(statement):
     assert load_spec(written(ASSIGNS.format(statement))).all_features()["isr_messages"] == "merged"
 

@@ -1,4 +1,4 @@
-"""Cases of a test that are left to `make test-slow` or `make test-thorough`, where others show the same sooner."""
+"""What `make test` leaves to other targets: areas of lower risk, and cases of a test where others show the same."""
 
 from __future__ import annotations
 
@@ -10,6 +10,16 @@ import pytest
 
 #: Marks that few files have, each with the text that such a file contains.
 RARE = {"kafka": "mark.kafka", "cluster": "mark.cluster", "peers": "mark.peers", "hypothesis": "hypothesis"}
+
+#: By mark, the paths under `tests/` that get it, except for tests marked `smoke`. A fault in what they test cannot turn
+#: the verdict of a check into `holds`.
+AREAS = {
+    "tools": "brokers/",
+    "periphery": """analysis/ simulate/ web/ export/test_compact_picture export/test_export_ export/test_page
+        export/test_report_folder export/test_space_time export/test_svg trace/test_cause explore/test_full_disks
+        suite/test_gate_update suite/test_pytest_plugin project/test_beside_a_project project/test_ci_files""",
+}
+_PREFIXES = {mark: tuple(f"tests/{path}" for path in paths.split()) for mark, paths in AREAS.items()}
 
 
 def slow_unless(soon: bool) -> tuple[pytest.MarkDecorator, ...]:
@@ -42,6 +52,9 @@ def pytest_collection_modifyitems(items):
     tests = {}
     for item in items:
         marks = {mark.name: mark for mark in item.iter_markers()}
+        for mark, prefixes in _PREFIXES.items():
+            if item.nodeid.startswith(prefixes) and "smoke" not in marks:
+                item.add_marker(mark)
         rare = (RARE.keys() & marks) | ({"hypothesis"} if hasattr(getattr(item, "obj", None), "hypothesis") else set())
         for mark in (mark for mark in rare if not may_have(item.path, mark)):
             raise pytest.UsageError(f"-m {mark} would miss {item.nodeid}: its file must contain {RARE[mark]!r}")

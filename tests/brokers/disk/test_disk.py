@@ -38,6 +38,7 @@ def test_the_report(stopped: str, width: str, monkeypatch: pytest.MonkeyPatch, s
     assert ended.out == snapshot
 
 
+@pytest.mark.smoke
 def test_the_last_known_leader_is_elected_and_loses_two_records() -> None:
     """As it then happened: broker 1 was elected, and all logs ended at 3."""
     (found,) = diagnose([Path(LAST_KNOWN)], Question()).partitions
