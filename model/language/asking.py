@@ -18,6 +18,7 @@ from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.arguments import is_argument
 from tidegauge.model.language._internal.draft import draft_of, or_symbolic
+from tidegauge.model.language._internal.methods import strict
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
@@ -56,6 +57,7 @@ def moves(step: Step, cells: tuple[Cell, ...]) -> Expr:
     return ex.conjunction((step.enabled, step.fair_where, ex.disjunction(changes)))
 
 
+@strict
 @or_symbolic
 def enabled(action: ActionFunction | str, /, *unnamed: object, **parameters: Any) -> Truth:
     """Whether an action, which may be given by its name, can be taken: with these parameters, and any others."""
@@ -87,6 +89,7 @@ def _enabled_with(step: Step, declared: tuple[Parameter, ...], given: Mapping[st
     return ex.conjunction((*same, step.enabled))
 
 
+@strict
 @or_symbolic
 def quiet() -> Truth:
     """Whether nothing that the system does by itself would change anything: no action marked as fair."""

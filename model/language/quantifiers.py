@@ -23,6 +23,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.composites import Composite, Either, Value, lift_composite, load, stray_members
 from tidegauge.model.language._internal.containers import copy_of, view
 from tidegauge.model.language._internal.draft import note_choice, or_symbolic
+from tidegauge.model.language._internal.methods import strict
 from tidegauge.model.language._internal.sets import combined_sets
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.sources import Computed
@@ -32,18 +33,21 @@ from tidegauge.model.language.runs import Claim
 from tidegauge.model.language.scalars import Choice, Number, Scalarlike, Truth, as_truth, lift, none, number, wrap
 
 
+@strict
 @or_symbolic
 def all_of(*conditions: Any) -> Truth:
     """Whether every condition holds (true of none). Of temporal formulas, it gives their conjunction."""
     return _junction(Shape.ALL, conditions)
 
 
+@strict
 @or_symbolic
 def any_of(*conditions: Any) -> Truth:
     """Whether some condition holds (false of none)."""
     return _junction(Shape.ANY, conditions)
 
 
+@strict
 @or_symbolic
 def implies(condition: Any, consequence: Any) -> Truth:
     """Whether `consequence` holds wherever `condition` does."""
@@ -52,6 +56,7 @@ def implies(condition: Any, consequence: Any) -> Truth:
     return Truth(Formula(Shape.IMPLIES, expr, (left.formula, right.formula), place=here()), left.fixed and right.fixed)
 
 
+@strict
 @or_symbolic
 def count(*conditions: Any) -> Number:
     """How many of the conditions hold."""
@@ -61,6 +66,7 @@ def count(*conditions: Any) -> Number:
     return number(total)
 
 
+@strict
 @or_symbolic
 def where(condition: Any, then: Value, otherwise: Value) -> Value:
     """`then` in the states where the condition holds, `otherwise` in the others."""
@@ -92,6 +98,7 @@ def _choose(test: ex.Expr, in_order: bool, value: ex.Expr, other: ex.Expr) -> ex
     return ex.choose(test, value, other) if in_order else ex.choose(test, other, value)
 
 
+@strict
 @or_symbolic
 def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
     """The value of the first case whose condition holds, else `otherwise`."""
@@ -106,12 +113,14 @@ def first(cases: Iterable[tuple[Any, Value]], *, otherwise: Value) -> Value:
     return result
 
 
+@strict
 @or_symbolic
 def minimum(*values: Any) -> Number:
     """The smallest of the integers given, or of one iterable of them."""
     return _extreme(ex.minimum_of, values)
 
 
+@strict
 @or_symbolic
 def maximum(*values: Any) -> Number:
     """The largest of the integers given, or of one iterable of them."""

@@ -1,7 +1,11 @@
 """What Python may test or compare while a function is staged, and what the errors advise."""
 
+import pickle
+import runpy
+
 import pytest
 
+from tidegauge.model import language
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import (
@@ -46,6 +50,47 @@ def test_a_method_that_is_not_called_is_refused_with_the_line(method, use):
     with pytest.raises(ModelError, match="without being called") as error:
         numbers_after(act)
     assert error.value.where.line == use.__code__.co_firstlineno
+
+
+def action_of(line, folder):
+    text = f"from tidegauge.model.language import *\ndef act(state):\n    has = state.set.has\n    {line}\n"
+    if folder is None:
+        exec(text, names := {})
+        return names["act"]
+    (folder / "act.py").write_text(text)
+    return runpy.run_path(folder / "act.py")["act"]
+
+
+@pytest.mark.parametrize("has_source", [True, False])
+@pytest.mark.parametrize(
+    "line",
+    [
+        *("require(count == 2)", "require(maximum != 0)", "if quiet: state.n = 1", "require(not enabled)"),
+        *("if has or False: state.n = 1", "require(has or True)", "require(has and True)"),
+        "state.n = 1 if quiet or has else 0",
+    ],
+)
+def test_a_function_that_is_not_called_is_refused_with_the_line(line, has_source, tmp_path):
+    with pytest.raises(ModelError) as error:
+        numbers_after(action_of(line, tmp_path if has_source else None))
+    assert error.value.where.line == 4
+
+
+@pytest.mark.parametrize(
+    ("line", "has_source"),
+    [
+        *(("state.n = count(~(state.set.has or bool)(1))", each) for each in (True, False)),
+        ("total = None or count or sum; state.n = total(True)", True),
+        ("if has: state.n = count(~has(1))", True),
+        ("state.n = int(has == state.set.has or (count in (all_of, count) and has != None))", True),
+    ],
+)
+def test_a_function_may_be_tested_in_order_to_use_it(line, has_source, tmp_path):
+    assert numbers_after(action_of(line, tmp_path if has_source else None)) == [1]
+
+
+def test_a_function_can_be_pickled():
+    assert pickle.loads(pickle.dumps(language.count)) is language.count
 
 
 def test_a_method_can_be_passed_on():

@@ -4,7 +4,7 @@ import inspect
 import logging
 import runpy
 from contextlib import ExitStack, contextmanager, suppress
-from functools import cache
+from functools import cache, lru_cache, partial
 
 import pytest
 
@@ -233,6 +233,37 @@ def requires_in_a_cache(state):
     once()
 
 
+def assigns_in_a_cached_partial(state):
+    once = cache(partial(setattr, state, "n", 1))
+    with when(state.flag):
+        once()
+    once()
+
+
+def reads_in_a_cache(state):
+    read = lru_cache(1)(lambda: state.n)
+    with when(state.flag):
+        state.n = 1
+        read()
+    require(read() == 1)
+
+
+def reads_in_two_caches(state):
+    inner = cache(lambda: state.n)
+    outer = cache(lambda: inner() + 0)
+    with when(state.flag):
+        require(inner() == outer())
+    state.n = 1
+    state.flag = outer() == 1
+
+
+def rebinds_for_a_template(state):
+    n, template = 0, "{n}"
+    with when(state.flag):
+        n = 1
+    state.n = int(template.format(**locals()))
+
+
 def without_source(function):
     names = dict(globals())
     exec(inspect.getsource(function), names)
@@ -240,7 +271,8 @@ def without_source(function):
 
 
 REFUSED = [
-    rebinds_for_a_dictionary,
+    *(rebinds_for_a_dictionary, rebinds_for_a_template),
+    *(assigns_in_a_cached_partial, reads_in_a_cache, reads_in_two_caches),
     *(rebinds_for_locals, rebinds_for_a_running_generator, rebinds_for_a_waiting_generator, rebinds_for_a_handler),
     *(advances_in_a_helper, assigns_in_a_cache, requires_in_a_cache),
     *(returns, returns_a_value, returns_from_two_blocks, breaks, continues, catches, catches_the_refusal),
@@ -318,7 +350,32 @@ def computes_in_a_cache(state):
         state.n = half(2)
 
 
-ALSO_WITHOUT_SOURCE = [logs, returns_afterwards, does_not_take_its_return, skips_nothing, computes_in_a_cache]
+def calls_a_cache_once(state):
+    once = cache(lambda: setattr(state, "n", 1))
+    with when(state.flag):
+        once()
+
+
+def caches_what_does_not_change(state):
+    read = cache(lambda: state.flag)
+    with when(state.flag):
+        require(read())
+        state.n = 1
+    state.flag = read()
+
+
+def formats_other_names(state):
+    name = "flag"
+    with when(state.flag):
+        n = 1
+        state.n = n
+    state.flag = getattr(state, "{name}".format(**locals()))
+
+
+ALSO_WITHOUT_SOURCE = [
+    *(logs, returns_afterwards, does_not_take_its_return, skips_nothing),
+    *(computes_in_a_cache, calls_a_cache_once, caches_what_does_not_change, formats_other_names),
+]
 
 
 @pytest.mark.parametrize(

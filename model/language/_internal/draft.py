@@ -84,11 +84,13 @@ class Draft(Source):
         self._domains: list[Scalar] = []  # of the cells, while guards are ignored
         self._unread: set[int] = set()
         self._unfinished: list[ModelError] = []  # one for each `when` block that has not ended properly
-        self._on_effect: list[Callable[[], None]] = []  # called for each assignment and `require`
+        self._watches: list[Callable[[int | None], None]] = []  # called with the cell of a read, or None for an effect
         self._open = True
 
     def load(self, leaf: int) -> Expr:
         self._want_open()
+        if self._watches:
+            self._notify(leaf)
         self._unread.discard(leaf)
         if leaf in self._faults.unread:
             self._faults.read(leaf)
@@ -96,8 +98,7 @@ class Draft(Source):
 
     def store(self, leaf: int, value: Expr, when: tuple[Expr, ...] = ()) -> None:  # noqa: ARG002  # a source's signature
         self._want_open()
-        for check in self._on_effect:
-            check()
+        self._notify(None)
         if leaf in self._unread:
             raise ModelError(
                 "this is assigned a second time, and the first value was never read",
@@ -111,6 +112,10 @@ class Draft(Source):
         self.assigned[leaf] = here()
         self._unread.add(leaf)
         self._augmented.discard(leaf)
+
+    def _notify(self, read: int | None) -> None:
+        for watch in self._watches:
+            watch(read)
 
     def _stored_back(self) -> None:
         """The set that `|=` changed is assigned to its own place."""
@@ -151,8 +156,7 @@ class Draft(Source):
 
     def require(self, condition: Truth) -> None:
         self._want_open()
-        for check in self._on_effect:
-            check()
+        self._notify(None)
         self._guards_ignored += self.ignores_guards and condition.expr is not ex.TRUE
         if self.ignores_guards or condition.expr is ex.TRUE:
             return
@@ -281,8 +285,10 @@ def being_staged(draft: Draft) -> Iterator[None]:
 
 
 def _want_finished(draft: Draft) -> None:
-    if not draft.is_symbolic and draft._unfinished:
-        raise draft._unfinished[-1]
+    if not draft.is_symbolic:
+        draft._notify(None)
+        if draft._unfinished:
+            raise draft._unfinished[-1]
 
 
 @contextmanager

@@ -1,31 +1,54 @@
-"""Methods that must be called. To Python, `votes.count == 2` is always false, and `if members.has` always true."""
+"""Functions and methods that must be called. To Python, `votes.count == 2` is always false, and `if quiet` true."""
 
 from __future__ import annotations
 
-from functools import partial
+import sys
+from collections.abc import Callable
+from functools import partial, update_wrapper
 from types import FunctionType, MethodType
-from typing import Any
+from typing import Any, TypeVar, cast
 
 from tidegauge.model.errors import ModelError
+from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._syntax.sites import tests_presence
+
+_Function = TypeVar("_Function", bound=Callable[..., Any])
 
 
 class _Bound(partial[Any]):
     """A `partial` adds no Python frame to a call."""
 
-    def _refuse(self, other: object = None) -> Any:
-        if isinstance(other, type):  # `inspect` compares every callable with some classes
-            return NotImplemented
+    def _refuse(self, _other: object = None) -> Any:
         raise ModelError(f"{self!r} is used without being called", where=here(), instead=f"Write {self.__name__}(...)")
 
-    __eq__ = __ne__ = __lt__ = __le__ = __gt__ = __ge__ = __bool__ = _refuse
+    def __eq__(self, other: object) -> Any:
+        return self.func == other if other is None or callable(other) or not drafts else self._refuse()
+
+    def __bool__(self) -> bool:
+        return not drafts or tests_presence(sys._getframe(1), self) or bool(self._refuse())
+
+    __lt__ = __le__ = __gt__ = __ge__ = _refuse
     __hash__ = object.__hash__
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self.func, name) if name != "__wrapped__" else self.func
 
     def __repr__(self) -> str:
-        return f"the method {self.__name__}"
+        return f"the {type(self.func).__name__} {self.__name__}"
+
+
+class _Named(_Bound):
+    def __reduce__(self) -> Any:
+        return self.__name__
+
+    def __get__(self, value: object, owner: object = None) -> Any:
+        return self if value is None else MethodType(self, value)
+
+
+def strict(function: _Function) -> _Function:
+    """Comparing or testing the marked function raises `ModelError` while a function is staged."""
+    return cast(_Function, update_wrapper(_Named(function), function))
 
 
 class _Method:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import inspect
+import re
 import sys
-from functools import partial
 from types import FrameType, TracebackType
 from typing import Any
 
@@ -49,16 +49,17 @@ class _When:
             raise self._error
         self._block, self._locals, self._memory = block, dict(frame.f_locals), Memory(seen_by(frame))
         self._may_advance = self._memory.has_iterator() and self._uses_iterator(frame)
-        cached = [getattr(inspect.unwrap(each), "__code__", None) for each in self._memory.cached_functions()]
-        self._checks = self._draft._on_effect if cached and not self._draft.is_symbolic else []
-        self._checks.append(partial(self._want_no_cache, frame, cached))
+        self._caches = (
+            [] if self._draft.is_symbolic else [_Cache(each, self) for each in self._memory.cached_functions()]
+        )
         self._was_ruled_out = self._draft.is_ruled_out
         self._draft.allow_overwriting()
         self._scope = only_if(self._condition)
         self._scope.__enter__()
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> bool:
-        self._checks.pop()
+        for each in self._caches:
+            each.leave()
         is_never = is_false(self._condition)  # so Python would not have met an error in the block
         if error is not None and not isinstance(error, Exception if is_never else Impossible):
             self._refuse("an exception leaves this block and is caught", "Catch it inside the block")
@@ -78,14 +79,9 @@ class _When:
         named = (frame.f_globals | self._locals).items()
         return Memory(lambda: [value for name, value in named if self._block.reads(name)]).has_iterator()
 
-    def _want_no_cache(self, outer: FrameType, cached: list[Any]) -> None:
-        """A later call would do nothing, also in the states where this one has no effect."""
-        frame: FrameType | None = sys._getframe(1)
-        while frame and frame is not outer:
-            if frame.f_code in cached:
-                what = f"this block calls {frame.f_code.co_name}, which is cached, and assigns or has a guard"
-                raise self._refuse(what, "Remove the cache")
-            frame = frame.f_back
+    def _is_read_later(self, name: str, frame: FrameType) -> bool:
+        texts = (each for each in (*frame.f_code.co_consts, *self._memory._before) if isinstance(each, str))
+        return self._block.reads_later(name, any(re.search(rf"[{{(]{name}\b", each) for each in texts))
 
     def _want_no_other_effect(self, frame: FrameType, is_at_end: bool) -> None:
         if not is_at_end and self._block.is_left_early(frame.f_lasti):
@@ -93,9 +89,38 @@ class _When:
             raise self._refuse("return, break or continue leaves this block", instead)
         now = dict(frame.f_locals)
         for name in self._locals | now:
-            if now.get(name, self) is not self._locals.get(name, self) and self._block.reads_later(name):
+            if now.get(name, self) is not self._locals.get(name, self) and self._is_read_later(name, frame):
                 instead = f"Write {name} = where(condition, new, old) outside the block"
                 raise self._refuse(f"this block assigns the local name {name}, which is read later", instead)
         if self._may_advance or self._memory.has_changed():
             instead = "Change only the state in it. Give it lists in place of iterators"
             raise self._refuse("this block may change a Python object", instead)
+
+
+class _Cache:
+    """A cache that a block fills is also filled for the states in which Python would skip the block. A later hit is
+    wrong there if the call had an effect, or read a value that has changed since."""
+
+    def __init__(self, function: Any, block: _When) -> None:
+        self._function, self._block, self._before = function, block, function.cache_info()
+        self._uses: list[tuple[int | None, object]] = []
+        self._hits: int | None = None  # counted once the block has ended
+        block._draft._watches.append(self._watch)
+
+    def leave(self) -> None:
+        now, inner = self._function.cache_info(), Memory(lambda: [self._function]).cached_functions()
+        self._hits = now.hits
+        if now.misses != self._before.misses:  # it may have its result from another cache
+            self._uses = [use for each in self._block._caches if each._function in inner for use in each._uses]
+
+    def _watch(self, read: int | None) -> None:
+        now, cells = self._function.cache_info(), self._block._draft.cells
+        if self._hits is None:
+            if now.misses - now.currsize != self._before.misses - self._before.currsize:  # a call is running
+                self._uses.append((read, None if read is None else cells[read]))
+            return
+        if now.hits > self._hits and any(at is None or cells[at] is not value for at, value in self._uses):
+            raise self._block._refuse(
+                "this block calls a cached function that is called again later", "Remove the cache"
+            )
+        self._hits = now.hits

@@ -40,8 +40,8 @@ class Block:
     def _reads(self, name: str) -> bool:
         return _Liveness(name).before([self._node.items[1:], self._node.body], False, _Exits())
 
-    def _reads_later(self, name: str) -> bool:
-        flow = _Liveness(name)
+    def _reads_later(self, name: str, is_in_template: bool) -> bool:
+        flow = _Liveness(name, is_in_template)
         flow.before(self._path[0].body, False, _Exits())
         # A generator or lambda in the head of a loop around the block runs again in the next turn.
         heads = (node for each in self._path if isinstance(each, ast.For) for node in ast.walk(each.iter))
@@ -65,9 +65,10 @@ class _Exits(NamedTuple):
 
 
 class _Liveness:
-    """A backward analysis for one name."""
+    """A backward analysis for one name. `text.format(**locals())` reads it only if it `is_in_template`."""
 
-    def __init__(self, name: str) -> None:
+    def __init__(self, name: str, is_in_template: bool = True) -> None:
+        self._is_in_template = is_in_template
         self._names = {name, "__" + name.partition("__")[2]}  # in a class, `__n` is stored as `_Class__n`
         self.live_after: set[ast.With] = set()
 
@@ -81,6 +82,12 @@ class _Liveness:
                 return after
             case ast.Name(id=name, ctx=use) if name in self._names:
                 return after if isinstance(use, ast.Del) else isinstance(use, ast.Load)
+            case (
+                ast.Call(ast.Attribute(text, "format"), [], [ast.keyword(None, names)])
+                | ast.Call(ast.Attribute(text, "format_map"), [names])
+                | ast.BinOp(text, ast.Mod(), names)
+            ) if ast.unparse(names) in ("locals()", "vars()"):
+                return self._is_in_template or live(text, after)
             case ast.Call(ast.Name("locals" | "vars"), []) | ast.Call(
                 ast.Name("eval" | "exec"), [_] | [_, ast.Constant(None), *_]
             ):

@@ -56,14 +56,16 @@ class Block:
             ours, theirs = (self._settled(self._next(each.offset)) for each in (ours, theirs))
         return False
 
-    def _reads_later(self, name: str) -> bool:
+    def _reads_later(self, name: str, is_in_template: bool) -> bool:
         """Whether some path from the end reads the local variable before it assigns it."""
         assert self.end is not None
         listed: Any = self._at.values()
         around = (each for each in listed if each.opname == "FOR_ITER" and each.offset < self._start < each.argval)
         heads = {each.positions.lineno for each in around}
         running = (each.argval for each in listed if _is_generator(each.argval) and each.positions.lineno in heads)
-        if ("LOAD_GLOBAL", "locals") in map(_effect, listed) or any(name in each.co_freevars for each in running):
+        named = [each.argval for each in listed]
+        formats = 0 if is_in_template else named.count("format") + named.count("format_map")
+        if named.count("locals") > formats or any(name in each.co_freevars for each in running):
             return True
         waiting, seen = [self.end], set()
         while waiting:
@@ -101,6 +103,14 @@ def _first_use(instruction: dis.Instruction, name: str) -> str:
 def drops_result(frame: FrameType) -> bool:
     """Whether the call that the frame is making is a statement of its own."""
     return next(each for each in dis.get_instructions(frame.f_code) if each.offset > frame.f_lasti).opname == "POP_TOP"
+
+
+def keeps_tested(frame: FrameType) -> bool:
+    """Whether the frame is testing `a` in `x = a or b`."""
+    code = list(dis.get_instructions(frame.f_code))
+    before = [each.opname for each in code if each.offset < frame.f_lasti][-1]
+    jump = next((each.opname for each in code if each.offset >= frame.f_lasti and "JUMP" in each.opname), "")
+    return "IF_TRUE" in jump and (before == "COPY" or jump.endswith("OR_POP"))
 
 
 @lru_cache(maxsize=256)

@@ -75,6 +75,19 @@ def drops_result(frame: FrameType) -> bool:
     return isinstance(path[-2], ast.Expr) if path else bytecode.drops_result(frame)
 
 
+def tests_presence(frame: FrameType, function: object) -> bool:
+    """Whether the frame tests a function in order to use it: `f = function or default`, or `if f: f(x)`."""
+    path, names = path_to(frame), [name for name, each in frame.f_locals.items() if each is function]
+    if not path:
+        return bytecode.keeps_tested(frame)
+    scope = next(each for each in reversed(path) if isinstance(each, ast.FunctionDef | ast.Lambda | ast.Module))
+    used = (part for each in ast.walk(scope) if isinstance(each, ast.Call) for part in (each.func, *each.args))
+    match path:
+        case [*_, outer, ast.BoolOp(ast.Or()) as either] if either is not getattr(outer, "test", None):
+            return not isinstance(outer, ast.UnaryOp | ast.BoolOp | ast.comprehension)
+    return any(getattr(each, "id", None) in names for each in used)
+
+
 @once_per_site
 def starts_clause(frame: FrameType) -> bool | None:
     """Whether the frame wants an iterator for a `for` clause of a generator expression that has no `:=`, and so keeps
