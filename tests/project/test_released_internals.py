@@ -4,6 +4,7 @@ import json
 import pickle
 import tarfile
 from dataclasses import replace
+from importlib import import_module
 
 import pytest
 from released_stars import recorded, star
@@ -14,8 +15,9 @@ from tidegauge.checker.analysis.mutant_results import MutantResult, MutantStatus
 from tidegauge.checker.analysis.mutation import _explained
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
+from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Model, kafka
 from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.language.marks import ActionFunction
 
 THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 SMALL, KIP_966 = Bounds(2, 1, 1, 2, 1, 1, 1), NAMED_VARIANTS["kraft/kip-966"]
@@ -35,6 +37,8 @@ def hash_with(code, folder, variant=KIP_966, bounds=SMALL):
         (KAFKA, "write_record", "Bounds"),
         ("tidegauge.model.language", "lemma", "count"),
         (f"{KAFKA}.core.leader", "start_leading", "write"),
+        ("tidegauge.model.language.expr", "forget", "negate"),
+        ("tidegauge.checker.cli.check", "method_option", "command"),
     ],
 )
 def test_a_star_import_replaces_only_names_that_it_always_bound(module, later, first):
@@ -42,12 +46,15 @@ def test_a_star_import_replaces_only_names_that_it_always_bound(module, later, f
     assert (own[later], callable(own[first]), callable(star(module)[later])) == (None, True, True)
 
 
-@pytest.mark.parametrize("prefix", [f"{KAFKA}.mechanisms.failures.c", pytest.param("tidegauge", marks=THOROUGH)])
-def test_a_star_import_keeps_every_name_that_no_private_module_gave_it(prefix):
+@pytest.mark.parametrize(
+    "prefix",
+    [f"{KAFKA}.mechanisms.failures", f"{KAFKA}.core", f"{KAFKA}.protocol", pytest.param("tidegauge", marks=THOROUGH)],
+)
+def test_a_star_import_keeps_every_name(prefix):
     modules = {name: each for name, each in recorded().items() if name.startswith(prefix) and ".ray_" not in name}
     lost = [(module, name) for module, names in modules.items() for name in names.keys() - star(module).keys()]
     assert modules
-    assert [(module, name) for module, name in lost if "._" not in modules[module][name][0].replace("__", "")] == []
+    assert lost == []
 
 
 def test_a_star_import_does_both_in_a_mechanism(tmp_path):
@@ -55,6 +62,11 @@ def test_a_star_import_does_both_in_a_mechanism(tmp_path):
         f"forget_progress = 7\nfrom {KAFKA}.mechanisms.failures.crashes import *\nFEATURES = []\n"
         "def install(model):\n    assert forget_progress == 7 and Bool() and crash\n"
     )
+    assert hash_with(code, tmp_path) == hash_with(NOTHING, tmp_path)
+
+
+def test_a_mechanism_gets_what_a_private_module_gave_a_public_one(tmp_path):
+    code = f"from {KAFKA}.mechanisms.failures.losses import *\nFEATURES = []\ndef install(model):\n    assert is_same\n"
     assert hash_with(code, tmp_path) == hash_with(NOTHING, tmp_path)
 
 
@@ -97,6 +109,76 @@ def test_a_handler_of_replication_can_be_removed(tmp_path):
     assert hash_with(code, tmp_path) == "f1242e50f83c0a1a5b2fe49a15e6f1c8"  # as in 2d996a79
 
 
+@pytest.mark.parametrize("undo", ["clear()", "pop(0)", "__delitem__(slice(None))"])
+def test_clearing_or_indexing_a_list_spares_replication_as_in_13c8ed7a(undo, tmp_path):
+    code = (
+        "def mine(own):\n    own.high_watermark = 0\n"
+        f"def install(model):\n    model.on('truncate', mine)\n    model.hooks['truncate'].{undo}\n"
+    )
+    assert hash_with(code, tmp_path) == hash_with(NOTHING, tmp_path)
+
+
+def test_a_position_that_only_2d996a79_had_is_a_handler_of_replication():
+    assert assemble(KIP_966, SMALL).hooks["truncate"][0].__name__ == "truncate_cache"
+
+
+def test_separate_messages_have_their_handlers_and_a_rule_that_can_be_pickled():
+    model = assemble(load_spec("releases/kafka-4.4").variant, SMALL)
+    assert pickle.loads(pickle.dumps(model.rule("brokers"))) == model.rule("brokers")
+    assert [each.__name__ for each in model.hooks["forget"]] == ["forget_followers", "forget_messages"]
+
+
+NOTIFYING = f"""from {KAFKA}.core.leader import *
+FEATURES = []
+@action
+@notifies("epoch_cache", "producer")
+def write(state, leader: Replica, *, records, min_insync, producer):
+    own = state.replicas[leader]
+    offset, written = own.log.length, state.next_record
+    require(presumes_leadership(state, leader), ~own.log.is_full, written < records)
+    require(producer.admits(state, own.isr, min_insync))
+    own.log.append(record(id=written, epoch=own.leader_epoch))
+    state.next_record = written + 1
+    fire("produce", state, leader, written, offset)
+    fire("append", state, leader, offset)
+def install(model):
+    model.replace("write", write)
+"""
+
+
+def test_an_action_can_notify_the_bundles(tmp_path):
+    variant = replace(KIP_966, acks="1")
+    assert hash_with(NOTIFYING, tmp_path, variant) == hash_with(NOTHING, tmp_path, variant)
+
+
+def installed(modules):
+    model = Model(KIP_966, SMALL)
+    for each in modules.split():
+        import_module(f"{KAFKA}.{each.replace('+', 'mechanisms.')}").install(model)
+    return [each.function.__name__ for each in model.parts if isinstance(each, ActionFunction)]
+
+
+def test_a_model_can_be_installed_module_by_module():
+    modules = """core.controller +elections +kraft +eligible core.synchrony +epoch_caches +positions core.leader
+    +alter_partition +ledger core.follower core.fetch +crashes +restarts +shutdown +flush +losses core.invariants
+    core.quiet core.runs lemmas reductions"""
+    whole, part = installed(modules), installed(modules.replace("core.fetch", ""))
+    assert whole == list(kafka(KIP_966, SMALL).action_named)
+    assert part == [each for each in whole if not each.startswith(("fetch", "follow"))]
+
+
+def test_one_module_installs_all_as_in_13c8ed7a():
+    assert installed("core.leader") == list(kafka(KIP_966, SMALL).action_named)
+
+
+def test_undocumented_names_of_the_first_release():
+    assert star("checker.cli.check")["check"] is star("tidegauge.checker.cli.check")["command"]
+    fates = star("checker.fates")
+    caught = fates["Fate"](None, finding=fates["Finding"].CAUGHT)
+    assert fates["Hunt"]((), fates=(caught,)).caught == (caught,)
+    assert star("checker.export.page")["breakable"]("<aB") == "&lt;a<wbr>B"
+
+
 def test_rules_are_the_released_functions_and_can_be_pickled():
     model = assemble(KIP_966, SMALL)
     assert model.rule("caught_up") is star(f"{KAFKA}.core.synchrony")["by_position"]
@@ -106,7 +188,7 @@ def test_rules_are_the_released_functions_and_can_be_pickled():
 
 USES_ALL = """
 def install(model):
-    assert model.hooks
+    assert [list(each) for each in model.hooks.values()]
     for name in list(model.rules):
         if name in "caught_up fetch_fencing isr_expansion asks diverging removed late_deletion".split():
             model.rules[name] = model.rule(name)

@@ -44,7 +44,7 @@ def add(prefix):
         for each in files
     }
     for module, path in paths.items():
-        if "._" not in module and "checker.cli" not in module:
+        if "._" not in module:
             bound = {
                 k for k, v in star(module).items() if k[0] != "_" and v is not sys.modules.get(f"{module}.{k}", ...)
             }

@@ -45,8 +45,8 @@ _UNDO: Final = "__tidegauge_undo_"
 _OF_TODAYS_MODEL: Final = {"bounds", "chosen", "event", "features", "hook", "rule", "rules"}
 #: Also the packages that a module has left.
 _ADAPTED: Final = {*ALIASES, *GAINED_FIELDS, *(old.rpartition(".")[0] for old in MOVED)}
-#: A module with `__getattr__` is slower to read from, and pytest must load its plugin itself.
-_UNTOUCHED: Final = ("model.language.expr", "checker.pytest_plugin", "checker.cli")
+_HOT: Final = "tidegauge.model.language.expr"  # a module with `__getattr__` is slower to read from
+_PLUGIN: Final = "checker.pytest_plugin"  # which pytest must load itself
 _STARRED: Final[dict[str, set[str]]] = {}  # what `import *` is about to read, which the program may never use
 _ROOT: Final = Path(__file__).parent.parent
 
@@ -205,7 +205,7 @@ def exported_names(module: str) -> list[str]:
     """The names that `from module import *` binds."""
     spaces = [vars(import_module(each)) for each in current_modules(module)]
     listed = spaces[0].get("__all__", spaces[0].get(_LISTED))
-    if listed is not None:
+    if isinstance(listed, list | tuple):
         return list(listed)
     renamed = [old.partition(":")[2] for old in RENAMED if old.startswith(f"{module.removeprefix(_PREFIX)}:")]
     renamed += [old.partition(":")[2] for old in FIRST_RENAMED if old.startswith(f"{module}:")]
@@ -223,6 +223,18 @@ def _star(module: str, own: Mapping[str, object]) -> list[str]:
         found = [name for name in wanted if hasattr(sys.modules[module], name)]
     _STARRED[module] = set(found)
     return found
+
+
+class _StarNames:
+    """An `__all__` that depends on the importer, for a module without `__getattr__`."""
+
+    def __init__(self, module: str) -> None:
+        self._module, self._names = module, list[str]()
+
+    def __getitem__(self, at: int) -> str:
+        if at == 0:
+            self._names = _star(self._module, sys._getframe(1).f_locals)
+        return self._names[at]
 
 
 class _Alias(ModuleType):
@@ -278,6 +290,9 @@ class _ForwardingLoader(SourceFileLoader):
 
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
+        if module.__name__ == _HOT:
+            vars(module)["__all__"] = _StarNames(_HOT)
+            return
         vars(module).setdefault("__getattr__", partial(_attribute, module.__name__, warn=True))
         for each in vars(module).values() if module.__name__.removeprefix(_PREFIX) in GAINED_FIELDS else ():
             if isinstance(each, type) and each.__module__ == module.__name__ and "__setstate__" in vars(each):
@@ -339,7 +354,7 @@ class Finder:
                 return None
         elif source := _source(short):
             lost_names = short in MOVED or short in SUPPLIED or any(old.startswith(f"{short}:") for old in RENAMED)
-            is_public = "._" not in short and not short.startswith(_UNTOUCHED)
+            is_public = "._" not in short and short != _PLUGIN
             spec = PathFinder.find_spec(name, path) if lost_names or is_public or short in _ADAPTED else None
             if spec:
                 spec.loader = _ForwardingLoader(name, str(source))

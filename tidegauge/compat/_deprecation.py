@@ -18,7 +18,7 @@ def is_documented(module: str, name: str = "") -> bool:
 def warning(module: str, name: str, home: str, new_name: str) -> str | None:
     """For a name that `module` had, and that `home` has today."""
     home = public(home)
-    is_private = "._" in home and module.startswith("tidegauge.")
+    is_private = "._" in home and (module.startswith("tidegauge.") or ".compat." in home)
     if (home, new_name) == (module, name) or is_private or is_documented(module, name):
         return None
     return f"{module}.{name} is deprecated; use {home}.{new_name}"

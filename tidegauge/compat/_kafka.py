@@ -7,6 +7,7 @@ import inspect
 import sys
 from collections.abc import Callable
 from dataclasses import asdict, replace
+from pathlib import Path
 from typing import Any, Final
 
 from tidegauge.compat import _kafka_rules as _rules
@@ -16,12 +17,16 @@ from tidegauge.model.kafka import _protocol
 from tidegauge.model.kafka._assembly import replication as _replication
 from tidegauge.model.kafka._assembly.features import SHIPPED_FEATURES
 from tidegauge.model.kafka._extension.assembly import Model
+from tidegauge.model.kafka._extension.assembly import name_of as _name_of
 from tidegauge.model.kafka._extension.context import SELECTED, Selected
 from tidegauge.model.kafka._extension.features import Choices
+from tidegauge.model.kafka._extension.loader import is_custom as _is_custom
 from tidegauge.model.kafka._extension.order import PROPERTY_ORDER
 from tidegauge.model.kafka._extension.released import as_imported, takes
 from tidegauge.model.kafka._optional.clients import ledger as _ledger
 from tidegauge.model.kafka._optional.clients.reads import latest_offset_never_back
+from tidegauge.model.kafka._proofs import lemmas as _lemmas
+from tidegauge.model.kafka._proofs import reductions as _reductions
 from tidegauge.model.kafka._protocol import checks as _checks
 from tidegauge.model.kafka._protocol import initial as _initial
 from tidegauge.model.kafka._protocol import invariants as _invariants
@@ -147,12 +152,32 @@ def starting_from(initial: Initial) -> Function:
 # Modules that each installed a part
 
 
-def install(model: Model) -> None:
-    """The first call installs all of replication."""
+#: The actions and properties that each added in 0.3.0.
+_LINES: Final = Path(__file__).with_name("_parts.txt").read_text(encoding="utf-8").splitlines()
+_PARTS: Final = {module: names for module, *names in map(str.split, _LINES)}
+_STILL_SEPARATE: Final = {"ledger": _ledger, "lemmas": _lemmas, "reductions": _reductions}
+
+
+def install(model: Model, _module: str = "") -> None:
+    """The first call installs all of replication, as in 0.4.0. Only a program for an earlier release goes on to the
+    ledger, and it has to. From then on, a module's actions and properties wait for its own call."""
+    if _module in _STILL_SEPARATE and "_installed" not in vars(model):
+        _STILL_SEPARATE[_module].install(model)
+        return
     if SELECTED not in model.rules:
         _replication.install(model)
+    called, waiting = vars(model).setdefault("_installed", (set(), []))
+    called.update(_PARTS.get(_module, ()))
+    if _module == "ledger":
+        later = set().union(*_PARTS.values()) - called
+        waiting += [each for each in model.parts if _name_of(each) in later and not _is_custom(each.function)]
+        for each in waiting:
+            model.replace(each)
+    model.add(*(each for each in waiting if _name_of(each) in called))
+    waiting[:] = [each for each in waiting if _name_of(each) not in called]
 
 
+globals().update({f"install_{each}": functools.partial(install, _module=each) for each in _PARTS | _STILL_SEPARATE})
 globals().update(
     {
         f"FEATURES_OF_{module.rpartition('.')[2].upper()}": tuple(SHIPPED_FEATURES[each] for each in names.split())

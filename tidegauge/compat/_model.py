@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+import sys
+from collections import defaultdict
+from contextlib import suppress
 from dataclasses import fields, replace
 from functools import partial
-from typing import Any
+from typing import Any, Final
 
 from tidegauge.compat import _kafka_rules as old
 from tidegauge.model.kafka._extension.assembly import Model
-from tidegauge.model.kafka._extension.context import SELECTED, SHIPPED_RULES, Selected
-from tidegauge.model.kafka._extension.handlers import LISTED
+from tidegauge.model.kafka._extension.context import SELECTED, SHIPPED_RULES, Selected, passing, selected, with_rules
+from tidegauge.model.kafka._extension.handlers import EVENTS, LISTED
 from tidegauge.model.kafka._protocol import assumption, failures, fetch, follower, leader, state
 from tidegauge.model.kafka.core.rules import BUNDLES, always, nothing
+from tidegauge.model.language._internal.draft import drafts
 
 
 def _handlers(has: Selected) -> list[tuple[str, Any, bool, str, object]]:
@@ -59,14 +63,97 @@ class _Without:
         return getattr(self._features, name)
 
 
+#: As `_handlers`, for those of private modules: a feature, the choice that had them, and each as `hook:name`.
+_PRIVATE: Final = (
+    ("isr_messages", "separate", "become_leader:change_role become_follower:change_role forget:forget_messages"),
+    ("fetch_requests", "may-be-late", "restart:note_restart"),
+    (
+        "fetch_recording",
+        "after-check",
+        "become_follower:step_down forget:drop_replica_objects restart:drop_earlier_life",
+    ),
+    ("min_insync_change", "any", "start:start_with_bound become_leader:read_with_election"),
+    ("min_insync_fencing", "none", "become_follower:lower_with_epoch"),
+    ("failed_directory", "dropped", "restart:replace_disk"),
+    ("counts_recovered", True, "power_loss:lose_page_cache truncate:truncate_recovered"),
+    (
+        "response_records",
+        "several",
+        "become_follower:end_response become_leader:end_response forget:drop_later_records",
+    ),
+    ("outsider_offsets", "kept", "fetch:remember_offset become_leader:recall_offsets"),
+    ("outsider_offsets", "kept", "become_follower:step_down forget:forget_offsets"),
+    ("empty_epoch", "kept", "stop:drop_beyond_end"),
+)
+#: The features whose handlers that release listed too.
+_LISTED_IN_0_4: Final = ("has_retention", "fetch_at_log_start", "has_clauses")
+
+
+def _share(hook: str, name: str, feature: str, rows: list[Any]) -> Any:
+    """A handler that does what the event does for one feature."""
+
+    def handler(*arguments: Any) -> None:
+        others = {key: value for at, _, applies, key, value in rows if at == hook and applies and key != feature}
+        with with_rules(hooks=defaultdict(list), **{LISTED: {}}), passing({SELECTED: _Without(selected(), **others)}):
+            EVENTS[hook](*arguments)
+
+    handler.__name__ = name
+    return handler
+
+
+class _Handlers(list[Any]):
+    """0.3.0 listed the handlers of replication, and 0.4.0 did not. They appear once custom code searches the list, or
+    asks for a position that it lacks. Until then, `clear()` and positions mean what they did in 0.4.0."""
+
+    def __init__(self, model: Model, hook: str, rows: list[Any]) -> None:
+        super().__init__(model._hooks[hook])
+        self._model, self._hook, self._hidden = model, hook, [each for each in rows if each[3] not in _LISTED_IN_0_4]
+        self._show([each for each in rows if each not in self._hidden])
+
+    def _show(self, rows: list[Any]) -> None:
+        """Move this work from the event to the list, where custom code can run, reorder or remove it."""
+        while rows:
+            (hook, handler, _, feature, value), listed = rows.pop(), self._model.rules[LISTED]
+            self.insert(0, handler)
+            listed[hook] = partial(listed.get(hook, _Without), **{feature: value})
+
+    @staticmethod
+    def _showing(method: Any, *, by_position: bool = False) -> Any:
+        def call(self: _Handlers, *arguments: Any) -> Any:
+            if by_position and (method, *arguments) != (list.__getitem__, slice(None)):
+                with suppress(IndexError):
+                    return method(self, *arguments)
+            is_custom = not sys._getframe(1).f_globals.get("__name__", "").startswith("tidegauge.")
+            if is_custom and self._model._hooks.get(self._hook) is self:
+                if drafts:  # an event may be running
+                    return method([each[1] for each in self._hidden] + self, *arguments)
+                self._show(self._hidden)
+            return method(self, *arguments)
+
+        return call
+
+
+for _name in ("__iter__", "__reversed__", "__contains__", "copy", "count", "index", "remove"):
+    setattr(_Handlers, _name, _Handlers._showing(getattr(list, _name)))
+for _name in ("__getitem__", "__setitem__", "__delitem__", "pop"):
+    setattr(_Handlers, _name, _Handlers._showing(getattr(list, _name), by_position=True))
+
+
 def list_handlers(model: Model) -> None:
-    """Move this work from the events to the lists, where custom code can run, reorder or remove it."""
     if SELECTED in model.rules and LISTED not in model.rules:
-        features, listed = model.rules[SELECTED], model.rules.setdefault(LISTED, {})
-        for hook, handler, applies, feature, value in reversed(_handlers(features)):
-            if applies:
-                model._hooks[hook].insert(0, handler)
-                listed[hook] = partial(listed.get(hook, _Without), **{feature: value})
+        features, model.rules[LISTED] = model.rules[SELECTED], {}
+        rows = _handlers(features)
+        rows += [
+            (hook, _share(hook, name, feature, rows), getattr(features, feature) == choice, feature, "")
+            for feature, choice, handlers in _PRIVATE
+            for hook, name in (each.split(":") for each in handlers.split())
+        ]
+        for hook in model._hooks:
+            model._hooks[hook] = _Handlers(model, hook, [each for each in rows if each[0] == hook and each[2]])
+
+
+def outdate_earlier_life(state: Any, replica: Any) -> None:
+    SHIPPED_RULES["brokers.registered"](state, replica)
 
 
 def _plain_rules(has: Selected) -> dict[str, Any]:
@@ -85,7 +172,9 @@ def _plain_rules(has: Selected) -> dict[str, Any]:
         "brokers.works": old.is_up if has_crashes else always,
         "brokers.electable": old.may_lead if has_crashes else always,
         "brokers.accepts": has.reassignment == "none" and (old.of_this_life if has.has_broker_epochs else always),
-        "brokers.registered": (is_merged and old.forget_positions_of) if has.has_kip_903 else nothing,
+        "brokers.registered": (old.forget_positions_of if is_merged else outdate_earlier_life)
+        if has.has_kip_903
+        else nothing,
         "brokers.adopted": not (is_late and has.answer_fencing == "leader-epoch")
         and (old.forget_registration if has.has_registrations else nothing),
         "brokers.led": old.forget_isr if is_kraft else nothing,

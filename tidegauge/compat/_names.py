@@ -6,6 +6,7 @@ first two chain, so they never need an update.
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Final
 
 
@@ -78,6 +79,17 @@ MOVED: Final[dict[str, str]] = {
         "model.language._internal.*",
         "clashes composites containers draft sets source_location sources updates",
     ),
+    # Private modules whose names public ones had imported
+    **_each("model.language._*", "model.language._internal.*", "conditional sizeless subsets"),
+    **_each("model.kafka.*", "compat._kafka_helpers", "_extension.bundles _display.whereabouts"),
+    "model.kafka._custom_code": "compat._kafka_helpers model.kafka._staging.fallback",
+    "model.kafka._extension.custom_mechanism": "model.kafka._staging.custom_mechanism",
+    "checker.spec._messages": "compat._kafka_helpers checker._kafka.spec.traits",
+    "checker.brokers.disk._copies": "checker._operations.disk.copies",
+    **{
+        f"checker.{old}": f"checker.{old.replace('._', '._internal.')}"
+        for old in ("certify._lemma_search", "prove._order_terms", "report._suggestion", "trace._cause")
+    },
     # model.kafka
     **_each("model.*", "", "kafka kafka.truncation"),
     "model.kafka.deprecated": "compat._kafka compat._kafka_rules",
@@ -94,6 +106,8 @@ RENAMED: Final[dict[str, str]] = {
     "checker.explore.crew:Crew": "checker.explore.threads.pool:WorkerPool",
     "checker.explore.recruits:Recruits": "checker.explore.cluster.member_config:MemberConfig",
     # model
+    "model.kafka._custom_code:alternatives": "model.kafka._staging.fallback:_alternatives",
+    "model.kafka.deprecated:notifies": "compat._kafka_helpers:notifies",
     "model.kafka.kraft:RESTARTS": "model.kafka.mechanisms.restarts:REGISTRATIONS",
     "model.kafka.late_answers:ACTIONS": "model.kafka.deprecated:LATE_ACTIONS",
     "model.kafka.mechanisms.eligible:leader_candidates": "model.kafka._protocol.checks:electable",
@@ -113,6 +127,10 @@ ALIASES: Final = {
     "checker._operations.disk.judgements": "Weight.DOUBT=INCONCLUSIVE doubt=inconclusive",
     "checker._operations.disk.pictures": "film_of=timeline_of",
     "checker._operations.disk.report": "quiet_text.told=shown",
+    "checker.analysis.mutant_results": (
+        "MutantResult.finding=status MutantResult.is_caught=is_killed MutationReport.fates=results "
+        "MutationReport.caught=killed"
+    ),
     "checker.analysis.endings": "MOST_TOLD=MAX_SHOWN",
     "checker.explore.core.arrays": "Bucket.told=new_count Outbox.told=new_count",
     "checker.explore.core.random_walks": "Ground.walk.told=progress",
@@ -154,6 +172,10 @@ ALIASES: Final = {
 #: As `MOVED`, for the moves between the first two releases.
 FIRST_RELEASE: Final = {
     **_each("checker.*", "checker.suite.*", "compare gate judgement result_cache row sweep"),
+    "checker.cli.listing": "checker.cli.list",
+    "checker.cli.settings": "checker.cli.specs",
+    "checker.cli.watching": "checker.report.console",
+    "checker.fates": "checker.analysis.mutant_results",
     "checker.compile.calls": "checker.compile.python_calls",
     **_each(
         "checker.compile.native_*",
@@ -287,6 +309,15 @@ for _home, _moved in {
     RENAMED.update(_each("model.kafka._optional.storage.log_start:*", f"model.kafka.{_home}:*", _moved))
 for _old in FEATURES_BY_MODULE:
     RENAMED[f"model.kafka.{_old}:FEATURES"] = f"model.kafka.deprecated:FEATURES_OF_{_old.rpartition('.')[2].upper()}"
+for _old, _leaves in {
+    "core.": "controller leader follower fetch synchrony invariants quiet runs",
+    "mechanisms.controller.": _OF_CONTROLLER,
+    "mechanisms.failures.": "crashes flush kraft_shutdown losses restarts shutdown",
+    "mechanisms.replication.": _OF_REPLICATION,
+    "mechanisms.clients.": "ledger",
+    "": "lemmas reductions",
+}.items():
+    RENAMED.update(_each(f"model.kafka.{_old}*:install", "model.kafka.deprecated:install_*", _leaves))
 for _old, _homes in (*_KAFKA_MOVED.items(), *DOCUMENTED.items()):
     _listed = MOVED.get(f"model.kafka.{_old}", "").split()
     MOVED[f"model.kafka.{_old}"] = " ".join([*(f"model.kafka.{home}" for home in _homes.split()), *_listed])
@@ -309,6 +340,7 @@ GAINED_FIELDS: Final = """
     checker.suite._internal.judgement checker.trace._internal.frames checker._operations.disk.findings
     checker._operations.lab.plan checker._operations.lab.run checker._operations.lab.settings model.language.parts
     checker.certify.result
+    model.language.reductions
 """.split()  # noqa: SIM905  # a list would take a line for each
 
 #: Private fields that are gone, by the class and field that they followed. A pickle keeps their places. `*` marks those
@@ -323,35 +355,10 @@ LOST_FIELDS: Final = {
 PREFIXED: Final = {"model.kafka.stories": "describe_", "model.kafka.arrows": "draw_"}
 
 #: As `RENAMED`, for the first release only: under `tidegauge.`, the old name may mean something else.
-FIRST_RENAMED: Final = {
-    "checker.coverage:Threats": "checker.coverage:VacuityReport",
-    "checker.explore.store:HUGE_PAGE": "checker.explore.memory:HUGE_PAGE",
-    "checker.export.frames:film": "checker.trace.frames:timeline_of",
-    "checker.export.labels:printable": "checker.text:printable",
-    "checker.gate:STORY_WIDTH": "checker.report.findings:STORY_WIDTH",
-    "checker.kafka_origin:option_of": "checker.spec.protocol_source:option_of",
-    "checker.mutation:hunt": "checker.analysis.mutation:run_mutants",
-    "checker.report.catalogue:catalogue": "checker.report.list_specs:list_report",
-    "checker.report.diff:Disagreement": "checker.analysis.diff:Disagreement",
-    "checker.report.diff:Obstacle": "checker.analysis.diff:Obstacle",
-    "checker.report.folder:SIGN": "checker.files:SIGN",
-    "checker.report.gate:gate_lines": "checker.report.gate:gate_report",
-    "checker.report.matrix:matrix": "checker.report.compare:compare_report",
-    "checker.report.mutants:mutation_report": "checker.report.mutate:mutate_report",
-    "checker.report.proof:proof_report": "checker.report.prove:prove_report",
-    "checker.report.result:render": "checker.report.result:json_text",
-    "checker.report.story:text_of": "checker.text:text_of",
-    "checker.report.subject:surprise": "checker.outcome:surprise",
-    "checker.report.summary:summary": "checker.report.check:check_report",
-    "checker.run:SHARE_OF_MEMORY": "checker.limits:SHARE_OF_MEMORY",
-    "checker.vocabulary:vocabulary": "checker.spec.kafka_vocabulary:kafka_vocabulary",
-    "model.kafka.policy_file:SUFFIX": "model.user_code:SUFFIX",
-    "model.kafka.policy_file:line_in": "model.user_code:line_in",
-    "model.language:enabled": "model.language.evaluate:enabled",
-    "model.language.composites:Scalarlike": "model.language.scalars:Scalarlike",
-    "model.language.staging:Composite": "model.language.composites:Composite",
-    "model.language.staging:Scalarlike": "model.language.scalars:Scalarlike",
-}
+FIRST_RENAMED: Final[dict[str, str]] = {}
+for _line in Path(__file__).with_name("_first.txt").read_text(encoding="utf-8").splitlines()[1:]:
+    _old, _home, *_pairs = _line.split()
+    FIRST_RENAMED.update({f"{_old}:{each.split('=')[0]}": f"{_home}:{each.split('=')[-1]}" for each in _pairs})
 
 _OBSERVED: Final = "compare diff gate mutation run shortest shrink sweep vacuity"
 #: By module of the first release, old -> new names of its functions' parameters.

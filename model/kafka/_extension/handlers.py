@@ -54,6 +54,7 @@ AFTER: Final = "after"
 OF_ACTIONS: Final = "_action_handlers"
 #: By hook, a function that hides the features whose work is in `Model.hooks`, once custom code has looked there.
 LISTED: Final = "listed handlers"
+NOTIFY: Final = "notified bundles"  # what the released `notifies` has `fire` call first
 _HELD: Final = "_held"
 _AHEAD_OF_EVENT: Final = (BEFORE, "fetch", "power_loss")
 

@@ -119,7 +119,7 @@ def require_no_bypass(
     """Raise `Misfit` if messages that are not kept bypass custom code."""
     for name in optional_messages(variant, keep):
         model, choice = assembled(), getattr(variant, name)
-        causes = _misses_late_fetches(model) if name == "fetch_requests" else _misses_isr_messages(model, staged)
+        causes = misses_late_fetches(model) if name == "fetch_requests" else misses_isr_messages(model, staged)
         if not extensions_of(model, [_LATE[name]]) and (found := next(causes, None)):
             cause, call = found
             needing = " and ".join(_lost(variant, variant.changed({name: MERGED[name]}), keep))
@@ -132,13 +132,13 @@ def require_no_bypass(
             )
 
 
-def _misses_late_fetches(model: Model) -> Iterator[tuple[str, str]]:
+def misses_late_fetches(model: Model) -> Iterator[tuple[str, str]]:
     """A late fetch runs no handler of an ordinary one, which could read the follower as it is by then."""
     yield from (("handles the hook fetch", _SEE_FETCHES) for each in model.hooks["fetch"] if _is_custom(each))
     yield from ((each, _SEE_FETCHES) for each in extensions_of(model, _FETCHES))
 
 
-def _misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, str]]:
+def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, str]]:
     """Code that changes an ISR or a request itself leaves no record or response, and a late copy has no request that
     the controller's custom checks could read."""
     actions = (part for part in model.parts if isinstance(part, ActionFunction))
