@@ -118,8 +118,11 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
     blank, any_size = Design((), None if declared is None else tuple(declared)), {*any_size, *spec.unbounded}
     try:
         with prints_aside(), sized_for_proofs(), room_for_depth():
-            if traits_of(spec.protocol_source).without_code(spec.document) is None:
-                return blank
+            if (traits := traits_of(spec.protocol_source)).without_code(spec.document) is None:
+                if not (spec.user_invariants and traits.is_shipped):
+                    return blank
+                design, base = spec.window().full_protocol(), spec.window().protocol_source.protocol()
+                return replace(blank, differences=tuple(_replaced(design, base, spec.invariants)))
             if stopped is Stopped.INTERRUPTED:
                 return replace(blank, failure=f"{_NOT_COMPARED}: {stopped.text}.")
             late = Clock(SILENT, time.monotonic() + _GRACE).phase("comparing")

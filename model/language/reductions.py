@@ -7,11 +7,12 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Literal, TypeAlias, overload
 
-from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.revision import Revision
 from tidegauge.model.language._internal.source_location import definition, here
@@ -35,6 +36,7 @@ class Late:
 
     function: Body
     actions: tuple[str, ...]
+    _place: SourceLocation | None = field(default=None, compare=False, repr=False, kw_only=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,7 +90,7 @@ def late(*actions: object) -> Callable[[Body], Late]:
     names = [getattr(getattr(each, "function", None), "__name__", each) for each in actions]
     if not names or not all(isinstance(name, str) for name in names):
         raise ModelError("@late needs the actions that it applies to", where=here(), instead="Write @late(some_action)")
-    return lambda function: Late(function, tuple(map(str, names)))
+    return lambda function: Late(function, tuple(map(str, names)), _place=here())
 
 
 def renaming(function: Body) -> Renaming:
@@ -153,6 +155,7 @@ class Stager:
 
     def staged(self, marked: Sequence[Reduction], lemmas: Iterable[Callable[[], Predicate]]) -> Declared:
         """Raises `ModelError` for a declaration that is not well formed."""
+        marked = [self._fitted(each) if isinstance(each, Late) else each for each in marked]
         if revision := next((each for each in marked if isinstance(each, Revision)), None):
             return self._revised(revision, [each for each in marked if each is not revision], tuple(lemmas))
         names = [each.function.__name__ for each in marked]
@@ -169,6 +172,15 @@ class Stager:
             _late_marks=tuple(each for each in marked if isinstance(each, Late)),
             _stage_late=self._late,
         )
+
+    def _fitted(self, mark: Late) -> Late:
+        """A shipped mark does not apply to an action that custom code has removed, or given other parameters."""
+        kept = []
+        for name in mark.actions:
+            with suppress(ModelError) if mark._place and mark._place.is_ours else nullcontext():
+                self._positions(mark, name)
+                kept.append(name)
+        return replace(mark, actions=tuple(kept))
 
     def _revised(
         self, revision: Revision, marked: Sequence[Reduction], lemmas: Sequence[Callable[[], Predicate]]
@@ -195,22 +207,23 @@ class Stager:
         found: dict[tuple[str, tuple[int, ...]], ex.Expr] = {}
         for each in marked:
             for name in each.actions:
-                positions = self._positions(each.function, name)
+                positions = self._positions(each, name)
                 domains = [parameter.domain for parameter in self.actions[name].parameters]
                 for key in ((name, step.arguments) for step in self.steps if step.action == name):
                     condition = self.condition(each.function, [domains[at]._member(key[1][at]) for at in positions])
                     found[key] = ex.disjunction((found.get(key, ex.FALSE), condition))
         return found
 
-    def _positions(self, function: Body, action: str) -> list[int]:
+    def _positions(self, mark: Late, action: str) -> list[int]:
         """Where the function's parameters are among the action's."""
+        function, place = mark.function, mark._place or definition(mark.function)
         if action not in self.actions:
             what = f"@late names {action!r}, which is not an action"
-            raise ModelError(what, where=definition(function), instead=nearest(action, self.actions))
+            raise ModelError(what, where=place, instead=nearest(action, self.actions))
         known = [parameter.name for parameter in self.actions[action].parameters]
         declared = inspect.signature(function).parameters.values()
         wanted = [each.name for each in declared if each.kind is not each.KEYWORD_ONLY][1:]
         for name in (name for name in wanted if name not in known):
             instead = f"Write def {function.__name__}({', '.join(['state', *known])})"
-            raise ModelError(f"{action} has no parameter {name!r}", where=definition(function), instead=instead)
+            raise ModelError(f"{action} has no parameter {name!r}", where=place, instead=instead)
         return [known.index(name) for name in wanted]

@@ -12,7 +12,7 @@ from source_tree import ROOT
 from tidegauge import Verdict, check
 from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
-from tidegauge.model.errors import SpecError
+from tidegauge.model.errors import ModelError, SpecError
 
 SCHEMA = json.loads((ROOT / "docs/result.schema.json").read_text(encoding="utf-8"))
 SMALL = "bounds = { replicas = 2, min_insync = 1, epochs = 2, crashes = 0, losses = 0 }"
@@ -90,6 +90,7 @@ def test_each_kind_of_restriction_is_named_with_its_line(mechanism, expected):
     assert {name for name, *_ in found} == {expected[0]}
 
 
+@pytest.mark.slow
 def test_a_file_of_invariants_cannot_replace_durability_unnoticed():
     Path("own.py").write_text(f"{IMPORTS}@invariant\ndef durability(state):\n    return state.next_epoch > 0\n")
     spec = load_spec(written(handler("pass"), f'own_invariants = "own.py"\n{SMALL}'))
@@ -199,6 +200,75 @@ def install(model):
 """
     found = document("certify", written(mechanism + rule, "", "strong/policy-kip-279"), "--all-sizes")
     assert (found["proved"], found.get("restrictions")) == (True, None)
+
+
+TWO = "bounds = { replicas = 2, epochs = 2, records = 3, log_size = 3 }"
+JUMP = """
+@action
+def commit(state, leader: Replica, end: Offset, *, caught_up, commitment, min_insync):
+    own = state.replicas[leader]
+    require(own.leader == leader, own.high_watermark < end, end <= own.log.length)
+    require(commitment.allowed(state, leader, min_insync))
+    require(commitment.waits_for(state, leader).all(lambda each: caught_up(state, each, leader, end)))
+    own.high_watermark = end
+def install(model):
+    usual = model.rule("producer.committed")
+    def committed(state, record, offset, enough):
+        usual(state, record, offset, enough)
+        {}
+    model.variables(last=model.offset, n=Range(0, 2), flag=Bool(), seen=Set(model.record))
+    model.override("producer.committed", committed)
+    model.replace("advance_high_watermark", commit)
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "more",
+    [
+        "state.last = offset; state.flag |= enough; state.seen.add(record); state.n = minimum(state.n + 1, 2)",
+        pytest.param("require(state.visible[offset] == record)", marks=pytest.mark.thorough),
+    ],
+)
+def test_a_custom_rule_hears_of_each_offset_in_an_export(more):
+    ran = tidegauge("show", written(JUMP.format(more), TWO, "strong/policy-kip-279"), "--format", "tla", "-o", "tla")
+    assert (ran.code, "means the same" in " ".join(ran.out.split())) == (0, False)  # so the audit has passed
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_commit_of_several_offsets_is_proved_for_all_sizes_with_a_custom_rule():
+    assert document("certify", written(JUMP.format(""), TWO, "strong/policy-kip-279"), "--all-sizes")["proved"]
+
+
+@pytest.mark.slow
+def test_a_rule_whose_calls_depend_on_each_other_is_refused_and_not_misread():
+    spec = written(JUMP.format("state.flag = ~state.flag"), SMALL, "strong/policy-kip-279")
+    ran = tidegauge("certify", spec, "--all-sizes")
+    assert (ran.code, "producer.committed" in ran.err) == (2, True)
+
+
+@pytest.mark.slow
+def test_a_file_of_invariants_alone_cannot_redefine_durability_unnoticed():
+    Path("own.py").write_text(f"{IMPORTS}@invariant\ndef durability(state):\n    return state.next_epoch >= 0\n")
+    keys = 'extends = "kraft/kafka-4"\nown_invariants = "own.py"\ninvariants = ["Durability"]\nreachable = []'
+    Path("spec.toml").write_text(f"{keys}\n{SMALL}\n")
+    (found,) = document("check", "spec.toml", "--depth", "1")["restrictions"]
+    assert (found["action"], found["kind"], found["file"], found["line"]) == ("Durability", "replaces", "own.py", 3)
+
+
+def test_removing_an_action_with_a_shipped_late_mark_is_a_restriction_at_the_users_line():
+    spec = load_spec(written('def install(model):\n    model.replace("leader_learns_isr")', base="releases/kafka-4.4"))
+    assert spec.protocol().reductions().late
+    assert [(each.kind, each.place.line) for each in design_of(spec).differences] == [("removes", 4)]
+
+
+def test_a_users_late_mark_on_a_missing_action_is_refused_at_their_line():
+    shipped = "from tidegauge.model.kafka.reductions import leads_old_epoch\n"
+    code = f'{shipped}def install(model):\n    model.add(late("gone")(leads_old_epoch.function))'
+    with pytest.raises(ModelError) as refused:
+        load_spec(written(code)).protocol().reductions()
+    assert refused.value.where.line == 5
 
 
 def test_certify_searches_the_values_that_it_was_given():

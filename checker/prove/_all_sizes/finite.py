@@ -43,7 +43,8 @@ def _differs(what: str, place: SourceLocation | None) -> ModelError:
         f"{what} is not shown to mean the same with unknown bounds as with small ones",
         where=place,
         why="A proof for all sizes or an export to TLA+ would be about another model",
-        instead="Remove Python code that tests the type of a value, or keeps something between calls",
+        instead="Remove Python code that tests the type of a value, or keeps something between calls. If a custom "
+        "producer.committed reads what it assigned for an earlier offset, commit one offset in each step",
     )
 
 

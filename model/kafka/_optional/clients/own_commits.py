@@ -19,6 +19,7 @@ from tidegauge.model.language import Number, Protocol, Truth, all_of, first, non
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.sizeless import in_effect, is_same
+from tidegauge.model.language._symbolic.turns import run_turns
 from tidegauge.model.language.marks import ActionFunction
 
 _HIGH_WATERMARK: Final = ("replicas", "high_watermark")
@@ -105,12 +106,17 @@ def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[
     def is_passed(offset: Number | int) -> Truth:
         return leads & log.has(offset) & (old.high_watermark <= offset) & (offset < own.high_watermark)
 
+    def commit(offset: Any) -> None:
+        with only_if(all_of(is_passed(offset), *[~runs | (at != offset) for runs, at in calls])):
+            committed(state, log[offset].id, offset, enough)
+
     if committed not in (see, see_and_acknowledge):
-        # The symbolic form has no such loop. Where a step can pass a second offset, its audit refuses the design.
-        offsets: Any = [old.high_watermark] if symbolic_draft() else log.offsets
-        for offset in offsets:
-            with only_if(all_of(is_passed(offset), *[~runs | (at != offset) for runs, at in calls])):
-                committed(state, log[offset].id, offset, enough)
+        offsets: Any = log.offsets
+        if not (draft := symbolic_draft()):
+            for offset in offsets:
+                commit(offset)
+        elif is_same(own.high_watermark, old.high_watermark + 1) or not run_turns(draft, offsets.over, commit):
+            commit(old.high_watermark)  # if the step can pass a second offset, the audit refuses the design
         return
     # The shipped rules, for all offsets at once.
     state.visible = state.visible.mapped(lambda at, seen: where(is_passed(at) & (seen == none), log[at].id, seen))

@@ -1,0 +1,106 @@
+"""A loop over a range of unknown size, without recursion: each value is that of the last turn that assigns it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from itertools import takewhile
+from typing import Any
+
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.draft import Draft
+from tidegauge.model.language._symbolic.loops import Loop, quantified
+from tidegauge.model.language._symbolic.scalars import every, wrap
+from tidegauge.model.language._symbolic.terms import Op, Term
+from tidegauge.model.language.domains import Map, Record, Set
+
+
+def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
+    """`over` starts at 0 and is not empty. False, with no effect, if a turn may read what an earlier one assigned."""
+    loop, restore, start = draft.opened(over, None), draft._saved(), draft.state
+    key, time, guards, checks = loop.variable, len(draft.writes), len(draft.guard), len(draft.checks)
+    body(wrap(key))
+    assigned = [each.path for each in draft.writes[time:]]
+    fixed = [tuple(takewhile(lambda step: isinstance(step, str) or step.op is Op.CONSTANT, each)) for each in assigned]
+    paths = [path for path in fixed if not any(path[:at] in fixed for at in range(len(path)))]
+    restore()
+    so_far = {path: t.node(Op.SO_FAR, draft.at(start, path).domain, key, value=path) for path in paths}
+    own = {}  # the entries that only this turn assigns
+    for path, old in so_far.items():
+        draft.state = draft._with(draft.state, path, old)
+        if all(each[len(path) :][:1] == (key,) for each in assigned if each[: len(path)] == path):
+            own[t.entry(old, key)] = t.entry(draft.at(start, path), key)
+    body(wrap(key))
+    steps = {path: t.substitute(draft.at(draft.state, path), own) for path in paths}
+    checked, conditions = draft.checks[checks:], [t.both(*draft.guard[guards:])]
+    conditions = [t.substitute(each, own) for each in (*conditions, *(each.holds for each in checked))]
+    restore()
+    ends = {path: _end(draft, loop, steps[path], old, draft.at(start, path)) for path, old in so_far.items()}
+    if any(each.op is Op.SO_FAR and each.value in so_far for each in t.walk([*conditions, *ends.values()])):
+        return False
+    required, *holding = (quantified(Op.ALL, [loop], each) for each in conditions)
+    draft.checks += [each._replace(holds=holds) for each, holds in zip(checked, holding, strict=True)]
+    draft.require(wrap(required))
+    for path, end in ends.items():
+        draft.write(path, end)
+    return True
+
+
+def _end(draft: Draft, loop: Loop, step: Term, old: Term, start: Term) -> Term:
+    """The value after the loop, if each turn makes `step` of `old`. It mentions `old` if turns depend on each other."""
+    domain, key = start.domain, loop.variable
+    if isinstance(domain, Record):
+        fields = (_end(draft, loop, *(t.field(each, name) for each in (step, old, start))) for name in domain.fields)
+        return t.node(Op.RECORD, domain, *fields)
+    if isinstance(domain, Map | Set):
+        parts = draft.opened(every(domain.key if isinstance(domain, Map) else domain.element), None)
+        at = parts.variable
+        if step.op is Op.PUT and step.args[:2] == (old, key):  # simpler for the solver: one turn for each entry
+            end = t.choose(t.has(loop.over, at), t.substitute(step.args[2], {key: at}), t.entry(start, at))
+        else:
+            end = _end(draft, loop, *(_part(each, at, old) for each in (step, old, start)))
+        return parts.closed(Op.MAPPED if isinstance(domain, Map) else Op.FILTER, domain, end)
+    assigns, value = _assignment(step, old, start)
+    last = loop.closed(Op.LARGEST, t.INTEGER, t.choose(assigns, key, t.constant(-1)))
+    if step.op is Op.IF and step.args[2] is old and _is_interval(step.args[0], key) and _counts(step.args[1], old, key):
+        further = t.arithmetic(Op.SUBTRACT, last, key)
+        return loop.first(step.args[0], t.substitute(step.args[1], {old: t.arithmetic(Op.ADD, start, further)}), start)
+    return loop.first(t.equal(key, last), value, start)
+
+
+def _is_interval(condition: Term, key: Term) -> bool:
+    if condition.op in (Op.LESS, Op.AT_MOST):
+        return all(each is key or key not in each.free for each in condition.args)
+    return (
+        all(_is_interval(each, key) for each in condition.args) if condition.op is Op.AND else key not in condition.free
+    )
+
+
+def _counts(value: Term, old: Term, key: Term) -> bool:
+    """Whether this is `old + 1`, or the minimum of that and a limit."""
+    parts = value.args if value.op is Op.MINIMUM else (value,)
+    return [t.split(each) for each in parts if key in each.free] == [(old, 1)]
+
+
+def _part(whole: Term, key: Term, old: Term) -> Term:
+    """An entry of a map, or whether a set has a member."""
+    match whole.op, whole.args:
+        case Op.IF, (test, then, otherwise):
+            return t.choose(test, _part(then, key, old), _part(otherwise, key, old))
+        case Op.PUT, (rest, at, value):
+            return t.choose(
+                t.equal(key, at), t.substitute(value, {t.entry(old, at): t.entry(old, key)}), _part(rest, key, old)
+            )
+        case Op.UNION | Op.MINUS, (rest, members):
+            return t.choose(t.has(members, key), t.TRUE if whole.op is Op.UNION else t.FALSE, _part(rest, key, old))
+    return t.entry(whole, key) if isinstance(whole.domain, Map) else t.has(whole, key)
+
+
+def _assignment(step: Term, old: Term, start: Term) -> tuple[Term, Term]:
+    """Whether a turn assigns, and if so, what."""
+    if step.op in (Op.AND, Op.OR) and old in step.args:
+        rest = t.junction(step.op, (each for each in step.args if each is not old))
+        return (rest, t.TRUE) if step.op is Op.OR else (t.negate(rest), t.FALSE)
+    if step.op is Op.IF:
+        then, otherwise = (_assignment(each, old, start) for each in step.args[1:])
+        return t.choose(step.args[0], then[0], otherwise[0]), t.choose(step.args[0], then[1], otherwise[1])
+    return (t.FALSE, start) if step is old else (t.TRUE, step)
