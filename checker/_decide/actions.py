@@ -9,18 +9,19 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from tidegauge.checker._decide.deep import BRIEFLY, width_of
+from tidegauge.checker._decide.deep import BRIEFLY
 from tidegauge.checker._decide.evidence import Evidence, Exhausted
 from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._restrictions.design import design_of
+from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.reduced.probe import interruption_of
 from tidegauge.checker.search import by_action
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec.protocol_source import prints_aside
-from tidegauge.checker.verdict import Verdict
+from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.language.expr import disjunction, negate
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate
@@ -73,7 +74,7 @@ def actions(inquiry: Inquiry) -> Iterator[Evidence]:
         return
     # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
     claimed = () if inquiry.allowed_idle or spec.document._is_shipped("never_enabled") else spec.never_enabled
-    may_prove = {*inquiry.protocol.invariant_names} - inquiry.expected_violated
+    may_prove = inquiry.needs_proof or {*inquiry.protocol.invariant_names} - inquiry.expected_violated
     names = [*claimed, *(_touched(inquiry, spec) if may_prove else ())]
     with_steps = {step.action for step in protocol.steps}.intersection(names)
     yield Exhausted(inquiry.scope, [survey.disabled(name) for name in names if name not in with_steps])
@@ -100,17 +101,29 @@ def _touched(inquiry: Inquiry, spec: Spec) -> list[str]:
 
 
 def _sought(inquiry: Inquiry, wanted: set[str]) -> Iterator[Evidence]:
-    options, clock, prepared, width = inquiry.options, inquiry.clock, inquiry.prepared, inquiry.shared(width_of)
-    width.advance(BRIEFLY, actions=wanted - inquiry.taken)
-    yield inquiry.ran(width.taken)
-    if wanted <= inquiry.taken:
-        return
-    with clock.phase("looking for actions", minds_memory=True):
-        small = replace(options, max_states=MOST_STATES, depth=None, workers=1, scratch=None)
-        search = prepared.search(small, clock.observer)
-    if stopped := interruption_of(search):
-        raise LimitReached(stopped, "looking for actions")
-    yield inquiry.ran([name for name, n in by_action(search.protocol, search.exploration.steps_taken).items() if n])
-    if search.exploration.complete:
-        idle = map(inquiry.shared(Survey).disabled, wanted - inquiry.taken)
-        yield Exhausted(inquiry.scope_of(search.protocol), list(idle))
+    """The result is stored, since a dead action costs the whole budget."""
+    cache, missing = inquiry.options.kept(), wanted - inquiry.taken
+    key = key_of(code_hash(__name__), inquiry.watched.content_hash, str((BRIEFLY, MOST_STATES)), *sorted(missing))
+    taken, is_complete = recall(cache, key, tuple) or _taken(inquiry, missing)
+    remember(cache, key, (taken, is_complete))
+    yield inquiry.ran(taken)
+    if is_complete:
+        yield Exhausted(inquiry.scope, [inquiry.shared(Survey).disabled(name) for name in missing - taken])
+
+
+def _taken(inquiry: Inquiry, wanted: set[str]) -> tuple[set[str], bool]:
+    """Actions that can run, and whether no others can. Its searches are its own, whatever was searched before."""
+    from tidegauge.checker._width.search import Width
+
+    options = replace(inquiry.options, max_states=MOST_STATES, depth=None, workers=1, scratch=None)
+    width = Width(inquiry.prepared, options, inquiry.clock)
+    if not (inquiry.opening and inquiry.opening.explored.complete):
+        width.advance(BRIEFLY, actions=wanted)
+    if wanted <= width.taken:
+        return width.taken, False
+    with inquiry.clock.phase("looking for actions", minds_memory=True):
+        found = inquiry.prepared.search(options, inquiry.clock.observer).exploration
+    if found.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
+        raise LimitReached(found.stopped, "looking for actions")
+    taken = {name for name, count in by_action(inquiry.protocol, found.steps_taken).items() if count}
+    return width.taken | taken, found.complete

@@ -51,9 +51,8 @@ def _has_runs(spec: Spec, protocol: Protocol) -> bool:
 def answered(inquiry: Inquiry, command: Command) -> Outcome:
     """Raises `UsageError` for options that do not go together."""
     options, protocol, method = inquiry.options, inquiry.protocol, inquiry.options.method or SEARCH
-    for option in needing_search(options) if method != SEARCH else ():
-        what = f"{option} needs the complete search, which the method {method} avoids"
-        raise UsageError(what, instead="Use --method search")
+    if method != SEARCH:
+        require_compatible(options)
     if inquiry.spec and inquiry.spec.unbounded:  # a proof would be about the window only
         method = SEARCH
     elif method == QUICK and (not protocol.invariants or inquiry.sought):  # shortest traces are wanted
@@ -84,6 +83,12 @@ def needing_search(options: Options) -> list[str]:
         "--resume": options.resume is not None,
     }
     return [name for name, is_given in given.items() if is_given]
+
+
+def require_compatible(options: Options) -> None:
+    for option in needing_search(options):
+        what = f"{option} needs the complete search, which the method {options.method} avoids"
+        raise UsageError(what, instead="Use --method search")
 
 
 def _for_progress(protocol: Protocol, options: Options) -> Options:

@@ -55,6 +55,8 @@ def certification(found: Certification, inquiry: Inquiry, diagnose: bool) -> Cer
     if not is_hopeless(failed):
         inquiry.pursue(plans.CERTIFY_FURTHER if diagnose else plans.LONG_TURNS)
     if inquiry.unproved or not inquiry.protocol.invariants:
+        if not diagnose:
+            return with_evidence()
         shown = None if failed._refutation else inquiry.account.counterexample
         return with_refutations(replace(failed, counterexample=shown) if shown else failed, inquiry)
     found = replace(with_evidence(), _learned=inquiry.account.learned)

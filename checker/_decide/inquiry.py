@@ -132,8 +132,8 @@ class Inquiry:
 
     @property
     def provable(self) -> list[Predicate]:
-        """No proof is tried of an invariant that the spec expects to be violated."""
-        return [each for each in self.undecided if each.name not in self.expected_violated]
+        """No proof is tried of an invariant that the spec expects to be violated, unless a proof is asked for."""
+        return [each for each in self.undecided if self.needs_proof or each.name not in self.expected_violated]
 
     @property
     def refutable(self) -> list[Predicate]:

@@ -60,7 +60,7 @@ def known_runs(inquiry: Inquiry) -> Iterator[Evidence]:
         as_they_are = (replayer.traces(runs, goals) for runs in (own, stored_runs()))
         trace = next(chain(*as_they_are, replayer.traces([*own, *adapted], goals, skips=True)), None)
         trace = trace and without_needless_steps(trace)
-    if trace and (depth is None or len(trace.steps) < depth):
+    if trace and trace.steps and (depth is None or len(trace.steps) < depth):
         inquiry.note(replayed=KNOWN)
         yield inquiry.reached(trace, QUICK)
 

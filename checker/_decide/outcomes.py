@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING
 
 from tidegauge.checker._decide.actions import Survey
 from tidegauge.checker._decide.inquiry import Inquiry
@@ -18,9 +17,6 @@ from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.expr import FALSE, TRUE
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
-
-if TYPE_CHECKING:
-    pass
 
 
 def outcome_of(inquiry: Inquiry, method: str) -> Outcome:
@@ -40,7 +36,8 @@ def outcome_of(inquiry: Inquiry, method: str) -> Outcome:
         _account=inquiry.account,
     )
     if inquiry.needs_shortest and (long := [each.name for each in outcome.invariants if each.method == QUICK]):
-        left = (InvariantOutcome(e.name, Verdict.INCONCLUSIVE) if e.name in long else e for e in outcome.invariants)
+        unsure = InvariantOutcome("", Verdict.INCONCLUSIVE, remark="no shortest counterexample found")
+        left = (replace(unsure, name=each.name) if each.name in long else each for each in outcome.invariants)
         advice = f"`tidegauge check --method quick` finds a counterexample to {listed(long)}, but no shortest one."
         outcome = replace(outcome, invariants=tuple(left), _advice=advice)
     if not inquiry.provable or inquiry.refuted:

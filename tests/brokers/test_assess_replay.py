@@ -51,7 +51,7 @@ def slow(*values):
 def test_a_run_of_three_replicas_is_replayed_with_fewer_or_more(
     scenario, replicas, min_isr, more, monkeypatch, tmp_path
 ):
-    monkeypatch.delattr(decide, "check")
+    monkeypatch.delattr(decide, "decided")
     found = answer(scenario, replicas, min_isr, **more)
     assert (found.verdict, found.method) == (Verdict.VIOLATED, "replay")
     stored = load(save(found.trace, found.spec, tmp_path))
@@ -72,7 +72,7 @@ CAUSES = {
 @pytest.mark.parametrize("bug", TRIGGERS, ids=lambda bug: bug.name)
 @pytest.mark.sampled(2)
 def test_each_modelled_bug_has_a_run_that_needs_it(bug, monkeypatch):
-    monkeypatch.delattr(decide, "check")
+    monkeypatch.delattr(decide, "decided")
     needs_three = bug is RE_ELECTION or bug.needs_reassignment
     found = answer(TRIGGERS[bug].scenario, *((3, 2) if needs_three else (2, 1)), bug)
     assert CAUSES[bug.name] in {step.action for step in found.trace.steps}

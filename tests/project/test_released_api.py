@@ -8,6 +8,7 @@ import sys
 import pytest
 from released_api import breaks, flags
 from source_tree import ROOT, modules
+from tiny_protocols import tiny
 
 from tidegauge.checker.cli.application import application
 
@@ -100,3 +101,15 @@ def test_star_imports_and_attributes_of_4490167(imports, expression, tmp_path):
 def test_names_that_are_no_longer_advertised_import_without_a_warning(code, tmp_path):
     done = subprocess.run([sys.executable, "-W", "error", "-c", code], cwd=tmp_path, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_the_parts_of_a_check_that_run_once_exported():
+    from tidegauge.checker.run import DEFAULTS, SILENT, Opening, Remainder, check_protocol, with_proved
+
+    model = tiny("var n: Range(0, 3)\naction up: s.n < 2 -> s.n = s.n + 1\ninvariant a: s.n < 3\ninvariant b: s.n < 1")
+    opening, left = Opening(model, None, DEFAULTS, DEFAULTS.clock(SILENT)), Remainder.of(model, model, ["A"], True)
+    assert (opening.refuted_and_seen(), left.targets, left.without_search(())) == (({"B"}, {"up"}), {"B"}, None)
+    outcome = with_proved(left.settled(check_protocol(left.protocol, left.options(DEFAULTS))), model, ["A"])
+    assert [(each.method, each.steps) for each in outcome.invariants] == [("proof", None), ("search", 1)]
+    assert (outcome.reasons, opening.before_proof().invariants[1].steps) == ((), 1)

@@ -50,7 +50,7 @@ def old_keywords(value):
 
 def accepts(value, old):
     """Whether every call that fitted the parameters `old` still fits."""
-    keywords = old_keywords(value)
+    keywords, old = old_keywords(value), [each for each in old if not each.startswith("_")]  # which are private
     old = [keywords.get(each.rstrip("="), each.rstrip("=")) + "=" * each.endswith("=") for each in old]
     names = [each.rstrip("=") for each in old]
     positional = names[: names.index("*")] if "*" in names else names

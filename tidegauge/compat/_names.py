@@ -99,6 +99,13 @@ MOVED: Final[dict[str, str]] = {
 #: Old `module:name` -> new `module:name`.
 RENAMED: Final[dict[str, str]] = {
     "checker._operations.assess.replay:run_of": "checker._decide.replayer:run_of",
+    **{
+        f"checker.run:{name}": f"compat._run:{name}"
+        for name in ("Opening", "Remainder", "replayed_runs", "with_proved")
+    },
+    "checker.run:needing_search": "checker._decide.bounded:needing_search",
+    "checker.run:require_compatible": "checker._decide.bounded:require_compatible",
+    "checker.run:LAST_SEARCH": "checker._decide.searches:LAST_SEARCH",
     "checker.run:NOBODY": "checker.observer:SILENT",
     "checker.run:Watch": "checker.observer:Observer",
     # checker

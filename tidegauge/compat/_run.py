@@ -1,0 +1,85 @@
+"""The parts of a check that `checker.run` listed in its `__all__` in 0.4.0, on top of today's decider."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import dataclass, replace
+
+from tidegauge.checker._decide import deep, known_runs, plans, searches
+from tidegauge.checker._decide.evidence import Inductive
+from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.outcomes import outcome_of, replayed_outcome
+from tidegauge.checker.observer import SILENT, Clock
+from tidegauge.checker.options import AUTO, DEFAULTS, QUICK, Options
+from tidegauge.checker.outcome import Outcome
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.verdict import Stopped
+from tidegauge.model.language.protocol import Protocol
+
+
+def _inquiry(protocol: Protocol, proved: Collection[str] = (), spec: Spec | None = None) -> Inquiry:
+    inquiry = Inquiry(protocol, protocol, spec, DEFAULTS, Clock(SILENT))
+    goals = [each for each in protocol.invariants if each.name in proved]
+    return inquiry.pursue([lambda _: [Inductive(inquiry.scope, goals, in_domains=True)]])
+
+
+def replayed_runs(spec: Spec, protocol: Protocol) -> Outcome:
+    return replayed_outcome(_inquiry(protocol, spec=spec).pursue([known_runs.listed_runs]), QUICK)
+
+
+def with_proved(outcome: Outcome, protocol: Protocol, proved: Collection[str]) -> Outcome:
+    others = {each.name: each for each in outcome.invariants if each.name not in proved}
+    verdicts = map(_inquiry(protocol, proved).verdict, (*protocol.invariants, *protocol.progress))
+    return replace(outcome, invariants=tuple(others.get(each.name, each) for each in verdicts), method=AUTO)
+
+
+@dataclass(frozen=True, slots=True)
+class Remainder:
+    protocol: Protocol
+    targets: frozenset[str]
+
+    @classmethod
+    def of(cls, protocol: Protocol, watched: Protocol, proved: Collection[str], exercised: bool) -> Remainder:
+        left = _inquiry(protocol, proved)
+        left.watched, left.tests_vacuity = watched, exercised
+        targets = frozenset(each.name for each in (*left.unproved, *left.unreached))
+        return cls(replace(watched, invariants=left.unproved), targets)
+
+    def without_search(self, sought: Collection[str]) -> Outcome | None:
+        wanted = tuple(each for each in self.protocol.witnesses if each.name in self.targets)
+        left = _inquiry(replace(self.protocol, witnesses=wanted)).pursue([deep.witnesses])
+        return None if sought or left.unproved or left.unreached or self.protocol.progress else outcome_of(left, AUTO)
+
+    def options(self, options: Options) -> Options:
+        return options if self.protocol.progress else replace(options, _until=self.targets)
+
+    def settled(self, outcome: Outcome) -> Outcome:
+        steps = {each.name: each.steps for each in outcome.invariants} | outcome.witnesses
+        is_open = self.protocol.progress or None in map(steps.get, self.targets)
+        if is_open or outcome.explored.stopped not in searches.HARMLESS:
+            return outcome
+        return replace(outcome, explored=replace(outcome.explored, stopped=Stopped.SETTLED))
+
+
+class Opening(Inquiry):
+    def __init__(self, protocol: Protocol, spec: Spec | None, options: Options, clock: Clock) -> None:
+        super().__init__(protocol, protocol, spec, options, clock)
+
+    def refuted_and_seen(self) -> tuple[set[str], set[str]]:
+        self.evidence += searches.first_states(self, searches.SHORT)
+        return {each.name for each in self.refuted}, self.taken
+
+    def with_found(self, outcome: Outcome) -> Outcome:
+        found = {each.name: self.verdict(each) for each in self.refuted}
+        return replace(outcome, invariants=tuple(found.get(each.name, each) for each in outcome.invariants))
+
+    def before_proof(self) -> Outcome | None:
+        return self.after_proof(())
+
+    def after_proof(self, proved: Collection[str]) -> Outcome | None:
+        if {*self.protocol.invariant_names} - {*proved} and (limit := self.pursue(plans.REFUTE).limit):
+            raise limit
+        return outcome_of(self, QUICK) if self.refuted else None
+
+    def added_to(self, outcome: Outcome) -> Outcome:
+        return replace(outcome, method=QUICK, _account=self.account)
