@@ -70,6 +70,13 @@ def test_only_what_is_shown_is_called_never_enabled(monkeypatch, text, idle, uns
     assert (outcome.invariants[0].method, outcome.never_enabled, outcome._unseen) == ("proof", idle, unseen)
 
 
+def test_a_stored_proof_about_one_action_is_not_taken_for_another(monkeypatch):
+    monkeypatch.setattr(actions, "BRIEFLY", 100)
+    monkeypatch.setattr(actions, "MOST_STATES", 5000)
+    found = [check(load_spec(written(LARGE + DEAD + DEEP, [excused]))).never_enabled for excused in ("dead", "deep")]
+    assert found == [(), ("dead",)]
+
+
 def test_a_dead_action_is_a_notice_that_fails_strict_unless_it_is_declared():
     assert gated(written(SMALL + DEAD)) == (0, {}, {"dead": IDLE})
     assert gated("own.toml", "--strict") == (1, {"dead": IDLE}, {})

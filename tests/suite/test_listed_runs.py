@@ -115,3 +115,8 @@ def test_an_interruption_is_reported_once(monkeypatch):
     monkeypatch.setattr("tidegauge.checker._decide.bounded.listed_runs", interrupt)
     outcome = run.check(load_spec(spec(["jump()"])))
     assert [reason.stopped for reason in outcome.reasons] == [Stopped.INTERRUPTED]
+
+
+def test_an_invariant_without_a_list_is_still_checked():
+    outcome = run.check(load_spec(spec(["jump()"], "deadlock = true")))
+    assert [each.steps for each in outcome.invariants] == [1, 2]

@@ -16,6 +16,8 @@ from pathlib import Path
 
 import click
 
+#: Private fields of `Options` and `Outcome`.
+DELETED = ("_exercised=", "_judges_idle=", "_may_stop_early=", "_short_search=", "_sliced=", "_is_replayed=")
 VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 
 
@@ -50,7 +52,7 @@ def old_keywords(value):
 
 def accepts(value, old):
     """Whether every call that fitted the parameters `old` still fits."""
-    keywords, old = old_keywords(value), [each for each in old if not each.startswith("_")]  # which are private
+    keywords, old = old_keywords(value), [each for each in old if each not in DELETED]
     old = [keywords.get(each.rstrip("="), each.rstrip("=")) + "=" * each.endswith("=") for each in old]
     names = [each.rstrip("=") for each in old]
     positional = names[: names.index("*")] if "*" in names else names
