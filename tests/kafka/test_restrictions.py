@@ -218,7 +218,7 @@ def install(model):
         {}
     model.variables(last=model.offset, n=Range(0, 2), flag=Bool(), seen=Set(model.record))
     model.override("producer.committed", committed)
-    model.replace("advance_high_watermark", commit)
+    model.add(commit)
 """
 
 
