@@ -117,3 +117,18 @@ class Builder(ir.IRBuilder):  # type: ignore[misc]  # llvmlite has no annotation
             instruction = self._written[key] = _Instruction(kind, f"%v{len(self._written)}", text)
             self._insert(instruction)
         return instruction
+
+
+class QuickBuilder(Builder):
+    """For code that will not be optimised. LLVM's fast instruction selection cannot compare or select single bits, and
+    would leave the whole block to the slow one."""
+
+    def select(self, condition: ir.Value, then: ir.Value, otherwise: ir.Value) -> ir.Value:
+        if then.type == _BIT:
+            return self.xor(otherwise, self.and_(condition, self.xor(then, otherwise)))
+        return super().select(condition, then, otherwise)
+
+    def icmp_signed(self, relation: str, left: ir.Value, right: ir.Value) -> ir.Value:
+        if relation == "==" and left.type == _BIT:
+            return self.not_(self.xor(left, right))
+        return super().icmp_signed(relation, left, right)
