@@ -13,7 +13,19 @@ import numpy as np
 
 from tidegauge.checker._width.frontier import Frontier
 from tidegauge.checker._width.program import LANES, Program
-from tidegauge.checker._width.tables import DROPPED, FAULTS, INDEX, KEPT, ROWS, SEEN, STEP, STEP_BITS, UNMET, Tables
+from tidegauge.checker._width.tables import (
+    DROPPED,
+    FALSE_LEMMAS,
+    FAULTS,
+    INDEX,
+    KEPT,
+    ROWS,
+    SEEN,
+    STEP,
+    STEP_BITS,
+    UNMET,
+    Tables,
+)
 from tidegauge.checker.cache import Cache, code_hash, version_of
 from tidegauge.checker.compile._internal.toolchain import LoadedObject, kept_object, load_object
 from tidegauge.checker.compile.packing import Packing
@@ -22,9 +34,11 @@ from tidegauge.model.language.protocol import State, Step
 
 _KERNELS: Final = "tidegauge.checker._width.kernels"
 _FUNCTION: Final = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p)
-#: The most that states, rows and partitions take together. The last two numbers estimate Python's objects.
+#: The most that states and rows take together, and what a state takes beside its words.
 MOST_BYTES: Final = 400 * 2**20
-_STATE_BYTES, _PARTITION_BYTES = 64, 400
+_STATE_BYTES: Final = 64
+#: With more, none of them gets far.
+_MOST_PARTITIONS: Final = 1_000
 _PARENTS: Final = 96
 _MOST_VALUES: Final = 1024
 #: An entry of the frontier is a depth, 16 random bits, and the index of a state in these bits.
@@ -50,6 +64,7 @@ class Plan:
     wanted: int
     split: Sequence[int]
     seed: int
+    by_count: bool = False  # whether a partition is only the number of false lemmas
 
 
 class Attempt:
@@ -84,6 +99,8 @@ class Attempt:
         while True:
             if self._call("classify", count):
                 self._note_met(count)
+            if self._plan.by_count:
+                self._arrays["partitions"][:count] &= FALSE_LEMMAS
             self._queue(self._call("sift", count))
             yield count
             if self._is_full():
@@ -103,7 +120,7 @@ class Attempt:
     def _is_full(self) -> bool:
         kept, rows = int(self._counts[KEPT]), int(self._counts[ROWS])
         size = kept * (self._states.strides[0] + _STATE_BYTES) + rows * self._arrays["atoms"].nbytes
-        return bool(size + self._frontier.partitions * _PARTITION_BYTES > MOST_BYTES or rows > INDEX // 2)
+        return bool(size > MOST_BYTES or rows > INDEX // 2 or self._frontier.partitions > _MOST_PARTITIONS)
 
     def _queue(self, count: int) -> None:
         new = np.arange(self._counts[KEPT] - count, self._counts[KEPT])

@@ -14,6 +14,7 @@ from tidegauge.checker.explore.core.numba_frontend import intrinsic
 _WORD, _HALF, _NUMBER = ir.IntType(64), ir.IntType(32), ir.IntType(16)
 _NUMBERS: Final = ir.VectorType(_NUMBER, LANES)
 _TRUTHS: Final = ir.VectorType(_WORD, LANES // 64)
+_PLACES: Final = ir.VectorType(_HALF, LANES)
 
 get, put = memory(64, "int")
 
@@ -40,15 +41,18 @@ def _result(builder: Any, code: Code, registers: Any, operands: list[Any]) -> An
 
     def spread(value: Any) -> Any:
         one = builder.insert_element(_NUMBERS(None), builder.trunc(value, _NUMBER), _HALF(0))
-        return builder.shuffle_vector(one, one, ir.VectorType(_HALF, LANES)(None))
+        return builder.shuffle_vector(one, one, _PLACES(None))
 
     first, second, third = operands
     match code:
         case Code.IF_TRUTH:
             condition, then, otherwise = (load(each, _TRUTHS) for each in operands)
             return builder.xor(otherwise, builder.and_(condition, builder.xor(then, otherwise)))
-        case Code.IF_NUMBER:
-            condition = builder.bitcast(load(first, _TRUTHS), ir.VectorType(ir.IntType(1), LANES))
+        case Code.IF_NUMBER:  # LLVM would take a vector of bits apart one by one
+            pieces = load(first, ir.VectorType(_NUMBER, LANES // 16))
+            own = builder.shuffle_vector(pieces, pieces, _PLACES([lane // 16 for lane in range(LANES)]))
+            bits = _NUMBERS([1 << lane % 16 for lane in range(LANES)])
+            condition = builder.icmp_unsigned("==", builder.and_(own, bits), bits)
             return builder.select(condition, load(second), load(third))
         case Code.EQUAL | Code.LESS:
             holds = builder.icmp_signed("==" if code is Code.EQUAL else "<", load(first), load(second))

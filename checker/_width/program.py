@@ -44,16 +44,20 @@ class Program:
         self.size = 4 * packing.words * NUMBERS
         self._packing = packing
         self._registers: dict[tuple[int, ...], int] = {}
+        self._depths: dict[int, int] = {}
         self._false, self._true = self._constant(0), self._constant(-1)
         known: dict[Expr, int] = {}
         for node in walk(conditions):
             known[node] = self._lowered(node, [known[each] for each in node.args])
         self.results = np.array([known[each] for each in conditions], np.int64)
-        self.code = np.array([(code, to, *rest) for (code, *rest), to in self._registers.items()], np.int32)
+        # The processor predicts the next code best if equal ones follow each other.
+        ordered = sorted(self._registers.items(), key=lambda each: (self._depths[each[1]], each[0][0]))
+        self.code = np.array([(code, to, *rest) for (code, *rest), to in ordered], np.int32)
 
     def _emit(self, code: Code, first: int, second: int = 0, third: int = 0) -> int:
         if (key := (code, first, second, third)) not in self._registers:
             self._registers[key] = self.size
+            self._depths[self.size] = 1 + max(self._depths.get(each, 0) for each in key[1:])
             self.size += TRUTHS if code <= Code.LESS else NUMBERS
         return self._registers[key]
 
