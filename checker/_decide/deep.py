@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
+from itertools import chain, islice
 from typing import TYPE_CHECKING, Any, Final
 
 from tidegauge.checker._decide.evidence import Evidence
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.known_runs import stored_witnesses
 from tidegauge.checker._decide.replayer import Replayer
-from tidegauge.checker._decide.searches import SECOND_SEARCH, trial_search
+from tidegauge.checker._decide.searches import SECOND_SEARCH, SHORT, first_states, trial_search
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._internal.notes import tell_so_far, warn_cannot_hold
 from tidegauge.checker._internal.sliced import Sliced, only_smaller_text
@@ -31,27 +32,57 @@ MOST_BEFORE_PROOF: Final = 8_000_000
 _WORTH_COMPILING: Final = 20_000
 #: For witnesses, for actions, and at each of the smaller bounds.
 BRIEFLY: Final = 3_000_000
+#: From this size on, proving symmetry and compiling a breadth-first search take longer than most bugs do to find.
+HUGE: Final = 80_000
+_FIRST_TURN: Final = 2_000_000
+#: From this size on, as with five replicas, smaller bounds come first.
+_VAST: Final = 300_000
+#: The steps that the short search of a huge model may reach.
+_SHALLOW: Final = 5
 
 
 def width_of(inquiry: Inquiry) -> Width:
+    """It has no use for symmetry, but takes the code that a breadth-first search has compiled."""
     from tidegauge.checker._width.search import Width
 
-    return Width(inquiry.prepared, inquiry.options, inquiry.clock)
+    options, clock = inquiry.options, inquiry.clock
+    if inquiry.opening or inquiry.size < HUGE:
+        return Width(inquiry.prepared, options, clock)
+    return Width(compiled(replace(inquiry.watched, progress=()), None, options, clock), options, clock)
+
+
+def before_search(inquiry: Inquiry) -> Iterator[Evidence]:
+    """A huge model is taken to be large, without waiting for the short search to show it."""
+    is_open = inquiry.refutable and (not inquiry.is_shipped or inquiry.expected_violated)
+    if inquiry.size < HUGE or not is_open or (inquiry.options.max_states or SHORT) < SHORT:
+        return
+    inquiry.is_large = True
+    turns = chain(width(inquiry, _FIRST_TURN), smaller_bounds(inquiry, 1), width(inquiry, _budget(inquiry)))
+    yield from _unless_in_vain(inquiry, turns if inquiry.size < _VAST else chain(smaller_bounds(inquiry), turns))
+    if any(trace and len(trace.steps) <= _SHALLOW for trace in map(inquiry.trace_to, inquiry.refuted)):
+        yield from first_states(inquiry, SHORT)
 
 
 def before_proof(inquiry: Inquiry) -> Iterator[Evidence]:
-    """If it finds nothing, that is stored, so that a stored proof needs no search."""
-    if not inquiry.is_large:
-        return
+    if inquiry.is_large and inquiry.size < HUGE:
+        yield from _unless_in_vain(inquiry, width(inquiry, _budget(inquiry)))
+
+
+def _budget(inquiry: Inquiry) -> int:
+    return min(MOST_BEFORE_PROOF, int(inquiry.size**2 / PROOF_SCALE))
+
+
+def _unless_in_vain(inquiry: Inquiry, turns: Iterator[Evidence]) -> Iterator[Evidence]:
+    """If they find nothing, that is stored, so that a stored proof needs no search."""
     _count(inquiry, 0)
-    if (states := min(MOST_BEFORE_PROOF, int(inquiry.size**2 / PROOF_SCALE))) < _WORTH_COMPILING:
+    if (states := _budget(inquiry)) < _WORTH_COMPILING:
         return
     key = key_of(code_hash(__name__), inquiry.watched.content_hash, str((states, inquiry.options.depth)))
     if (taken := recall(inquiry.options.kept(), key, set)) is not None:
         yield inquiry.ran(taken)
         return
-    yield from width(inquiry, states)
-    if not inquiry.refuted:
+    yield from turns
+    if not inquiry.refuted and not (inquiry.account.sliced or Sliced()).only_smaller:
         remember(inquiry.options.kept(), key, inquiry.taken)
 
 
@@ -80,11 +111,13 @@ def sampled(inquiry: Inquiry, trace: Trace) -> Iterator[Evidence]:
         tell_so_far(inquiry.clock.observer, f"{found} A shortest trace may take long; --method quick shows this one.")
 
 
-def smaller_bounds(inquiry: Inquiry) -> Iterator[Evidence]:
-    """A counterexample counts only if it carries over to the spec's own bounds."""
-    if inquiry.spec is None or not inquiry.is_large:
-        return
-    for bounds in traits_of(inquiry.spec.protocol_source).smaller_bounds():
+def _untried(inquiry: Inquiry) -> Iterator[Mapping[str, int]]:
+    return iter(traits_of(inquiry.spec.protocol_source).smaller_bounds() if inquiry.spec else ())
+
+
+def smaller_bounds(inquiry: Inquiry, most: int | None = None) -> Iterator[Evidence]:
+    """Tries the next of them. A counterexample counts only if it carries over to the spec's own bounds."""
+    for bounds in islice(inquiry.shared(_untried), most) if inquiry.is_large else ():
         if not inquiry.refutable or (trace := _at(inquiry, bounds)) is None:
             continue
         with inquiry.clock.phase("replaying"):

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Final
 
 from tidegauge.checker._decide.actions import actions
-from tidegauge.checker._decide.deep import before_proof, smaller_bounds, width, witnesses
+from tidegauge.checker._decide.deep import before_proof, before_search, smaller_bounds, width, witnesses
 from tidegauge.checker._decide.induction import certified, idle_induction, induction
 from tidegauge.checker._decide.inquiry import Method
 from tidegauge.checker._decide.known_runs import known_runs
@@ -32,7 +32,7 @@ LONG_TURNS: Final = (
 _IF_UNPROVED: Final = (recalled_lemmas, failed_step, second_search, *SHORT_TURNS, third_search, *LONG_TURNS, diagnosis)
 
 AUTO: Final = (short_search, actions, induction, *_IF_UNPROVED, witnesses, remaining_search)
-QUICK: Final = (known_runs, short_search, before_proof, *AUTO[1:])
+QUICK: Final = (known_runs, before_search, short_search, before_proof, *AUTO[1:])
 #: For a caller that has looked for a counterexample already, and has more to try.
 PROOF_FIRST: Final = (actions, induction, witnesses, remaining_search)
 

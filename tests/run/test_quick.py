@@ -11,7 +11,7 @@ from mutant_models import mutated
 from tiny_protocols import source, tiny
 
 from tidegauge import check as check_from_python
-from tidegauge.checker._decide import deep, induction, inquiry, searches
+from tidegauge.checker._decide import deep, induction, inquiry, plans, searches
 from tidegauge.checker._decide.learning import Lessons
 from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker.mutants import mutants_of
@@ -281,3 +281,36 @@ def test_with_every_operation_the_loss_that_a_fix_prevents_is_found(released, wi
     trace = violation(check(faulty, QUICK), faulty.protocol()).trace
     assert is_counterexample_of(faulty.protocol(), trace)
     assert not is_counterexample_of(fixed.protocol(), trace)
+
+
+def test_a_huge_model_gets_a_breadth_first_search_only_for_a_shallow_counterexample(monkeypatch):
+    monkeypatch.setattr(deep, "HUGE", 0)
+    monkeypatch.setattr(deep, "_WORTH_COMPILING", 0)
+    outcomes = [check_protocol(tiny(GRID + f"invariant low: s.n < {top}\n"), QUICK) for top in (3, 7, 9)]
+    found = [(each.invariants[0].steps, each.invariants[0].method) for each in outcomes]
+    assert found == [(3, "search"), (7, "quick"), (None, "proof")]
+    assert outcomes[1].explored.distinct == 0
+
+
+WITHOUT = """abandoned-future-log forgotten-expansion late-offset overtaken-request pre-crash-fetch raised-min-isr
+re-election replaced-replica trimmed-epoch"""
+FURTHER = """diverging_fetch=counted admission=any-life commit_waits_for=isr isr_expansion=high-watermark
+answer_fencing=none"""
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    "words",
+    [
+        *(f"current/kafka --invariant {name}" for name in ("Durability", "Agreement")),
+        *(f"current/without-{name}" for name in WITHOUT.split()),
+        *(f"current/kafka-fixed --invariant Durability --set {fault}" for fault in FURTHER.split()),
+    ],
+)
+@pytest.mark.usefixtures("_no_proof")
+def test_search_alone_finds_each_violation_of_the_current_model(words, monkeypatch):
+    monkeypatch.setitem(vars(plans.CHECK), "quick", [each for each in plans.QUICK if each is not plans.known_runs])
+    code, document = reported(*words.split(), "--method", "quick")
+    assert (code, document["verdict"]) == (1, "violated")
+    assert document["slices"]["states"] > 0
