@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import asdict, replace
 from typing import TYPE_CHECKING, Final
@@ -55,20 +55,6 @@ _RAISED: Final = {
 }
 #: No known loss or divergence needs more.
 _ENOUGH: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
-_REASSIGNING: Final = ("remove_replica", "assign_replica", "cancel_reassignment", "complete_reassignment")
-_SHUTTING_DOWN: Final = ("begin_shutdown", "begin_shutdown_and_elect", "begin_shutdown_of_last_leader")
-#: Actions that only follow from these, such as a restart, need not be left out.
-_OPTIONAL: Final = (
-    ("retry_alter_partition", "change_partition_otherwise", "propose_shrink_of_several"),
-    ("delay_fetch", "lose_power", "crash"),
-    ("lose_power", "crash", "checkpoint_high_watermark", "switch_elr"),
-    (*_REASSIGNING, "remove_replica_and_elect"),
-    ("set_min_insync",),
-    ("delete_records", "receive_one_of_several"),
-    (*_SHUTTING_DOWN, "stop_unannounced", "promote_future_log"),
-    ("fail_directory", "repeat_election", "stop_unannounced"),
-    ("delay_fetch", "delay_further_fetch", "stall_fetch"),
-)
 _GLOSSES: Final = {"Durability": "no acks=all loss", "Agreement": "no divergence below the high watermark"}
 #: The defaults of these features leave a failure out of the model, and fix nothing.
 _LEFT_OUT: Final = ("page_cache", "fetch_recording", "failed_directory")
@@ -171,9 +157,6 @@ class KafkaTraits(CustomTraits):
         limits = {**_ENOUGH, "replicas": fewest}, {**_ENOUGH, "replicas": fewest + 1, "records": 1, "log_size": 1}
         sizes = [{name: most for name, most in each.items() if most < own.get(name, 0)} for each in limits]
         return [each for each in sizes if each]
-
-    def optional_actions(self) -> Sequence[Sequence[str]]:
-        return _OPTIONAL
 
     def has_custom_crashes(self) -> bool:
         return is_user_rule(self.source.features.get("crash", ""))

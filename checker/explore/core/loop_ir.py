@@ -11,7 +11,7 @@ from tidegauge.checker.compile._internal.toolchain import simplified
 
 #: The module that defines each loop.
 MODULES: Final = {
-    "beam_kernels": "tidegauge.checker.explore._kernels.beam_kernels",
+    "beam_kernels": "tidegauge.compat._beam",
     "kernels": "tidegauge.checker.explore._kernels.kernels",
     "link_kernels": "tidegauge.checker.explore._kernels.edge_kernels",
     "round_kernels": "tidegauge.checker.explore._kernels.round_kernels",

@@ -102,7 +102,7 @@ def walk_loop(words: int, kept: Cache) -> WalkLoop:
 
 @cache
 def beam_loop(kept: Cache) -> _BeamLoop:
-    """The same for a beam search, at any width."""
+    """A released name, which the checker no longer uses."""
     return _loaded(_BeamLoop, "beam_kernels", 0, kept)
 
 

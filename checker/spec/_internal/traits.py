@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import TYPE_CHECKING, ClassVar, Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._show.functions import Printer
@@ -75,10 +75,6 @@ class Traits:
     def smaller_bounds(self) -> list[dict[str, int]]:
         """Changes of the bounds with which `quick` searches slices, the cheapest first."""
         return []
-
-    def optional_actions(self) -> Sequence[Sequence[str]]:
-        """Groups of actions that a slice may leave out: it has one group, or all."""
-        return ()
 
     def has_custom_crashes(self) -> bool:
         return False

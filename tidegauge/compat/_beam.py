@@ -1,20 +1,31 @@
-"""One level of a beam search. It keeps a successor only if some two of its bits have a pair of values that no state of
-the level has had so far. This is the novelty test of Lipovetzky and Geffner (Width and Serialization of Classical
-Planning Problems, 2012), begun anew at each level.
-"""
+"""The kernel of the released `search_loop.beam_loop`: one level of a beam search. The checker no longer uses it."""
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 
-from tidegauge.checker.explore._kernels.beam import Level
 from tidegauge.checker.explore._kernels.intrinsics import call_expand, call_violated, lowest, read, read_16, write
 from tidegauge.checker.explore._kernels.kernels import EMPTY, ONE
 from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
 
 _TWO, _WORD_BITS = np.uint64(2), np.uint64(64)
+
+
+class Level(NamedTuple):
+    """What the kernel takes: two functions, the width of a state, a mask of the invariants, and addresses."""
+
+    expand: int
+    violated: int
+    words: int
+    invariants: Any
+    allowed: int
+    seen: int
+    successors: int
+    steps: int
+    rows: int
+    parents: int
 
 
 @part
