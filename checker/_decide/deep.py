@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 #: Before the proof, a model gets its size² / this many states, so that they take less time than the proof would.
 PROOF_SCALE: Final = 2_500
-MOST_BEFORE_PROOF: Final = 8_000_000
+MOST_BEFORE_PROOF: Final = 10_000_000
 _WORTH_COMPILING: Final = 20_000
 #: For witnesses, for actions, and at each of the smaller bounds.
 BRIEFLY: Final = 3_000_000
@@ -69,7 +69,7 @@ def before_proof(inquiry: Inquiry) -> Iterator[Evidence]:
 
 
 def _budget(inquiry: Inquiry) -> int:
-    return min(MOST_BEFORE_PROOF, int(inquiry.size**2 / PROOF_SCALE))
+    return MOST_BEFORE_PROOF if inquiry.size >= HUGE else int(inquiry.size**2 / PROOF_SCALE)
 
 
 def _unless_in_vain(inquiry: Inquiry, turns: Iterator[Evidence]) -> Iterator[Evidence]:

@@ -91,6 +91,10 @@ class Attempt:
     def met_fault(self) -> bool:
         return bool(self._counts[FAULTS])
 
+    @property
+    def is_scattered(self) -> bool:
+        return self._frontier.partitions > _MOST_PARTITIONS
+
     def batches(self) -> Iterator[int]:
         """Does the work, and yields the number of states that each batch evaluated."""
         count, parents = len(self._plan.initial), self._arrays["parents"]
@@ -120,7 +124,7 @@ class Attempt:
     def _is_full(self) -> bool:
         kept, rows = int(self._counts[KEPT]), int(self._counts[ROWS])
         size = kept * (self._states.strides[0] + _STATE_BYTES) + rows * self._arrays["atoms"].nbytes
-        return bool(size > MOST_BYTES or rows > INDEX // 2 or self._frontier.partitions > _MOST_PARTITIONS)
+        return bool(size > MOST_BYTES or rows > INDEX // 2 or self.is_scattered)
 
     def _queue(self, count: int) -> None:
         new = np.arange(self._counts[KEPT] - count, self._counts[KEPT])

@@ -151,9 +151,8 @@ def _restarting(prepared: Prepared, kept: Cache, plan: Plan) -> Iterator[tuple[A
             return
         bits = len(plan.split) * (2 if attempt.expanded < _SMALL_ATTEMPT else 1) + 1
         split = random.permutation(_bits(prepared.packing))[:bits].tolist()
-        shuffled = [every[number] for number in random.permutation(len(every))]
-        initial = every if attempt.saw_everything or plan.initial is every else _dissimilar(prepared.protocol, shuffled)
-        plan = replace(plan, initial=initial, split=split, seed=random.randint(2**31), by_count=not plan.by_count)
+        by_count = plan.by_count or attempt.is_scattered
+        plan = replace(plan, initial=every, split=split, seed=random.randint(2**31), by_count=by_count)
 
 
 def _bits(packing: Packing) -> list[int]:
@@ -165,7 +164,7 @@ def _size(trace: Trace) -> tuple[int, int]:
 
 
 def _dissimilar(protocol: Protocol, states: Sequence[State]) -> list[State]:
-    """Without those that look like an earlier one with the replicas renamed."""
+    """Without those that look like an earlier one with the replicas renamed. Only the first attempt relies on this."""
     kinds = [
         (str([each for each in cell.path.parts if not individual(each)]), named_by(cell.domain))
         for cell in protocol.cells

@@ -194,3 +194,11 @@ def test_a_deep_violation_is_found_on_the_whole_model(name, bounds, steps):
     trace = search.shrunk(search.advance(5_000_000, protocol.invariant_names))
     assert trace.is_counterexample
     assert len(trace.steps) <= steps
+
+
+def test_with_too_many_partitions_only_the_number_of_false_lemmas_counts(monkeypatch):
+    monkeypatch.setattr(attempt, "_MOST_PARTITIONS", 3)
+    model = tiny(TWO + "invariant left: s.n < 2\ninvariant right: s.m < 2\n")
+    lemmas = tuple(lambda x=each: x for each in model.invariants[2:])
+    model = replace(model, invariants=model.invariants[:2], lemma_sources=lemmas)
+    assert width(model).advance(100_000, ["Spot"]).states[-1] == (23, 17)
