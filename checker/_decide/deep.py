@@ -30,7 +30,9 @@ if TYPE_CHECKING:
 PROOF_SCALE: Final = 2_500
 MOST_BEFORE_PROOF: Final = 10_000_000
 _WORTH_COMPILING: Final = 20_000
-#: For witnesses, for actions, and at each of the smaller bounds.
+#: No method takes the shared search further, so a witness is found whether or not the store has spared earlier turns.
+MOST_SAMPLED: Final = 20_000_000
+#: For actions, and at each of the smaller bounds.
 BRIEFLY: Final = 3_000_000
 #: From this size on, proving symmetry and compiling a breadth-first search take longer than most bugs do to find.
 HUGE: Final = 80_000
@@ -39,6 +41,7 @@ _FIRST_TURN: Final = 2_000_000
 _VAST: Final = 300_000
 #: The steps that the short search of a huge model may reach.
 _SHALLOW: Final = 5
+_FAULT: Final = "A reachable step leaves its domain, so nothing can be proved; `tidegauge simulate` may show it."
 
 
 def width_of(inquiry: Inquiry) -> Width:
@@ -82,21 +85,24 @@ def _unless_in_vain(inquiry: Inquiry, turns: Iterator[Evidence]) -> Iterator[Evi
         yield inquiry.ran(taken)
         return
     yield from turns
-    if not inquiry.refuted and not (inquiry.account.sliced or Sliced()).only_smaller:
+    if not (inquiry.refuted or inquiry.has_fault or (inquiry.account.sliced or Sliced()).only_smaller):
+        yield inquiry.ran(inquiry.shared(width_of).taken)
         remember(inquiry.options.kept(), key, inquiry.taken)
 
 
 def width(inquiry: Inquiry, states: int) -> Iterator[Evidence]:
     """Continues the width search for counterexamples, up to this many states in all."""
-    while inquiry.is_large and (goals := inquiry.refutable):
+    while inquiry.is_large and not inquiry.has_fault and (goals := inquiry.refutable):
         search = inquiry.shared(width_of)
-        before, had_fault = search.states, search.met_fault
+        before = search.states
         trace = search.advance(states, [each.name for each in goals])
         _count(inquiry, search.states - before)
-        yield inquiry.ran(search.taken)
         if trace is None:
-            if search.met_fault and not had_fault:  # no error yet: a complete search might meet a counterexample first
-                warn_cannot_hold(inquiry.clock.observer, "A step leaves its domain; `tidegauge simulate` may show it.")
+            # No error yet: a complete search might meet a counterexample first.
+            if search.met_fault and not inquiry.has_fault:
+                inquiry.has_fault = True
+                inquiry.note(failure=_FAULT)
+                warn_cannot_hold(inquiry.clock.observer, _FAULT)
             return
         yield from sampled(inquiry, trace)
 
@@ -161,6 +167,6 @@ def witnesses(inquiry: Inquiry) -> Iterator[Evidence]:
         yield from trial_search(inquiry, SECOND_SEARCH)
         yield from () if inquiry.searched else stored
         while not inquiry.searched and (names := [each.name for each in inquiry.unreached]):
-            if (trace := inquiry.shared(width_of).advance(BRIEFLY, names)) is None:
+            if (trace := inquiry.shared(width_of).advance(MOST_SAMPLED, names)) is None:
                 return
             yield inquiry.reached(inquiry.shared(width_of).shrunk(trace), QUICK)

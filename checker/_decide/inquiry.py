@@ -51,6 +51,8 @@ class Inquiry:
     account: Account = field(default_factory=Account, init=False)
     #: Whether the last breadth-first search ended only because the model has more states than its budget.
     is_large: bool = field(default=False, init=False)
+    #: Whether a sampled state has a model error.
+    has_fault: bool = field(default=False, init=False)
     #: The counts of the short search, and of the search that ended the inquiry. They have no verdicts.
     opening: Outcome | None = field(default=None, init=False)
     searched: Outcome | None = field(default=None, init=False)

@@ -42,7 +42,7 @@ class Lessons:
         """None where a search decides them: in a small model, or because liveness needs every state anyway."""
         inquiry = self.inquiry
         is_needed = inquiry.needs_proof or (inquiry.is_large and not inquiry.protocol.progress)
-        return inquiry.provable if is_needed and inquiry.refutable else []
+        return inquiry.provable if is_needed and inquiry.refutable and not inquiry.has_fault else []
 
     @cached_property
     def exact_key(self) -> str:
@@ -142,6 +142,8 @@ def _cause(inquiry: Inquiry) -> Dropped | None:
 
 
 def _failure(inquiry: Inquiry, cause: Dropped) -> str:
+    if inquiry.has_fault:
+        return inquiry.account.failure
     if cause.step is None:
         return f"Induction fails: {cause.name} is false initially."
     step = step_text(inquiry.whole, inquiry.whole.steps[cause.step])

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Final
 
 from tidegauge.checker._decide.actions import actions
-from tidegauge.checker._decide.deep import before_proof, before_search, smaller_bounds, width, witnesses
+from tidegauge.checker._decide.deep import MOST_SAMPLED, before_proof, before_search, smaller_bounds, width, witnesses
 from tidegauge.checker._decide.induction import certified, idle_induction, induction
 from tidegauge.checker._decide.inquiry import Method
 from tidegauge.checker._decide.known_runs import known_runs
@@ -26,7 +26,7 @@ LONG_TURNS: Final = (
     partial(width, states=10_000_000),
     partial(learning, work=60_000),
     smaller_bounds,
-    partial(width, states=20_000_000),
+    partial(width, states=MOST_SAMPLED),
     partial(learning, work=120_000),
 )
 _IF_UNPROVED: Final = (recalled_lemmas, failed_step, second_search, *SHORT_TURNS, third_search, *LONG_TURNS, diagnosis)
@@ -39,7 +39,7 @@ PROOF_FIRST: Final = (actions, induction, witnesses, remaining_search)
 CERTIFY: Final = (certified, recalled_lemmas, known_runs, short_search, failed_step, *SHORT_TURNS)
 CERTIFY_FURTHER: Final = (*LONG_TURNS, diagnosis, last_search)
 #: Learned lemmas are for one size, so a proof for all sizes has no use for them.
-REFUTE: Final = (known_runs, short_search, partial(width, states=20_000_000), smaller_bounds, last_search)
+REFUTE: Final = (known_runs, short_search, partial(width, states=MOST_SAMPLED), smaller_bounds, last_search)
 ACTIONS: Final = (actions, idle_induction)
 
 

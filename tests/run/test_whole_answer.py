@@ -8,7 +8,7 @@ import pytest
 from command_line import schema, tidegauge
 from tiny_protocols import source, tiny
 
-from tidegauge.checker._decide import known_runs, learning, searches
+from tidegauge.checker._decide import deep, known_runs, learning, searches
 from tidegauge.checker._learn.learner import Learner
 from tidegauge.checker._learn.lemmas import learned
 from tidegauge.checker.certify import diagnosis
@@ -160,6 +160,28 @@ def test_a_deep_witness_is_found_by_width_search():
     spec = written(PAD + RIGHT + "lemma l: s.sent <= s.end\nwitness all: s.acked == 9", 'reachable = ["All"]')
     ended, document = reported("check", spec, FEW)
     assert (ended.code, document["witnesses"]) == (0, {"All": 11})
+
+
+def test_a_witness_is_also_found_when_the_store_spares_the_first_search(monkeypatch):
+    monkeypatch.setattr(deep, "PROOF_SCALE", 1)
+    monkeypatch.setattr(deep, "BRIEFLY", 0)
+    spec = written(PAD + RIGHT + "lemma l: s.sent <= s.end\nwitness most: s.acked == 8", 'reachable = ["Most"]')
+    assert [reported("check", spec, FEW, "--method=quick")[1]["witnesses"] for _ in range(2)] == [{"Most": 10}] * 2
+
+
+def test_a_sampled_model_error_is_named_and_ends_the_turns(monkeypatch):
+    monkeypatch.setattr(Learner, "advance", None)
+    ended, document = reported("check", written(PAD + RIGHT + "action over: s.acked == 9 -> s.end = s.end + 1"), FEW)
+    assert (ended.code, "domain" in document["induction_failure"], document["slices"]["slices"]) == (3, True, 1)
+
+
+@pytest.mark.parametrize("option", ["--stretch", "--threats"])
+def test_an_analysis_keeps_a_sampled_counterexample(option):
+    assert reported("check", written(PAD + WRONG), FEW, option)[0].code == 1
+
+
+def test_certify_learns_despite_an_outdated_expectation():
+    assert tidegauge("certify", written(RIGHT, "expect.Safe.violated = 3")).code == 0
 
 
 RUN = [*["write()"] * 9, "send()", "cut()", "ack()"]
