@@ -240,7 +240,7 @@ class KafkaPrinter(Pruner):
                 inner.given = dict(zip(called.code.co_varnames[1:], map(self.text, arguments), strict=True))
                 inner.read_file()
                 return inner.text(method.body[-1].value)
-            case ast.Name() | ast.Attribute() | ast.Call(ast.Attribute(attr="get")) if options := self.options(node):
+            case ast.Name() | ast.Attribute() if options := self.options(node):
                 return self._reference(node, options)
         return super().text(node)
 
@@ -351,8 +351,7 @@ def _may_be_rule(value: object) -> bool:
 
 def _is_path(node: ast.expr) -> bool:
     """It only looks something up."""
-    calls = (each.func for each in ast.walk(node) if isinstance(each, ast.Call))
-    return all(isinstance(each, ast.Attribute) and each.attr == "get" for each in calls)
+    return not any(isinstance(each, ast.Call) for each in ast.walk(node))
 
 
 def _plain(function: Any) -> Any:

@@ -13,6 +13,7 @@ from tidegauge.checker._decide.sizes import attempts, growth
 from tidegauge.checker._kafka.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
 from tidegauge.checker.certify.result import Certification, Claim, Status
+from tidegauge.checker.prove.induction import prove_inductive
 from tidegauge.checker.report.list_specs import list_report
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -57,7 +58,7 @@ def test_a_wrong_policy_gets_a_counterexample_that_replays(policy, name, steps):
 
 @pytest.mark.slow
 @pytest.mark.thorough
-@pytest.mark.parametrize(("policy", "code"), [("rewritten.py", 0), ("keeps_committed.py", 3), ("at_most_six.py", 1)])
+@pytest.mark.parametrize(("policy", "code"), [("rewritten.py", 0), ("keeps_committed.py", 0), ("at_most_six.py", 1)])
 def test_the_long_verdicts(policy, code):
     Path("at_most_six.py").write_text(Path("at_most_two.py").read_text().replace("log_end - 2", "log_end - 6"))
     ended, found = checked(policy)
@@ -164,3 +165,12 @@ def test_the_summary_of_list_fits_one_screen():
     assert len(lines) <= 23
     assert max(map(len, lines)) <= 80
     assert sum(int(each.split()[1]) for each in lines if " specs " in each) == len(specs)
+
+
+@pytest.mark.parametrize(("policy", "needs_lemma"), [("keeps_committed.py", True), ("rewritten.py", False)])
+def test_a_policy_that_trusts_the_high_watermark_gets_the_lemma_for_that(policy, needs_lemma):
+    protocol = policy_spec(policy).changed({"replicas": 2, "epochs": 3}).full_protocol()
+    proved = prove_inductive(protocol, protocol.lemmas).names
+    assert len(proved) == len(protocol.lemmas)
+    assert ("LeadersHaveKnownCommits" in proved) == needs_lemma
+    assert {"NoReplicaIsInIsrAndElr", "CommittedRecordsWereProduced"} <= {*proved}

@@ -28,6 +28,7 @@ from tidegauge.model.kafka._proofs.lemmas.terms import Rules
 from tidegauge.model.kafka._protocol.checks import led_if_possible
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
+from tidegauge.model.kafka.truncation import is_user_policy
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language.marks import PredicateFunction, Role
 
@@ -80,6 +81,8 @@ def install(model: Model) -> None:
         steps += [commits, late_fetches] if features.fetch_requests == "may-be-late" else [commits]
         if features.checkpoint == "periodic" or features.fetch_at_log_start != "served":
             steps.append(known_commits)
+        elif is_user_policy(features.truncation):
+            model.deferred.append(lambda: known_commits.add_for_policy(model))
     for step in steps:
         model.add(*(each for each in vars(step).values() if isinstance(each, PredicateFunction)))
     if model.rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:

@@ -22,6 +22,12 @@ def acknowledged_means_committed(state: State) -> Truth:
 
 
 @lemma
+def committed_records_were_produced(state: State) -> Truth:
+    """Every committed record has been produced, so the next record is neither committed nor acknowledged."""
+    return all_of(state.visible[offset] < state.next_record for offset in state.visible)
+
+
+@lemma
 def high_watermarks_cover_commits(state: State, *, rules: Rules) -> Truth:
     """Every record below a high watermark is committed, also if that is in a fetch response or a checkpoint file."""
     return all_of(

@@ -65,6 +65,12 @@ def last_leader_needs_no_leader(state: State) -> Truth:
 
 
 @lemma
+def no_replica_is_in_isr_and_elr(state: State) -> Truth:
+    """No replica is in both the ISR and the ELR."""
+    return state.quorum.isr.intersection(state.quorum.eligible).is_empty
+
+
+@lemma
 def eligible_replicas_fill_a_gap(state: State, *, min_insync: int) -> Truth:
     """Replicas are eligible only while the ISR is too small, and at most one if one replica is enough."""
     quorum = state.quorum
@@ -107,7 +113,7 @@ def of_controller(features: Selected) -> Iterator[PredicateFunction]:
     if features.has_last_leader:
         yield last_leader_needs_no_leader
     if features.has_eligible_replicas:
-        yield eligible_replicas_fill_a_gap
+        yield from (eligible_replicas_fill_a_gap, no_replica_is_in_isr_and_elr)
         if features.crash != "none" and features.election != "eligible" and features.min_insync_change == "none":
             yield only_restarts_cost_candidates
     if features.isr_change == "in-flight":
