@@ -191,7 +191,7 @@ def _condition(place: SourceLocation) -> str:
     except (UsageError, ValueError, SyntaxError):  # the file has gone, or has changed since
         found = ""
     found = found or place.source()
-    # In tidegauge's own rules, `_logs.keeps(…)` is `keeps(…)` to a reader.
+    # In tidegauge's own rules, `_leads(…)` is `leads(…)` to a reader.
     return re.sub(r"(?<![\w.])_(\w+\.(?=\w+\())?(?=[a-z])", "", found) if place.is_ours else found
 
 
