@@ -2,11 +2,17 @@
 
 import random
 from dataclasses import replace
+from functools import partial
 
 import pytest
 from mutant_models import mutated
 from shipped import ALL_SPECS
 
+from tidegauge.checker._decide import learning
+from tidegauge.checker._decide.claims import for_proof
+from tidegauge.checker._decide.induction import certified
+from tidegauge.checker._learn.learner import Learner
+from tidegauge.checker._learn.lemmas import learned
 from tidegauge.checker.certify.run import certificates, certify
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.observer import SILENT
@@ -14,6 +20,7 @@ from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec.load import load_spec
 from tidegauge.model.errors import ModelFault
+from tidegauge.model.language import expr as ex
 
 
 def violated(spec):
@@ -60,3 +67,26 @@ def test_no_invariant_or_lemma_that_a_mutant_violates_is_proved(count):
         refuted += bool(false)
         survived += set(model.invariant_names) <= set(certificate.names)
     assert min(refuted, survived) >= count // 8, "too few mutants of one kind to show anything"
+
+
+@pytest.mark.parametrize(
+    "name",
+    [pytest.param(s.name, marks=marks(any(part in s.name for part in SAMPLE))) for s in ALL_SPECS if violated(s)],
+)
+@pytest.mark.sampled(4)
+def test_no_expected_violation_is_proved_by_planted_lemmas(name, monkeypatch):
+    """The learner and the store both offer the goals themselves, and that nothing ever happens. No search runs."""
+    spec = load_spec(name).window()
+    spec = replace(spec, invariants=tuple(each for each, expected in spec.expect.items() if expected.steps))
+    inquiry = for_proof(spec, Options(), Options().clock(SILENT))
+    whole = inquiry.whole = replace(inquiry.whole, lemma_sources=())
+    goals, cells = inquiry.protocol.invariants, [each.read() for each in whole.cells]
+    at_rest = ex.disjunction(
+        ex.conjunction(ex.equal(cell, ex.constant(value, cell.sort)) for cell, value in zip(cells, state, strict=True))
+        for state in whole.initial
+    )
+    planted, asked = learned(whole, [[at_rest], *([each.expr] for each in goals)]), []
+    monkeypatch.setattr(Learner, "advance", lambda *_: asked.append("learner") or planted)
+    monkeypatch.setattr(learning, "recall", lambda *_: planted.stored)
+    inquiry.pursue([certified, learning.recalled_lemmas, partial(learning.learning, work=1)])
+    assert (inquiry.unproved, bool(asked)) == (goals, bool(goals))
