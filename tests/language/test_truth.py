@@ -68,6 +68,8 @@ def action_of(line, folder):
         *("require(count == 2)", "require(maximum != 0)", "if quiet: state.n = 1", "require(not enabled)"),
         *("if has or False: state.n = 1", "require(has or True)", "require(has and True)"),
         "state.n = 1 if quiet or has else 0",
+        *("require(state.net.ack.count == state.set.any)", "require(state.map.keys != state.map.values)"),
+        *("require(bool(has))", "idle = quiet; require(not idle)", "if len([]) == 0 and count: state.n = 1"),
     ],
 )
 def test_a_function_that_is_not_called_is_refused_with_the_line(line, has_source, tmp_path):
@@ -82,7 +84,10 @@ def test_a_function_that_is_not_called_is_refused_with_the_line(line, has_source
         *(("state.n = count(~(state.set.has or bool)(1))", each) for each in (True, False)),
         ("total = None or count or sum; state.n = total(True)", True),
         ("if has: state.n = count(~has(1))", True),
-        ("state.n = int(has == state.set.has or (count in (all_of, count) and has != None))", True),
+        ("state.n = int(has == has and count in (all_of, count) and has != None)", True),
+        ("given = any_of; state.n = count((given if given else all_of)(True))", True),
+        ("given = any_of; state.n = count((all_of if given == 'all' else given)(True))", True),
+        ("rules = {'total': count}\n    if rules['total']: state.n = rules['total'](True)", True),
     ],
 )
 def test_a_function_may_be_tested_in_order_to_use_it(line, has_source, tmp_path):

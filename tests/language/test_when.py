@@ -240,6 +240,14 @@ def assigns_in_a_cached_partial(state):
     once()
 
 
+def assigns_in_a_cache_that_is_cleared(state):
+    once = cache(lambda: setattr(state, "n", 1))
+    with when(state.flag):
+        once()
+    once()
+    once.cache_clear()
+
+
 def reads_in_a_cache(state):
     read = lru_cache(1)(lambda: state.n)
     with when(state.flag):
@@ -272,7 +280,7 @@ def without_source(function):
 
 REFUSED = [
     *(rebinds_for_a_dictionary, rebinds_for_a_template),
-    *(assigns_in_a_cached_partial, reads_in_a_cache, reads_in_two_caches),
+    *(assigns_in_a_cached_partial, assigns_in_a_cache_that_is_cleared, reads_in_a_cache, reads_in_two_caches),
     *(rebinds_for_locals, rebinds_for_a_running_generator, rebinds_for_a_waiting_generator, rebinds_for_a_handler),
     *(advances_in_a_helper, assigns_in_a_cache, requires_in_a_cache),
     *(returns, returns_a_value, returns_from_two_blocks, breaks, continues, catches, catches_the_refusal),

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
+import inspect
 import sys
 from collections.abc import Callable
 from functools import partial, update_wrapper
-from types import FunctionType, MethodType
+from types import FrameType, FunctionType, MethodType
 from typing import Any, TypeVar, cast
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language._syntax.sites import tests_presence
+from tidegauge.model.language._syntax.sites import mentions, tests_presence
 
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 
@@ -23,10 +24,16 @@ class _Bound(partial[Any]):
         raise ModelError(f"{self!r} is used without being called", where=here(), instead=f"Write {self.__name__}(...)")
 
     def __eq__(self, other: object) -> Any:
-        return self.func == other if other is None or callable(other) or not drafts else self._refuse()
+        is_another_method = type(other) is _Bound and type(self) is _Bound and self.func != other.func
+        is_slip = is_another_method or not (other is None or callable(other))
+        return self._refuse() if is_slip and self._is_strict(sys._getframe(1)) else self.func == other
 
     def __bool__(self) -> bool:
-        return not drafts or tests_presence(sys._getframe(1), self) or bool(self._refuse())
+        frame = sys._getframe(1)
+        return not self._is_strict(frame) or tests_presence(frame, self) or bool(self._refuse())
+
+    def _is_strict(self, _frame: FrameType) -> bool:
+        return bool(drafts)
 
     __lt__ = __le__ = __gt__ = __ge__ = _refuse
     __hash__ = object.__hash__
@@ -39,6 +46,10 @@ class _Bound(partial[Any]):
 
 
 class _Named(_Bound):
+    def _is_strict(self, frame: FrameType) -> bool:
+        """Under another name, a function that needs arguments was passed on purpose. `idle = quiet` may be a slip."""
+        return bool(drafts) and (mentions(frame, self.__name__) or not inspect.signature(self.func).parameters)
+
     def __reduce__(self) -> Any:
         return self.__name__
 

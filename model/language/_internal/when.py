@@ -119,7 +119,9 @@ class _Cache:
             if now.misses - now.currsize != self._before.misses - self._before.currsize:  # a call is running
                 self._uses.append((read, None if read is None else cells[read]))
             return
-        if now.hits > self._hits and any(at is None or cells[at] is not value for at, value in self._uses):
+        is_hit = now.hits > self._hits
+        may_be_hit = is_hit or not now.misses  # `cache_clear` also resets the counts
+        if any(may_be_hit if at is None else is_hit and cells[at] is not value for at, value in self._uses):
             raise self._block._refuse(
                 "this block calls a cached function that is called again later", "Remove the cache"
             )

@@ -75,13 +75,25 @@ def drops_result(frame: FrameType) -> bool:
     return isinstance(path[-2], ast.Expr) if path else bytecode.drops_result(frame)
 
 
+def mentions(frame: FrameType, name: str) -> bool:
+    """Whether the statement being run has this name; of an `if`, only the condition counts."""
+    statement = next((each for each in reversed(path_to(frame)) if isinstance(each, ast.stmt)), None)
+    if statement is None:
+        return name in frame.f_code.co_names
+    nodes = ast.walk(getattr(statement, "test", statement))
+    return any(getattr(each, "id", getattr(each, "attr", None)) == name for each in nodes)
+
+
 def tests_presence(frame: FrameType, function: object) -> bool:
     """Whether the frame tests a function in order to use it: `f = function or default`, or `if f: f(x)`."""
     path, names = path_to(frame), [name for name, each in frame.f_locals.items() if each is function]
     if not path:
         return bytecode.keeps_tested(frame)
     scope = next(each for each in reversed(path) if isinstance(each, ast.FunctionDef | ast.Lambda | ast.Module))
-    used = (part for each in ast.walk(scope) if isinstance(each, ast.Call) for part in (each.func, *each.args))
+    calls = (each for each in ast.walk(scope) if isinstance(each, ast.Call))
+    used = (
+        part for each in calls if ast.unparse(each.func) not in ("bool", "print") for part in (each.func, *each.args)
+    )
     match path:
         case [*_, outer, ast.BoolOp(ast.Or()) as either] if either is not getattr(outer, "test", None):
             return not isinstance(outer, ast.UnaryOp | ast.BoolOp | ast.comprehension)
