@@ -118,6 +118,15 @@ def test_clearing_or_indexing_a_list_spares_replication_as_in_13c8ed7a(undo, tmp
     assert hash_with(code, tmp_path) == hash_with(NOTHING, tmp_path)
 
 
+@pytest.mark.parametrize("undo", ["if mine in hooks: hooks.pop(0)", "hooks.remove(mine); hooks.clear()"])
+def test_looking_for_a_custom_handler_spares_replication_as_in_13c8ed7a(undo, tmp_path):
+    code = (
+        "def mine(own):\n    own.high_watermark = 0\n"
+        f"def install(model):\n    model.on('truncate', mine)\n    hooks = model.hooks['truncate']\n    {undo}\n"
+    )
+    assert hash_with(code, tmp_path) == hash_with(NOTHING, tmp_path)
+
+
 def test_a_position_that_only_2d996a79_had_is_a_handler_of_replication():
     assert assemble(KIP_966, SMALL).hooks["truncate"][0].__name__ == "truncate_cache"
 

@@ -102,8 +102,8 @@ def _share(hook: str, name: str, feature: str, rows: list[Any]) -> Any:
 
 
 class _Handlers(list[Any]):
-    """0.3.0 listed the handlers of replication, and 0.4.0 did not. They appear once custom code searches the list, or
-    asks for a position that it lacks. Until then, `clear()` and positions mean what they did in 0.4.0."""
+    """0.3.0 listed the handlers of replication, and 0.4.0 did not. They appear once custom code iterates the list, or
+    asks for one, or for a position that it lacks. Until then, `clear()` and positions mean what they did in 0.4.0."""
 
     def __init__(self, model: Model, hook: str, rows: list[Any]) -> None:
         super().__init__(model._hooks[hook])
@@ -118,11 +118,13 @@ class _Handlers(list[Any]):
             listed[hook] = partial(listed.get(hook, _Without), **{feature: value})
 
     @staticmethod
-    def _showing(method: Any, *, by_position: bool = False) -> Any:
+    def _showing(method: Any, *, by_position: bool = False, by_value: bool = False) -> Any:
         def call(self: _Handlers, *arguments: Any) -> Any:
             if by_position and (method, *arguments) != (list.__getitem__, slice(None)):
                 with suppress(IndexError):
                     return method(self, *arguments)
+            if by_value and arguments[0] not in [each[1] for each in self._hidden]:
+                return method(self, *arguments)
             is_custom = not sys._getframe(1).f_globals.get("__name__", "").startswith("tidegauge.")
             if is_custom and self._model._hooks.get(self._hook) is self:
                 if drafts:  # an event may be running
@@ -133,7 +135,9 @@ class _Handlers(list[Any]):
         return call
 
 
-for _name in ("__iter__", "__reversed__", "__contains__", "copy", "count", "index", "remove"):
+for _name in ("__contains__", "count", "index", "remove"):
+    setattr(_Handlers, _name, _Handlers._showing(getattr(list, _name), by_value=True))
+for _name in ("__iter__", "__reversed__", "copy"):
     setattr(_Handlers, _name, _Handlers._showing(getattr(list, _name)))
 for _name in ("__getitem__", "__setitem__", "__delitem__", "pop"):
     setattr(_Handlers, _name, _Handlers._showing(getattr(list, _name), by_position=True))
