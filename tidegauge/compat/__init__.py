@@ -123,7 +123,7 @@ def _attribute(module: str, name: str, *, warn: bool) -> Any:
     elif warn and (message := warning(module, name, *found)):
         warnings.warn(message, DeprecationWarning, stacklevel=2)
     value = vars(sys.modules[found[0]]).get(found[1], sys.modules.get(".".join(found)))
-    is_adapted = module in FIRST_PARAMETERS and isinstance(value, FunctionType)
+    is_adapted = FIRST_PARAMETERS.keys() & {module, f"{module}:{name}"} and isinstance(value, FunctionType)
     return _with_old_parameters(module, name, value) if is_adapted else value
 
 
@@ -133,7 +133,8 @@ def _with_old_parameters(module: str, name: str, function: Callable[..., Any]) -
 
     current = signature(function)
     taken = current.parameters
-    new_names = {old: new for old, new in FIRST_PARAMETERS[module].items() if new in taken and old not in taken}
+    listed = FIRST_PARAMETERS.get(f"{module}:{name}") or FIRST_PARAMETERS[module]
+    new_names = {old: new for old, new in listed.items() if new in taken and old not in taken}
     if not new_names:
         return function
     call = _accepting(function, new_names)
@@ -303,7 +304,9 @@ class _ForwardingLoader(SourceFileLoader):
             vars(module)[_LISTED] = vars(module).pop("__all__")
         for entry in SUPPLIED.get(module.__name__.removeprefix(_PREFIX), "").split():
             name, _, function = entry.partition("=")
-            setattr(module, name, partial(_call, *function.split(".")))
+            owner, _, name = name.rpartition(".")
+            call = partial(_call, *function.split("."))
+            setattr(getattr(module, owner) if owner else module, name, property(call) if owner else call)
 
 
 def _places(self: Any) -> Iterator[tuple[Any, bool]]:

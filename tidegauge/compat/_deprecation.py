@@ -7,7 +7,8 @@ from tidegauge.compat._names import DOCUMENTED
 
 def public(module: str) -> str:
     """The name under which users import one of today's modules."""
-    return "tidegauge.model.kafka.deprecated" if module.startswith("tidegauge.compat._kafka") else module
+    is_adapter = module.startswith(("tidegauge.compat._kafka", "tidegauge.compat._first"))
+    return "tidegauge.model.kafka.deprecated" if is_adapter else module
 
 
 def is_documented(module: str, name: str = "") -> bool:

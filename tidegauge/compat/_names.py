@@ -103,6 +103,7 @@ RENAMED: Final[dict[str, str]] = {
         f"checker.run:{name}": f"compat._run:{name}"
         for name in ("Opening", "Remainder", "replayed_runs", "with_proved")
     },
+    **_each("checker.certify.run:*", "compat._run:*", "LemmaSearch diagnosed updated"),
     "checker.run:needing_search": "checker._decide.bounded:needing_search",
     "checker.run:require_compatible": "checker._decide.bounded:require_compatible",
     "checker.run:LAST_SEARCH": "checker._decide.searches:LAST_SEARCH",
@@ -127,9 +128,11 @@ RENAMED: Final[dict[str, str]] = {
     "model.errors:Place": "model.errors:SourceLocation",
 }
 
+_OF_SOURCE: Final = "*.within=with_bounds_table *.told_safely=relative_to_safe *.rehearsed=validated *.told=rephrase"
 #: By module, `old=new` for names that work side by side, without a warning: `name`, `Class.member` (also as a keyword
 #: of the constructor), `function.keyword` or `Class.method.keyword`. List a method's keywords before the method.
 ALIASES: Final = {
+    "checker._kafka.spec.source": _OF_SOURCE.replace("*", "KafkaSource") + " KafkaSource.policy_folder=folder",
     "checker._operations.conform.report": "MOST_TOLD=MAX_SHOWN",
     "checker._operations.disk.inventory": "Inventory.doubts=problems",
     "checker._operations.disk.judgements": "Weight.DOUBT=INCONCLUSIVE doubt=inconclusive",
@@ -156,9 +159,12 @@ ALIASES: Final = {
     "checker.report.check": "falls=violations_text",
     "checker.report.compare": "doubts=reasons",
     "checker.report.compare_table": "promises=properties",
+    "checker.search": "Prepared.search.watch=observer",
     "checker.simulate.stops": "as_run.promise=liveness",
     "checker.spec.expression": "condition.told=label",
     "checker.spec.protocol_source": "Vocabulary.promises=properties",
+    "checker.spec.spec": "Spec.told=rephrase Spec.told_safely=relative_to_safe",
+    "checker.spec.user_protocol": _OF_SOURCE.replace("*", "UserSource"),
     "checker.suite._internal.judgement": "Finding.is_wished=passed Kind.AS_WISHED=PASSED",
     "checker.text": "Style.DOUBT=WARNING",
     "checker.trace._internal.frames": (
@@ -213,6 +219,7 @@ FIRST_RELEASE: Final = {
     "checker.report.mutants": "checker.report.mutate",
     "checker.report.proof": "checker.report.prove",
     "checker.report.replayed": "checker.report.replay",
+    "checker.report.started": "checker.report.new",
     "checker.report.subject": "checker.spec.wording",
     "checker.report.summary": "checker.report.check",
     "checker.report.table": "checker.report.compare_table",
@@ -331,7 +338,12 @@ for _old, _homes in (*_KAFKA_MOVED.items(), *DOCUMENTED.items()):
     MOVED[f"model.kafka.{_old}"] = " ".join([*(f"model.kafka.{home}" for home in _homes.split()), *_listed])
 
 #: By module, `attribute=module.function` for what it leaves to this package. So the model imports nothing from here.
+#: `Class.name` becomes a property.
 SUPPLIED: Final = {
+    "checker._kafka.spec.source": "KafkaSource.admission=_first_helpers.admission",
+    "checker.spec.spec": "Spec.admission=_first_helpers.admission Spec.origin=_first_helpers.origin",
+    "checker.spec.user_protocol": "UserSource.admission=_first_helpers.admission",
+    "checker.suite._internal.judgement": "SpecResult.told=_first_helpers.told",
     "checker.analysis.equivalents": "_earlier_lines=_equivalents.earlier_lines",
     "model.kafka._extension.assembly": (
         "_list_handlers=_model.list_handlers _released_rule=_model.released_rule _own_rule=_model.own_rule"
@@ -367,9 +379,12 @@ FIRST_RENAMED: Final[dict[str, str]] = {}
 for _line in Path(__file__).with_name("_first.txt").read_text(encoding="utf-8").splitlines()[1:]:
     _old, _home, *_pairs = _line.split()
     FIRST_RENAMED.update({f"{_old}:{each.split('=')[0]}": f"{_home}:{each.split('=')[-1]}" for each in _pairs})
+for _old, _home in FIRST_RENAMED.items():
+    if _old.startswith("model.") and _home.startswith("compat._first"):  # where a user's file imports them from
+        RENAMED[f"model.kafka.deprecated:{_home.partition(':')[2]}"] = _home
 
 _OBSERVED: Final = "compare diff gate mutation run shortest shrink sweep vacuity"
-#: By module of the first release, old -> new names of its functions' parameters.
+#: By module (or `module:function`) of the first release, old -> new names of its functions' parameters.
 FIRST_PARAMETERS: Final = {
     **{f"checker.{each}": {"watch": "observer"} for each in _OBSERVED.split()},
     **{f"checker.{each}": {"shown": "timeline"} for each in ("export.page", "export.svg", "report.lanes")},
@@ -384,7 +399,12 @@ FIRST_PARAMETERS: Final = {
     "checker.report.shrink": {"found": "shrunk"},
     "checker.report.sweep": {"found": "sweep"},
     "checker.result_cache": {"content_hash": "content"},
-    "checker.trace_file": {"invariant": "predicate"},
+    "checker.trace_file": {"invariant": "predicate", "admitted": "known"},
+    "checker.mutants": {"whole": "schema"},
+    "checker.spec": {"admitted": "known"},
+    "checker.trace:model_hash": {"invariant": "predicate"},
+    "model.kafka.leader": {"synchrony": "caught_up"},
+    "model.kafka.ledger:in_sync_enough": {"_state": "state"},
 }
 
 #: The modules of the first release, by package. No other name resolves without `tidegauge.`.

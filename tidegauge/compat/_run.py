@@ -1,20 +1,28 @@
-"""The parts of a check that `checker.run` listed in its `__all__` in 0.4.0, on top of today's decider."""
+"""The parts of a check that `checker.run` and `certify.run` had in 0.3.0 or 0.4.0, on top of today's decider."""
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
-from tidegauge.checker._decide import deep, known_runs, plans, searches
+from tidegauge.checker._decide import claims, deep, known_runs, plans, searches
 from tidegauge.checker._decide.evidence import Inductive
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.outcomes import outcome_of, replayed_outcome
-from tidegauge.checker.observer import SILENT, Clock
+from tidegauge.checker.certify.result import Certification
+from tidegauge.checker.limits import reason_of
+from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import AUTO, DEFAULTS, QUICK, Options
 from tidegauge.checker.outcome import Outcome
+from tidegauge.checker.prove.circuit import TooWide
+from tidegauge.checker.prove.induction import Dropped, InductionCertificate
+from tidegauge.checker.prove.suggestion import Suggestion
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import Stopped
-from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.protocol import Predicate, Protocol
+
+_LEARNING = 6_000  # as much work as `certify` spends before its diagnosis
 
 
 def _inquiry(protocol: Protocol, proved: Collection[str] = (), spec: Spec | None = None) -> Inquiry:
@@ -83,3 +91,46 @@ class Opening(Inquiry):
 
     def added_to(self, outcome: Outcome) -> Outcome:
         return replace(outcome, method=QUICK, _account=self.account)
+
+
+def updated(found: Certification, protocol: Protocol, certificate: InductionCertificate) -> Certification:
+    return claims.updated(found, protocol, certificate, [Inductive.of(certificate, protocol, found.spec)])
+
+
+def diagnosed(
+    found: Certification, protocol: Protocol, certificate: InductionCertificate, options: Options, clock: Clock
+) -> Certification:
+    spec, selected = found.spec, protocol.selecting(found.spec.invariants)
+    found = claims.diagnosed(found, Inquiry(selected, protocol, spec, options, clock), certificate)
+    if not spec.code or found.counterexample is None or claims.is_hopeless(found):
+        return found
+    try:
+        search = LemmaSearch(protocol, selected.invariants, certificate, options, clock.observer)
+        return replace(found, suggestion=search.suggestion(spec))
+    except KeyboardInterrupt as interruption:
+        return replace(found, stopped=reason_of(interruption))
+
+
+@dataclass
+class LemmaSearch:
+    protocol: Protocol
+    goals: Sequence[Predicate]
+    certificate: InductionCertificate
+    options: Options
+    observer: Observer
+
+    def suggestion(self, spec: Spec, cause: Dropped | None = None) -> Suggestion | None:  # noqa: ARG002
+        """Lemmas that complete the proof. The learner finds its own counterexamples, so it needs no `cause`."""
+        from tidegauge.checker._learn.learner import Learner
+        from tidegauge.checker._learn.source import suggestion
+
+        unproved = [each for each in self.goals if each.name not in self.certificate.names]
+        clock = self.options.clock(self.observer)
+        try:
+            learned = Learner(self.protocol, unproved, self.certificate, self.options, clock, None).advance(_LEARNING)
+        except TooWide:
+            return None
+        if learned is None or isinstance(learned, Trace):
+            return None
+        asked = replace(spec, invariants=tuple(each.name for each in self.goals))
+        return suggestion(asked, self.protocol, learned, self.options, self.observer)
