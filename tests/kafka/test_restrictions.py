@@ -249,6 +249,16 @@ def test_a_rule_whose_calls_depend_on_each_other_is_refused_and_not_misread():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize(("may_jump", "is_proved"), [("False", True), ("end > epochs", False)])
+def test_dependent_calls_are_not_dropped_beyond_the_audited_sizes(may_jump, is_proved):
+    guard = f"min_insync, epochs):\n    require((end == state.replicas[leader].high_watermark + 1) | ({may_jump}))"
+    code = JUMP.format("state.flag = ~state.flag").replace("min_insync):", guard)
+    ran = tidegauge("certify", written(code, SMALL, "strong/policy-kip-279"), "--all-sizes", "--workers", "1")
+    assert ran.code == (0 if is_proved else 3)
+
+
+@pytest.mark.slow
 def test_a_file_of_invariants_alone_cannot_redefine_durability_unnoticed():
     Path("own.py").write_text(f"{IMPORTS}@invariant\ndef durability(state):\n    return state.next_epoch >= 0\n")
     keys = 'extends = "kraft/kafka-4"\nown_invariants = "own.py"\ninvariants = ["Durability"]\nreachable = []'

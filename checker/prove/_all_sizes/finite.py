@@ -161,7 +161,10 @@ class Finite(Circuits):
         if theirs:
             pairs = zip(self._values(ours.after), self.now.after(theirs.updates).values, strict=True)
             same += [make.implies(guard, make.equal(a, b)) for a, b in pairs if a != b]
-        is_sound = [self(ours.is_safe), make.implies(guard, self(self.system.in_domains(ours.after, self._numbers)))]
+        is_sound = [
+            self(ours.has_no_error),
+            make.implies(guard, self(self.system.in_domains(ours.after, self._numbers))),
+        ]
         return solver.prove(make.all_of(same), is_sound) == Proved()
 
     def _instances(self, step: Step) -> Iterator[tuple[tuple[int, ...], Step]]:

@@ -15,6 +15,7 @@ from tidegauge.checker.prove._all_sizes.lowering import HOLE, LENGTH, Key, Lower
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._internal.messages import Messages
 from tidegauge.model.language._symbolic import Action, Case, Form, Op, Predicate
+from tidegauge.model.language._symbolic.draft import Presumed
 from tidegauge.model.language._symbolic.scalars import member
 from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Range, Record, Scalar, Sequence, Set
 
@@ -25,13 +26,14 @@ _STRAY: Final = f.node(f.CELL, INT, (), Cell(("any number",)))
 @dataclass(frozen=True, eq=False)
 class Step:
     """`arguments` has a code for each parameter, or a variable if it ranges up to a bound. `is_safe` rules out model
-    errors other than a value outside its domain."""
+    errors other than a value outside its domain, and has what the symbolic form presumes. `has_no_error` does not."""
 
     action: Action
     arguments: tuple[int | Formula, ...]
     guard: Formula
     is_safe: Formula
     after: Tree
+    has_no_error: Formula
 
     def __str__(self) -> str:
         pairs = zip(self.action.parameters, self.arguments, strict=True)
@@ -40,7 +42,7 @@ class Step:
 
     def given(self, values: Mapping[Formula, Formula]) -> Step:
         """With values for its variables."""
-        parts = {"guard": self.guard, "is_safe": self.is_safe, "after": self.after}
+        parts = {"guard": self.guard, "is_safe": self.is_safe, "after": self.after, "has_no_error": self.has_no_error}
         for variable, value in values.items():
             parts = lowering.put(parts, variable, value)
         return Step(self.action, self.arguments, **parts)
@@ -97,9 +99,12 @@ class System:
             given[term] = value if isinstance(value, Formula) else now(member(parameter.domain, value))
         in_range = f.both(*(f.within(each, *now.ranges[each]) for each in arguments if isinstance(each, Formula)))
         guard = f.both(in_range, *(now(each, given) for each in case.guard))
-        is_safe = f.implies(in_range, f.both(*(now(each.holds, given) for each in case.checks)))
+        is_safe, has_no_error = (
+            f.implies(in_range, f.both(*(now(each.holds, given) for each in checks)))
+            for checks in (case.checks, [each for each in case.checks if not isinstance(each.what, Presumed)])
+        )
         updates = {name: now(value, given) for name, value in case.updates.items() if guard is not f.FALSE}
-        return Step(action, arguments, guard, is_safe, self.before | updates)
+        return Step(action, arguments, guard, is_safe, self.before | updates, has_no_error)
 
     def holds(self, predicate: Predicate, lowered: Lowering | None = None) -> Formula:
         """In the unknown state, unless another is given."""

@@ -31,6 +31,10 @@ class Check(NamedTuple):
     place: SourceLocation | None
 
 
+class Presumed(str):
+    """The text of a check that only the symbolic form needs. A proof must show it, and the audit may not assume it."""
+
+
 class _Write(NamedTuple):
     path: Path
     value: Term

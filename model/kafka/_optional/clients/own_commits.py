@@ -19,6 +19,8 @@ from tidegauge.model.language import Number, Protocol, Truth, all_of, first, non
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.sizeless import in_effect, is_same
+from tidegauge.model.language._symbolic.draft import Presumed
+from tidegauge.model.language._symbolic.scalars import term_of
 from tidegauge.model.language._symbolic.turns import run_turns
 from tidegauge.model.language.marks import ActionFunction
 
@@ -106,8 +108,11 @@ def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[
     def is_passed(offset: Number | int) -> Truth:
         return leads & log.has(offset) & (old.high_watermark <= offset) & (offset < own.high_watermark)
 
+    def is_due(offset: Number | int) -> Truth:
+        return all_of(is_passed(offset), *[~runs | (at != offset) for runs, at in calls])
+
     def commit(offset: Any) -> None:
-        with only_if(all_of(is_passed(offset), *[~runs | (at != offset) for runs, at in calls])):
+        with only_if(is_due(offset)):
             committed(state, log[offset].id, offset, enough)
 
     if committed not in (see, see_and_acknowledge):
@@ -115,8 +120,13 @@ def _commit_from(state: State, leader: Replica, old: _Before, calls: list[tuple[
         if not (draft := symbolic_draft()):
             for offset in offsets:
                 commit(offset)
-        elif is_same(own.high_watermark, old.high_watermark + 1) or not run_turns(draft, offsets.over, commit):
-            commit(old.high_watermark)  # if the step can pass a second offset, the audit refuses the design
+        elif is_same(own.high_watermark, old.high_watermark + 1):
+            commit(old.high_watermark)
+        elif not run_turns(draft, offsets.over, commit):
+            # The audit refuses a step that passes a second offset, but sees only small sizes.
+            is_single = all_of(~is_due(at) | (at == old.high_watermark) for at in offsets)
+            draft.check(term_of(is_single), Presumed("commits several offsets"))
+            commit(old.high_watermark)
         return
     # The shipped rules, for all offsets at once.
     state.visible = state.visible.mapped(lambda at, seen: where(is_passed(at) & (seen == none), log[at].id, seen))
