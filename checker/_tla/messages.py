@@ -14,7 +14,7 @@ from tidegauge.model.language._internal.messages import Kind, networks
 from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language._symbolic import Action, Op, Predicate, Term, every, term_of
 from tidegauge.model.language._symbolic import terms as t
-from tidegauge.model.language._symbolic.draft import Draft
+from tidegauge.model.language._symbolic.draft import Draft, Presumed
 from tidegauge.model.language._symbolic.messages import discarded, sent
 from tidegauge.model.language._symbolic.scalars import member, wrap
 from tidegauge.model.language.domains import Domain, Record, Scalar
@@ -59,18 +59,26 @@ def _operators(kinds: Iterable[Kind]) -> Iterator[Helper]:
 
 
 def send_checks(actions: Sequence[Action], taken: set[str]) -> list[Predicate]:
-    """The invariant that no step fails to send, if one might. Without it TLC would overwrite a message silently."""
+    """The invariant that no step fails to send, if one might. Without it TLC would overwrite a message silently.
+    Likewise the invariant that the module is faithful, if that was audited at small sizes only."""
+    sends = "No step sends a second payload under an occupied key, none for an individual, or a copy too many."
+    presumed = "Where this fails, a step commits several offsets, and this module commits only the first."
+    return _checks(actions, Misuse, "SendsFit", sends, taken) + _checks(actions, Presumed, "Faithful", presumed, taken)
+
+
+def _checks(actions: Sequence[Action], kind: type, name: str, summary: str, taken: set[str]) -> list[Predicate]:
     parts = []
     for action in actions:
         for case in action.cases:
-            holds = t.both(*(each.holds for each in case.checks if isinstance(each.what, Misuse)))
+            holds = t.both(*(each.holds for each in case.checks if isinstance(each.what, kind)))
             for parameter, argument in reversed(list(zip(action.parameters, case.arguments, strict=True))):
                 if argument in holds.free:
                     holds = _for_all(parameter.domain, argument, holds)
             parts.append(holds)
-    summary = "No step sends a second payload under an occupied key, none for an individual, or a copy too many."
     term = t.both(*parts)
-    return [Predicate(claim("SendsFit", taken), summary, None, term, t.TRUE, (0, None))] * (term is not t.TRUE)
+    if term is t.TRUE:
+        return []
+    return [Predicate(claim(name, taken), summary, None, term, t.TRUE, (0, None))]
 
 
 def _for_all(domain: Scalar, variable: Term, holds: Term) -> Term:
