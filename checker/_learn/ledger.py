@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from functools import cached_property
 from typing import Final, TypeAlias
 
 from tidegauge.checker._learn.net import Array, Cone
 from tidegauge.checker._learn.solver import Solver
 from tidegauge.checker._learn.system import Lemma, System, Transition
-from tidegauge.checker.prove.circuit import Literal
+from tidegauge.checker.prove.circuit import FALSE, Literal
 
 #: A set that keeps its order, so that runs repeat.
 Lemmas: TypeAlias = dict[Lemma, None]
@@ -103,10 +103,19 @@ class Obligations:
         self.solver: Solver | None = None
         self._switches: dict[Lemma, int] = {}
         self._limit = 0
+        step, twin = transition.step, ledger.system.protocol.permuted_step
+        self._fixing = {swap for swap in ledger.system.swaps if twin(step, swap.permutation) is step}
+
+    def targets(self, lemma: Lemma) -> Iterator[Literal]:
+        """The conditions under which the step violates those images of the lemma that it can change. For a step of
+        replica A, the image for B stands for that for C."""
+        for bad, lowering in zip(lemma.bad, lemma.lowering, strict=True):
+            if not lowering & self._fixing and (target := self.transition.after(bad)) not in (bad, FALSE):
+                yield target
 
     def preserves(self, lemma: Lemma, support: Lemmas | None = None) -> bool:
         extra: set[Lemma] = set()
-        return all(self.counterexample(lemma, each, extra, support) is None for each in self.transition.targets(lemma))
+        return all(self.counterexample(lemma, each, extra, support) is None for each in self.targets(lemma))
 
     def counterexample(
         self, lemma: Lemma, target: Literal, extra: set[Lemma], support: Lemmas | None, like: Array | None = None
@@ -114,8 +123,6 @@ class Obligations:
         """A state that satisfies the target and the live lemmas. If there is none, `support` gets the lemmas that show
         it. `extra` collects the premises that are not free."""
         ledger, solver = self._ledger, self._solver_with(lemma)
-        if like is None and support is not None and not extra and not solver.allows(target, [self._switches[lemma]]):
-            return None
         for refuted in [each for each in self._switches if each not in ledger.live and each is not lemma]:
             solver.switch_off(self._switches.pop(refuted))
         while True:

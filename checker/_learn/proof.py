@@ -87,7 +87,7 @@ class Proof:
         ledger = self.ledger
         for step in [step for step, price in ledger.live[lemma].items() if price <= self._bar]:
             extra, support, price = set[Lemma](), Lemmas(), 0
-            for target in step.transition.targets(lemma):
+            for target in step.targets(lemma):
                 while not price and step.counterexample(lemma, target, extra, support) is not None:
                     price = self._guess(step, lemma, target, extra)
                     yield from self._sample()

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable
 from functools import cache, cached_property
 
 import numpy as np
 
 from tidegauge.checker._learn.net import LANES, Array, Cone, Net, Substitution, packed
 from tidegauge.checker._learn.solver import Solver
-from tidegauge.checker.prove.circuit import FALSE, TRUE, Literal
+from tidegauge.checker.prove.circuit import TRUE, Literal
 from tidegauge.checker.prove.induction import InductionCertificate
 from tidegauge.checker.prove.symbolic import Symbolic, arbitrary
 from tidegauge.model.language import expr as ex
@@ -41,10 +41,6 @@ class Transition(Move):
         fits = net.all_of(net.within(value, domain.low, domain.high) for value, domain in domains)
         self.step, self.guard = step, net.both(now.holds(step.enabled), fits)
         self.test, self.after = Cone(net, [self.guard]), Substitution(net, self.writes).of
-
-    def targets(self, lemma: Lemma) -> Iterator[Literal]:
-        """The conditions under which it violates those images of the lemma that it can change."""
-        return (target for bad in lemma.bad if (target := self.after(bad)) not in (bad, FALSE))
 
 
 class Swap(Move):
@@ -127,11 +123,16 @@ class Lemma:
         self.images = [tuple(sorted(map(system.literal, cube)))]
         #: For each image, the swaps that turn its states into states of the cube.
         self.ways_back: dict[tuple[Literal, ...], tuple[Swap, ...]] = {self.images[0]: ()}
+        #: For each image, the swaps that turn it into a lower one.
+        self.lowering: list[set[Swap]] = []
         for image in self.images:
+            self.lowering.append(set())
             for swap in system.swaps:
                 if (moved := tuple(sorted([system.swapped(each, swap) for each in image]))) not in self.ways_back:
                     self.ways_back[moved] = (swap, *self.ways_back[image])
                     self.images.append(moved)
+                if moved < image:
+                    self.lowering[-1].add(swap)
 
     @cached_property
     def bad(self) -> list[Literal]:
