@@ -6,7 +6,6 @@ python benchmarks/learning.py [--work UNITS] [PROBLEM ...]
 from __future__ import annotations
 
 import argparse
-import random
 import resource
 import time
 from concurrent.futures import ProcessPoolExecutor
@@ -23,13 +22,12 @@ from tidegauge.checker.prove._internal.rounds import certificates, confirmed
 from tidegauge.checker.prove.induction import InductionCertificate
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
-from tidegauge.model.language.expr import TRUE
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 DATA = Path(__file__).resolve().parent.parent / "tests" / "data"
 KIP_279 = "strong/policy-kip-279 log_size=2 records=2 crashes=2 losses=2"
 
-#: A spec, with bounds and features. `without=N` removes N of its lemmas at random, and `@` is the folder of test data.
+#: A spec, with bounds and features. `without` removes lemmas, here chosen at random, and `@` is the folder of test data.
 PROBLEMS = {
     "uploads": "@/learning/uploads/uploads.toml",
     "two-phase-commit": "examples/two-phase-commit managers=8 without=all",
@@ -46,14 +44,16 @@ PROBLEMS = {
     "batches": "lifecycle/batches",
     "compaction": "lifecycle/compaction",
     "tiering": "lifecycle/tiered-storage",
-    "kip-279-less-1": f"{KIP_279} epochs=3 without=1",
-    "kip-279-less-5": f"{KIP_279} epochs=3 without=5",
+    "kip-279-less-1": f"{KIP_279} epochs=3 without=BrokersKnowTheirLeader",
+    "kip-279-less-5": f"{KIP_279} epochs=3 without="
+    "BrokersKnowTheirLeader,LateLeadersWaitForSuccessors,LeadersRegisterFirst,SameEpochMeansSamePrefix,BrokersTrailTheController",
     "kip-279-bare": f"{KIP_279} epochs=3 without=all",
-    "kafka-4.4-less-3": "releases/kafka-4.4-fixed without=3",
+    "kafka-4.4-less-3": "releases/kafka-4.4-fixed without="
+    "CurrentEpochIsTheLatest,CountedFollowersKeepRecords,LeadersExpectEveryMember",
     "coordinator-listener": "@/learning/coordinator-listener/bug.toml listener=while-leader",
     "designated": "@/learning/designated/bug.toml designation=with-epochs",
     "nats-old-term": "@/learning/nats-old-term/bug.toml own_term_only=1",
-    "keeps-committed": f"{KIP_279} epochs=4 truncation=@/policies/keeps_committed.py",
+    "keeps-committed": f"{KIP_279} epochs=4 truncation=@/policies/keeps_committed.py without=LeadersHaveKnownCommits",
     # These have a violation.
     "nats-bug": "@/learning/nats-old-term/bug.toml",
     "paxos-3-ballots": "examples/multi-paxos ballots=3",
@@ -67,14 +67,12 @@ UNCACHED = Options(cache=False)
 def staged(problem: str) -> tuple[Protocol, tuple[Predicate, ...]]:
     path, *words = (each.replace("@", str(DATA)) for each in PROBLEMS.get(problem, problem).split())
     settings = dict(each.split("=", 1) for each in words)
-    without = settings.pop("without", "0")
+    without = settings.pop("without", "").split(",")
     bounds = {name: int(value) for name, value in settings.items() if value.isdigit()}
     with sized_for_proofs():
         spec = load_spec(path).changed(bounds, {name: settings[name] for name in settings if name not in bounds})
         protocol = spec.full_protocol()
-        lemmas = [each for each in protocol.lemmas if each.expr is not TRUE]
-        removed = lemmas if without == "all" else random.Random(1).sample(lemmas, int(without))
-        kept = tuple(lambda each=each: each for each in lemmas if each not in removed)
+        kept = tuple(lambda each=each: each for each in protocol.lemmas if {each.name, "all"}.isdisjoint(without))
         return replace(protocol, lemma_sources=kept), protocol.selecting(spec.invariants).invariants
 
 
@@ -105,7 +103,7 @@ def measured(problem: str, work: int) -> str:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("problems", nargs="*", default=list(PROBLEMS), help="a name, or a spec with its settings")
-    parser.add_argument("--work", type=int, default=150_000)
+    parser.add_argument("--work", type=int, default=120_000)
     arguments = parser.parse_args()
     print(ROW.format("problem", "answer", "work", "lemmas", "induction", "learn", "check", "MiB"))
     with ProcessPoolExecutor(1, max_tasks_per_child=1) as processes:

@@ -41,8 +41,9 @@ def cloud(system: System, models: Sequence[Array], kept: Sequence[Literal]) -> A
     return net.values[: net.inputs].copy()
 
 
-def _lowest(scores: Array, where: Array, most: int) -> list[list[int]]:
-    return list(np.argwhere(where)[np.argsort(scores[where], kind="stable")[:most]].tolist())
+def _lowest(scores: Array, where: Array, most: int) -> list[tuple[int, int]]:
+    places = np.sort(scores[where].astype(np.int64) << 32 | np.flatnonzero(where))[:most] & 2**32 - 1
+    return [divmod(each, where.shape[1]) for each in places.tolist()]
 
 
 class Cubes:

@@ -80,7 +80,7 @@ class Learner:
         seeds = [(each.name, part) for each in self._lost for part in _clauses(each.expr)]
         try:
             yield from proof.begin(goals, seeds + [("", each) for each in restored(protocol, guesses).new])
-            yield from proof.complete(lambda: self.work)
+            yield from proof.complete()
         except Violated as violated:
             yield from self._traces(proof, *violated.args)
             return

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator
 from functools import cached_property
 from typing import Final, TypeAlias
 
@@ -29,7 +29,6 @@ class Ledger:
         self.goals: Lemmas = {}
         self.needed: Lemmas = {}
         self.proved: set[Lemma] = set()
-        self.banned: Lemma | None = None  # what `prune` tries to do without
 
     def _is_first_of_orbit(self, transition: Transition) -> bool:
         twins = (self.system.protocol.permuted_step(transition.step, swap.permutation) for swap in self.system.swaps)
@@ -55,7 +54,7 @@ class Ledger:
 
     def is_free(self, lemma: Lemma) -> bool:
         """Whether using it adds no guess to what must be proved."""
-        return lemma is not self.banned and (lemma in self.needed or not lemma.cost or lemma in self.proved)
+        return lemma in self.needed or not lemma.cost or lemma in self.proved
 
     def _premises(self, lemma: Lemma) -> Lemmas:
         found: Lemmas = {}
@@ -82,18 +81,6 @@ class Ledger:
         self.proved.update(closed)
         return [each for each in self.live if each.cost and each not in self.proved]
 
-    def prune(self, suspect: Lemma) -> None:
-        """Early guesses treat symptoms, so this tries to do without one."""
-        uses = [(user, step) for user in self.needed for step, used in self.support[user].items() if suspect in used]
-        self.banned = suspect
-        for user, step in uses:
-            if user is not suspect and step not in self.live[user]:
-                if not step.preserves(user, support := Lemmas()):
-                    break
-                self.support[user][step] = support
-        self.banned = None
-        self.collect()
-
 
 class Obligations:
     """The questions about one step. Its solver gets a premise only when a model violates it, and so stays small."""
@@ -113,9 +100,9 @@ class Obligations:
             if not lowering & self._fixing and (target := self.transition.after(bad)) not in (bad, FALSE):
                 yield target
 
-    def preserves(self, lemma: Lemma, support: Lemmas | None = None) -> bool:
+    def preserves(self, lemma: Lemma) -> bool:
         extra: set[Lemma] = set()
-        return all(self.counterexample(lemma, each, extra, support) is None for each in self.targets(lemma))
+        return all(self.counterexample(lemma, each, extra, None) is None for each in self.targets(lemma))
 
     def counterexample(
         self, lemma: Lemma, target: Literal, extra: set[Lemma], support: Lemmas | None, like: Array | None = None
@@ -130,9 +117,10 @@ class Obligations:
             usable = [lemma, *sorted(usable, key=lambda each: (each not in ledger.proved, each.cost))]
             if like is not None:
                 solver.resemble(like)
-            if (used := self._core(solver, target, usable)) is not None:
+            if not solver.allows(target, map(self._switches.__getitem__, usable)):
                 if support is not None:
-                    support |= dict.fromkeys(self._fewest_new(solver, target, usable, used, support))
+                    core = solver.core()
+                    support |= {each: None for each in usable if self._switches[each] in core and each is not lemma}
                 return None
             if not self._excluded(solver, state := solver.model(), extra):
                 return state
@@ -146,24 +134,6 @@ class Obligations:
             self._switches[lemma] = self.solver.switch(lemma.images)
         return self.solver
 
-    def _core(self, solver: Solver, target: Literal, lemmas: Sequence[Lemma]) -> list[Lemma] | None:
-        if solver.allows(target, map(self._switches.__getitem__, lemmas)):
-            return None
-        core = solver.core()
-        return [each for each in lemmas if self._switches[each] in core]
-
-    def _fewest_new(
-        self, solver: Solver, target: Literal, usable: list[Lemma], used: list[Lemma], support: Collection[Lemma]
-    ) -> list[Lemma]:
-        def is_old(lemma: Lemma) -> bool:
-            return lemma in self._ledger.needed or lemma in self._ledger.proved or lemma in support
-
-        for new in [each for each in used if not is_old(each)]:
-            others = [each for each in usable if each is not new and (is_old(each) or each in used)]
-            if new in used and (core := self._core(solver, target, others)) is not None:
-                used = core
-        return used
-
     def _excluded(self, solver: Solver, state: Array, extra: set[Lemma]) -> bool:
         """Adds premises that the state violates: proved facts, or else free lemmas, or else the cheapest other one."""
         ledger, size = self._ledger, len(solver.gates)
@@ -174,8 +144,7 @@ class Obligations:
         cone, owners = ledger.watched
         violated = dict.fromkeys(owners[at] for at in cone.at(state).nonzero()[0])
         if not (chosen := [each for each in violated if ledger.is_free(each) or each in extra][:8]):
-            cheaper = (each for each in violated if not ledger.banned or each.cost < ledger.banned.cost - 500)
-            extra.update(chosen := sorted(cheaper, key=lambda each: each.cost)[:1])
+            extra.update(chosen := sorted(violated, key=lambda each: each.cost)[:1])
         self._switches |= {each: solver.switch(each.images) for each in chosen if each not in self._switches}
         self._limit += len(solver.gates) - size
         return bool(chosen)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 import numpy as np
@@ -60,20 +60,14 @@ class Proof:
                 used = dict.fromkeys(switches[each] for each in sorted(solver.core() & switches.keys()))
                 ledger.live[goal], ledger.support[goal] = {}, dict.fromkeys(ledger.steps, used)
 
-    def complete(self, work: Callable[[], int]) -> Iterator[None]:
+    def complete(self) -> Iterator[None]:
         """Ends when the needed lemmas are inductive. Raises `Violated` and `GaveUp`."""
-        ledger, prune_at, pruning, restart_at = self.ledger, 10, 0, _FIRST_RESTART
+        ledger, restart_at = self.ledger, _FIRST_RESTART
         while True:
             ledger.collect()
             if not (unfinished := [each for each in ledger.needed if ledger.live[each]]):
                 return
-            if len(self._guesses) > prune_at and 5 * pruning < (before := work()):
-                for suspect in sorted(ledger.unproved_guesses(), key=lambda each: -each.cost):
-                    if suspect in ledger.needed:
-                        ledger.prune(suspect)
-                        yield
-                prune_at, pruning = len(self._guesses) + 10, pruning + work() - before
-            elif self._refuted >= restart_at:  # the guesses so far were made with poorer samples
+            if self._refuted >= restart_at:  # the guesses so far were made with poorer samples
                 for guess in ledger.unproved_guesses():
                     ledger.remove(guess)
                 ledger.live = {each: dict.fromkeys(steps, 0) for each, steps in ledger.live.items()}
@@ -130,7 +124,10 @@ class Proof:
         cone, pooled = Cone(self.system.net, breaking), samples.in_pool(breaking)
         while not (reached := next(iter(samples.in_core(cone)), pooled)):
             cubes = cubes or self._cubes(step, lemma, target, extra)
-            if not (found := cubes.search(500, 8) or cubes.search(20_000, 2)):
+            found = cubes.search(500, 8)
+            if all(price > _FIRST_BAR for price in found.values()):  # a cheap cube may need a less promising atom
+                found = dict(sorted((found | cubes.search(5_000, 4)).items(), key=lambda each: each[1]))
+            if not (found := found or cubes.search(50_000, 2)):
                 raise GaveUp
             if (price := min(found.values())) > self._bar:
                 return price
