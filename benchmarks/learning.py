@@ -27,7 +27,7 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 DATA = Path(__file__).resolve().parent.parent / "tests" / "data"
 KIP_279 = "strong/policy-kip-279 log_size=2 records=2 crashes=2 losses=2"
 
-#: A spec, with bounds and features. `without` removes lemmas, here chosen at random, and `@` is the folder of test data.
+#: A spec, with bounds and features. `without` removes lemmas, and `@` is the folder of test data.
 PROBLEMS = {
     "uploads": "@/learning/uploads/uploads.toml",
     "two-phase-commit": "examples/two-phase-commit managers=8 without=all",

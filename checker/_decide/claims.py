@@ -66,7 +66,7 @@ def certification(found: Certification, inquiry: Inquiry, diagnose: bool) -> Cer
         with suppress(KeyboardInterrupt), inquiry.clock.phase("writing lemmas"):  # the proof stands without it
             found = replace(
                 found,
-                suggestion=suggestion(found.spec, inquiry.whole, learned, inquiry.options, inquiry.clock.observer),
+                suggestion=suggestion(found.spec, inquiry.whole, learned, certificate, inquiry.options, inquiry.clock),
             )
     return with_actions(found, inquiry) if diagnose else found
 

@@ -63,7 +63,7 @@ class Cubes:
         self._ranked = np.sort(rank << 32 | useful) & 2**32 - 1
 
     def search(self, width: int, beam: int) -> dict[Cube, int]:
-        """Cubes of the `width` most promising atoms with their prices, cheapest first."""
+        """Cubes of the `width` highest-ranked atoms with their prices, cheapest first."""
         self._samples.flush()
         atoms, found, best = self._ranked[:width], dict[Cube, int](), 10**9
         rows = np.hstack([self._clouds[atoms >> 1], self._samples.truths[atoms >> 1]]) ^ -(atoms & 1)[:, None]
@@ -85,8 +85,8 @@ class Cubes:
                     found[cube] = price + _SPECIAL_CASE * any(map(self._samples.occurs, self._atoms.siblings(cube)))
                     best = min(best, found[cube])
             deeper: dict[bytes, tuple[Cube, int, Array]] = {}
-            promise = prices + (400 * np.log2(left.clip(1))).round()
-            for at, new in _lowest(promise, (left > 0) & (prices + 1000 <= best + _MARGIN), 200):
+            scores = prices + (400 * np.log2(left.clip(1))).round()
+            for at, new in _lowest(scores, (left > 0) & (prices + 1000 <= best + _MARGIN), 200):
                 cube, cost, covered = layer[at]
                 longer = (*cube, atoms.item(new)), cost + costs.item(new), covered & rows[new]
                 deeper.setdefault(longer[2][2 * WORDS :].tobytes(), longer)

@@ -125,7 +125,7 @@ class Proof:
         while not (reached := next(iter(samples.in_core(cone)), pooled)):
             cubes = cubes or self._cubes(step, lemma, target, extra)
             found = cubes.search(500, 8)
-            if all(price > _FIRST_BAR for price in found.values()):  # a cheap cube may need a less promising atom
+            if all(price > _FIRST_BAR for price in found.values()):  # a cheap cube may need an atom of low rank
                 found = dict(sorted((found | cubes.search(5_000, 4)).items(), key=lambda each: each[1]))
             if not (found := found or cubes.search(50_000, 2)):
                 raise GaveUp

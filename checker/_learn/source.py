@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from itertools import combinations, count
 from typing import Any, Final
 
 from tidegauge.checker._learn.lemmas import Learned
-from tidegauge.checker.observer import SILENT, Observer
-from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.prove._internal.rounds import certificates
+from tidegauge.checker.observer import Clock
+from tidegauge.checker.options import Options
+from tidegauge.checker.prove._internal.rounds import confirmed
+from tidegauge.checker.prove.induction import InductionCertificate
 from tidegauge.checker.prove.suggestion import Suggestion
 from tidegauge.checker.spec import Spec
 from tidegauge.model import language
@@ -28,9 +30,9 @@ _IMPORTS: Final = ("Scalarset", "all_of", "implies", "lemma", "none", "where")
 
 
 def suggestion(
-    spec: Spec, protocol: Protocol, learned: Learned, options: Options = DEFAULTS, observer: Observer = SILENT
+    spec: Spec, protocol: Protocol, learned: Learned, given: InductionCertificate, options: Options, clock: Clock
 ) -> Suggestion | None:
-    """None unless the lemmas are few and short, and induction proves the spec with that very source."""
+    """None unless the lemmas are few and short, and that very source completes the `given` failed induction."""
     lengths = (len(show_expr(protocol, each, _LONGEST)) for each in learned.new)
     if not 0 < len(learned.new) <= _MOST_LEMMAS or max(lengths) > _LONGEST:
         return None
@@ -43,14 +45,16 @@ def suggestion(
     goals = protocol.selecting(spec.invariants).invariants
     try:
         exec(source, defined)
-        pasted = adding(protocol, [defined[name] for name in bodies])
-        *_, found = certificates(pasted, goals, options, options.clock(observer))
+        pasted = adding(replace(protocol, lemma_sources=()), [defined[name] for name in bodies]).lemmas
+        settled = {*given.names, *spec.invariants}
+        lost = [each for each in (*protocol.lemmas, *protocol.invariants) if each.name not in settled]
+        found = confirmed(protocol, goals, given, [*pasted, *lost], options, clock)
     except (ModelError, SyntaxError):  # the language cannot name every cell, such as the payload of one message
         return None
     where = 'Save it as lemmas.py, and write own_invariants = "lemmas.py" in the spec:'
     if spec.user_invariants is not None:
         where = f"Add it to {spec.user_invariants.path.name}:"
-    text = f"This completes the proof (verified at these bounds). {where}"
+    text = f"With this source for the learned lemmas, induction alone succeeds at these bounds. {where}"
     return Suggestion(text, source, True) if found.in_domains and {*found.names} >= {g.name for g in goals} else None
 
 

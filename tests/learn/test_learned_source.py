@@ -44,7 +44,7 @@ def suggested(spec):
     protocol, unproved, certificate = induction(spec)
     assert unproved
     found = Learner(protocol, unproved, certificate, DEFAULTS, DEFAULTS.clock(SILENT)).advance(20_000)
-    return suggestion(spec, protocol, found)
+    return suggestion(spec, protocol, found, certificate, DEFAULTS, DEFAULTS.clock(SILENT))
 
 
 @pytest.mark.parametrize("mark", MARKS, ids=[each[0] for each in MARKS])
@@ -53,8 +53,9 @@ def test_each_kind_of_cell_is_written(mark):
 
 
 def test_source_that_does_not_complete_the_proof_is_not_suggested():
-    protocol = tiny(RELAY.format(*MARKS[0]))
-    assert suggestion(spec_of(protocol), protocol, learned(protocol, [[protocol.cells[0].read()]])) is None
+    protocol, _, certificate = induction(spec := spec_of(tiny(RELAY.format(*MARKS[0]))))
+    false = learned(protocol, [[protocol.cells[0].read()]])
+    assert suggestion(spec, protocol, false, certificate, DEFAULTS, DEFAULTS.clock(SILENT)) is None
 
 
 @pytest.mark.slow
