@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import cache
 
 import pytest
-from shipped import FOR_ALL_SIZES
+from shipped import NOT_SEARCHED
 
 from tidegauge.checker import mutants
 from tidegauge.checker.observer import Observer
@@ -43,7 +43,7 @@ def sized(name, *size):
     [
         pytest.param(name, marks=pytest.mark.slow if name in FAMILIES else THOROUGH)
         for name in shipped_specs()
-        if not name.startswith(("current/", FOR_ALL_SIZES))
+        if not name.startswith(NOT_SEARCHED)
     ],
 )
 @pytest.mark.sampled(2)

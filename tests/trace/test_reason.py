@@ -149,6 +149,7 @@ def test_shipped_counterexamples_say_what_is_false(path: Path) -> None:
     says_more = any(each in reason.condition for each in (".all(lambda", "eventually", "leads_to"))
     says_more |= "_value(state" in reason.condition and bool(reason.readings)  # both sides are a choice of constants
     says_more |= "any_of(" in reason.condition and bool(reason.readings)  # no replica has the record
+    says_more |= any(each.path == "deleted_records" for each in reason.readings)  # neither kept nor deleted on purpose
     assert "would be" in reason.comparison or says_more  # memberships and runs compare nothing
 
 
