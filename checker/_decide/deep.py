@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from tidegauge.checker._width.search import Width
 
 #: Before the proof, a model gets its size² / this many states, so that they take less time than the proof would.
-PROOF_SCALE: Final = 2_500
+PROOF_SCALE: Final = 640
 MOST_BEFORE_PROOF: Final = 10_000_000
 _WORTH_COMPILING: Final = 20_000
 #: No method takes the shared search further, so a witness is found whether or not the store has spared earlier turns.

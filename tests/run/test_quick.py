@@ -54,6 +54,12 @@ def _no_proof(monkeypatch):
     monkeypatch.setattr(induction, "_stored_or_proved", None)
 
 
+@pytest.fixture
+def _no_known_runs(monkeypatch):
+    for command in (plans.CHECK, plans.EXACT):
+        monkeypatch.setitem(vars(command), "quick", [each for each in plans.QUICK if each is not plans.known_runs])
+
+
 def written(text, more=""):
     Path("own.py").write_text(source(text))
     names = json.dumps(tiny(text).invariant_names)
@@ -79,7 +85,7 @@ def violation(outcome, protocol):
 
 def is_counterexample_of(protocol, trace):
     named = {step_text(protocol, step): step for step in protocol.steps}
-    state = trace.states[0]
+    state = protocol.initial[trace.protocol.initial.index(trace.states[0])]  # a fix may add variables
     for step in (named.get(step_text(trace.protocol, each)) for each in trace.steps):
         if step is None or not enabled(step, state):
             return False
@@ -234,7 +240,7 @@ def test_a_counterexample_carries_over_to_more_replicas_unless_a_bound_prevents_
     ("design", "steps"),
     [
         ("late-marker", 9),
-        pytest.param("caught-up-expansion", 7, marks=THOROUGH),
+        pytest.param("caught-up-expansion", 8, marks=THOROUGH),
         pytest.param("stale-shrink", 7, marks=THOROUGH),
     ],
 )
@@ -274,7 +280,9 @@ NO_CRASH = {}, {"crashes": 0, "losses": 0}
     ],
     ids=["re-election", "forgotten-expansion", "overtaken-request", "pre-crash-fetch", "replaced-replica"],
 )
-def test_with_every_operation_the_loss_that_a_fix_prevents_is_found(released, without):
+def test_with_every_operation_the_loss_that_a_fix_prevents_is_found(released, without, request):
+    if without is not NO_CRASH:  # there, width search is too slow, and a known run finds the loss
+        request.getfixturevalue("_no_known_runs")
     features, bounds = without
     fixed = load_spec("current/kafka-fixed").changed(bounds, SAFE | features, ["NoAcknowledgedLoss"])
     faulty = replace(fixed.changed(features=released), reachable=())
@@ -308,9 +316,8 @@ answer_fencing=none"""
         *(f"current/kafka-fixed --invariant Durability --set {fault}" for fault in FURTHER.split()),
     ],
 )
-@pytest.mark.usefixtures("_no_proof")
-def test_search_alone_finds_each_violation_of_the_current_model(words, monkeypatch):
-    monkeypatch.setitem(vars(plans.CHECK), "quick", [each for each in plans.QUICK if each is not plans.known_runs])
+@pytest.mark.usefixtures("_no_proof", "_no_known_runs")
+def test_search_alone_finds_each_violation_of_the_current_model(words):
     code, document = reported(*words.split(), "--method", "quick")
     assert (code, document["verdict"]) == (1, "violated")
     assert document["slices"]["states"] > 0
