@@ -3,14 +3,19 @@
 import json
 import os
 import pickle
+import runpy
 import signal
+import threading
+from dataclasses import replace
 from importlib import import_module
 from pathlib import Path
 
 import click
+import numpy as np
 import pytest
 from tiny_protocols import source
 
+from tidegauge.checker.cache import NO_CACHE
 from tidegauge.checker.certify import run
 from tidegauge.checker.certify.result import Certification, Status
 from tidegauge.checker.observer import SILENT, Clock
@@ -20,9 +25,12 @@ from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec.table import Table
 from tidegauge.checker.text import text_of
 from tidegauge.checker.trace import replay, trace_file
+from tidegauge.model import user_code
 from tidegauge.model.errors import ModelFault, TraceError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
+from tidegauge.model.kafka.core.state import Replica
 from tidegauge.model.language import invariant, reachable
+from tidegauge.model.language.evaluate import evaluate, successors
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.filterwarnings("ignore::DeprecationWarning")]
 
@@ -174,3 +182,155 @@ def test_a_failed_proof_is_diagnosed_step_by_step(spec):
     assert (found.cause, found.suggestion.verified, "state.y" in found.suggestion.declaration) == ("P", True, True)
     search = run.LemmaSearch(protocol, protocol.invariants, certificate, DEFAULTS, SILENT)
     assert search.suggestion(spec, certificate.dropped[0]) == found.suggestion
+
+
+def test_a_spec_is_made_and_changed_through_origins(spec):
+    made = old("checker.spec.Spec")("n", "Title", "", "", spec.origin, spec.origin, ("Q",), (), (), {}, None)
+    assert (made.title, made.protocol().invariant_names, made.is_as_written) == ("Title", ("Q",), True)
+    assert (type(made), made.quick_origin, spec.quick_origin) == (type(spec), spec.origin, None)
+    plain = replace(made, origin=spec.origin.base, is_as_written=False)
+    assert (plain.full_protocol().invariant_names, plain.is_as_written) == (("P",), False)
+    assert replace(spec) == spec
+
+
+@pytest.mark.parametrize("inherits", [False, True])
+def test_a_program_implements_origin(spec, inherits):
+    names = "name features code bounds used_bounds document vocabulary protocol told told_safely rehearsed"
+    members = {name: getattr(spec.protocol_source, name) for name in names.split()}
+    origin = type("Own", (old("checker.origin.Origin"),) * inherits, members)()
+    made, fault = old("checker.spec.Spec")("n", "", "", "", origin, None, ("P",), (), (), {}, None), ModelFault("own")
+    assert (made.policy, made.told(fault), made.told_safely().origin) == (None, fault, spec.protocol_source)
+    assert made.protocol().content_hash == spec.protocol().content_hash
+
+
+@pytest.mark.parametrize("surplus", [{"policy": Path("a.py")}, {"protocol": "a.py:a"}, {"invariants": Path("a.py")}])
+def test_a_surplus_file_is_a_trace_error(surplus):
+    spec, admitted = load_spec("kraft/kip-966"), old("checker.origin.Admitted")(**surplus)
+    with pytest.raises(TraceError) as raised:
+        old("checker.spec.spec_for_trace")({"spec": "own", "bounds": {}, **spec.model_document()}, admitted)
+    assert f"--{next(iter(surplus))}" in raised.value.instead
+
+
+def test_an_unfinished_search_stays_unfinished():
+    explored, outcome = old("checker.outcome.Explored"), old("checker.outcome.Outcome")
+    whole, symmetry = explored(3, 4, 2, True, None, 1.0), old("checker.outcome.SymmetryUsed")("", 1, False)
+    assert whole == explored(3, 4, 2, None, 1.0)
+    assert explored(3, 4, 2, False, "it was interrupted", 1.0).was_interrupted
+    for stopped in (None, "the power failed"):
+        assert outcome(replace(whole, complete=False, stopped=stopped), symmetry, (), {}, ()).exit_code == 3
+    found = outcome(whole, symmetry, (), {}, (), {"search": 1.0}, ("No coverage: it was interrupted.",))
+    assert (found.phases, found.was_interrupted, found.exit_code) == ({"search": 1.0}, True, 3)
+
+
+def test_options_and_variants_by_position():
+    assert old("checker.run.Options")(False, 5, None, None, "off") == Options(max_states=5, symmetry="off")
+    variant = NAMED_VARIANTS["brokers/kip-279"]
+    given = [getattr(variant, name) for name in variant.__match_args__[:9]]
+    assert old("model.kafka.Variant")(*given, "at-first-append").epoch_cache == "at-first-append"
+
+
+def test_findings_take_words(spec, trace):
+    module = import_module("checker.judgement")
+    finding = module.Finding(module.About.INVARIANT, "Q", module.Kind.AS_WISHED, text="holds")
+    assert (finding.sentence, replace(finding, text="fails").text) == ("Q holds", "fails")
+    told = module.Judged("own", "", (), spec, counterexamples={"Q": trace}).told
+    assert module.Judged("own", "", (), told=told).counterexamples == {"Q": trace}
+    assert module.Judged("own", "", (), told=pickle.loads(pickle.dumps(told))).told == told
+
+
+def test_signals_and_events_stop_work():
+    interruption, stopping, event = (
+        old("checker.gate.Interruption"),
+        old("checker.processes.Stopping"),
+        threading.Event(),
+    )
+    asked = interruption()
+    assert (interruption(wanted=True)(), interruption(True)(), asked()) == (True, True, False)
+    with asked.heeded():
+        signal.getsignal(signal.SIGTERM)()
+    try:
+        stopping.begin(event=event, parent=os.getppid())
+        assert not stopping.asked()
+        event.set()
+        assert (asked(), stopping.asked()) == (True, True)
+    finally:
+        stopping.begin(None, 0)
+
+
+def test_a_witness_is_marked_by_a_flag():
+    marked = old("model.language.staging.PredicateFunction")
+    assert marked(old, True) == marked(old, is_witness=True) == reachable(old) != marked(old, False) == invariant(old)
+    assert (reachable(old).is_witness, invariant(old).is_witness) == (True, False)
+
+
+def test_a_key_that_fits_no_place_reads_the_lowest_value():
+    chosen = old("model.language.sources.Chosen")(None, (), domains=(old("model.language.Range")(2, 5),))
+    assert evaluate(chosen.load(0), ()) == 2
+
+
+def test_changes_and_coverage_of_packed_states(spec):
+    protocol = spec.protocol()
+    packing, guards = old("checker.compile.packing.Packing")(protocol), old("checker.coverage.guards_of")(protocol)
+    changes = old("checker.compile.native_expand.Changes")(packing, [(2, protocol.steps[-1].updates[0].value)])
+    assert changes.constant == packing.pack((0, 0, 1))[0]
+    native = old("checker.compile.native_coverage.compile_coverage")(
+        packing, guards, old("checker.prove.certificate.Group")(()), NO_CACHE
+    )
+    cover = old("checker.explore.covering.Cover")(native, old("checker.coverage.counters_of")(guards))
+    states = np.array([packing.pack((0, y, 0)) for y in (0, 1)], np.uint64)
+    list(cover.add(states))
+    once = cover.counters
+    list(cover.add([states]))
+    assert (cover.states, cover.counters, any(once)) == (4, [2 * each for each in once], True)
+
+
+ASSEMBLY = Path(__file__).parents[1] / "data/releases/84beac0/protocol.py.txt"  # its model/kafka/protocol.py
+SMALL = Bounds(replicas=2, log_size=1, records=1, epochs=2)
+
+
+@pytest.mark.parametrize("is_users_file", [False, True])
+def test_a_protocol_provides_only_the_first_rules(is_users_file):
+    kind = user_code.written_in_language("protocol", "")
+    names = (
+        user_code.run(ASSEMBLY, kind, user_code.parsed(ASSEMBLY, kind)) if is_users_file else runpy.run_path(ASSEMBLY)
+    )
+    # The states within eight steps, as 84beac0 counts them.
+    for name, count in {"published/kip-320": 241, "brokers/truncate-on-fetch": 344}.items():
+        protocol = names["kafka"](NAMED_VARIANTS[name], SMALL)
+        seen = level = set(protocol.initial)
+        for _ in range(8):
+            level = {after for state in level for _, after in successors(protocol, state)} - seen
+            seen = seen | level
+        assert len(seen) == count
+
+
+def test_a_protocol_has_its_own_rules_with_the_first_parameters():
+    build, types = runpy.run_path(ASSEMBLY), import_module("model.kafka.mechanisms")
+    variant, bounds = replace(NAMED_VARIANTS["brokers/kip-279"], crash="process"), replace(SMALL, crashes=1)
+    rules, advance = build["_mechanisms"](variant, bounds), build["leader"].advance_high_watermark
+
+    def staged(**own):
+        actions = [own.pop("advance", advance) if each is advance else each for each in build["_actions"](variant)]
+        return build["protocol"](
+            "own",
+            variables=build["variables"](variant, bounds),
+            domains=build["domains"](bounds),
+            initial=build["leader"].epoch_zero_led,
+            actions=actions,
+            invariants=build["invariants"](variant),
+            mechanisms=rules | own,
+        ).content_hash
+
+    def advance_high_watermark(state, leader: "Replica", *, other, commitment):
+        advance(state, leader, synchrony=other, commitment=commitment, producer=rules["producer"], min_insync=1)
+
+    brokers, wrapped = rules["brokers"], replace(advance, function=advance_high_watermark)
+    same = staged(
+        brokers=types.Brokers(brokers.works, brokers.electable, brokers.accepts, brokers.registered),
+        membership=types.Membership(rules["membership"].store, last_stays=True),
+        commitment=types.Commitment(lambda _own, _least: True, lambda own: own.isr),
+        checkpoint=lambda own: build["broker"].CHECKPOINTS[variant.checkpoint](own),  # noqa: PLW0108
+        advance=wrapped,
+        other=rules["synchrony"],
+    )
+    assert staged() == same != staged(advance=wrapped, other=types.Synchrony(lambda *_: True))

@@ -25,6 +25,7 @@ from tidegauge.compat import _stars
 from tidegauge.compat._deprecation import is_documented, warning
 from tidegauge.compat._names import (
     ALIASES,
+    FIRST_CLASSES,
     FIRST_MODULES,
     FIRST_PARAMETERS,
     FIRST_RELEASE,
@@ -45,6 +46,7 @@ _UNDO: Final = "__tidegauge_undo_"
 _OF_TODAYS_MODEL: Final = {"bounds", "chosen", "event", "features", "hook", "rule", "rules"}
 #: Also the packages that a module has left.
 _ADAPTED: Final = {*ALIASES, *GAINED_FIELDS, *(old.rpartition(".")[0] for old in MOVED)}
+_DIFFERED: Final = {old.partition(":")[0] for old in (*FIRST_RENAMED, *FIRST_PARAMETERS, *FIRST_CLASSES)}
 _HOT: Final = "tidegauge.model.language.expr"  # a module with `__getattr__` is slower to read from
 _PLUGIN: Final = "checker.pytest_plugin"  # which pytest must load itself
 _STARRED: Final[dict[str, set[str]]] = {}  # what `import *` is about to read, which the program may never use
@@ -63,6 +65,8 @@ def current_modules(module: str) -> list[str]:
 
 def current_name(module: str, name: str) -> tuple[str, str] | None:
     """The module and name that `from module import name` means today."""
+    if module in FIRST_CLASSES:
+        _call("_first_classes", "adapt", module)
     if name.startswith("tell_") and "model.kafka." in module:
         name = name.replace("tell_", "describe_", 1)
     prefix = PREFIXED.get(module.removeprefix(_PREFIX), "")
@@ -238,7 +242,9 @@ class _StarNames:
         return self._names[at]
 
 
-class _Alias(ModuleType):
+class Alias(ModuleType):
+    """A view of today's modules under an old name."""
+
     def __dir__(self) -> list[str]:
         return sorted({*exported_names(self.__name__), *(name for name in vars(self) if not name.startswith("_"))})
 
@@ -250,11 +256,13 @@ class _Alias(ModuleType):
         if is_submodule and not _was_in_first_release(f"{self.__name__}.{name}"):
             raise AttributeError(f"module {self.__name__!r} has no attribute {name!r}")
         vars(self)[_USED] = True
+        if isinstance(value, ModuleType) and (old := f"{self.__name__}.{name}") in _DIFFERED:
+            return import_module(old)  # `from model.kafka import broker` needs that module's adapters too
         return value
 
     def __setattr__(self, name: str, value: object) -> None:
         # Importing the submodule `model.language.protocol` must not hide the function of that name.
-        if isinstance(value, _Alias):
+        if isinstance(value, Alias):
             with suppress(AttributeError):
                 if not isinstance(vars(self).get(name) or _attribute(self.__name__, name, warn=False), ModuleType):
                     return
@@ -275,7 +283,7 @@ class _AliasLoader(SourceFileLoader):
     """Loads an old module name as a view of today's modules, so that every class exists once."""
 
     def create_module(self, spec: ModuleSpec) -> ModuleType:
-        return _Alias(spec.name)
+        return Alias(spec.name)
 
     def exec_module(self, module: ModuleType) -> None:
         name = module.__name__
@@ -350,7 +358,7 @@ class Finder:
         if name == short:
             if name == top and (foreign := _foreign_spec(top)):
                 return foreign
-            if name != top and not isinstance(sys.modules.get(top), _Alias) and not _is_hidden_by_folder(name, path):
+            if name != top and not isinstance(sys.modules.get(top), Alias) and not _is_hidden_by_folder(name, path):
                 return None
             if not _was_in_first_release(name):
                 _withdraw(top)
@@ -378,7 +386,7 @@ def _was_in_first_release(module: str) -> bool:
 def _is_hidden_by_folder(module: str, path: Sequence[str] | None) -> bool:
     """Any folder named `model`, even of specs, is a namespace package. The first release's package came first."""
     spec = getattr(sys.modules.get(module.partition(".")[0]), "__spec__", None)
-    is_ours = module.count(".") == 1 or isinstance(sys.modules.get(module.rpartition(".")[0]), _Alias)
+    is_ours = module.count(".") == 1 or isinstance(sys.modules.get(module.rpartition(".")[0]), Alias)
     is_folder = spec is not None and spec.origin is None
     return is_folder and is_ours and _was_in_first_release(module) and not PathFinder.find_spec(module, path)
 
@@ -386,7 +394,7 @@ def _is_hidden_by_folder(module: str, path: Sequence[str] | None) -> bool:
 def _withdraw(package: str) -> None:
     """Fail as if tidegauge were not installed, unless the program has already used a name of the first release."""
     loaded = {name: each for name, each in sys.modules.copy().items() if name.partition(".")[0] == package}
-    if not any(_USED in vars(each) for each in loaded.values() if isinstance(each, _Alias)):
+    if not any(_USED in vars(each) for each in loaded.values() if isinstance(each, Alias)):
         for name in loaded:
             sys.modules.pop(name, None)
         raise ModuleNotFoundError(f"No module named {package!r}", name=package)

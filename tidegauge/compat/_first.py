@@ -12,8 +12,7 @@ from tidegauge.checker.analysis.mutant_results import MutantStatus as Finding
 from tidegauge.checker.text import printable
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.compat import _kafka_rules as _rules
-from tidegauge.model.kafka._protocol.leader import COMMITMENT_ALLOWED, COMMITMENT_WAITS_FOR
-from tidegauge.model.kafka.core.rules import Commitment, Membership, always
+from tidegauge.model.kafka.core.rules import Membership, always
 from tidegauge.model.language import Protocol
 
 NO_LONGER, MALFORMED, INCONCLUSIVE, INTERNAL, INTERNAL_ERROR, MOST_REPLICAS = 1, 2, 3, 70, 70, 8
@@ -25,10 +24,6 @@ KEEPS_LAST_MEMBER: Final = Membership(_rules.store_isr, True, always, _rules.as_
 type.__setattr__(Finding, "CAUGHT", Finding.KILLED)
 # These served as annotations only.
 Liftable = Subject = Expected = SearchProgress = Row = Found = Compared = Proof = Stored = Swept = SweptSubject = Any
-
-
-def commitment(allowed: str, waits_for: str) -> Commitment:
-    return Commitment(COMMITMENT_ALLOWED[allowed], COMMITMENT_WAITS_FOR[waits_for])
 
 
 def expressions(protocol: Protocol) -> Iterator[Any]:

@@ -11,17 +11,20 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, ClassVar, TypeAlias
 
-from tidegauge.checker import processes
+from tidegauge.checker import processes, stopping
 from tidegauge.checker._kafka.new import report, start
 from tidegauge.checker._kafka.spec.source import kafka_source_of
 from tidegauge.checker.cli import options as cli
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.findings import story
 from tidegauge.checker.spec import Known, protocol_source, user_protocol
+from tidegauge.checker.spec import spec_for_trace as _spec_for_trace
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
+from tidegauge.checker.trace import trace_file
 from tidegauge.compat import _kafka
 from tidegauge.model.errors import TraceError
 from tidegauge.model.kafka._protocol import failures, leader
+from tidegauge.model.kafka.core.rules import Commitment
 from tidegauge.model.language.staging import adding
 
 Function: TypeAlias = Callable[..., Any]
@@ -35,7 +38,9 @@ def _record(name: str, fields: str, **members: Any) -> Any:
 
 SearchChoice = _record("SearchChoice", "fail_fast max_states time_limit memory_limit symmetry reductions cache")
 Synchrony = _record("Synchrony", "caught_up", __call__=lambda self, *given: self.caught_up(*given))
-Told = _record("Told", "sentences places failing story")
+Told: Any = _record(
+    "Told", "sentences places failing story", __reduce__=lambda self: (Told, tuple(vars(self).values())[:4])
+)
 
 
 @dataclass(frozen=True)
@@ -96,6 +101,51 @@ def _with(origin: Any, own: UserInvariants | None) -> Any:
 
 def origin(spec: Any) -> Any:
     return _with(spec.protocol_source, spec.user_invariants)
+
+
+def quick_origin(spec: Any) -> Any:
+    return spec.quick_source and _with(spec.quick_source, spec.user_invariants)
+
+
+def split(origin: Any) -> tuple[Any, UserInvariants | None]:
+    if isinstance(origin, WithOwnInvariants):
+        return split(origin.base)[0], UserInvariants(origin.file, origin.path)
+    if origin is not None:  # a program's own class gains what `ProtocolSource` has since required
+        for name, member in _OF_SOURCE.items():
+            inherited = getattr(protocol_source.ProtocolSource, name)
+            if getattr(type(origin), name, inherited) is inherited:
+                setattr(type(origin), name, member)
+    return origin, None
+
+
+_OF_SOURCE = {
+    "policy": None,
+    "names": property(lambda self: self.bounds),
+    "relative_to_safe": property(lambda self: self.told_safely),
+    "validated": property(lambda self: self.rehearsed),
+    "rephrase": property(lambda self: self.told),
+}
+
+
+def spec_for_trace(document: Mapping[str, Any], known: Any = Known()) -> Any:  # noqa: B008
+    if isinstance(known, Admitted):
+        if known.protocol and "protocol" not in document:
+            raise TraceError("the trace uses the Kafka protocol", instead="Leave out --protocol")
+        with_own_invariants_of(origin_of(document, known), document, known)  # refuses a surplus file
+    return _spec_for_trace(document, known)
+
+
+def load(path: Path, known: Any = Known()) -> Any:  # noqa: B008
+    stored = trace_file.load(path, known)
+    if isinstance(known, Admitted) and known.invariants:
+        with_own_invariants_of(stored.spec.protocol_source, stored.spec.model_document(), known)
+    return stored
+
+
+class Interruption(stopping.Interruption):
+    def __init__(self, *given: Any, wanted: bool = False) -> None:
+        super().__init__(*[each for each in given if not isinstance(each, bool)] or (signal.SIGINT, signal.SIGTERM))
+        self.wanted = wanted or any(each is True for each in given)
 
 
 def with_own_invariants(origin: Any, top: Any) -> Any:
@@ -162,9 +212,11 @@ def signals_held_back(signals: Set[signal.Signals]) -> Iterator[None]:
 def told(judged: Any) -> dict[str, Any]:
     def of(trace: Any) -> Any:
         places = tuple(trace.protocol.action_named[step.action].place for step in trace.steps)
-        return Told(trace.sentences(), places, trace.reason().text, story(judged, trace))
+        words = Told(trace.sentences(), places, trace.reason().text, story(judged, trace))
+        vars(words)["_trace"] = trace  # for `Judged(told=)`
+        return words
 
-    return {name: of(trace) for name, trace in judged.counterexamples.items()}
+    return {name: trace if isinstance(trace, Told) else of(trace) for name, trace in judged.counterexamples.items()}
 
 
 def started(folder: Path, names: Sequence[str], width: int) -> Any:
@@ -179,6 +231,14 @@ def first_adding(to: Any, invariants: Any = (), witnesses: Any = (), marked: Any
 
 def first_brokers(crash: str, request_fencing: str, admission: str, controller: str = "zookeeper") -> Any:
     return _kafka.brokers(crash, request_fencing, admission, controller)
+
+
+def _first(rule: Function) -> Any:
+    return globals().get(f"first_{rule.__name__}", rule)
+
+
+def first_commitment(allowed: str, waits_for: str) -> Commitment:
+    return Commitment(_first(leader.COMMITMENT_ALLOWED[allowed]), _first(leader.COMMITMENT_WAITS_FOR[waits_for]))
 
 
 def _of_replica(rule: Function, first: Function | None = None) -> None:
@@ -196,4 +256,7 @@ def _of_replica(rule: Function, first: Function | None = None) -> None:
 _of_replica(leader.enough_in_sync, lambda replica, min_insync: replica.isr.size >= min_insync)
 for _rule in (*failures.RECOVERY.values(), *failures.CHECKPOINTS.values(), leader.the_isr, leader.maximal_isr):
     _of_replica(_rule)
+for _name in ("RECOVERY", "CHECKPOINTS", "COMMITMENT_ALLOWED", "COMMITMENT_WAITS_FOR"):
+    _table = (vars(failures) | vars(leader))[_name]
+    globals()[f"first_{_name}"] = {key: _first(each) for key, each in _table.items()}
 FIRST_SYNCHRONY = {name: Synchrony(rule) for name, rule in leader.SYNCHRONY.items()}

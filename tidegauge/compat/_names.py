@@ -341,7 +341,11 @@ for _old, _homes in (*_KAFKA_MOVED.items(), *DOCUMENTED.items()):
 #: `Class.name` becomes a property.
 SUPPLIED: Final = {
     "checker._kafka.spec.source": "KafkaSource.admission=_first_helpers.admission",
-    "checker.spec.spec": "Spec.admission=_first_helpers.admission Spec.origin=_first_helpers.origin",
+    "checker.spec.spec": (
+        "Spec.admission=_first_helpers.admission Spec.origin=_first_helpers.origin "
+        "Spec.quick_origin=_first_helpers.quick_origin"
+    ),
+    "model.language.marks": "PredicateFunction.is_witness=_first_classes.is_witness",
     "checker.spec.user_protocol": "UserSource.admission=_first_helpers.admission",
     "checker.suite._internal.judgement": "SpecResult.told=_first_helpers.told",
     "checker.analysis.equivalents": "_earlier_lines=_equivalents.earlier_lines",
@@ -382,6 +386,36 @@ for _line in Path(__file__).with_name("_first.txt").read_text(encoding="utf-8").
 for _old, _home in FIRST_RENAMED.items():
     if _old.startswith("model.") and _home.startswith("compat._first"):  # where a user's file imports them from
         RENAMED[f"model.kafka.deprecated:{_home.partition(':')[2]}"] = _home
+
+#: The modules with adapters that a user's file may import whole, as in `from model.kafka import broker`.
+FIRST_VIEWS: Final = (
+    "broker",
+    "controller",
+    "follower",
+    "invariants",
+    "leader",
+    "ledger",
+    "policy",
+    "state",
+    "synchrony",
+)
+RENAMED.update(_each("model.kafka.deprecated:first_*", "compat._first_actions:first_*", " ".join(FIRST_VIEWS)))
+
+#: By module of the first release, the classes (or `Class.method`) that took other arguments.
+FIRST_CLASSES: Final = {
+    "checker.compile.native_expand": "Changes",
+    "checker.explore.covering": "Cover.add",
+    "checker.judgement": "Finding SpecResult",
+    "checker.outcome": "Explored Outcome",
+    "checker.processes": "Stopping.begin",
+    "checker.run": "Options",
+    "checker.spec": "Spec",
+    "model.kafka": "Variant",
+    "model.kafka.mechanisms": "Brokers Membership",
+    "model.kafka.variant": "Variant",
+    "model.language.sources": "Chosen",
+    "model.language.staging": "PredicateFunction",
+}
 
 _OBSERVED: Final = "compare diff gate mutation run shortest shrink sweep vacuity"
 #: By module (or `module:function`) of the first release, old -> new names of its functions' parameters.

@@ -8,11 +8,14 @@ from pathlib import Path
 from tidegauge import compat
 from tidegauge.compat import _stars
 from tidegauge.compat._deprecation import public, warning
+from tidegauge.compat._names import FIRST_VIEWS
 from tidegauge.model.user_code import STANDARD
 
 
 def _home(module: str, name: str) -> tuple[str, str] | None:
     """Also of a name that the module had only imported, if a user's file may import it."""
+    if module == "model.kafka" and name in FIRST_VIEWS:
+        return "tidegauge.compat._first_actions", f"first_{name}"
     if found := compat.current_name(module, name):
         return found
     home, name = _stars.origin(module, name)
