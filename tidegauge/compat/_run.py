@@ -133,4 +133,4 @@ class LemmaSearch:
         if learned is None or isinstance(learned, Trace):
             return None
         asked = replace(spec, invariants=tuple(each.name for each in self.goals))
-        return suggestion(asked, self.protocol, learned, self.options, self.observer)
+        return suggestion(asked, self.protocol, learned, self.certificate, self.options, clock)
