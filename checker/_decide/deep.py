@@ -115,6 +115,8 @@ def sampled(inquiry: Inquiry, trace: Trace) -> Iterator[Evidence]:
     if inquiry.options.method != QUICK:
         found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
         tell_so_far(inquiry.clock.observer, f"{found} A shortest trace may take long; --method quick shows this one.")
+    elif inquiry.opening and len(trace.steps) <= inquiry.opening.explored.depth + 1:  # a shortest one is near
+        yield from first_states(inquiry, 10 * SHORT)
 
 
 def _untried(inquiry: Inquiry) -> Iterator[Mapping[str, int]]:

@@ -256,8 +256,8 @@ def test_dependent_calls_are_not_dropped_beyond_the_audited_sizes(may_jump, is_p
     code = JUMP.format("state.flag = ~state.flag").replace("min_insync):", guard)
     ran = tidegauge("certify", written(code, SMALL, "strong/policy-kip-279"), "--all-sizes", "--workers", "1")
     assert ran.code == (0 if is_proved else 3)
-    tidegauge("export", written(code, SMALL, "strong/policy-kip-279"), "-o", "Jump.tla")
-    assert "Faithful" in Path("Jump.cfg").read_text()
+    tidegauge("show", written(code, SMALL, "strong/policy-kip-279"), "--format", "tla", "-o", "tla")
+    assert "Faithful" in next(Path("tla").glob("*.cfg")).read_text()
 
 
 @pytest.mark.slow

@@ -240,7 +240,7 @@ def test_a_counterexample_carries_over_to_more_replicas_unless_a_bound_prevents_
     ("design", "steps"),
     [
         ("late-marker", 9),
-        pytest.param("caught-up-expansion", 8, marks=THOROUGH),
+        pytest.param("caught-up-expansion", 6, marks=THOROUGH),
         pytest.param("stale-shrink", 7, marks=THOROUGH),
     ],
 )
