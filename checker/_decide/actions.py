@@ -12,6 +12,7 @@ from typing import Final
 from tidegauge.checker._decide.deep import BRIEFLY
 from tidegauge.checker._decide.evidence import Evidence, Exhausted
 from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.searches import affordable, if_complete
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.cache import code_hash, key_of
@@ -84,6 +85,15 @@ def actions(inquiry: Inquiry) -> Iterator[Evidence]:
     excused = {name for name in with_steps | shipped.intersection(names) if not protocol.action_named[name].possible}
     survey.names = names
     survey.optional = sorted(excused - {*claimed, *traits_of(spec.protocol_source).restricted_actions()})
+
+
+def actions_after_learning(inquiry: Inquiry) -> Iterator[Evidence]:
+    """Learned lemmas have spared a search that would also have decided the open actions. It has no budget if the
+    gate must judge that one is never enabled."""
+    spec, survey = inquiry.spec, inquiry.shared(Survey)
+    if spec and inquiry.account.learned and survey.goals and not inquiry.undecided:
+        is_claimed = any(name in spec.never_enabled for name in survey.unseen)
+        yield from if_complete(inquiry, inquiry.options.max_states if is_claimed else max(1, affordable(inquiry)))
 
 
 def _touched(inquiry: Inquiry, spec: Spec) -> list[str]:

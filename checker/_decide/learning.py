@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING
 
+from tidegauge.checker._decide.actions import Survey
 from tidegauge.checker._decide.deep import sampled
 from tidegauge.checker._decide.evidence import Evidence, Inductive
 from tidegauge.checker._decide.induction import Proof
@@ -62,8 +63,9 @@ class Lessons:
         from tidegauge.checker.prove.circuit import TooWide
 
         inquiry, goals = self.inquiry, self.goals
+        claims = [*goals, *inquiry.shared(Survey).goals]
         try:
-            certificate = confirmed(inquiry.whole, goals, given, learned.lemmas, inquiry.options, inquiry.clock)
+            certificate = confirmed(inquiry.whole, claims, given, learned.lemmas, inquiry.options, inquiry.clock)
         except TooWide:
             return
         found = Inductive.of(certificate, inquiry.whole, inquiry.spec)

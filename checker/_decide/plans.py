@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Final
 
-from tidegauge.checker._decide.actions import actions
+from tidegauge.checker._decide.actions import actions, actions_after_learning
 from tidegauge.checker._decide.deep import MOST_SAMPLED, before_proof, before_search, smaller_bounds, width, witnesses
 from tidegauge.checker._decide.induction import certified, idle_induction, induction
 from tidegauge.checker._decide.inquiry import Method
@@ -16,13 +16,9 @@ from tidegauge.checker._decide.learning import diagnosis, failed_step, learning,
 from tidegauge.checker._decide.searches import last_search, remaining_search, second_search, short_search, third_search
 
 #: After a failed induction, the searches for a bug and for lemmas take ever longer turns.
-SHORT_TURNS: Final = (
-    partial(width, states=200_000),
-    partial(learning, work=1_000),
-    partial(width, states=4_000_000),
-    partial(learning, work=6_000),
-)
+SHORT_TURNS: Final = (partial(width, states=500_000), partial(learning, work=6_000), partial(width, states=4_000_000))
 LONG_TURNS: Final = (
+    partial(learning, work=20_000),
     partial(width, states=10_000_000),
     partial(learning, work=60_000),
     smaller_bounds,
@@ -31,7 +27,7 @@ LONG_TURNS: Final = (
 )
 _IF_UNPROVED: Final = (recalled_lemmas, failed_step, second_search, *SHORT_TURNS, third_search, *LONG_TURNS, diagnosis)
 
-AUTO: Final = (short_search, actions, induction, *_IF_UNPROVED, witnesses, remaining_search)
+AUTO: Final = (short_search, actions, induction, *_IF_UNPROVED, actions_after_learning, witnesses, remaining_search)
 QUICK: Final = (known_runs, before_search, short_search, before_proof, *AUTO[1:])
 #: For a caller that has looked for a counterexample already, and has more to try.
 PROOF_FIRST: Final = (actions, induction, witnesses, remaining_search)

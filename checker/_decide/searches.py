@@ -60,8 +60,22 @@ def second_search(inquiry: Inquiry) -> Iterator[Evidence]:
 def third_search(inquiry: Inquiry) -> Iterator[Evidence]:
     """So is a larger one whose states are cheap."""
     if inquiry.is_large and inquiry.undecided:
-        states = min(_THIRD_SEARCH // inquiry.size, inquiry.options.max_states or _MOST_IN_THIRD, _MOST_IN_THIRD)
+        states = affordable(inquiry)
         yield from trial_search(inquiry, states) if states > 2 * SECOND_SEARCH else ()
+
+
+def affordable(inquiry: Inquiry) -> int:
+    return min(_THIRD_SEARCH // inquiry.size, inquiry.options.max_states or _MOST_IN_THIRD, _MOST_IN_THIRD)
+
+
+def if_complete(inquiry: Inquiry, states: int | None) -> Iterator[Evidence]:
+    """The search of every state, which counts only if it ends within this many."""
+    counts, found = _searched(inquiry, inquiry.watched, replace(inquiry.options, max_states=states))
+    if (stopped := counts.explored.stopped) is None:
+        inquiry.searched = counts
+        yield from found
+    elif stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
+        raise LimitReached(stopped, "searching")
 
 
 def last_search(inquiry: Inquiry) -> Iterator[Evidence]:

@@ -23,7 +23,7 @@ from tidegauge.model.errors import ExitCode
 @model_options
 @search_options("max_states", "time_limit", "memory_limit", "symmetry", "cache", "workers")
 @click.option("--all-sizes", is_flag=True, help="Prove for any number of epochs, records and crashes.")
-@click.option("--lemmas", is_flag=True, help="List every lemma with its statement.")
+@click.option("--lemmas", is_flag=True, help="List every written lemma with its statement.")
 @document_options
 def command(
     spec: str, model: ModelChoice, options: Options, all_sizes: bool, lemmas: bool, json_file: str | None, quiet: bool

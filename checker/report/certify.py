@@ -166,6 +166,8 @@ def _advice(found: Certification, width: int) -> Iterator[Line]:
             yield from wrapped(hint, width)
         if found.counterexample and not found._refutation:
             yield from wrapped("If the first state is unreachable, add a lemma that excludes it.", width)
+            if found.any_size and found.spec.code:
+                yield from wrapped("Without --all-sizes, certify may learn one for you to generalise.", width)
     if command := check_command(found):
         yield from (*wrapped(advice, width), line(command, margin="  "))
 

@@ -8,11 +8,16 @@ import pytest
 from command_line import schema, tidegauge
 from tiny_protocols import source, tiny
 
-from tidegauge.checker._decide import deep, known_runs, learning, searches
+from tidegauge.checker._decide import actions, deep, known_runs, learning, searches
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.plans import GATE
 from tidegauge.checker._learn.learner import Learner
 from tidegauge.checker._learn.lemmas import learned
 from tidegauge.checker.certify import diagnosis
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.processes import WorkResult
+from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -182,6 +187,16 @@ def test_an_analysis_keeps_a_sampled_counterexample(option):
 
 def test_certify_learns_despite_an_outdated_expectation():
     assert tidegauge("certify", written(RIGHT, "expect.Safe.violated = 3")).code == 0
+
+
+@pytest.mark.parametrize("guard", ["s.acked > s.end", "s.even == 3"], ids=["by the lemmas", "by a search"])
+@pytest.mark.parametrize("declared", [[], ["dead"]])
+def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatch):
+    for module, budget in ((searches, "SECOND_SEARCH"), (actions, "MOST_STATES"), (actions, "BRIEFLY")):
+        monkeypatch.setattr(module, budget, 101)
+    more = f"var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: {guard} -> s.even = 0"
+    outcome = decided(load_spec(written(RIGHT + more, f"never_enabled = {declared}")), DEFAULTS, SILENT, GATE)
+    assert (outcome.never_enabled, outcome._unseen, outcome._account.learned > 0) == (("dead",), (), True)
 
 
 RUN = [*["write()"] * 9, "send()", "cut()", "ack()"]
