@@ -1,0 +1,32 @@
+"""Proofs that the manual claims, and for which no lemma is written."""
+
+import pytest
+from source_tree import ROOT
+
+import tidegauge
+
+pytestmark = pytest.mark.slow
+THREE = {"replicas": 3, "min_insync": 2}
+POWER_LOSS = {"crashes": 1, "losses": 1}
+
+
+def test_compaction_as_shipped():
+    assert tidegauge.certify("lifecycle/compaction").proved
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    ("name", "bounds"),
+    [("batches", THREE | POWER_LOSS), ("compaction", THREE | POWER_LOSS), ("tiered-storage", THREE)],
+)
+def test_storage_with_three_replicas(name, bounds):
+    assert tidegauge.certify(f"lifecycle/{name}", bounds=bounds).proved
+
+
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    ("name", "fix"),
+    [("coordinator-listener", {"listener": "while-leader"}), ("designated", {"designation": "with-epochs"})],
+)
+def test_a_design_on_current_kafka(name, fix):
+    assert tidegauge.certify(ROOT / "tests/data/learning" / name / "bug.toml", features=fix).proved
