@@ -29,6 +29,7 @@ class Ledger:
         self.goals: Lemmas = {}
         self.needed: Lemmas = {}
         self.proved: set[Lemma] = set()
+        self.banned: Lemma | None = None  # as a premise, while pruning
 
     def _is_first_of_orbit(self, transition: Transition) -> bool:
         twins = (self.system.protocol.permuted_step(transition.step, swap.permutation) for swap in self.system.swaps)
@@ -73,6 +74,26 @@ class Ledger:
             for step in self.steps:
                 step.solver = None
 
+    def prune(self) -> None:
+        """Rests proofs on later guesses in place of earlier ones, which often treat a symptom only."""
+        for suspect in sorted(self.unproved_guesses(), key=lambda each: -each.cost):
+            if suspect not in self.needed:
+                continue
+            self.banned = suspect
+            uses = [
+                (user, step)
+                for user in self.needed
+                for step, used in self.support[user].items()
+                if suspect in used and step not in self.live[user]
+            ]
+            for user, step in uses:
+                support = Lemmas()
+                if any(step.counterexample(user, each, set(), support) is not None for each in step.targets(user)):
+                    break
+                self.support[user][step] = support
+            self.collect()
+        self.banned = None
+
     def unproved_guesses(self) -> list[Lemma]:
         closed = {each: self._premises(each).keys() for each in self.needed if not self.live[each]}
         while resting := [each for each, premises in closed.items() if not premises <= closed.keys()]:
@@ -114,6 +135,7 @@ class Obligations:
             solver.switch_off(self._switches.pop(refuted))
         while True:
             usable = [each for each in self._switches if support is None or ledger.is_free(each) or each in extra]
+            usable = [each for each in usable if each is not ledger.banned]
             usable = [lemma, *sorted(usable, key=lambda each: (each not in ledger.proved, each.cost))]
             if like is not None:
                 solver.resemble(like)
@@ -142,7 +164,7 @@ class Obligations:
             solver.require(facts)
             return True
         cone, owners = ledger.watched
-        violated = dict.fromkeys(owners[at] for at in cone.at(state).nonzero()[0])
+        violated = dict.fromkeys(owners[at] for at in cone.at(state).nonzero()[0] if owners[at] is not ledger.banned)
         if not (chosen := [each for each in violated if ledger.is_free(each) or each in extra][:8]):
             extra.update(chosen := sorted(violated, key=lambda each: each.cost)[:1])
         self._switches |= {each: solver.switch(each.images) for each in chosen if each not in self._switches}

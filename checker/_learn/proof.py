@@ -21,6 +21,8 @@ from tidegauge.model.language.expr import Expr, negate
 _FIRST_BAR: Final = 3600
 #: Refuted guesses before the first restart. The number doubles each time.
 _FIRST_RESTART: Final = 6
+#: New guesses between two prunings, at least.
+_PRUNE_AFTER: Final = 10
 #: Candidates for one guess, of which an inductive one is preferred.
 _TRIED: Final = 6
 #: The pool doubles from the first number of blocks to the second, which is a million states.
@@ -63,8 +65,12 @@ class Proof:
     def complete(self) -> Iterator[None]:
         """Ends when the needed lemmas are inductive. Raises `Violated` and `GaveUp`."""
         ledger, restart_at = self.ledger, _FIRST_RESTART
+        prune_at = _PRUNE_AFTER
         while True:
             ledger.collect()
+            if len(self._guesses) > prune_at:
+                ledger.prune()
+                prune_at = len(self._guesses) * 9 // 8 + _PRUNE_AFTER
             if not (unfinished := [each for each in ledger.needed if ledger.live[each]]):
                 return
             if self._refuted >= restart_at:  # the guesses so far were made with poorer samples
