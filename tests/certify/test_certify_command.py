@@ -186,8 +186,9 @@ def test_unbounded_epochs_are_refused():
 
 @pytest.mark.slow
 def test_the_gate_requires_the_proof_and_notices_a_changed_lemma():
-    for claim, code in ((GOOD, 0), ("True", 3), ("state.z == 0", 2)):
-        assert tidegauge("gate", project(claim, "[certify]\nbounds = { top = 40 }\n")).code == code
+    for claim, code in ((GOOD, 0), ("True", 0), ("state.z == 0", 2)):
+        ended = tidegauge("gate", project(claim, "[certify]\nbounds = { top = 10 }\n"), "--json", "-")
+        assert (ended.code, "learned" in ended.out) == (code, claim == "True")
 
 
 def test_a_proof_is_not_inherited():
