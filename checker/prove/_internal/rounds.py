@@ -9,7 +9,11 @@ from itertools import count
 
 from tidegauge.checker.observer import Clock, Observer
 from tidegauge.checker.options import Options
+from tidegauge.checker.prove.answers import Proved
 from tidegauge.checker.prove.induction import InductionCertificate, prove_inductive, with_consequences
+from tidegauge.checker.prove.sat import BUDGET, SatSolver
+from tidegauge.checker.prove.symbolic import arbitrary
+from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 
@@ -59,4 +63,17 @@ def confirmed(
     lemmas = [replace(each, name=next(names)) for each in learned]
     unproved = [each for each in goals if each.name not in certificate.names]
     with clock.phase("proving learned lemmas"):
-        return prove_as_asked(protocol, [*lemmas, *unproved], options, clock.observer, given=certificate)
+        prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, given=certificate)
+        if unproved and _would_follow(protocol, [certificate.invariant, *(each.expr for each in lemmas)], unproved):
+            found = with_consequences(protocol, prove(lemmas), unproved)
+            if all(each.name in found.names for each in unproved):
+                return found
+        return prove([*lemmas, *unproved])
+
+
+def _would_follow(protocol: Protocol, premises: Sequence[Expr], goals: Sequence[Predicate]) -> bool:
+    """This proves nothing. It only says whether to try without the goals' own induction, which is half of the cost."""
+    now = arbitrary(protocol.cells)
+    with SatSolver(now, BUDGET) as solver:
+        solver.assume(*map(now.holds, premises))
+        return all(solver.prove_each(now.holds(each.expr)) == Proved() for each in goals)
