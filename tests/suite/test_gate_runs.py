@@ -132,10 +132,10 @@ def test_odd_entries_are_checked_again(tmp_path: Path, monkeypatch: pytest.Monke
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "kept"))
     written("mine.toml", HOLDS)
     gate("mine.toml")
-    (entry,) = (tmp_path / "kept" / "results").iterdir()
     store = Cache(tmp_path / "kept")
+    (entry,) = (each for each in (tmp_path / "kept" / "decided").iterdir() if result_cache.load(each.name, store))
     for odd in (b"", b"[]", b"{}", b"not JSON", b'{"symmetry": 3}', b"\xff"):
-        store.store("results", entry.name, odd)
+        store.store("decided", entry.name, odd)
         assert result_cache.load(entry.name, store) is None
         assert cached("mine.toml") == {"mine": False}
         assert cached("mine.toml") == {"mine": True}
