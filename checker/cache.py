@@ -137,7 +137,8 @@ def imported_sources(module: str) -> dict[str, str]:
 
 @cache
 def _file_of(module: str) -> Path:
-    path = _ROOT.joinpath(*module.split(".")[1:])
+    is_apart = module.startswith("tidegauge.compat") and not (_ROOT / "compat").is_dir()  # as in a checkout
+    path = _ROOT.joinpath(*module.split(".")[0 if is_apart else 1 :])
     return path / "__init__.py" if (path / "__init__.py").is_file() else path.with_suffix(".py")
 
 

@@ -17,6 +17,7 @@ from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.limits import LimitReached
+from tidegauge.checker.options import QUICK
 from tidegauge.checker.search import by_action
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -88,12 +89,13 @@ def actions(inquiry: Inquiry) -> Iterator[Evidence]:
 
 
 def actions_after_learning(inquiry: Inquiry) -> Iterator[Evidence]:
-    """Learned lemmas have spared a search that would also have decided the open actions. It has no budget if the
-    gate must judge that one is never enabled."""
+    """Learned lemmas have spared a search that would also have decided the open actions. In the gate it has no
+    budget, unless the spec states `quick` and declares none of them never enabled."""
     spec, survey = inquiry.spec, inquiry.shared(Survey)
-    if spec and inquiry.account.learned and survey.goals and not inquiry.undecided:
+    if spec and inquiry.account.learned and survey.goals and not inquiry.provable:
         is_claimed = any(name in spec.never_enabled for name in survey.unseen)
-        yield from if_complete(inquiry, inquiry.options.max_states if is_claimed else max(1, affordable(inquiry)))
+        is_needed = inquiry.judges_idle and (is_claimed or spec.method != QUICK)
+        yield from if_complete(inquiry, inquiry.options.max_states if is_needed else max(1, affordable(inquiry)))
 
 
 def _touched(inquiry: Inquiry, spec: Spec) -> list[str]:

@@ -58,7 +58,7 @@ def answered(inquiry: Inquiry, command: Command) -> Outcome:
     elif method == QUICK and (not protocol.invariants or inquiry.sought):  # shortest traces are wanted
         method = AUTO
     options = replace(_for_progress(protocol, options), method=method)
-    inquiry = replace(inquiry, options=options, tests_vacuity=command.tests_vacuity)
+    inquiry = replace(inquiry, options=options, tests_vacuity=command.tests_vacuity, judges_idle=command.judges_idle)
     inquiry.needs_shortest = method == AUTO and command.compares_lengths
     inquiry.pursue({SEARCH: [full_search], AUTO: command.auto, QUICK: command.quick}[method])
     if method == SEARCH and inquiry.limit and not isinstance(inquiry.limit, LimitReached):

@@ -46,6 +46,8 @@ class Inquiry:
     #: Whether only a shortest counterexample is an answer, and whether only induction may show that a goal holds.
     needs_shortest: bool = False
     needs_proof: bool = False
+    #: Whether an action that never runs can fail the command.
+    judges_idle: bool = False
 
     evidence: list[Evidence] = field(default_factory=list, init=False)
     account: Account = field(default_factory=Account, init=False)

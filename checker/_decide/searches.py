@@ -53,13 +53,13 @@ def short_search(inquiry: Inquiry) -> Iterator[Evidence]:
 
 def second_search(inquiry: Inquiry) -> Iterator[Evidence]:
     """A model that is small enough is simply searched."""
-    if inquiry.is_large and inquiry.undecided:
+    if inquiry.is_large and inquiry.undecided and not inquiry.account.learned:
         yield from trial_search(inquiry, SECOND_SEARCH)
 
 
 def third_search(inquiry: Inquiry) -> Iterator[Evidence]:
     """So is a larger one whose states are cheap."""
-    if inquiry.is_large and inquiry.undecided:
+    if inquiry.is_large and inquiry.undecided and not inquiry.account.learned:
         states = affordable(inquiry)
         yield from trial_search(inquiry, states) if states > 2 * SECOND_SEARCH else ()
 
@@ -69,13 +69,15 @@ def affordable(inquiry: Inquiry) -> int:
 
 
 def if_complete(inquiry: Inquiry, states: int | None) -> Iterator[Evidence]:
-    """The search of every state, which counts only if it ends within this many."""
+    """The search of every state, if it ends within this many. Otherwise only the actions that it took count."""
     counts, found = _searched(inquiry, inquiry.watched, replace(inquiry.options, max_states=states))
     if (stopped := counts.explored.stopped) is None:
         inquiry.searched = counts
         yield from found
     elif stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
         raise LimitReached(stopped, "searching")
+    else:
+        yield from (each for each in found if isinstance(each, Ran))
 
 
 def last_search(inquiry: Inquiry) -> Iterator[Evidence]:

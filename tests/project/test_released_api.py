@@ -113,3 +113,11 @@ def test_the_parts_of_a_check_that_run_once_exported():
     outcome = with_proved(left.settled(check_protocol(left.protocol, left.options(DEFAULTS))), model, ["A"])
     assert [(each.method, each.steps) for each in outcome.invariants] == [("proof", None), ("search", 1)]
     assert (outcome.reasons, opening.before_proof().invariants[1].steps) == ((), 1)
+
+
+@pytest.mark.slow
+def test_the_loop_of_the_beam_search_still_compiles():
+    from tidegauge.checker.cache import NO_CACHE
+    from tidegauge.checker.explore.core.search_loop import beam_loop
+
+    assert callable(beam_loop(NO_CACHE).advance)

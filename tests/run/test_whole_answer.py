@@ -199,6 +199,21 @@ def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatc
     assert (outcome.never_enabled, outcome._unseen, outcome._account.learned > 0) == (("dead",), (), True)
 
 
+def test_so_it_does_cold_and_warm_beside_an_expected_violation(monkeypatch):
+    for module, budget, states in (
+        (searches, "SECOND_SEARCH", 400),
+        (actions, "MOST_STATES", 9),
+        (searches, "_MOST_IN_THIRD", 9),
+    ):
+        monkeypatch.setattr(module, budget, states)
+    more = "var e: Range(0, 7)\naction two: s.e < 6 -> s.e = s.e + 2\naction dead: s.e == 7 -> s.e = 0\n"
+    path = Path(written(f"{RIGHT}{more}invariant low: s.end < 8", "expect.Low.violated = 8"))
+    path.write_text(path.read_text().replace('["Safe"]', '["Safe", "Low"]'))
+    for _ in range(2):
+        outcome = decided(load_spec(path), DEFAULTS, SILENT, GATE)
+        assert (outcome.never_enabled, outcome._account.learned > 0) == (("dead",), True)
+
+
 RUN = [*["write()"] * 9, "send()", "cut()", "ack()"]
 
 
