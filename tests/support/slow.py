@@ -17,7 +17,9 @@ AREAS = {
     "tools": "brokers/",
     "periphery": """analysis/ simulate/ web/ export/test_compact_picture export/test_export_ export/test_page
         export/test_report_folder export/test_space_time export/test_svg trace/test_cause explore/test_full_disks
-        suite/test_gate_update suite/test_pytest_plugin project/test_beside_a_project project/test_ci_files""",
+        suite/test_gate_update suite/test_pytest_plugin project/test_beside_a_project project/test_ci_files
+        project/test_wheel project/test_released_helpers project/test_released_import_hook report/test_lanes
+        report/test_reworded trace/test_other_rules trace/test_story trace/test_truncation_ trace/test_turning_point""",
 }
 _PREFIXES = {mark: tuple(f"tests/{path}" for path in paths.split()) for mark, paths in AREAS.items()}
 
