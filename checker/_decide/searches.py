@@ -58,8 +58,8 @@ def second_search(inquiry: Inquiry) -> Iterator[Evidence]:
 
 
 def third_search(inquiry: Inquiry) -> Iterator[Evidence]:
-    """So is a larger one whose states are cheap."""
-    if inquiry.is_large and inquiry.undecided and not inquiry.account.learned:
+    """So is a larger one whose states are cheap. After learning, `auto` leaves that to its last search."""
+    if inquiry.is_large and inquiry.undecided and (inquiry.options.method == QUICK or not inquiry.account.learned):
         states = affordable(inquiry)
         yield from trial_search(inquiry, states) if states > 2 * SECOND_SEARCH else ()
 
@@ -69,15 +69,13 @@ def affordable(inquiry: Inquiry) -> int:
 
 
 def if_complete(inquiry: Inquiry, states: int | None) -> Iterator[Evidence]:
-    """The search of every state, if it ends within this many. Otherwise only the actions that it took count."""
+    """The search of every state, which ends the inquiry only if it is complete within this many."""
     counts, found = _searched(inquiry, inquiry.watched, replace(inquiry.options, max_states=states))
     if (stopped := counts.explored.stopped) is None:
         inquiry.searched = counts
-        yield from found
-    elif stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
+    yield from found
+    if stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT):
         raise LimitReached(stopped, "searching")
-    else:
-        yield from (each for each in found if isinstance(each, Ran))
 
 
 def last_search(inquiry: Inquiry) -> Iterator[Evidence]:
