@@ -9,14 +9,15 @@ from tidegauge.checker._operations.conform.java import running
 from tidegauge.checker._operations.conform.report import difference_lines
 from tidegauge.checker._operations.conform.rings import ask_again
 from tidegauge.checker.text import text_of
-from tidegauge.model.kafka.mechanisms.storage import log_start, remote_segments
+from tidegauge.model.kafka import epoch_cache
+from tidegauge.model.kafka.mechanisms.storage import remote_segments
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka]
 
 
 def test_wrong_rules_differ_from_kafka(monkeypatch):
     with monkeypatch.context() as patched, running(tiers.PROGRAM, jars()) as ask:
-        patched.setattr(log_start, "trimmed", lambda cache, _: cache)
+        patched.setattr(epoch_cache, "trimmed", lambda cache, _: cache)
         patched.setattr(remote_segments, "is_in_lineage", lambda _epochs, end, _cache, log_end: end <= log_end)
         wrong = tiers._protocol.__wrapped__()
         patched.setattr(tiers, "_protocol", lambda: wrong)
