@@ -68,6 +68,9 @@ def action_of(line, folder):
         *("require(count == 2)", "require(maximum != 0)", "if quiet: state.n = 1", "require(not enabled)"),
         *("if has or False: state.n = 1", "require(has or True)", "require(has and True)"),
         "state.n = 1 if quiet or has else 0",
+        *("if declares: state.n = 1", "require(empty_set != 0)", "require(state.queue.pop != None)"),
+        *("if None == first: state.n = 1", "require(any(filter(None, [quiet])))"),
+        *("if list(filter(None, [1])) and has: state.n = 1", "[1 for _ in filter(None, [1]) if quiet]"),
         *("require(state.net.ack.count == state.set.any)", "require(state.map.keys != state.map.values)"),
         *("require(bool(has))", "idle = quiet; require(not idle)", "if len([]) == 0 and count: state.n = 1"),
     ],
@@ -84,6 +87,16 @@ def test_a_function_that_is_not_called_is_refused_with_the_line(line, has_source
         *(("state.n = count(~(state.set.has or bool)(1))", each) for each in (True, False)),
         ("total = None or count or sum; state.n = total(True)", True),
         ("if has: state.n = count(~has(1))", True),
+        *(
+            (line, each)
+            for each in (True, False)
+            for line in (
+                "state.n = count(next(filter(None, [any_of, None]))(True))",
+                "for rule in filter(None, [None, state.set.has]): state.n = count(~rule(1))",
+                "given = None; state.n = int(given != any_of and given not in (count, has) and has != None)",
+            )
+        ),
+        ("rules = [each for each in (any_of, None) if each]; state.n = len(rules)", True),
         ("state.n = int(has == has and count in (all_of, count) and has != None)", True),
         ("given = any_of; state.n = count((given if given else all_of)(True))", True),
         ("given = any_of; state.n = count((all_of if given == 'all' else given)(True))", True),

@@ -30,7 +30,8 @@ from tidegauge.model.errors import ModelFault, TraceError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.kafka.core.state import Replica
 from tidegauge.model.language import invariant, reachable
-from tidegauge.model.language.evaluate import evaluate, successors
+from tidegauge.model.language.evaluate import evaluate, step_text, successors
+from tidegauge.model.language.show import snapshot
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.filterwarnings("ignore::DeprecationWarning")]
 
@@ -334,3 +335,64 @@ def test_a_protocol_has_its_own_rules_with_the_first_parameters():
         other=rules["synchrony"],
     )
     assert staged() == same != staged(advance=wrapped, other=types.Synchrony(lambda *_: True))
+
+
+@pytest.mark.parametrize("rule", [lambda own, _more=0: own.high_watermark, lambda *given: given[0].high_watermark])
+def test_a_first_rule_may_accept_further_arguments(rule, monkeypatch):
+    build = runpy.run_path(ASSEMBLY)
+    given = replace(NAMED_VARIANTS["brokers/kip-279"], crash="process"), replace(SMALL, crashes=1)
+    usual = build["kafka"](*given)
+    monkeypatch.setitem(build["broker"].CHECKPOINTS, "exact", rule)
+    assert build["kafka"](*given).content_hash == usual.content_hash
+
+
+PENDING = """from model.language import *
+@action
+def ask(state, leader: "Replica", follower: "Replica"):
+    own = state.replicas[leader]
+    require(declares(own, "pending"), own.leader == leader, follower != leader, own.pending == none)
+    own.pending = follower
+@action
+def drop(state, leader: "Replica"):
+    state.replicas[leader].pending = none
+@invariant
+def only_asks_to_remove(state):
+    return all_of(own.isr.including(own.pending) == own.isr for own in state.replicas.values())
+def install(model):
+    model.add(ask, drop, only_asks_to_remove)
+"""
+
+
+def test_pending_is_the_follower_that_a_request_adds_or_removes():
+    Path("own.py").write_text(PENDING)
+    protocol = kafka(replace(NAMED_VARIANTS["brokers/kip-279"], isr_change="in-flight"), SMALL, mechanisms=["own.py"])
+    (only_removes,) = (each.expr for each in protocol.invariants if each.name == "OnlyAsksToRemove")
+    level, seen = set(protocol.initial), set()
+    for _ in range(6):
+        steps = {state: {step_text(protocol, a): b for a, b in successors(protocol, state)} for state in level}
+        for state, taken in steps.items():
+            for kind in ("shrink", "expansion"):
+                if after := taken.get(f"propose_{kind}(leader=A, follower=B)"):
+                    assert taken["ask(leader=A, follower=B)"] == after
+                    assert [snapshot(protocol, each).replicas["A"].pending for each in (state, after)] == [None, "B"]
+                    assert state in [back for step, back in successors(protocol, after) if step.action == "drop"]
+                    seen.add((kind, bool(evaluate(only_removes, after))))
+        level = {after for taken in steps.values() for after in taken.values()}
+    assert seen == {("shrink", True), ("expansion", False)}
+
+
+def test_callbacks_take_the_parameters_of_the_first_release(capsys):
+    unset = dict.fromkeys(("replicas", "log_size", "records", "epochs", "crashes", "min_insync"))
+    given = {"settings": {}, "invariants": (), "no_cache": True, "json_file": "-", "quiet": True}
+    old("checker.cli.prove.prove").callback(spec="published/kip-279", **unset | {"replicas": 2}, **given)
+    assert json.loads(capsys.readouterr().out)["bounds"]["replicas"] == 2
+    trace = ASSEMBLY.parents[4] / "counterexamples/published-kip-279-WeakIsr.json"
+    given = {"policy": None, "protocol": None, "invariants": None, "extra": None, "max_size": None}
+    given |= dict.fromkeys(("all_shortest", "up_to_renaming", "mbt"), False)
+    old("checker.cli.export.export").callback(trace=trace, form="dot", output="-", **given)
+    assert "digraph" in capsys.readouterr().out
+
+
+def test_a_callback_takes_released_parameters_by_position():
+    old("checker.cli.new.new").callback(Path("mine"))
+    assert list(Path("mine").rglob("*.toml"))

@@ -65,6 +65,8 @@ def current_modules(module: str) -> list[str]:
 
 def current_name(module: str, name: str) -> tuple[str, str] | None:
     """The module and name that `from module import name` means today."""
+    if module.startswith("model."):
+        import_module(f"{__name__}._first_pending")  # in a later program, an undeclared `pending` is a slip
     if module in FIRST_CLASSES:
         _call("_first_classes", "adapt", module)
     if name.startswith("tell_") and "model.kafka." in module:
@@ -308,6 +310,8 @@ class _ForwardingLoader(SourceFileLoader):
                 each.__getstate__, each.__setstate__ = _pickled, _unpickle  # type: ignore[attr-defined,method-assign,assignment]
         for entry in ALIASES.get(module.__name__.removeprefix(_PREFIX), "").split():
             _add_alias(module, entry)
+        if ".cli" in module.__name__ and hasattr(vars(module).get("command"), "callback"):
+            _call("_callbacks", "adapt", module.command)
         if "__all__" in vars(module) and isinstance(vars(module)["__getattr__"], partial):
             vars(module)[_LISTED] = vars(module).pop("__all__")
         for entry in SUPPLIED.get(module.__name__.removeprefix(_PREFIX), "").split():
@@ -365,7 +369,7 @@ class Finder:
                 return None
         elif source := _source(short):
             lost_names = short in MOVED or short in SUPPLIED or any(old.startswith(f"{short}:") for old in RENAMED)
-            is_public = "._" not in short and short != _PLUGIN
+            is_public = ("._" not in short or short.endswith(".cli")) and short != _PLUGIN
             spec = PathFinder.find_spec(name, path) if lost_names or is_public or short in _ADAPTED else None
             if spec:
                 spec.loader = _ForwardingLoader(name, str(source))

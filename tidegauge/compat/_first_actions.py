@@ -23,10 +23,10 @@ _LATER = {"asks": always, "deposed": nothing, "diverging": nothing, "membership"
 def _of_state(rule: Any, count: int = 2) -> Any:
     """A rule that takes a replica's variables, as one that takes the state and the replica."""
     try:
-        signature(rule).bind(*range(count))
+        signature(rule).bind(*range(count - 1))
     except TypeError:
-        return lambda state, replica, *more: rule(state.replicas[replica], *more)
-    return rule
+        return rule
+    return lambda state, replica, *more: rule(state.replicas[replica], *more)
 
 
 @cache

@@ -15,7 +15,7 @@ from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.clashes import NO_CELL, STRAY, Clash, Effect, any_occurs
 from tidegauge.model.language._internal.draft import draft_of, has_overflowed, known_so_far, read_overflow
-from tidegauge.model.language._internal.methods import StrictMethods
+from tidegauge.model.language._internal.methods import StrictMethods, strict
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.sources import Computed, Source
 from tidegauge.model.language.domains import (
@@ -263,6 +263,7 @@ def _lift_set(value: set[Any] | frozenset[Any], element: Scalar) -> tuple[Expr, 
     return tuple(ex.truth(code in members) for code in element.codes())
 
 
+@strict
 def record(**fields: object) -> Mapping[str, object]:
     """A record to assign, append or compare: `log.append(record(id=next_id, epoch=epoch))`."""
     return fields

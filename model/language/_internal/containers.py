@@ -19,6 +19,7 @@ from tidegauge.model.language._internal.draft import (
     read_nothing,
     read_overflow,
 )
+from tidegauge.model.language._internal.methods import strict
 from tidegauge.model.language._internal.sets import SetValue, full_set
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.sources import (
@@ -50,6 +51,9 @@ from tidegauge.model.language.shapes import leaves_of, length_domain, width
 
 Element = TypeVar("Element")
 
+#: Fields that the compatibility code derives from others: whether a record has one, and how to read and assign it.
+DERIVED: Final[dict[str, tuple[Callable[..., Any], ...]]] = {}
+
 
 class RecordValue(Composite):
     """Named parts, read and assigned as attributes."""
@@ -60,11 +64,16 @@ class RecordValue(Composite):
     def __getattr__(self, name: str) -> Value:
         if name.startswith("__"):
             raise AttributeError(name)
+        if name in DERIVED and DERIVED[name][0](self._domain.fields):
+            return DERIVED[name][1](self)
         domain, offset = self._field(name)
         return _part(domain, self._source, self._base + offset)
 
     def __setattr__(self, name: str, value: object) -> None:
-        self._replace(*self._field(name), value)
+        if name in DERIVED and DERIVED[name][0](self._domain.fields):
+            DERIVED[name][2](self, value)
+        else:
+            self._replace(*self._field(name), value)
 
     def _field(self, wanted: str) -> tuple[Domain, int]:
         place = self._domain.places.get(wanted)
@@ -380,6 +389,7 @@ def _part(domain: Domain, source: Source, base: int) -> Value:
     return wrap(source.load(base), domain) if isinstance(domain, Scalar) else view(domain, source._part(), base)
 
 
+@strict
 def copy_of(value: Value) -> Value:
     """The value as it is now. A record, map, set or sequence read from the state changes when it is changed there."""
     if type(value) is dict:
@@ -391,6 +401,7 @@ def copy_of(value: Value) -> Value:
     return copy(value) if isinstance(value, Composite) else value
 
 
+@strict
 def declares(value: RecordValue, name: str) -> bool:
     """Whether the record's domain has a field of that name."""
     return name in value._domain.fields

@@ -12,7 +12,7 @@ from typing import Any, TypeVar, cast
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language._syntax.sites import mentions, tests_presence
+from tidegauge.model.language._syntax.sites import compares_with_none, mentions, selects, tests_presence
 
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 
@@ -26,11 +26,12 @@ class _Bound(partial[Any]):
     def __eq__(self, other: object) -> Any:
         is_another_method = type(other) is _Bound and type(self) is _Bound and self.func != other.func
         is_slip = is_another_method or not (other is None or callable(other))
+        is_slip = is_slip or (other is None and compares_with_none(sys._getframe(1), self.__name__))
         return self._refuse() if is_slip and self._is_strict(sys._getframe(1)) else self.func == other
 
     def __bool__(self) -> bool:
         frame = sys._getframe(1)
-        return not self._is_strict(frame) or tests_presence(frame, self) or bool(self._refuse())
+        return not self._is_strict(frame) or tests_presence(frame, self) or selects(frame, self) or bool(self._refuse())
 
     def _is_strict(self, _frame: FrameType) -> bool:
         return bool(drafts)
@@ -51,7 +52,7 @@ class _Named(_Bound):
         return bool(drafts) and (mentions(frame, self.__name__) or not inspect.signature(self.func).parameters)
 
     def __reduce__(self) -> Any:
-        return self.__name__
+        return self.__qualname__
 
     def __get__(self, value: object, owner: object = None) -> Any:
         return self if value is None else MethodType(self, value)

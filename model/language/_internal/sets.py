@@ -12,6 +12,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.composites import Composite, Value, lift_composite, load, stray_members
 from tidegauge.model.language._internal.draft import Reliance, draft_of, or_symbolic, read_nothing
 from tidegauge.model.language._internal.in_place import within_statement
+from tidegauge.model.language._internal.methods import strict
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.sources import Computed
 from tidegauge.model.language._internal.strays import Stray, stray, strays_of
@@ -19,10 +20,16 @@ from tidegauge.model.language.domains import Bool, Scalar, Set, shown_outside
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.lacking import lacks
-from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, member, number
+from tidegauge.model.language.scalars import Member, Number, Truth, as_truth, lift_key, member, number
 from tidegauge.model.language.shapes import describe
 
 MOST_SUBSETS = 4_096
+
+
+class MemberOrNobody(Member):
+    """Where it is none, `including` adds nothing, as in the first release."""
+
+    __slots__ = ()
 
 
 class SetValue(Composite):
@@ -65,7 +72,7 @@ class SetValue(Composite):
         """The set with one more member. That may be outside the domain, as long as the set is not assigned."""
         index = self._element_of(item)
         flags = dict(self._including(index)._flags()) | stray_members(self)
-        for code, flag in strays_of(index, self._domain.element).items():
+        for code, flag in () if isinstance(item, MemberOrNobody) else strays_of(index, self._domain.element).items():
             flags[code] = ex.disjunction((flags.get(code, ex.FALSE), flag))
         return _computed(self._domain, flags)
 
@@ -231,16 +238,19 @@ def _never_in(value: Expr, domain: Scalar) -> bool:
     return value.high < domain.low or domain.high < value.low
 
 
+@strict
 @or_symbolic
 def empty_set(element: Scalar) -> SetValue:
     return SetValue(Set(element), Computed((ex.FALSE,) * element.size), 0)
 
 
+@strict
 @or_symbolic
 def full_set(element: Scalar) -> SetValue:
     return SetValue(Set(element), Computed((ex.TRUE,) * element.size), 0)
 
 
+@strict
 @or_symbolic
 def subsets(element: Scalar) -> list[SetValue]:
     """Every subset of a domain, to quantify over."""

@@ -100,6 +100,35 @@ def tests_presence(frame: FrameType, function: object) -> bool:
     return any(getattr(each, "id", None) in names for each in used)
 
 
+def compares_with_none(frame: FrameType, name: str) -> bool:
+    """Whether the frame runs `queue.pop != None`. A local variable, in contrast, may hold an optional function."""
+    if not (path := path_to(frame)):
+        return bytecode.last_operands(frame) in ([name, None], [None, name])
+    sides = {ast.unparse(each) for each in ast.iter_child_nodes(path[-1])} - {*frame.f_locals}
+    return {"None", name} <= {each.rpartition(".")[2] for each in sides}
+
+
+def selects(frame: FrameType, function: Any) -> bool:
+    """Whether the frame tests a function only to keep it: `filter(None, rules)`, or `[f for f in rules if f]`."""
+    tests = {"any", "all", "bool"}
+    if not (path := path_to(frame)):
+        return {"filter", *tests} & {*frame.f_code.co_names} == {"filter"} and not bytecode.is_testing(frame)
+    statement = next(each for each in reversed(path) if isinstance(each, ast.stmt))
+    nodes = {*ast.walk(getattr(statement, "test", getattr(statement, "iter", statement)))}
+    inside = {part for each in nodes if _is_selection(each) for part in ast.walk(each)}
+    tests |= {function.__name__, *(name for name, each in frame.f_locals.items() if each is function)}
+    return bool(inside) and not any(getattr(each, "id", getattr(each, "attr", "")) in tests for each in nodes - inside)
+
+
+def _is_selection(node: ast.AST) -> bool:
+    match node:
+        case ast.Call(ast.Name("filter"), [ast.Constant(None) | ast.Name("bool"), _]):
+            return True
+        case ast.ListComp(kept, [clause]) | ast.GeneratorExp(kept, [clause]):
+            return [*map(ast.unparse, (clause.target, *clause.ifs))] == [ast.unparse(kept)] * 2
+    return False
+
+
 @once_per_site
 def starts_clause(frame: FrameType) -> bool | None:
     """Whether the frame wants an iterator for a `for` clause of a generator expression that has no `:=`, and so keeps
