@@ -17,6 +17,7 @@ from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Model, kafka
 from tidegauge.model.kafka.protocol import assemble
+from tidegauge.model.language import protocol
 from tidegauge.model.language.marks import ActionFunction
 
 THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
@@ -160,20 +161,40 @@ def test_an_action_can_notify_the_bundles(tmp_path):
     assert hash_with(NOTIFYING, tmp_path, variant) == hash_with(NOTHING, tmp_path, variant)
 
 
-def installed(modules):
-    model = Model(KIP_966, SMALL)
+MODULES = """core.controller +elections +kraft +eligible core.synchrony +epoch_caches +positions core.leader
++alter_partition +ledger core.follower core.fetch +crashes +restarts +shutdown +flush +losses core.invariants
+core.quiet core.runs lemmas reductions"""
+
+
+def installed(modules, model=None):
+    model = model or Model(KIP_966, SMALL)
     for each in modules.split():
         import_module(f"{KAFKA}.{each.replace('+', 'mechanisms.')}").install(model)
     return [each.function.__name__ for each in model.parts if isinstance(each, ActionFunction)]
 
 
 def test_a_model_can_be_installed_module_by_module():
-    modules = """core.controller +elections +kraft +eligible core.synchrony +epoch_caches +positions core.leader
-    +alter_partition +ledger core.follower core.fetch +crashes +restarts +shutdown +flush +losses core.invariants
-    core.quiet core.runs lemmas reductions"""
-    whole, part = installed(modules), installed(modules.replace("core.fetch", ""))
+    whole, part = installed(MODULES), installed(MODULES.replace("core.fetch", ""))
     assert whole == list(kafka(KIP_966, SMALL).action_named)
     assert part == [each for each in whole if not each.startswith(("fetch", "follow"))]
+
+
+@pytest.mark.parametrize(
+    ("left_out", "ending"),  # of the content hash under 2d996a79
+    [
+        ("+restarts", "e0c55c895c"),
+        ("+shutdown", "9d43659831"),
+        ("+losses", "2db887fbee"),
+        ("+alter_partition", "cae3bcccd5"),
+    ],
+)
+def test_a_module_that_is_left_out_adds_nothing(left_out, ending):
+    choices = {"crash": "power", "shutdown": "controlled", "flush": "background", "isr_change": "in-flight"}
+    variant = replace(NAMED_VARIANTS["brokers/kip-279"], **choices) if left_out == "+alter_partition" else KIP_966
+    names = installed(MODULES.replace(left_out, ""), model := Model(variant, SMALL))
+    start = import_module(f"{KAFKA}.core.leader").STARTS[variant.start]
+    given = {"variables": model.state(), "domains": model.domains, "mechanisms": model.rules}
+    assert protocol("p", initial=start, actions=[*map(model.get, names)], **given).content_hash.endswith(ending)
 
 
 def test_one_module_installs_all_as_in_13c8ed7a():

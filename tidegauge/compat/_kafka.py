@@ -22,7 +22,7 @@ from tidegauge.model.kafka._extension.context import SELECTED, Selected
 from tidegauge.model.kafka._extension.features import Choices
 from tidegauge.model.kafka._extension.loader import is_custom as _is_custom
 from tidegauge.model.kafka._extension.order import PROPERTY_ORDER
-from tidegauge.model.kafka._extension.released import as_imported, takes
+from tidegauge.model.kafka._extension.released import as_imported, takes, with_keywords
 from tidegauge.model.kafka._optional.clients import ledger as _ledger
 from tidegauge.model.kafka._optional.clients.reads import latest_offset_never_back
 from tidegauge.model.kafka._proofs import lemmas as _lemmas
@@ -155,26 +155,81 @@ def starting_from(initial: Initial) -> Function:
 #: The actions and properties that each added in 0.3.0.
 _LINES: Final = Path(__file__).with_name("_parts.txt").read_text(encoding="utf-8").splitlines()
 _PARTS: Final = {module: names for module, *names in map(str.split, _LINES)}
+#: The choices with which the protocol does without a module's variables, rules and handlers.
+_WITHOUT: Final[dict[str, dict[str, Any]]] = {
+    "eligible": {"election": "clean"},
+    "alter_partition": {"isr_change": "instant"},
+    "crashes": {"crash": "none"},
+    "restarts": {"request_fencing": "none", "admission": "", "restart": ""},
+    "shutdown": {"shutdown": "none", "isr_members": ""},
+    "flush": {"flush": "never"},
+    "losses": {"limits_losses": False},
+    "late_answers": {"fetch_answers": "arrive"},
+    "cache_cleaning": {"cache_cleaning": "always"},
+    "reassignment": {"reassignment": "none"},
+}
 _STILL_SEPARATE: Final = {"ledger": _ledger, "lemmas": _lemmas, "reductions": _reductions}
 
 
 def install(model: Model, _module: str = "") -> None:
     """The first call installs all of replication, as in 0.4.0. Only a program for an earlier release goes on to the
-    ledger, and it has to. From then on, a module's actions and properties wait for its own call."""
+    ledger, and it has to. From then on, what a module adds waits for its own call."""
     if _module in _STILL_SEPARATE and "_installed" not in vars(model):
         _STILL_SEPARATE[_module].install(model)
         return
     if SELECTED not in model.rules:
         _replication.install(model)
-    called, waiting = vars(model).setdefault("_installed", (set(), []))
-    called.update(_PARTS.get(_module, ()))
-    if _module == "ledger":
-        later = set().union(*_PARTS.values()) - called
-        waiting += [each for each in model.parts if _name_of(each) in later and not _is_custom(each.function)]
-        for each in waiting:
-            model.replace(each)
-    model.add(*(each for each in waiting if _name_of(each) in called))
-    waiting[:] = [each for each in waiting if _name_of(each) not in called]
+    modules, waiting = vars(model).setdefault("_installed", (set(), []))
+    modules.add(_module)
+    if "ledger" not in modules:
+        return
+    off = {key: choice for each in _WITHOUT.keys() - modules for key, choice in _WITHOUT[each].items()}
+    if model.features.fetch_answers != "may-be-late":
+        off.pop("fetch_answers", None)
+    before, features = _select(model, off), model.rules[SELECTED]
+    for group in (_protocol.actions.of_leader, _protocol.actions.of_follower):
+        for parts in (model.parts, waiting):
+            _exchange(parts, [*group(before)], [*group(features)], features)
+    stops = "kraft_shutdown" if features.controller == "kraft" else "shutdown"  # both have actions of these names
+    later = set().union(*_PARTS.values()).difference(*(_PARTS.get(each, ()) for each in modules))
+    later.update(() if stops in modules else _PARTS[stops])
+    waiting += [each for each in model.parts if _name_of(each) in later and not _is_custom(each.function)]
+    kept, model.parts[:], model._taken = [each for each in model.parts if each not in waiting], [], set()
+    model.add(*kept, *(each for each in waiting if _name_of(each) not in later))
+    waiting[:] = [each for each in waiting if _name_of(each) in later]
+
+
+def _select(model: Model, off: dict[str, Any]) -> Selected:
+    """Change the features, which rules and events read when they are staged, and their variables. Gives the former."""
+    features, losses = model.rules[SELECTED], model.bounds.losses
+    former: Selected = features.changed({})
+    wanted = Selected(Selected(model.features, losses).changed(off), losses).changed(off)
+    vars(features).update(vars(wanted), chosen=features.chosen, elects_from_isr_only=features.elects_from_isr_only)
+    sides = {each: Model(each, model.bounds) for each in (former, wanted)}
+    for each, side in sides.items():
+        side.replica, side.epoch, side.offset, side.record = model.replica, model.epoch, model.offset, model.record
+        _protocol.state.declare_partition(side, each)
+        _protocol.state.declare_replicas(side, each)
+    for table in ("_controller", "_replica", "_global", "_meanings"):
+        own, before, after = (getattr(each, table) for each in (model, *sides.values()))
+        setattr(model, table, after | {key: own[key] for key in own if key in after or key not in before})
+    return former
+
+
+def _exchange(parts: list[Any], old: list[Any], new: list[Any], features: Selected) -> None:
+    """Replace a group of actions. One that is in both stays as the program has left it."""
+    found = {_name_of(each): each for each in parts if type(each) is ActionFunction}
+    found = {name: each for name, each in found.items() if name in map(_name_of, old)}
+
+    def updated(each: Any) -> Any:
+        own = found.get(_name_of(each))
+        if each in old:
+            return own
+        return leaving_entries(own) if own and features.cache_cleaning != "always" else with_keywords(each, features)
+
+    if old != new and found:
+        at = min(map(parts.index, found.values()))
+        parts[at:] = [*filter(None, map(updated, new)), *(each for each in parts[at:] if each not in found.values())]
 
 
 globals().update({f"install_{each}": functools.partial(install, _module=each) for each in _PARTS | _STILL_SEPARATE})

@@ -108,7 +108,7 @@ def accepts_epoch(state: State, replica: Replica, epoch: Epoch) -> Truth | bool:
 
 @rule("brokers.adopted")
 def leave_epoch(own: ReplicaState) -> None:
-    if features.has_registrations:
+    if features.has_registrations and features.has_broker_epochs:
         own.registration = none  # its new epoch now rules out older ones
     if features.fetch_answers == "may-be-late" and features.answer_fencing == "leader-epoch":
         forget_answers(own)  # KAFKA-18991
