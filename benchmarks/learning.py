@@ -6,16 +6,19 @@ python benchmarks/learning.py [--work UNITS] [PROBLEM ...]
 from __future__ import annotations
 
 import argparse
+import gc
 import resource
 import time
+from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
+from contextlib import contextmanager
 from dataclasses import replace
-from itertools import pairwise
 from pathlib import Path
 
 from tidegauge.checker._learn.learner import Learner
 from tidegauge.checker._learn.lemmas import Learned
 from tidegauge.checker._learn.net import Net
+from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.prove._internal.rounds import certificates, confirmed
@@ -77,7 +80,10 @@ def staged(problem: str) -> tuple[Protocol, tuple[Predicate, ...]]:
         spec = load_spec(path).changed(bounds, {name: settings[name] for name in settings if name not in bounds})
         protocol = spec.full_protocol()
         kept = tuple(lambda each=each: each for each in protocol.lemmas if {each.name, "all"}.isdisjoint(without))
-        return replace(protocol, lemma_sources=kept), protocol.selecting(spec.invariants).invariants
+        spare = tuple if any(without) else protocol._spare_lemmas
+        return replace(protocol, lemma_sources=kept, _spare_lemmas=spare), protocol.selecting(
+            spec.invariants
+        ).invariants
 
 
 def is_proved(certificate: InductionCertificate, goals: tuple[Predicate, ...]) -> bool:
@@ -86,22 +92,30 @@ def is_proved(certificate: InductionCertificate, goals: tuple[Predicate, ...]) -
 
 def measured(problem: str, work: int) -> str:
     (protocol, goals), clock = staged(problem), DEFAULTS.clock(SILENT)
+    gc.set_threshold(WORTH_COLLECTING)  # as the command does
     Net(DEFAULTS.kept())  # compiles the kernels
-    times = [time.process_time()]
-    *_, certificate = certificates(protocol, goals, UNCACHED, clock)
-    times.append(time.process_time())
-    learner = Learner(
-        protocol, [each for each in goals if each.name not in certificate.names], certificate, DEFAULTS, clock
-    )
-    found = None if is_proved(certificate, goals) else learner.advance(work)
-    times.append(time.process_time())
-    answer, lemmas = "violated" if found else "no answer" if learner.work else "inductive", 0
-    if isinstance(found, Learned):
-        certificate = confirmed(protocol, goals, certificate, found.lemmas, UNCACHED, clock)
-        answer, lemmas = "proved" if is_proved(certificate, goals) else "NOT CONFIRMED", len(found.new)
-    seconds = (f"{end - begin:.1f}" for begin, end in pairwise([*times, time.process_time()]))
+    seconds = dict.fromkeys(("induction", "learn", "check"), 0.0)
+
+    @contextmanager
+    def timed(phase: str) -> Iterator[None]:
+        seconds[phase] -= time.process_time()
+        yield
+        seconds[phase] += time.process_time()
+
+    with timed("induction"):
+        *_, given = certificates(protocol, goals, UNCACHED, clock)
+    learner = Learner(protocol, [each for each in goals if each.name not in given.names], given, DEFAULTS, clock)
+    answer, lemmas = "inductive" if is_proved(given, goals) else "", 0
+    while not answer:
+        with timed("learn"):
+            found = learner.advance(work)
+        with timed("check"):
+            if not isinstance(found, Learned):
+                answer = "violated" if found else "no answer"
+            elif is_proved(confirmed(protocol, goals, given, found.lemmas, UNCACHED, clock), goals):
+                answer, lemmas = "proved", len(found.new)
     memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss // 1024
-    return ROW.format(problem, answer, learner.work, lemmas, *seconds, memory)
+    return ROW.format(problem, answer, learner.work, lemmas, *(f"{each:.1f}" for each in seconds.values()), memory)
 
 
 def main() -> None:

@@ -101,12 +101,14 @@ class Clock:
         """A phase may take a share (0 to 1) of the time that is left, may run to completion, or may check the memory
         limit itself. Raises `LimitReached` inside."""
         self.observer.phase(name)
-        started = time.perf_counter()
+        started = time.perf_counter() - sum(self.seconds.values())  # a phase within this one counts only as itself
         try:
             with room_for_depth(), limited(Lookout() if to_the_end else self._lookout(name, share, minds_memory)):
                 yield
         finally:
-            self.seconds[name] = self.seconds.get(name, 0.0) + time.perf_counter() - started
+            self.seconds[name] = (
+                self.seconds.get(name, 0.0) + time.perf_counter() - sum(self.seconds.values()) - started
+            )
 
     def _lookout(self, name: str, share: float, minds_memory: bool) -> Lookout:
         now = time.monotonic()

@@ -10,7 +10,7 @@ from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.actions import Survey
 from tidegauge.checker._decide.evidence import Evidence, Inductive, Scope, judged
 from tidegauge.checker._decide.induction import Proof
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.inquiry import Inquiry, fits_a_search
 from tidegauge.checker._decide.learning import Lessons
 from tidegauge.checker.certify.diagnosis import counterexample, root_cause, tested
 from tidegauge.checker.certify.result import Certification, Claim, Status
@@ -19,7 +19,7 @@ from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.prove.induction import InductionCertificate, Reason
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec.protocol_source import MOST_BITS, prints_aside, sized_for_proofs
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.language.evaluate import step_text
@@ -60,14 +60,12 @@ def certification(found: Certification, inquiry: Inquiry, diagnose: bool) -> Cer
         shown = None if failed._refutation else inquiry.account.counterexample
         return with_refutations(replace(failed, counterexample=shown) if shown else failed, inquiry)
     found = replace(with_evidence(), _learned=inquiry.account.learned)
-    if diagnose and found.spec.code and (learned := inquiry.shared(Lessons).learned):
+    if diagnose and found.spec.code and (lessons := inquiry.shared(Lessons)).learned:
         from tidegauge.checker._learn.source import suggestion
 
+        given = found.spec, inquiry.whole, lessons.learned, certificate, inquiry.options, inquiry.clock
         with suppress(KeyboardInterrupt), inquiry.clock.phase("writing lemmas"):  # the proof stands without it
-            found = replace(
-                found,
-                suggestion=suggestion(found.spec, inquiry.whole, learned, certificate, inquiry.options, inquiry.clock),
-            )
+            found = replace(found, suggestion=suggestion(*given, lessons.certificate))
     return with_actions(found, inquiry) if diagnose else found
 
 
@@ -144,7 +142,7 @@ def updated(
         invariants=tuple(claim(by_name[name]) for name in found.spec.invariants),
         lemmas=tuple(map(claim, protocol.lemmas)),
         in_domains=any(each.in_domains for each in proofs),
-        searchable=sum(cell.domain.bits for cell in protocol.cells) <= MOST_BITS,
+        searchable=fits_a_search(protocol),
         steps=len(protocol.steps),
         steps_checked=certificate.steps_checked,
         group=certificate.group.name,

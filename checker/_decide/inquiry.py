@@ -30,6 +30,10 @@ _Shared = TypeVar("_Shared")
 Method: TypeAlias = "Callable[[Inquiry], Iterable[Evidence]]"
 
 
+def fits_a_search(protocol: Protocol) -> bool:
+    return sum(cell.domain.bits for cell in protocol.cells) <= MOST_BITS
+
+
 @dataclass
 class Inquiry:
     """`protocol` has the properties and witnesses in question, and `whole` also those that are not selected."""
@@ -112,7 +116,7 @@ class Inquiry:
     @property
     def is_searchable(self) -> bool:
         """A proof can take states that are too large for a search."""
-        return not self.needs_proof or sum(cell.domain.bits for cell in self.protocol.cells) <= MOST_BITS
+        return not self.needs_proof or fits_a_search(self.protocol)
 
     # What is known
 

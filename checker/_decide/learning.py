@@ -5,7 +5,7 @@ The learner is not trusted, and neither are stored lemmas. Only the induction ch
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
@@ -31,12 +31,13 @@ if TYPE_CHECKING:
 
 @dataclass
 class Lessons:
-    """The learner works on the goals with these `names`. What it has `learned` is confirmed."""
+    """The learner works on the goals with these `names`. What it has `learned` is confirmed by the `certificate`."""
 
     inquiry: Inquiry
     names: Sequence[str] = ()
     learner: Learner | None = None
     learned: Learned | None = None
+    certificate: InductionCertificate | None = None
 
     @property
     def goals(self) -> list[Predicate]:
@@ -58,7 +59,10 @@ class Lessons:
         spec = self.inquiry.spec
         return key_of(code_hash(__name__), str(spec.path.resolve()) if spec and spec.path else self.exact_key)
 
-    def confirm(self, given: InductionCertificate, learned: Learned) -> Iterator[Evidence]:
+    def confirm(
+        self, given: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool]
+    ) -> Iterator[Evidence]:
+        """The lemmas count if they prove `enough` of the goals: any, or all."""
         from tidegauge.checker.prove._internal.rounds import confirmed
         from tidegauge.checker.prove.circuit import TooWide
 
@@ -69,8 +73,8 @@ class Lessons:
         except TooWide:
             return
         found = Inductive.of(certificate, inquiry.whole, inquiry.spec)
-        if found.in_domains and any(map(found.covers, goals)):
-            self.learned = learned
+        if found.in_domains and enough(map(found.covers, goals)):
+            self.learned, self.certificate, self.learner = learned, certificate, None
             inquiry.note(learned=len(learned.new or learned.lemmas))
             for key in (self.exact_key, self.lasting_key):
                 remember(inquiry.options.kept(), key, learned.stored)
@@ -84,7 +88,7 @@ def recalled_lemmas(inquiry: Inquiry) -> Iterator[Evidence]:
     if stored and (given := inquiry.shared(Proof).failed()):
         from tidegauge.checker._learn.lemmas import restored
 
-        yield from lessons.confirm(given, restored(inquiry.whole, stored))
+        yield from lessons.confirm(given, restored(inquiry.whole, stored), any)
 
 
 def learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
@@ -99,16 +103,13 @@ def learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
         guesses = recall(options.kept(), lessons.lasting_key, dict)
         unproved = [each for each in goals if each.name not in given.names]
         lessons.names, lessons.learner = names, Learner(inquiry.whole, unproved, given, options, inquiry.clock, guesses)
-    found = None
     with suppress(TooWide):
-        found = lessons.learner.advance(work) if lessons.learner else None
-    if found is None:
-        return
-    lessons.learner = None
-    if not isinstance(found, Trace):
-        yield from lessons.confirm(given, found)
-    elif options.depth is None or len(found.steps) < options.depth:
-        yield from sampled(inquiry, found)
+        while lessons.learner and (found := lessons.learner.advance(work)):
+            if not isinstance(found, Trace):
+                yield from lessons.confirm(given, found, all)
+                continue
+            lessons.learner = None
+            yield from sampled(inquiry, found) if options.depth is None or len(found.steps) < options.depth else ()
 
 
 def failed_step(inquiry: Inquiry) -> Iterator[Evidence]:

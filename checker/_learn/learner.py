@@ -20,6 +20,7 @@ from tidegauge.checker.prove.induction import Dropped, InductionCertificate, Rea
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.checker.trace._internal.completion import completed
 from tidegauge.checker.verdict import Stopped
+from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import INT
@@ -46,20 +47,20 @@ class Learner:
         self._lost = [each for each in protocol.lemmas if each.name not in certificate.names]
         self.work, self.gave_up, self._until, self._look_at = 0, False, 0, 0
         self._proof: Proof | None = None
-        self._result: Learned | Trace | None = None
         self._turns = self._run(options, guesses)
 
     def advance(self, until: int) -> Learned | Trace | None:
         """Carries on until there is an answer, or `work` has reached `until`. Where it pauses makes no difference to
-        the answer. Raises `TooWide` and `LimitReached`, after which it can only give up."""
-        self._until = until
+        the answer. The first lemmas may be too few: if they are not confirmed, call it again. Raises `TooWide` and
+        `LimitReached`, after which it can only give up."""
+        self._until, found = until, None
         with self._clock.phase("learning lemmas"):
-            while self._result is None and not self.gave_up and self.work < until:
+            while found is None and not self.gave_up and self.work < until:
                 try:
-                    self._result = next(self._turns)
+                    found = next(self._turns)
                 except (GaveUp, StopIteration, RecursionError):
                     self.gave_up = True
-        return self._result
+        return found
 
     def _charge(self, work: int) -> None:
         self.work += work
@@ -78,8 +79,12 @@ class Learner:
         goals = [(each.name, part) for each in self._goals for part in _clauses(each.expr)]
         goals += [] if self._certificate.in_domains else [("", each) for each in _within_domains(protocol)]
         seeds = [(each.name, part) for each in self._lost for part in _clauses(each.expr)]
+        if not all(each.place and each.place.is_ours for each in self._goals):  # they only distract from shipped goals
+            with suppress(ModelError):  # custom code may have changed the variables that they read
+                seeds += [("", part) for each in protocol._spare_lemmas() for part in _clauses(each.expr)]
         try:
             yield from proof.begin(goals, seeds + [("", each) for each in restored(protocol, guesses).new])
+            yield from self._repaired(proof)
             yield from proof.complete()
         except Violated as violated:
             yield from self._traces(proof, *violated.args)
@@ -89,6 +94,19 @@ class Learner:
         yield learned(
             protocol, new, [each.clauses() for each in ledger.needed if each.name and each not in ledger.goals]
         )
+
+    def _repaired(self, proof: Proof) -> Iterator[Learned | None]:
+        """A design usually breaks one lemma, which takes dozens with it. The induction checker proves those again much
+        sooner than the learner would, so they are only tried against the actions that are custom or broke a lemma."""
+        protocol, claims = self._protocol, {each.name: each.expr for each in (*self._lost, *self._goals)}
+        together = ex.conjunction(claims.values())
+        dropped = [each for each in self._certificate.dropped if each.name in claims]
+        causes = [each for each in dropped if each.state and evaluate(together, each.state)]
+        suspects = {protocol.steps[each.step].action for each in causes if each.step is not None}
+        suspects |= {each.name for each in protocol.actions if not (each.place and each.place.is_ours)}
+        if self._lost and (yield from proof.repair(suspects)):
+            new = [each.clauses() for each in proof.ledger.needed if not each.name]
+            yield learned(protocol, new, [[each.expr] for each in self._lost])
 
     def _traces(self, proof: Proof, sample: Sample) -> Iterator[Trace]:
         """None if the sample has only a model error."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import cached_property
 from typing import Final, TypeAlias
 
@@ -63,9 +63,10 @@ class Ledger:
             found |= used
         return found
 
-    def collect(self) -> None:
+    def collect(self, also: Iterable[Lemma] = ()) -> None:
         """Works out what is needed, nearest to the goals first."""
-        self.needed, queue = dict(self.goals), list(self.goals)
+        self.needed = self.goals | dict.fromkeys(also)
+        queue = list(self.needed)
         for lemma in queue:
             new = [each for each in self._premises(lemma) if each not in self.needed and each in self.live]
             self.needed |= dict.fromkeys(new)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Generator, Iterable, Iterator
 from typing import Final
 
 import numpy as np
@@ -23,6 +23,8 @@ _FIRST_BAR: Final = 3600
 _FIRST_RESTART: Final = 6
 #: New guesses between two prunings, at least.
 _PRUNE_AFTER: Final = 10
+#: Guesses after which a repair is given up.
+_MOST_IN_REPAIR: Final = 15
 #: Candidates for one guess, of which an inductive one is preferred.
 _TRIED: Final = 6
 #: The pool doubles from the first number of blocks to the second, which is a million states.
@@ -62,10 +64,32 @@ class Proof:
                 used = dict.fromkeys(switches[each] for each in sorted(solver.core() & switches.keys()))
                 ledger.live[goal], ledger.support[goal] = {}, dict.fromkeys(ledger.steps, used)
 
+    def repair(self, suspects: Container[str]) -> Generator[None, None, bool]:
+        """Whether a few guesses make all written claims inductive, presuming that only the `suspects` among the
+        actions can break a written lemma. What it establishes also serves `complete`."""
+        ledger = self.ledger
+
+        def matters(lemma: Lemma, step: Obligations) -> bool:
+            return not lemma.name or lemma in ledger.goals or step.transition.step.action in suspects
+
+        while self.false <= {""} and len(self._guesses) <= _MOST_IN_REPAIR:
+            ledger.collect(each for each in ledger.live if each.name)
+            unfinished = {
+                lemma: {step: price for step, price in ledger.live[lemma].items() if matters(lemma, step)}
+                for lemma in ledger.needed
+            }
+            if not (prices := [price for steps in unfinished.values() for price in steps.values()]):
+                return True
+            self._bar, guesses = max(_FIRST_BAR, min(prices)), len(self._guesses)
+            for lemma, steps in unfinished.items():
+                if lemma in ledger.live and len(self._guesses) == guesses:
+                    yield from self._establish(lemma, steps)
+        return False
+
     def complete(self) -> Iterator[None]:
         """Ends when the needed lemmas are inductive. Raises `Violated` and `GaveUp`."""
         ledger, restart_at = self.ledger, _FIRST_RESTART
-        prune_at = _PRUNE_AFTER
+        self._bar, prune_at = _FIRST_BAR, _PRUNE_AFTER
         while True:
             ledger.collect()
             if len(self._guesses) > prune_at:
@@ -79,13 +103,14 @@ class Proof:
                 ledger.live = {each: dict.fromkeys(steps, 0) for each, steps in ledger.live.items()}
                 self._bar, restart_at = _FIRST_BAR, 2 * restart_at
             elif due := [each for each in unfinished if min(ledger.live[each].values()) <= self._bar]:
-                yield from self._establish(min(due, key=lambda each: each.cost))
+                cheapest = min(due, key=lambda each: each.cost)
+                yield from self._establish(cheapest, ledger.live[cheapest])
             else:
                 self._bar += 1000
 
-    def _establish(self, lemma: Lemma) -> Iterator[None]:
+    def _establish(self, lemma: Lemma, steps: Iterable[Obligations]) -> Iterator[None]:
         ledger = self.ledger
-        for step in [step for step, price in ledger.live[lemma].items() if price <= self._bar]:
+        for step in [step for step in steps if ledger.live[lemma][step] <= self._bar]:
             extra, support, price = set[Lemma](), Lemmas(), 0
             for target in step.targets(lemma):
                 while not price and step.counterexample(lemma, target, extra, support) is not None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from dataclasses import replace
 from itertools import combinations, count
 from typing import Any, Final
@@ -11,15 +12,18 @@ from tidegauge.checker._learn.lemmas import Learned
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove._internal.rounds import confirmed
+from tidegauge.checker.prove.answers import Proved
 from tidegauge.checker.prove.induction import InductionCertificate
+from tidegauge.checker.prove.sat import SatSolver
 from tidegauge.checker.prove.suggestion import Suggestion
+from tidegauge.checker.prove.symbolic import arbitrary
 from tidegauge.checker.spec import Spec
 from tidegauge.model import language
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.messages import COPIES, Messages
 from tidegauge.model.language.domains import BOOL, Field, Key, Option, Record, Scalarset, Set, Slot
 from tidegauge.model.language.expr import Expr, Op, constant, negate
-from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import show_expr
 from tidegauge.model.language.staging import adding
 
@@ -30,9 +34,16 @@ _IMPORTS: Final = ("Scalarset", "all_of", "implies", "lemma", "none", "where")
 
 
 def suggestion(
-    spec: Spec, protocol: Protocol, learned: Learned, given: InductionCertificate, options: Options, clock: Clock
+    spec: Spec,
+    protocol: Protocol,
+    learned: Learned,
+    given: InductionCertificate,
+    options: Options,
+    clock: Clock,
+    found: InductionCertificate | None = None,
 ) -> Suggestion | None:
-    """None unless the lemmas are few and short, and that very source completes the `given` failed induction."""
+    """None unless the lemmas are few and short, and that very source completes the `given` failed induction. The
+    proof that was `found` with the learned lemmas may show that."""
     lengths = (len(show_expr(protocol, each, _LONGEST)) for each in learned.new)
     if not 0 < len(learned.new) <= _MOST_LEMMAS or max(lengths) > _LONGEST:
         return None
@@ -46,9 +57,9 @@ def suggestion(
     try:
         exec(source, defined)
         pasted = adding(replace(protocol, lemma_sources=()), [defined[name] for name in bodies]).lemmas
-        settled = {*given.names, *spec.invariants}
-        lost = [each for each in (*protocol.lemmas, *protocol.invariants) if each.name not in settled]
-        found = confirmed(protocol, goals, given, [*pasted, *lost], options, clock)
+        if found is None or not _rests_on(protocol, found, zip(learned.lemmas, pasted, strict=False)):
+            lost = [each for each in protocol.lemmas if each.name not in given.names]
+            found = confirmed(protocol, goals, given, [*pasted, *lost], options, clock)
     except (ModelError, SyntaxError):  # the language cannot name every cell, such as the payload of one message
         return None
     where = 'Save it as lemmas.py, and write own_invariants = "lemmas.py" in the spec:'
@@ -56,6 +67,16 @@ def suggestion(
         where = f"Add it to {spec.user_invariants.path.name}:"
     text = f"With this source for the learned lemmas, induction alone succeeds at these bounds. {where}"
     return Suggestion(text, source, True) if found.in_domains and {*found.names} >= {g.name for g in goals} else None
+
+
+def _rests_on(protocol: Protocol, proof: InductionCertificate, pasted: Iterable[tuple[Predicate, Predicate]]) -> bool:
+    """Whether each of its claims is written, or is equivalent to the lemma that is pasted for it."""
+    now, stated = arbitrary(protocol.cells), {each.expr for each in (*protocol.lemmas, *protocol.invariants)}
+    with SatSolver(now) as solver:
+        for own, other in pasted:
+            if solver.prove(now.circuit.iff(now.holds(own.expr), now.holds(other.expr))) == Proved():
+                stated.add(own.expr)
+    return all(each.expr in stated for each in proof.proved)
 
 
 class _Writer:

@@ -50,22 +50,22 @@ def calls(stage: Callable[[], object], wants_contexts: Callable[[str], bool]) ->
     called: dict[Key, Called] = {}
     is_wanted, wants_contexts = cache(is_the_authors), cache(wants_contexts)
 
-    def observe(frame: FrameType, event: str, _: object) -> None:
-        if event == "call" and is_wanted((code := frame.f_code).co_filename):
+    def observe(frame: FrameType, _event: str, _: object) -> None:
+        if is_wanted((code := frame.f_code).co_filename):
             if (key := key_of(code)) not in called:
                 called[key] = Called(code, frame.f_globals)
                 _forget_results(frame)
             if drafts and code.co_name != "<genexpr>" and wants_contexts(code.co_filename):
                 called[key].contexts.append(Context(drafts[-1].mechanisms, drafts[-1]._variables, dict(frame.f_locals)))
 
-    observer: Any = sys.getprofile()
+    observer = sys.gettrace()
     was_collecting = gc.isenabled()
     gc.disable()  # its callbacks and finalisers would look like calls of the protocol
-    sys.setprofile(observe)
+    sys.settrace(observe)  # unlike a profiler, it is told of nothing but calls
     try:
         stage()
     finally:
-        sys.setprofile(observer if callable(observer) else None)
+        sys.settrace(observer)
         if was_collecting:
             gc.enable()
     return called

@@ -106,16 +106,14 @@ def _summary(found: Certification, width: int) -> Iterator[Line]:
     yield from labelled("custom code", found._design.intended, width)
     if found.steps:
         proved = sum(each.is_proved for each in found.lemmas)
-        spare = "; the others are not needed" if found.is_proved and proved < len(found.lemmas) else ""
-        yield from labelled(
-            "lemmas",
-            f"{proved} of {len(found.lemmas)} proved{spare}"
-            if found.lemmas
-            else "none written"
-            if found._learned
-            else "none",
-            width,
+        written = (
+            f"{proved} of {len(found.lemmas)} proved" if found.lemmas else "none written" if found._learned else "none"
         )
+        if found.is_proved and proved < len(found.lemmas):
+            written += (
+                "; the others are needed in part or not at all" if found._learned else "; the others are not needed"
+            )
+        yield from labelled("lemmas", written, width)
         group = "" if found.any_size else f", {found.group}"
         rest = f"; the others follow by symmetry{group}" if found.steps_checked < found.steps else ""
         yield from labelled("steps", f"{found.steps_checked:,} of {found.steps:,} checked{rest}", width)

@@ -103,6 +103,8 @@ class Protocol:
     _shortcuts: Mapping[str, tuple[Callable[[], Predicate], ...]] = field(
         default_factory=dict, compare=False, repr=False, kw_only=True
     )
+    #: Stages lemmas that few proofs need, and that would slow the others. The learner starts from them.
+    _spare_lemmas: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
     #: The mechanisms of properties that are added later without any.
     _context: Mapping[str, object] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: Adds an invariant that is staged only if it is selected, and so is no part of the content hash until then.

@@ -56,11 +56,12 @@ def confirmed(
     options: Options,
     clock: Clock,
 ) -> InductionCertificate:
-    """The certificate with what induction proves of the goals and of some untrusted lemmas. These get names that no
-    claim has, since callers look claims up by name."""
+    """The certificate with what induction proves of the goals and of some untrusted lemmas. Unless one is written,
+    it gets a name that no claim has, since callers look claims up by name."""
     taken = {*certificate.names, *(each.name for each in (*goals, *protocol.lemmas, *protocol.properties))}
     names = (name for number in count(1) if (name := f"learned lemma {number}") not in taken)
-    lemmas = [replace(each, name=next(names)) for each in learned]
+    written = {each.expr: each for each in protocol.lemmas}
+    lemmas = [written.pop(each.expr) if each.expr in written else replace(each, name=next(names)) for each in learned]
     unproved = [each for each in goals if each.name not in certificate.names]
     with clock.phase("proving learned lemmas"):
         prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, given=certificate)

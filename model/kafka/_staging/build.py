@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import asdict, replace
 from functools import cache, lru_cache, partial
 from itertools import chain
@@ -21,6 +21,7 @@ from tidegauge.model.kafka._extension.order import PROPERTY_ORDER, in_order
 from tidegauge.model.kafka._extension.released import adopt_variables
 from tidegauge.model.kafka._optional.clients.own_commits import record_own_commits
 from tidegauge.model.kafka._proofs.lemmas import rules_out_divergence
+from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
 from tidegauge.model.kafka._protocol.initial import STARTS, starting_from
 from tidegauge.model.kafka._protocol.state import RESPONSE
 from tidegauge.model.kafka._staging.custom_mechanism import choices_of, load_mechanisms
@@ -32,6 +33,7 @@ from tidegauge.model.kafka.core.initial import Initial
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol, protocol
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
+from tidegauge.model.language.protocol import Predicate
 from tidegauge.model.language.reductions import Reduction
 from tidegauge.model.language.staging import adding
 
@@ -135,12 +137,19 @@ def _protocol_of(model: Model) -> Protocol:
         _in_flight=partial(in_flight, custom=model._custom_variables),
         _shown_as={(RESPONSE, "pending"): "none"},  # no response is in flight
         _shortcuts=shortcuts,
+        _spare_lemmas=partial(_lemmas_alone, staged, spare(model), model.rules),
         _on_request={
             name: partial(adding, marked=each, mechanisms=model.rules) for name, each in model._on_request.items()
         },
         _assumes=model._assumes,
         _context={SELECTED: model.rules[SELECTED]},
     )
+
+
+def _lemmas_alone(
+    staged: Protocol, lemmas: Sequence[PredicateFunction], rules: Mapping[str, object]
+) -> Sequence[Predicate]:
+    return adding(replace(staged, lemma_sources=()), lemmas, rules).lemmas
 
 
 def excerpt(variant: Variant, bounds: Bounds, invariants: Collection[str], steps: Collection[str]) -> Protocol:

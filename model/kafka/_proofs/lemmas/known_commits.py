@@ -27,6 +27,7 @@ from tidegauge.model.language import (
     where,
 )
 from tidegauge.model.language._internal.sizeless import is_same, listed
+from tidegauge.model.language.marks import PredicateFunction
 
 
 def _committed_ends(broker: Broker) -> list[tuple[Number, Epoch]]:
@@ -54,6 +55,13 @@ def leaders_have_known_commits(state: State, *, rules: Rules) -> Truth:
     return all_of(is_known(offset) for offset in state.visible)
 
 
+def spare(model: Model) -> list[PredicateFunction]:
+    """The lemma, if the model has its variables but does without it."""
+    applies = model.features.uses_epoch_caches and model.features.acks != "unobserved"
+    is_missing = leaders_have_known_commits.name not in map(name_of, model.parts)
+    return [leaders_have_known_commits] if applies and is_missing else []
+
+
 def add_for_policy(model: Model) -> None:
     """The lemma slows a proof for all sizes by half, so a policy gets it only if it reads the high watermark although
     the leader has answered. A wrong guess costs time or a proof, since no lemma is trusted."""
@@ -72,5 +80,5 @@ def add_for_policy(model: Model) -> None:
     }
     with suppress(ModelError):  # staging the model reports it better
         protocol("probe", variables=variables, initial=lambda _: None, actions=[], invariants=[invariant(probe)])
-    if any(reads) and leaders_have_known_commits.name not in map(name_of, model.parts):
-        model.add(leaders_have_known_commits)
+    if any(reads):
+        model.add(*spare(model))
