@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from typing import Final
 
 import numpy as np
 
@@ -27,6 +28,9 @@ from tidegauge.model.language.domains import INT
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Predicate, Protocol
+
+#: Fewer lost lemmas are as quickly proved by the learner itself.
+_WORTH_REPAIRING: Final = 10
 
 
 class Learner:
@@ -104,7 +108,7 @@ class Learner:
         causes = [each for each in dropped if each.state and evaluate(together, each.state)]
         suspects = {protocol.steps[each.step].action for each in causes if each.step is not None}
         suspects |= {each.name for each in protocol.actions if not (each.place and each.place.is_ours)}
-        if self._lost and (yield from proof.repair(suspects)):
+        if len(self._lost) >= _WORTH_REPAIRING and (yield from proof.repair(suspects)):
             new = [each.clauses() for each in proof.ledger.needed if not each.name]
             yield learned(protocol, new, [[each.expr] for each in self._lost])
 
