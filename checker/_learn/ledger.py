@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from functools import cached_property
+from operator import attrgetter
 from typing import Final, TypeAlias
 
 from tidegauge.checker._learn.net import Array, Cone
@@ -136,8 +137,8 @@ class Obligations:
             solver.switch_off(self._switches.pop(refuted))
         while True:
             usable = [each for each in self._switches if support is None or ledger.is_free(each) or each in extra]
-            usable = [each for each in usable if each is not ledger.banned]
-            usable = [lemma, *sorted(usable, key=lambda each: (each not in ledger.proved, each.cost))]
+            usable = sorted([each for each in usable if each is not ledger.banned], key=attrgetter("cost"))
+            usable = [lemma, *sorted(usable, key=ledger.proved.__contains__, reverse=True)]
             if like is not None:
                 solver.resemble(like)
             if not solver.allows(target, map(self._switches.__getitem__, usable)):

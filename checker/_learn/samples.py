@@ -17,7 +17,7 @@ from tidegauge.checker.prove.circuit import Literal
 
 #: Bytes for each of the pool, the literals that are remembered for it, and the atoms of the core.
 _ROOM: Final = 200_000_000
-_MOST_PAIRED: Final = 1_000  # inputs
+_MOST_PAIRED: Final = 300  # inputs
 
 
 class Samples:
