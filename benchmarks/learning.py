@@ -44,6 +44,7 @@ PROBLEMS = {
     "polled-recovery": "@/learning/polled-recovery/spec.toml",
     "connected-commit": "@/learning/connected-commit/spec.toml",
     "quorum-acks": "@/learning/quorum-acks/spec.toml",
+    "monotonic-offsets": "@/learning/monotonic-offsets/spec.toml",
     "batches": "lifecycle/batches",
     "compaction": "lifecycle/compaction",
     "tiering": "lifecycle/tiered-storage",

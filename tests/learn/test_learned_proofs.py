@@ -30,3 +30,8 @@ def test_storage_with_three_replicas(name, bounds):
 )
 def test_a_design_on_current_kafka(name, fix):
     assert tidegauge.certify(ROOT / "tests/data/learning" / name / "bug.toml", features=fix).proved
+
+
+@pytest.mark.thorough
+def test_a_custom_invariant_that_needs_a_spare_lemma():
+    assert tidegauge.certify(ROOT / "tests/data/learning/monotonic-offsets/spec.toml").proved

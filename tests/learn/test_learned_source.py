@@ -11,7 +11,7 @@ from tidegauge.checker._learn.lemmas import learned
 from tidegauge.checker._learn.source import suggestion
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.prove._internal.rounds import certificates
+from tidegauge.checker.prove._internal.rounds import certificates, confirmed
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.staged import spec_of
 
@@ -56,6 +56,18 @@ def test_source_that_does_not_complete_the_proof_is_not_suggested():
     protocol, _, certificate = induction(spec := spec_of(tiny(RELAY.format(*MARKS[0]))))
     false = learned(protocol, [[protocol.cells[0].read()]])
     assert suggestion(spec, protocol, false, certificate, DEFAULTS, DEFAULTS.clock(SILENT)) is None
+
+
+def test_a_proof_vouches_only_for_source_that_says_what_it_proved(monkeypatch):
+    protocol, goals, given = induction(spec := spec_of(tiny(RELAY.format(*MARKS[0]))))
+    rest = DEFAULTS, DEFAULTS.clock(SILENT)
+    found = Learner(protocol, goals, given, *rest).advance(20_000)
+    proof = confirmed(protocol, goals, given, found.lemmas, *rest)
+    with monkeypatch.context() as patched:
+        patched.delattr("tidegauge.checker._learn.source.confirmed")
+        assert suggestion(spec, protocol, found, given, *rest, proof).verified
+    monkeypatch.setattr("tidegauge.checker._learn.source._Writer.body", lambda *_: "state.x.is_empty")
+    assert suggestion(spec, protocol, found, given, *rest, proof) is None
 
 
 @pytest.mark.slow

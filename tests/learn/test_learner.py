@@ -7,15 +7,19 @@ from dataclasses import replace
 import pytest
 from tiny_protocols import tiny
 
+from tidegauge.checker._learn import learner as learner_module
 from tidegauge.checker._learn import net
 from tidegauge.checker._learn.learner import Learner
 from tidegauge.checker._learn.lemmas import Learned, learned, restored
+from tidegauge.checker.certify.run import certify
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.prove._internal.rounds import certificates, confirmed
 from tidegauge.checker.prove.induction import IN_DOMAINS, breaks
+from tidegauge.checker.spec.staged import spec_of
 from tidegauge.checker.verdict import Stopped
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import evaluate, successors
 from tidegauge.model.language import expr as ex
 
@@ -66,6 +70,44 @@ def test_proves_what_induction_leaves_open(text):
     protocol = tiny(text)
     assert not proves(protocol, ())
     assert proves(protocol, begun(protocol).advance(ENOUGH).lemmas)
+
+
+#: Only `a` is known to break the lemma. If `b` counts as shipped, the repair overlooks it.
+TWO_WAYS = """
+var x y ready done seen: Bool()
+action prepare: s.ready = True; s.x = True; s.y = True
+action a: s.x -> s.done = True
+action b: s.y -> s.done = True
+action look: s.done -> s.seen = True
+lemma done_when_ready: implies(s.done, s.ready)
+invariant safe: implies(s.seen, s.ready)
+"""
+
+
+@pytest.fixture
+def overlooking(monkeypatch):
+    monkeypatch.setattr(learner_module, "_WORTH_REPAIRING", 1)
+    protocol, ours = tiny(TWO_WAYS), SourceLocation(ex.__file__, 1)
+    return replace(protocol, actions=tuple(replace(each, place=ours) for each in protocol.actions))
+
+
+@pytest.mark.usefixtures("overlooking")
+def test_a_repair_keeps_the_written_lemmas_whole():
+    found = begun(protocol := tiny(TWO_WAYS)).advance(ENOUGH)
+    assert proves(protocol, found.lemmas)
+    assert found.lemmas[-1].expr is protocol.lemmas[0].expr
+
+
+def test_learning_goes_on_after_a_repair_that_is_not_confirmed(overlooking):
+    learner = begun(overlooking)
+    assert [proves(overlooking, learner.advance(ENOUGH).lemmas) for _ in range(2)] == [False, True]
+    assert certify(spec_of(overlooking), Options(cache=False)).is_proved
+
+
+@pytest.mark.usefixtures("overlooking")
+def test_a_written_lemma_that_learning_saves_is_reported_as_proved():
+    found = certify(spec_of(tiny(TWO_WAYS)), Options(cache=False))
+    assert [each.is_proved for each in (*found.invariants, *found.lemmas)] == [True, True]
 
 
 def random_protocol(seed):

@@ -17,7 +17,7 @@ from command_line import started, tidegauge, without_progress
 
 from tidegauge.checker.compile._internal.toolchain import compile_object
 from tidegauge.checker.limits import LimitReached, Lookout, limited, resident_memory
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker.observer import SILENT, Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.search import symmetry_report
@@ -239,3 +239,13 @@ def test_the_keyboard_ends_an_endless_protocol(command: str, folder: str, monkey
     assert process.returncode == 3
     assert "interrupted" in out + without_progress(errors)
     assert "Traceback" not in errors
+
+
+def test_a_phase_within_another_is_counted_once(monkeypatch):
+    clock, now = Clock(SILENT), [0.0]
+    monkeypatch.setattr("time.perf_counter", lambda: now[0])
+    with clock.phase("outer"):
+        now[0] += 1
+        with clock.phase("inner"):
+            now[0] += 2
+    assert clock.seconds == {"outer": 1, "inner": 2}
