@@ -71,6 +71,9 @@ def action_of(line, folder):
         *("if declares: state.n = 1", "require(empty_set != 0)", "require(state.queue.pop != None)"),
         *("if None == first: state.n = 1", "require(any(filter(None, [quiet])))"),
         *("if list(filter(None, [1])) and has: state.n = 1", "[1 for _ in filter(None, [1]) if quiet]"),
+        *("require(*filter(None, [not has]))", "require(*[each for each in (has and True,) if each])"),
+        *("if [each for each in (quiet,) if each]: state.n = 1", "state.n = len([*filter(None, [has])])"),
+        "for each in filter(None, [1 if state.set.any else None]): state.n = each",
         *("require(state.net.ack.count == state.set.any)", "require(state.map.keys != state.map.values)"),
         *("require(bool(has))", "idle = quiet; require(not idle)", "if len([]) == 0 and count: state.n = 1"),
     ],
@@ -96,6 +99,8 @@ def test_a_function_that_is_not_called_is_refused_with_the_line(line, has_source
                 "given = None; state.n = int(given != any_of and given not in (count, has) and has != None)",
             )
         ),
+        ("state.n = count(rule(True) for rule in filter(None, [1 and any_of, 0 and count]))", True),
+        ("act.count = count; state.n = int(act.count != None)", True),
         ("rules = [each for each in (any_of, None) if each]; state.n = len(rules)", True),
         ("state.n = int(has == has and count in (all_of, count) and has != None)", True),
         ("given = any_of; state.n = count((given if given else all_of)(True))", True),

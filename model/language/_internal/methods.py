@@ -26,12 +26,12 @@ class _Bound(partial[Any]):
     def __eq__(self, other: object) -> Any:
         is_another_method = type(other) is _Bound and type(self) is _Bound and self.func != other.func
         is_slip = is_another_method or not (other is None or callable(other))
-        is_slip = is_slip or (other is None and compares_with_none(sys._getframe(1), self.__name__))
+        is_slip |= other is None and compares_with_none(sys._getframe(1), self.__name__, is_method=type(self) is _Bound)
         return self._refuse() if is_slip and self._is_strict(sys._getframe(1)) else self.func == other
 
     def __bool__(self) -> bool:
         frame = sys._getframe(1)
-        return not self._is_strict(frame) or tests_presence(frame, self) or selects(frame, self) or bool(self._refuse())
+        return not self._is_strict(frame) or tests_presence(frame, self) or selects(frame) or bool(self._refuse())
 
     def _is_strict(self, _frame: FrameType) -> bool:
         return bool(drafts)

@@ -100,24 +100,26 @@ def tests_presence(frame: FrameType, function: object) -> bool:
     return any(getattr(each, "id", None) in names for each in used)
 
 
-def compares_with_none(frame: FrameType, name: str) -> bool:
-    """Whether the frame runs `queue.pop != None`. A local variable, in contrast, may hold an optional function."""
+def compares_with_none(frame: FrameType, name: str, *, is_method: bool) -> bool:
+    """Whether the frame runs `queue.pop != None`. A local variable or `options.count` may hold an optional function."""
     if not (path := path_to(frame)):
         return bytecode.last_operands(frame) in ([name, None], [None, name])
     sides = {ast.unparse(each) for each in ast.iter_child_nodes(path[-1])} - {*frame.f_locals}
-    return {"None", name} <= {each.rpartition(".")[2] for each in sides}
+    return {"None", name} <= {each.rpartition(".")[2] if is_method else each for each in sides}
 
 
-def selects(frame: FrameType, function: Any) -> bool:
+def selects(frame: FrameType) -> bool:
     """Whether the frame tests a function only to keep it: `filter(None, rules)`, or `[f for f in rules if f]`."""
-    tests = {"any", "all", "bool"}
+    tests = {"any", "all", "bool", "len"}
     if not (path := path_to(frame)):
         return {"filter", *tests} & {*frame.f_code.co_names} == {"filter"} and not bytecode.is_testing(frame)
-    statement = next(each for each in reversed(path) if isinstance(each, ast.stmt))
-    nodes = {*ast.walk(getattr(statement, "test", getattr(statement, "iter", statement)))}
-    inside = {part for each in nodes if _is_selection(each) for part in ast.walk(each)}
-    tests |= {function.__name__, *(name for name, each in frame.f_locals.items() if each is function)}
-    return bool(inside) and not any(getattr(each, "id", getattr(each, "attr", "")) in tests for each in nodes - inside)
+    path = path[max(at for at, each in enumerate(path) if isinstance(each, ast.stmt)) :]
+    return any(map(_is_selection, ast.walk(getattr(path[0], "iter", path[0])))) and not any(
+        isinstance(getattr(each, "op", each), ast.If | ast.While | ast.Assert | ast.IfExp | ast.boolop | ast.Not)
+        or (isinstance(each, ast.Call) and ast.unparse(each.func) in tests)
+        or (any(clause.ifs for clause in getattr(each, "generators", ())) and not _is_selection(each))
+        for each in path
+    )
 
 
 def _is_selection(node: ast.AST) -> bool:
