@@ -15,6 +15,7 @@ from tidegauge.checker.analysis.mutant_results import MutantResult, MutantStatus
 from tidegauge.checker.analysis.mutation import _explained
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Model, kafka
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.language import protocol
@@ -195,6 +196,11 @@ def test_a_module_that_is_left_out_adds_nothing(left_out, ending):
     start = import_module(f"{KAFKA}.core.leader").STARTS[variant.start]
     given = {"variables": model.state(), "domains": model.domains, "mechanisms": model.rules}
     assert protocol("p", initial=start, actions=[*map(model.get, names)], **given).content_hash.endswith(ending)
+
+
+def test_installing_the_ledger_again_is_refused():
+    with pytest.raises(ModelError, match="already has"):
+        installed("core.leader +ledger", assemble(KIP_966, SMALL))
 
 
 def test_one_module_installs_all_as_in_13c8ed7a():

@@ -179,7 +179,8 @@ def install(model: Model, _module: str = "") -> None:
         return
     if SELECTED not in model.rules:
         _replication.install(model)
-    modules, waiting = vars(model).setdefault("_installed", (set(), []))
+        vars(model)["_installed"] = set(), []
+    modules, waiting = vars(model).get("_installed", (set(), []))  # a model from `assemble` must lose nothing
     modules.add(_module)
     if "ledger" not in modules:
         return
