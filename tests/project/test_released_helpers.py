@@ -26,7 +26,7 @@ from tidegauge.checker.spec.table import Table
 from tidegauge.checker.text import text_of
 from tidegauge.checker.trace import replay, trace_file
 from tidegauge.model import user_code
-from tidegauge.model.errors import ModelFault, TraceError
+from tidegauge.model.errors import ModelError, ModelFault, TraceError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.kafka.core.state import Replica
 from tidegauge.model.language import invariant, reachable
@@ -363,9 +363,39 @@ def install(model):
 """
 
 
+IN_FLIGHT = replace(NAMED_VARIANTS["brokers/kip-279"], isr_change="in-flight")
+
+
+def with_pending(text):
+    Path("own.py").write_text(text)
+    own, build = runpy.run_path("own.py"), runpy.run_path(ASSEMBLY)
+    return build["protocol"](
+        "own",
+        variables=build["variables"](IN_FLIGHT, SMALL),
+        domains=build["domains"](SMALL),
+        initial=build["leader"].epoch_zero_led,
+        actions=[*build["_actions"](IN_FLIGHT), own["ask"], own["drop"]],
+        invariants=[own["only_asks_to_remove"]],
+        mechanisms=build["_mechanisms"](IN_FLIGHT, SMALL),
+    )
+
+
+@pytest.mark.parametrize("value", ["follower; own.isr.remove(follower)", "follower; own.isr = {leader}", "True"])
+def test_a_pending_that_would_be_lost_is_refused_with_the_line(value):
+    with pytest.raises(ModelError) as error:
+        with_pending(PENDING.replace("= follower", f"= {value}"))
+    assert error.value.where.line == 6
+
+
+def test_a_mechanism_must_declare_pending_even_after_a_first_program():
+    with_pending(PENDING.replace("= follower", "= follower; own.pending = own.pending"))
+    Path("later.py").write_text(PENDING.replace("from model", "from tidegauge.model"))
+    with pytest.raises(ModelError, match="field 'pending'"):
+        kafka(IN_FLIGHT, SMALL, mechanisms=["later.py"])
+
+
 def test_pending_is_the_follower_that_a_request_adds_or_removes():
-    Path("own.py").write_text(PENDING)
-    protocol = kafka(replace(NAMED_VARIANTS["brokers/kip-279"], isr_change="in-flight"), SMALL, mechanisms=["own.py"])
+    protocol = with_pending(PENDING)
     (only_removes,) = (each.expr for each in protocol.invariants if each.name == "OnlyAsksToRemove")
     level, seen = set(protocol.initial), set()
     for _ in range(6):

@@ -2,25 +2,30 @@
 
 from __future__ import annotations
 
+from functools import partial
 from types import SimpleNamespace
 from typing import Any, cast
 
+from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Option, RecordValue, declares, first, full_set, none, where
 from tidegauge.model.language._internal.containers import DERIVED
-from tidegauge.model.language._internal.draft import draft_of
+from tidegauge.model.language._internal.draft import draft_of, drafts
 from tidegauge.model.language._internal.methods import strict
 from tidegauge.model.language._internal.sets import MemberOrNobody
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.trees import Fields
 from tidegauge.model.language.scalars import lift
 
 
 def _applies(fields: Any) -> bool:
-    """With separate messages, which came later, one request may remove several followers."""
+    """Mechanisms and separate messages came later. With them, one request may remove several followers."""
+    if drafts and getattr(drafts[-1].mechanisms.get("selected features"), "has_mechanisms", False):
+        return False
     return {*fields} & {"isr", "proposal", "pending", "isr_response"} == {"isr", "proposal"}
 
 
 def _read(own: Any) -> Any:
-    asked = own.proposal.isr
+    asked, _ = own.proposal.isr, own.proposal.stands  # both may be assigned again once they are read
     changed = asked.minus(own.isr).union(own.isr.minus(asked))
     found = first(((~asked.is_empty & changed.is_just(each), each) for each in asked.members()), otherwise=none)
     return MemberOrNobody(lift(found, domain := Option(asked._domain.element)), domain)
@@ -32,6 +37,15 @@ def _write(own: Any, follower: Any) -> None:
     changed = changed.filter(lambda each: follower is not none and follower is not None and each == follower)
     own.proposal.isr = where(changed.is_empty, changed, own.isr.minus(changed).union(changed.minus(own.isr)))
     own.proposal.stands = ~changed.is_empty & (own.leader_epoch == quorum.leader_epoch) & (own.isr == quorum.isr)
+    if follower is not none and follower is not None and not draft.is_symbolic:
+        draft.store = partial(_store, draft.store, own.isr)
+
+
+def _store(usual: Any, isr: Any, leaf: int, *given: Any) -> None:
+    """A later change of the ISR would silently change `pending` too."""
+    if any(0 <= leaf - each < isr._domain.element.size for each in isr._source._addresses(isr._base)):
+        raise ModelError("isr is changed after pending", where=here(), instead="Change isr first")
+    usual(leaf, *given)
 
 
 class _Snapshot(SimpleNamespace):

@@ -68,6 +68,7 @@ class Selected(Choices):
         self.has_kip_903 = self.admission == "this-life"
         self.is_as_in_0_4 = AS_IN_0_4.get()
         self.has_idle_registrations = self.has_elr_switch or (self.elr_switch == "any" and not self.is_as_in_0_4)
+        self.has_mechanisms = False
         self.has_custom_requests = False  # a mechanism calls `send_alter_partition`
         self.elects_from_isr_only: Callable[[], bool] = lambda: False  # asked of a custom election rule
         self.chosen: dict[str, Any] = {}

@@ -36,6 +36,7 @@ class CustomMechanism:
     def install(self, model: Model) -> None:
         """Raises `ModelError`, with the line in the file."""
         model.has_custom_updates = True
+        model.rules[SELECTED].has_mechanisms = True
         model.rules[SELECTED].has_custom_requests |= self.sends_requests
         try:
             self.names["install"](model)

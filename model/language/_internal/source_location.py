@@ -45,7 +45,7 @@ def _reached(frame: FrameType | None) -> tuple[SourceLocation | None, int, objec
 # Python decodes a table to find a frame's line. An entry keeps its code alive, so that no other gets the same id.
 _instructions: dict[tuple[int, int], tuple[SourceLocation, int, object]] = {}
 _MOST_INSTRUCTIONS = 20_000
-_is_language = cache(lambda file: file.startswith(LANGUAGE))
+_is_language = cache(lambda file: file.startswith(LANGUAGE) or file.endswith(f"compat{os.sep}_first_pending.py"))
 _line = cache(SourceLocation)  # every condition asks for its own, and thousands stand on the same line
 
 
