@@ -42,6 +42,13 @@ def _shared_search_loops(tmp_path_factory: pytest.TempPathFactory) -> None:
     (cache / "loop").symlink_to(loops)
 
 
+@pytest.fixture(scope="module", autouse=True)
+def _frozen_heap() -> None:
+    """The kept protocols are millions of objects, and a collection that visits them takes seconds."""
+    gc.collect()
+    gc.freeze()
+
+
 @pytest.fixture
 def elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
     """For tests of commands, which leave files where they are called."""
