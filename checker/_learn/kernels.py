@@ -135,6 +135,23 @@ def extend(rows: int, count: int, width: int, costs: int, loss: int, cube: int, 
     return 0
 
 
+@kernel
+def novel(values: int, pairs: int, count: int, kept: int) -> int:
+    """Marks a lane for each pair of literals that occurs. Moves the other pairs to the front, and counts them."""
+    left, pair, marks = 0, words(pairs), words(kept)
+    for at in range(count):
+        both = _value(values, pair[2 * at]) & _value(values, pair[2 * at + 1])
+        if not population(both):
+            pair[2 * left], pair[2 * left + 1] = pair[2 * at], pair[2 * at + 1]
+            left += 1
+            continue
+        store(kept, 1, both)
+        for word in range(4):
+            if not population(both & load(kept, 0)):
+                marks[word] |= marks[4 + word] & -marks[4 + word]
+    return left
+
+
 def source(names: tuple[str, ...]) -> str:
     """These kernels in LLVM IR."""
     parameters = {globals()[name]: list(globals()[name].py_func.__annotations__)[:-1] for name in names}

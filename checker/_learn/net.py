@@ -23,7 +23,7 @@ from tidegauge.checker.prove.circuit import FALSE, IF, TRUE, Circuit, Gate, Lite
 Array: TypeAlias = NDArray[Any]
 WORDS: Final = 4
 LANES: Final = 256
-_KERNELS: Final = ("below", "on_table", "on_state", "sweep", "scatter", "extend")
+_KERNELS: Final = ("below", "on_table", "on_state", "sweep", "scatter", "extend", "novel")
 _MOST_GATES: Final = 1_500_000
 
 

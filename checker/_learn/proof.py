@@ -26,7 +26,7 @@ _PRUNE_AFTER: Final = 10
 #: Guesses after which a repair is given up.
 _MOST_IN_REPAIR: Final = 15
 #: Candidates for one guess, of which an inductive one is preferred.
-_TRIED: Final = 12
+_TRIED: Final = 6
 #: The pool doubles from the first number of blocks to the second, which is a million states.
 _FIRST_POOL, _FULL_POOL = 512, 4096
 

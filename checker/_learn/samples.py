@@ -1,4 +1,4 @@
-"""Reachable states: a large *pool* that is renewed, and a small lasting *core* of early and of useful ones."""
+"""Reachable states: a large *pool* that is renewed, and a small lasting *core* of those that were new or useful."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from tidegauge.checker.prove.circuit import Literal
 
 #: Bytes for each of the pool, the literals that are remembered for it, and the atoms of the core.
 _ROOM: Final = 200_000_000
+_MOST_PAIRED: Final = 1_000  # inputs
 
 
 class Samples:
@@ -29,6 +30,9 @@ class Samples:
         self._table, self.truths = (np.empty((rows, 0), np.int64) for rows in (self._net.inputs, len(atoms.cone.roots)))
         self.flushed = 0
         self._rows = lru_cache(maxsize=None)(self._row)
+        inputs = np.sort(self._dice.permutation(np.arange(2, self._net.inputs))[:_MOST_PAIRED])
+        cells = np.tile(system.cell_of[inputs], 2)
+        self._unseen = np.ascontiguousarray(np.hstack([inputs, -inputs])[np.argwhere(cells[:, None] < cells)])
 
     def renew(self, blocks: int) -> Iterator[Batch]:
         """Fills the pool by long walks from initial states and short ones from the core, and yields each."""
@@ -44,7 +48,10 @@ class Samples:
                 [source[~age] for age in ages], sweeps, pool[:, WORDS * done :][:, : WORDS * sweeps]
             )
             owners += [(batch, LANES * done)] * sweeps
-            self.core += map(batch.sample, self._dice.integers(LANES * sweeps, size=2 * (blocks <= 1024)))
+            for block in range(sweeps if blocks <= 1024 else 0):  # the core gets each pair of values once
+                values, kept = batch.table[:, WORDS * block :][:, :WORDS].copy(), np.zeros((2, WORDS), np.int64)
+                self._unseen = self._unseen[: self._net.call("novel", values, self._unseen, len(self._unseen), kept)]
+                self.core += map(batch.sample, LANES * block + lanes(kept[0]))
             yield Batch(batch.table.copy(), batch.sample)
 
     def surprise(self, sample: Sample) -> None:
