@@ -18,6 +18,7 @@ from required_tests import pytest_addoption, pytest_configure  # noqa: F401  # h
 from slow import pytest_collection_modifyitems, pytest_ignore_collect  # noqa: F401  # hooks
 from source_tree import ROOT
 
+from tidegauge.checker.cache import user_cache
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.model.kafka._staging import build
 
@@ -36,7 +37,7 @@ settings.load_profile("ordinary")
 @pytest.fixture(scope="session", autouse=True)
 def _shared_search_loops(tmp_path_factory: pytest.TempPathFactory) -> None:
     """The cache of the command tests starts empty but for the search loops, which take seconds to compile."""
-    loops, cache = ROOT / ".pytest_cache" / "loop", tmp_path_factory.getbasetemp() / "cache"
+    loops, cache = (user_cache().directory or ROOT / ".pytest_cache") / "loop", tmp_path_factory.getbasetemp() / "cache"
     loops.mkdir(parents=True, exist_ok=True)
     cache.mkdir(exist_ok=True)
     (cache / "loop").symlink_to(loops)

@@ -39,14 +39,9 @@ from tidegauge.model.language.evaluate import apply, enabled, evaluate, successo
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Condition, Protocol, State, Step
 
-# Each example is compiled, which takes about 20 ms; how long one takes says nothing.
-compiled = settings(deadline=None, max_examples=60)
-
-
 # Expressions, guards, updates, predicates
 
 
-@compiled
 @given(st.data())
 def test_truths_equal_the_evaluators(data: st.DataObject) -> None:
     found = data.draw(variables(data.draw(scalarsets()), largest=20))
@@ -58,7 +53,6 @@ def test_truths_equal_the_evaluators(data: st.DataObject) -> None:
         assert [calls.violated(state) >> bit & 1 for bit in range(len(witnesses))] == expected
 
 
-@compiled
 @given(st.data())
 def test_values_equal_the_evaluators(data: st.DataObject) -> None:
     found = data.draw(variables(data.draw(scalarsets()), largest=20))
@@ -72,7 +66,6 @@ def test_values_equal_the_evaluators(data: st.DataObject) -> None:
         assert calls.expand(state) == [(0, apply(calls.protocol, step, state))]
 
 
-@compiled
 @given(protocols(), st.data())
 def test_successors_equal_the_evaluators(protocol: Protocol, data: st.DataObject) -> None:
     calls = Calls(protocol)
@@ -86,7 +79,6 @@ def test_successors_equal_the_evaluators(protocol: Protocol, data: st.DataObject
             assert Counter(found) == Counter((step.number, after) for step, after in successors(protocol, state))
 
 
-@compiled
 @given(protocols(), st.data())
 def test_masks_have_false_invariants_then_true_witnesses(protocol: Protocol, data: st.DataObject) -> None:
     calls = Calls(protocol)
@@ -186,7 +178,6 @@ def test_steps_keep_their_numbers_and_their_order() -> None:
     assert calls.expand((2, 2)) == []
 
 
-@compiled
 @given(st.lists(st.sets(st.integers(0, 6), max_size=4), min_size=1, max_size=12))
 def test_guards_that_share_conjuncts(guards: list[set[int]]) -> None:
     """Tests of shared conjuncts stand above the steps that need them, dear ones below cheap ones."""
@@ -251,7 +242,6 @@ def orbit(protocol: Protocol, group: Group, state: State) -> set[State]:
     return {permuted(protocol, state, element) for element in group.elements()}
 
 
-@compiled
 @given(st.data())
 def test_orbits_have_one_representative(data: st.DataObject) -> None:
     protocol = protocol_of(data.draw(variables(data.draw(scalarsets()))))

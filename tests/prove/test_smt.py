@@ -8,7 +8,7 @@ import threading
 from itertools import product
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 from hypothesis.strategies import DataObject
 from strategies import expression_pools, protocol_of, protocols, states, update
@@ -31,8 +31,6 @@ from tidegauge.model.language.protocol import Condition, Permutation, Protocol, 
 
 BUDGET = 10_000_000
 
-few = settings(max_examples=50, deadline=None)  # a solver's first question in a process takes its time
-
 
 def proof(state: SymbolicState, claim: Term, assuming: Term | None = None) -> Answer:
     return Solver(state, state.terms.true if assuming is None else assuming, BUDGET).prove(claim)
@@ -48,7 +46,6 @@ def all_states(protocol: Protocol) -> list[State]:
     return list(product(*(cell.domain.codes() for cell in protocol.cells)))
 
 
-@few
 @given(protocols(), st.data())
 def test_expressions_have_the_evaluators_value(protocol: Protocol, data: DataObject) -> None:
     """Once with constants for cells, which z3 folds, and once with variables, which it has to search."""
@@ -62,7 +59,6 @@ def test_expressions_have_the_evaluators_value(protocol: Protocol, data: DataObj
         assert proof(state, terms.all_of(claims), is_state(state, values)) == Proved()
 
 
-@few
 @given(protocols(), st.data())
 def test_steps_do_what_the_evaluator_says(protocol: Protocol, data: DataObject) -> None:
     values = data.draw(states(protocol))
@@ -76,7 +72,6 @@ def test_steps_do_what_the_evaluator_says(protocol: Protocol, data: DataObject) 
             assert proof(state, terms.same(value, terms.constant(evaluate(expr, values), expr.sort))) == Proved()
 
 
-@few
 @given(protocols(), st.data())
 def test_a_claim_is_proved_or_refuted_by_a_state_that_refutes_it(protocol: Protocol, data: DataObject) -> None:
     values = data.draw(states(protocol))
@@ -93,7 +88,6 @@ def test_a_claim_is_proved_or_refuted_by_a_state_that_refutes_it(protocol: Proto
                 pytest.fail(reason)
 
 
-@few
 @given(protocols(), st.data())
 def test_states_are_renamed_as_the_protocol_says(protocol: Protocol, data: DataObject) -> None:
     values = data.draw(states(protocol))
@@ -224,7 +218,6 @@ def test_ctrl_c_is_not_swallowed() -> None:
 # What z3 proves of random and of shipped protocols
 
 
-@few
 @given(protocols(individuals=(Scalarset("Replica", 2), Scalarset("Client", 3)), largest=8), st.data())
 def test_findings_about_symmetry_agree_with_states(protocol: Protocol, data: DataObject) -> None:
     """Refutations are confirmed while they are made; here, what is proved has no counterexample."""

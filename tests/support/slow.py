@@ -11,15 +11,18 @@ import pytest
 #: Marks that few files have, each with the text that such a file contains.
 RARE = {"kafka": "mark.kafka", "cluster": "mark.cluster", "peers": "mark.peers", "hypothesis": "hypothesis"}
 
-#: By mark, the paths under `tests/` that get it, except for tests marked `smoke`. A fault in what they test cannot turn
-#: the verdict of a check into `holds`.
+#: By mark, the paths under `tests/` that get it, except for tests marked `smoke`. They test output, integrations and
+#: the adapters for earlier releases, and not how a verdict is reached.
 AREAS = {
     "tools": "brokers/",
     "periphery": """analysis/ simulate/ web/ export/test_compact_picture export/test_export_ export/test_page
         export/test_report_folder export/test_space_time export/test_svg trace/test_cause explore/test_full_disks
         suite/test_gate_update suite/test_pytest_plugin project/test_beside_a_project project/test_ci_files
-        project/test_wheel project/test_released_helpers project/test_released_import_hook report/test_lanes
-        report/test_reworded trace/test_other_rules trace/test_story trace/test_truncation_ trace/test_turning_point""",
+        project/test_wheel project/test_released_helpers project/test_released_import_hook
+        project/test_released_aliases project/test_released_internals project/test_released_files
+        project/test_released_mechanism spec/test_older_ report/test_lanes report/test_reworded
+        trace/test_other_rules trace/test_story trace/test_truncation_ trace/test_turning_point
+        trace/test_counterexamples cli/test_show_listing run/test_coverage""",
 }
 _PREFIXES = {mark: tuple(f"tests/{path}" for path in paths.split()) for mark, paths in AREAS.items()}
 
