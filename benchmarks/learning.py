@@ -45,6 +45,8 @@ PROBLEMS = {
     "connected-commit": "@/learning/connected-commit/spec.toml",
     "quorum-acks": "@/learning/quorum-acks/spec.toml",
     "monotonic-offsets": "@/learning/monotonic-offsets/spec.toml",
+    "share-offsets": "@/learning/share-offsets/spec.toml",
+    "pushed-acks": "@/learning/pushed-acks/spec.toml",
     "batches": "lifecycle/batches",
     "compaction": "lifecycle/compaction",
     "tiering": "lifecycle/tiered-storage",

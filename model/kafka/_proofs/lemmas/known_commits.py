@@ -3,7 +3,9 @@ and so does a truncation policy that keeps what is below the high watermark."""
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable
 from contextlib import suppress
+from itertools import product
 from typing import Any
 
 from tidegauge.model.errors import ModelError
@@ -27,6 +29,7 @@ from tidegauge.model.language import (
     where,
 )
 from tidegauge.model.language._internal.sizeless import is_same, listed
+from tidegauge.model.language.domains import Scalar
 from tidegauge.model.language.marks import PredicateFunction
 
 
@@ -42,6 +45,10 @@ def _committed_ends(broker: Broker) -> list[tuple[Number, Epoch]]:
 @lemma
 def leaders_have_known_commits(state: State, *, rules: Rules) -> Truth:
     """What a broker knows to be committed is on every possible leader of its epoch or a later one."""
+    return _leaders_have(state, rules, _committed_ends)
+
+
+def _leaders_have(state: State, rules: Rules, ends: Callable[[Broker], Iterable[tuple[Number, Epoch]]]) -> Truth:
     everyone = each_broker(state, rules)
 
     def is_known(offset: Number) -> Truth:
@@ -49,17 +56,37 @@ def leaders_have_known_commits(state: State, *, rules: Rules) -> Truth:
         return all_of(
             implies(offset < end, state.visible[offset].is_some & any_of(has & (since <= epoch) for since, has in kept))
             for replica, broker in everyone
-            for end, epoch in _committed_ends(broker)
+            for end, epoch in ends(broker)
         )
 
     return all_of(is_known(offset) for offset in state.visible)
 
 
 def spare(model: Model) -> list[PredicateFunction]:
-    """The lemma, if the model has its variables but does without it."""
-    applies = model.features.uses_epoch_caches and model.features.acks != "unobserved"
-    is_missing = leaders_have_known_commits.name not in map(name_of, model.parts)
-    return [leaders_have_known_commits] if applies and is_missing else []
+    """Guesses for the learner: the lemma, and the same of each custom offset with each epoch that is kept beside it."""
+
+    def custom(holder: Any, prefix: str, domain: Scalar) -> list[Any]:
+        fields = holder._domain.fields.items()
+        names = [name for name, each in fields if getattr(each, "without_none", None) is domain]
+        return [getattr(holder, name) for name in names if prefix + name in model._custom_variables]
+
+    @lemma
+    def leaders_have_custom_offsets(state: State, *, rules: Rules) -> Truth:
+        def ends(broker: Broker) -> Iterable[tuple[Number, Epoch]]:
+            now = state.quorum.leader_epoch
+            for holder, prefix, epoch in (
+                (state, "", now),
+                (state.quorum, "quorum.", now),
+                (broker.own, "replicas.", broker.floor),
+            ):
+                yield from product(custom(holder, prefix, model.offset), [epoch, *custom(holder, prefix, model.epoch)])
+
+        return _leaders_have(state, rules, ends)
+
+    if not model.features.uses_epoch_caches or model.features.acks == "unobserved":
+        return []
+    guesses = leaders_have_known_commits, leaders_have_custom_offsets
+    return [each for each in guesses if each.name not in map(name_of, model.parts)]
 
 
 def add_for_policy(model: Model) -> None:
@@ -80,5 +107,5 @@ def add_for_policy(model: Model) -> None:
     }
     with suppress(ModelError):  # staging the model reports it better
         protocol("probe", variables=variables, initial=lambda _: None, actions=[], invariants=[invariant(probe)])
-    if any(reads):
-        model.add(*spare(model))
+    if any(reads) and leaders_have_known_commits.name not in map(name_of, model.parts):
+        model.add(leaders_have_known_commits)
