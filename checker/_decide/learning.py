@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
@@ -20,7 +20,7 @@ from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._internal.notes import tell_so_far
 from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.trace import Trace
-from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.evaluate import evaluate, step_text
 from tidegauge.model.language.protocol import Predicate
 
 if TYPE_CHECKING:
@@ -104,12 +104,33 @@ def learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
         unproved = [each for each in goals if each.name not in given.names]
         lessons.names, lessons.learner = names, Learner(inquiry.whole, unproved, given, options, inquiry.clock, guesses)
     with suppress(TooWide):
-        while lessons.learner and (found := lessons.learner.advance(work)):
+        for _ in "a repair", "a whole proof":
+            if lessons.learner is None or (found := lessons.learner.advance(work)) is None:
+                return
             if not isinstance(found, Trace):
                 yield from lessons.confirm(given, found, all)
                 continue
             lessons.learner = None
             yield from sampled(inquiry, found) if options.depth is None or len(found.steps) < options.depth else ()
+
+
+def idle_learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
+    """After a learned proof, tries to learn why each action that was not seen never runs."""
+    survey, whole, given = inquiry.shared(Survey), inquiry.whole, inquiry.shared(Lessons).certificate
+    if given is None or inquiry.provable:
+        return
+    from tidegauge.checker._learn.learner import Learner
+    from tidegauge.checker.prove._internal.rounds import confirmed
+    from tidegauge.checker.prove.circuit import TooWide
+
+    for name in [each for each in survey.unseen if each not in survey.optional]:
+        goals, rest = [survey.disabled(name)], (inquiry.options, inquiry.clock)
+        with suppress(TooWide):
+            found = Learner(replace(whole, lemma_sources=()), goals, given, *rest).advance(work)
+            if isinstance(found, Trace):
+                yield inquiry.ran([] if evaluate(goals[0].expr, found.states[-1]) else [name])
+            elif found:
+                yield Inductive.of(confirmed(whole, goals, given, found.lemmas, *rest), whole, inquiry.spec)
 
 
 def failed_step(inquiry: Inquiry) -> Iterator[Evidence]:

@@ -12,7 +12,7 @@ from tidegauge.checker._decide.deep import MOST_SAMPLED, before_proof, before_se
 from tidegauge.checker._decide.induction import certified, idle_induction, induction
 from tidegauge.checker._decide.inquiry import Method
 from tidegauge.checker._decide.known_runs import known_runs
-from tidegauge.checker._decide.learning import diagnosis, failed_step, learning, recalled_lemmas
+from tidegauge.checker._decide.learning import diagnosis, failed_step, idle_learning, learning, recalled_lemmas
 from tidegauge.checker._decide.searches import last_search, remaining_search, second_search, short_search, third_search
 
 #: After a failed induction, the searches for a bug and for lemmas take ever longer turns.
@@ -26,8 +26,10 @@ LONG_TURNS: Final = (
     partial(learning, work=120_000),
 )
 _IF_UNPROVED: Final = (recalled_lemmas, failed_step, second_search, *SHORT_TURNS, third_search, *LONG_TURNS, diagnosis)
+_IDLE_TURN: Final = partial(idle_learning, work=6_000)
+_IF_LEARNED: Final = (_IDLE_TURN, actions_after_learning)
 
-AUTO: Final = (short_search, actions, induction, *_IF_UNPROVED, actions_after_learning, witnesses, remaining_search)
+AUTO: Final = (short_search, actions, induction, *_IF_UNPROVED, *_IF_LEARNED, witnesses, remaining_search)
 QUICK: Final = (known_runs, before_search, short_search, before_proof, *AUTO[1:])
 #: For a caller that has looked for a counterexample already, and has more to try.
 PROOF_FIRST: Final = (actions, induction, witnesses, remaining_search)
@@ -36,7 +38,7 @@ CERTIFY: Final = (certified, recalled_lemmas, known_runs, short_search, failed_s
 CERTIFY_FURTHER: Final = (*LONG_TURNS, diagnosis, last_search)
 #: Learned lemmas are for one size, so a proof for all sizes has no use for them.
 REFUTE: Final = (known_runs, short_search, partial(width, states=MOST_SAMPLED), smaller_bounds, last_search)
-ACTIONS: Final = (actions, idle_induction)
+ACTIONS: Final = (actions, idle_induction, _IDLE_TURN)
 
 
 @dataclass(frozen=True)

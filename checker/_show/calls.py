@@ -61,7 +61,7 @@ def calls(stage: Callable[[], object], wants_contexts: Callable[[str], bool]) ->
     observer = sys.gettrace()
     was_collecting = gc.isenabled()
     gc.disable()  # its callbacks and finalisers would look like calls of the protocol
-    sys.settrace(observe)  # unlike a profiler, it is told of nothing but calls
+    sys.settrace(observe)  # unlike a profiler, it sees nothing but calls
     try:
         stage()
     finally:

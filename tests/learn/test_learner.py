@@ -106,8 +106,8 @@ def test_learning_goes_on_after_a_repair_that_is_not_confirmed(overlooking):
 
 @pytest.mark.usefixtures("overlooking")
 def test_a_written_lemma_that_learning_saves_is_reported_as_proved():
-    found = certify(spec_of(tiny(TWO_WAYS)), Options(cache=False))
-    assert [each.is_proved for each in (*found.invariants, *found.lemmas)] == [True, True]
+    found = certify(spec_of(tiny(TWO_WAYS + "lemma again: implies(s.done, s.ready)")), Options(cache=False))
+    assert [each.is_proved for each in (*found.invariants, *found.lemmas)] == [True] * 3
 
 
 def random_protocol(seed):

@@ -8,7 +8,7 @@ import pytest
 from command_line import schema, tidegauge
 from tiny_protocols import source, tiny
 
-from tidegauge.checker._decide import actions, deep, known_runs, learning, searches
+from tidegauge.checker._decide import actions, deep, known_runs, learning, plans, searches
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.plans import GATE
 from tidegauge.checker._learn.learner import Learner
@@ -192,11 +192,23 @@ def test_certify_learns_despite_an_outdated_expectation():
 @pytest.mark.parametrize("guard", ["s.acked > s.end", "s.even == 3"], ids=["by the lemmas", "by a search"])
 @pytest.mark.parametrize("declared", [[], ["dead"]])
 def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatch):
+    monkeypatch.setitem(plans._IDLE_TURN.keywords, "work", 0)
     for module, budget in ((searches, "SECOND_SEARCH"), (actions, "MOST_STATES"), (actions, "BRIEFLY")):
         monkeypatch.setattr(module, budget, 101)
     more = f"var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: {guard} -> s.even = 0"
     outcome = decided(load_spec(written(RIGHT + more, f"never_enabled = {declared}")), DEFAULTS, SILENT, GATE)
     assert (outcome.never_enabled, outcome._unseen, outcome._account.learned > 0) == (("dead",), (), True)
+
+
+@pytest.mark.parametrize(("even", "dead"), [(3, ["rare"]), (2, [])])
+@pytest.mark.parametrize("command", ["check", "certify"])
+def test_learning_decides_an_action_that_no_search_reaches(command, even, dead, monkeypatch):
+    monkeypatch.setattr(actions, "_sought", lambda inquiry, _: [inquiry.ran(["grow", "write", "send", "ack", "two"])])
+    more = "var even: Range(0, 3)\naction two: s.even < 2, s.acked == 9 -> s.even = s.even + 2\n"
+    spec = written(f"{PAD}{RIGHT}{more}action rare: s.even == {even} -> s.even = 0")
+    for _ in range(2):
+        ended, document = reported(command, spec, FEW)
+        assert (ended.code, document.get("never_enabled", []), "not seen" in ended.unwrapped) == (0, dead, False)
 
 
 def test_so_it_does_cold_and_warm_beside_an_expected_violation(monkeypatch):

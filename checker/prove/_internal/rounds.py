@@ -60,8 +60,9 @@ def confirmed(
     it gets a name that no claim has, since callers look claims up by name."""
     taken = {*certificate.names, *(each.name for each in (*goals, *protocol.lemmas, *protocol.properties))}
     names = (name for number in count(1) if (name := f"learned lemma {number}") not in taken)
-    written = {each.expr: each for each in protocol.lemmas}
-    lemmas = [written.pop(each.expr) if each.expr in written else replace(each, name=next(names)) for each in learned]
+    lost, lemmas = [each for each in protocol.lemmas if each.name not in certificate.names], []
+    for expr, guess in {each.expr: each for each in learned}.items():
+        lemmas += [each for each in lost if each.expr is expr] or [replace(guess, name=next(names))]
     unproved = [each for each in goals if each.name not in certificate.names]
     with clock.phase("proving learned lemmas"):
         prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, given=certificate)
