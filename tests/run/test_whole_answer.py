@@ -150,11 +150,12 @@ def test_auto_goes_on_to_a_shortest_trace(monkeypatch):
     assert (found["invariants"]["Safe"]["method"], found["slices"]["states"] > 0) == ("search", True)
 
 
-def test_a_sampled_trace_fails_the_gate_but_decides_no_length(monkeypatch):
-    def in_this_process(work, pieces, _stopped, done, *_):
-        for number, (spec, options) in enumerate(pieces):
-            done(number, WorkResult(work(spec, replace(options, max_states=200))))
+def in_this_process(work, pieces, _stopped, done, *_):
+    for number, (spec, options) in enumerate(pieces):
+        done(number, WorkResult(work(spec, replace(options, max_states=200))))
 
+
+def test_a_sampled_trace_fails_the_gate_but_decides_no_length(monkeypatch):
     monkeypatch.setattr("tidegauge.checker.suite.gate.side_by_side", in_this_process)
     for expected, code in (('expect.Safe = "holds"', 1), ("expect.Safe.violated = 12", 3), ("", 3)):
         before = Path(written(PAD + WRONG, expected)).read_text()
@@ -211,7 +212,18 @@ def test_learning_decides_an_action_that_no_search_reaches(command, even, dead, 
         assert (ended.code, document.get("never_enabled", []), "not seen" in ended.unwrapped) == (0, dead, False)
 
 
-def test_so_it_does_cold_and_warm_beside_an_expected_violation(monkeypatch):
+def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
+    monkeypatch.setitem(plans._IDLE_TURN.keywords, "work", 0)
+    monkeypatch.setattr(actions, "_sought", lambda inquiry, _: [inquiry.ran(["grow", "write", "send", "ack", "two"])])
+    monkeypatch.setattr("tidegauge.checker.suite.gate.side_by_side", in_this_process)
+    more = (
+        "var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: s.even == 3 -> s.even = 0"
+    )
+    assert [tidegauge("gate", written(PAD + RIGHT + more), *each).code for each in ([], ["--strict"])] == [0, 3]
+
+
+def test_a_search_decides_it_cold_and_warm_beside_an_expected_violation(monkeypatch):
+    monkeypatch.setitem(plans._IDLE_TURN.keywords, "work", 0)
     for module, budget, states in (
         (searches, "SECOND_SEARCH", 400),
         (actions, "MOST_STATES", 9),

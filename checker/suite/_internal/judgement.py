@@ -173,6 +173,9 @@ def strictly(judged: SpecResult) -> SpecResult:
     kinds = {kind: kind for kind in _STRICT}
     if judged.spec and RESTRICTS in judged.spec.document.data:
         kinds |= _WITH_RESTRICTS
+    elif judged.spec and judged.outcome and judged.outcome._account.learned:
+        # Learning has spared the search that would have decided it, and a custom protocol cannot have the key.
+        kinds |= {} if traits_of(judged.spec.protocol_source).is_shipped else {Kind.UNSEEN: Kind.INCONCLUSIVE}
     failing = (replace(each, kind=kinds[each.kind]) for each in judged.notices if each.kind in kinds)
     notices = tuple(each for each in judged.notices if each.kind not in kinds)
     return replace(judged, findings=(*map(judged_again, judged.findings), *failing), notices=notices)
