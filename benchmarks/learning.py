@@ -60,13 +60,16 @@ PROBLEMS = {
     "designated": "@/learning/designated/bug.toml designation=with-epochs",
     "nats-old-term": "@/learning/nats-old-term/bug.toml own_term_only=1",
     "keeps-committed": f"{KIP_279} epochs=4 truncation=@/policies/keeps_committed.py without=LeadersHaveKnownCommits",
-    "batches-3": "lifecycle/batches replicas=3 min_insync=2 crashes=1 losses=1",
-    "compaction-3": "lifecycle/compaction replicas=3 min_insync=2 crashes=1 losses=1",
+    "batches-3": "lifecycle/batches replicas=3 min_insync=2 crashes=3 losses=1",
+    "compaction-3": "lifecycle/compaction replicas=3 min_insync=2 crashes=3 losses=1",
+    "compaction-4": "lifecycle/compaction replicas=4 min_insync=2 crashes=1 losses=1",
+    "compaction-3-records": "lifecycle/compaction replicas=3 min_insync=2 crashes=1 losses=1 log_size=3 records=3",
     "tiering-3": "lifecycle/tiered-storage replicas=3 min_insync=2",
     "tiering-3-crash": "lifecycle/tiered-storage replicas=3 min_insync=2 crashes=1 losses=1",
     # These have a violation.
     "nats-bug": "@/learning/nats-old-term/bug.toml",
     "paxos-3-ballots": "examples/multi-paxos ballots=3",
+    "batches-3-records": "lifecycle/batches replicas=3 min_insync=2 losses=1 log_size=3 records=3",
     "batches-3-epochs": "lifecycle/batches epochs=3",
     "compaction-4-epochs": "lifecycle/compaction replicas=3 epochs=4 log_size=3 records=3",
 }

@@ -7,7 +7,7 @@ import tidegauge
 
 pytestmark = pytest.mark.slow
 THREE = {"replicas": 3, "min_insync": 2}
-POWER_LOSS = {"crashes": 1, "losses": 1}
+POWER_LOSS = {"crashes": 3, "losses": 1}
 
 
 def test_compaction_as_shipped():
