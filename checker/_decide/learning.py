@@ -115,22 +115,33 @@ def learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
 
 
 def idle_learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
-    """After a learned proof, tries to learn why each action that was not seen never runs."""
-    survey, whole, given = inquiry.shared(Survey), inquiry.whole, inquiry.shared(Lessons).certificate
-    if given is None or inquiry.provable:
-        return
+    """After a proof, tries to learn why each action that was not seen never runs."""
+    survey, is_spared = inquiry.shared(Survey), inquiry.account.learned or not inquiry.unproved
+    for name in survey.unseen if is_spared and not inquiry.provable else ():
+        yield from () if name in survey.optional else _whether_idle(inquiry, name, work)
+
+
+def _whether_idle(inquiry: Inquiry, action: str, work: int) -> Iterator[Evidence]:
+    """The store has whether a sample enables it, and else the lemmas, if any were found."""
     from tidegauge.checker._learn.learner import Learner
+    from tidegauge.checker._learn.lemmas import Learned, restored
     from tidegauge.checker.prove._internal.rounds import confirmed
     from tidegauge.checker.prove.circuit import TooWide
 
-    for name in [each for each in survey.unseen if each not in survey.optional]:
-        goals, rest = [survey.disabled(name)], (inquiry.options, inquiry.clock)
-        with suppress(TooWide):
-            found = Learner(replace(whole, lemma_sources=()), goals, given, *rest).advance(work)
-            if isinstance(found, Trace):
-                yield inquiry.ran([] if evaluate(goals[0].expr, found.states[-1]) else [name])
-            elif found:
-                yield Inductive.of(confirmed(whole, goals, given, found.lemmas, *rest), whole, inquiry.spec)
+    lessons, whole, rest = inquiry.shared(Lessons), inquiry.whole, (inquiry.options, inquiry.clock)
+    goal, key = inquiry.shared(Survey).disabled(action), key_of(lessons.exact_key, action, str(work))
+    if (given := lessons.certificate or inquiry.shared(Proof).failed()) is None:
+        return
+    with suppress(TooWide):
+        if (known := recall(inquiry.options.kept(), key, tuple)) is None:
+            found = Learner(replace(whole, lemma_sources=()), [goal], given, *rest).advance(work)
+            runs = isinstance(found, Trace) and not evaluate(goal.expr, found.states[-1])
+            remember(inquiry.options.kept(), key, known := (runs, isinstance(found, Learned) and found.stored))
+        runs, stored = known
+        yield inquiry.ran([action] if runs else [])
+        if stored:
+            certificate = confirmed(whole, [goal], given, restored(whole, stored).lemmas, *rest)
+            yield Inductive.of(certificate, whole, inquiry.spec)
 
 
 def failed_step(inquiry: Inquiry) -> Iterator[Evidence]:

@@ -27,9 +27,9 @@ LONG_TURNS: Final = (
 )
 _IF_UNPROVED: Final = (recalled_lemmas, failed_step, second_search, *SHORT_TURNS, third_search, *LONG_TURNS, diagnosis)
 _IDLE_TURN: Final = partial(idle_learning, work=6_000)
-_IF_LEARNED: Final = (_IDLE_TURN, actions_after_learning)
+_IF_UNSEEN: Final = (_IDLE_TURN, actions_after_learning)
 
-AUTO: Final = (short_search, actions, induction, *_IF_UNPROVED, *_IF_LEARNED, witnesses, remaining_search)
+AUTO: Final = (short_search, actions, induction, *_IF_UNPROVED, *_IF_UNSEEN, witnesses, remaining_search)
 QUICK: Final = (known_runs, before_search, short_search, before_proof, *AUTO[1:])
 #: For a caller that has looked for a counterexample already, and has more to try.
 PROOF_FIRST: Final = (actions, induction, witnesses, remaining_search)

@@ -147,7 +147,7 @@ def test_a_cached_proof_counts_only_for_its_own_goals(monkeypatch):
 
 @pytest.mark.parametrize("live", [0, 1, 2, 3], ids=["first", "middle", "last", "none"])
 def test_an_action_is_proved_never_enabled_only_if_each_of_its_steps_is(live, monkeypatch):
-    """`n` stops at 8, so only the step with `k == live` can run, and no search gets that far."""
+    """`n` stops at 8, so only the step with `k == live` can run, and only the learner gets that far."""
     monkeypatch.setattr(actions, "BRIEFLY", 0)
     monkeypatch.setattr(actions, "MOST_STATES", 3)
     monkeypatch.setattr(searches, "SHORT", 3)
@@ -157,4 +157,4 @@ def test_an_action_is_proved_never_enabled_only_if_each_of_its_steps_is(live, mo
     outcome = run.check(load_spec("own.toml"), AUTO)
     can_run = "Searched" in distances(tiny(text))
     assert can_run is (live < 3)
-    assert ("rare" in outcome.never_enabled, "rare" in outcome._unseen) == (not can_run, can_run)
+    assert ("rare" in outcome.never_enabled, "rare" in outcome._seen) == (not can_run, can_run)

@@ -8,11 +8,12 @@ from command_line import schema, tidegauge
 from tiny_protocols import source
 
 from tidegauge.checker import pytest_plugin
-from tidegauge.checker._decide import actions
+from tidegauge.checker._decide import actions, plans
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.plans import GATE
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
+from tidegauge.checker.processes import WorkResult
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -64,6 +65,7 @@ def gated(*arguments):
     ],
 )
 def test_only_what_is_shown_is_called_never_enabled(monkeypatch, text, idle, unseen):
+    monkeypatch.setitem(plans._IDLE_TURN.keywords, "work", 0)
     monkeypatch.setattr(actions, "BRIEFLY", 100)
     monkeypatch.setattr(actions, "MOST_STATES", 5000)
     outcome = check(load_spec(written(text)))
@@ -71,6 +73,7 @@ def test_only_what_is_shown_is_called_never_enabled(monkeypatch, text, idle, uns
 
 
 def test_a_stored_proof_about_one_action_is_not_taken_for_another(monkeypatch):
+    monkeypatch.setitem(plans._IDLE_TURN.keywords, "work", 0)
     monkeypatch.setattr(actions, "BRIEFLY", 100)
     monkeypatch.setattr(actions, "MOST_STATES", 5000)
     found = [check(load_spec(written(LARGE + DEAD + DEEP, [excused]))).never_enabled for excused in ("dead", "deep")]
@@ -100,8 +103,16 @@ def test_width_search_sees_a_deep_action():
 
 
 @pytest.mark.slow
-def test_an_action_that_is_not_seen_is_named_and_passes_strict():
+def test_an_action_that_is_not_seen_is_named_and_passes_strict(monkeypatch):
     rare = LARGE + "var m: Range(0, 3)\naction twice: s.m < 2 -> s.m = s.m + 2\naction deep: s.m == 3 -> s.y = True\n"
+    assert gated(written(rare), "--strict") == (1, {"deep": IDLE}, {})
+
+    def in_this_process(work, pieces, _stopped, done, *_):
+        done(0, WorkResult(work(*pieces[0])))
+
+    rare += "var other: Bool()\n"  # or the gate would reuse its result
+    monkeypatch.setattr("tidegauge.checker.suite.gate.side_by_side", in_this_process)
+    monkeypatch.setitem(plans._IDLE_TURN.keywords, "work", 0)
     assert gated(written(rare), "--strict") == (0, {}, {"deep": UNSEEN})
     assert gated(written(rare, ["deep"], "base.toml"))[:2] == (3, {"deep": "inconclusive"})
     ended = tidegauge("check", written(rare), "--workers", "1", "--json", "out.json")

@@ -203,13 +203,15 @@ def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatc
 
 @pytest.mark.parametrize(("even", "dead"), [(3, ["rare"]), (2, [])])
 @pytest.mark.parametrize("command", ["check", "certify"])
-def test_learning_decides_an_action_that_no_search_reaches(command, even, dead, monkeypatch):
+@pytest.mark.parametrize("lemma", ["", "lemma l: s.sent <= s.end\n"], ids=["learned", "written"])
+def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even, dead, monkeypatch):
     monkeypatch.setattr(actions, "_sought", lambda inquiry, _: [inquiry.ran(["grow", "write", "send", "ack", "two"])])
     more = "var even: Range(0, 3)\naction two: s.even < 2, s.acked == 9 -> s.even = s.even + 2\n"
-    spec = written(f"{PAD}{RIGHT}{more}action rare: s.even == {even} -> s.even = 0")
+    spec = written(f"{PAD}{RIGHT}{lemma}{more}action rare: s.even == {even} -> s.even = 0")
     for _ in range(2):
         ended, document = reported(command, spec, FEW)
         assert (ended.code, document.get("never_enabled", []), "not seen" in ended.unwrapped) == (0, dead, False)
+        monkeypatch.setattr(Learner, "advance", None)
 
 
 def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
