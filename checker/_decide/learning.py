@@ -130,18 +130,19 @@ def _whether_idle(inquiry: Inquiry, action: str, work: int) -> Iterator[Evidence
 
     lessons, whole, rest = inquiry.shared(Lessons), inquiry.whole, (inquiry.options, inquiry.clock)
     goal, key = inquiry.shared(Survey).disabled(action), key_of(lessons.exact_key, action, str(work))
-    if (given := lessons.certificate or inquiry.shared(Proof).failed()) is None:
-        return
-    with suppress(TooWide):
-        if (known := recall(inquiry.options.kept(), key, tuple)) is None:
-            found = Learner(replace(whole, lemma_sources=()), [goal], given, *rest).advance(work)
-            runs = isinstance(found, Trace) and not evaluate(goal.expr, found.states[-1])
-            remember(inquiry.options.kept(), key, known := (runs, isinstance(found, Learned) and found.stored))
-        runs, stored = known
-        yield inquiry.ran([action] if runs else [])
-        if stored:
-            certificate = confirmed(whole, [goal], given, restored(whole, stored).lemmas, *rest)
-            yield Inductive.of(certificate, whole, inquiry.spec)
+    known = recall(inquiry.options.kept(), key, tuple)
+    runs, stored = known or (False, None)
+    if (known is None or stored) and (given := lessons.certificate or inquiry.shared(Proof).failed()):
+        with suppress(TooWide):
+            if known is None:
+                found = Learner(replace(whole, lemma_sources=()), [goal], given, *rest).advance(work)
+                runs = isinstance(found, Trace) and not evaluate(goal.expr, found.states[-1])
+                stored = found.stored if isinstance(found, Learned) else None
+                remember(inquiry.options.kept(), key, (runs, stored))
+            if stored:
+                certificate = confirmed(whole, [goal], given, restored(whole, stored).lemmas, *rest)
+                yield Inductive.of(certificate, whole, inquiry.spec)
+    yield inquiry.ran([action] if runs else [])
 
 
 def failed_step(inquiry: Inquiry) -> Iterator[Evidence]:

@@ -212,6 +212,8 @@ def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even,
         ended, document = reported(command, spec, FEW)
         assert (ended.code, document.get("never_enabled", []), "not seen" in ended.unwrapped) == (0, dead, False)
         monkeypatch.setattr(Learner, "advance", None)
+        if lemma and not dead:  # then no stored lemma is to be confirmed
+            monkeypatch.setattr(learning.Proof, "failed", None)
 
 
 def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
