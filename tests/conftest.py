@@ -13,7 +13,7 @@ from pathlib import Path
 import command_line
 import pytest
 from browser import Browser, running_browser
-from hypothesis import HealthCheck, settings
+from hypothesis import settings
 from required_tests import pytest_addoption, pytest_configure  # noqa: F401  # hooks
 from slow import pytest_collection_modifyitems, pytest_ignore_collect  # noqa: F401  # hooks
 from source_tree import ROOT
@@ -27,10 +27,9 @@ build.staged_once = lru_cache(maxsize=500)(build._staged)
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
 # `make test` takes the first one, `make test-slow` goes through the random tests again with the second.
+# Hypothesis's own defaults depend on the variable CI. These draw the same examples everywhere.
 for profile, examples in (("ordinary", 25), ("thorough", 100)):
-    settings.register_profile(
-        profile, deadline=None, max_examples=examples, suppress_health_check=[HealthCheck.too_slow]
-    )
+    settings.register_profile(profile, settings.get_profile("ci"), max_examples=examples)
 settings.load_profile("ordinary")
 
 
