@@ -380,7 +380,9 @@ def with_pending(text):
     )
 
 
-@pytest.mark.parametrize("value", ["follower; own.isr.remove(follower)", "follower; own.isr = {leader}", "True"])
+@pytest.mark.parametrize(
+    "value", ["follower; own.isr.remove(follower)", "follower; own.isr = state.quorum.isr", "True"]
+)
 def test_a_pending_that_would_be_lost_is_refused_with_the_line(value):
     with pytest.raises(ModelError) as error:
         with_pending(PENDING.replace("= follower", f"= {value}"))

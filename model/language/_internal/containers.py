@@ -51,9 +51,6 @@ from tidegauge.model.language.shapes import leaves_of, length_domain, width
 
 Element = TypeVar("Element")
 
-#: Fields that the compatibility code derives from others: whether a record has one, and how to read and assign it.
-DERIVED: Final[dict[str, tuple[Callable[..., Any], ...]]] = {}
-
 
 class RecordValue(Composite):
     """Named parts, read and assigned as attributes."""
@@ -64,16 +61,17 @@ class RecordValue(Composite):
     def __getattr__(self, name: str) -> Value:
         if name.startswith("__"):
             raise AttributeError(name)
-        if name in DERIVED and DERIVED[name][0](self._domain.fields):
-            return DERIVED[name][1](self)
-        domain, offset = self._field(name)
-        return _part(domain, self._source, self._base + offset)
+        place = self._domain.places.get(name)
+        return _part(place[0], self._source, self._base + place[1]) if place else self._undeclared(name)
 
     def __setattr__(self, name: str, value: object) -> None:
-        if name in DERIVED and DERIVED[name][0](self._domain.fields):
-            DERIVED[name][2](self, value)
+        if place := self._domain.places.get(name):
+            self._replace(*place, value)
         else:
-            self._replace(*self._field(name), value)
+            self._undeclared(name, value)
+
+    def _undeclared(self, name: str, *_assigned: object) -> Value:
+        return self._field(name)  # raises; the compatibility code may derive the field instead
 
     def _field(self, wanted: str) -> tuple[Domain, int]:
         place = self._domain.places.get(wanted)

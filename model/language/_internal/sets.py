@@ -20,16 +20,10 @@ from tidegauge.model.language.domains import Bool, Scalar, Set, shown_outside
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.lacking import lacks
-from tidegauge.model.language.scalars import Member, Number, Truth, as_truth, lift_key, member, number
+from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, member, number
 from tidegauge.model.language.shapes import describe
 
 MOST_SUBSETS = 4_096
-
-
-class MemberOrNobody(Member):
-    """Where it is none, `including` adds nothing, as in the first release."""
-
-    __slots__ = ()
 
 
 class SetValue(Composite):
@@ -72,7 +66,7 @@ class SetValue(Composite):
         """The set with one more member. That may be outside the domain, as long as the set is not assigned."""
         index = self._element_of(item)
         flags = dict(self._including(index)._flags()) | stray_members(self)
-        for code, flag in () if isinstance(item, MemberOrNobody) else strays_of(index, self._domain.element).items():
+        for code, flag in strays_of(index, self._domain.element).items():
             flags[code] = ex.disjunction((flags.get(code, ex.FALSE), flag))
         return _computed(self._domain, flags)
 

@@ -31,7 +31,7 @@ def instruction() -> tuple[SourceLocation | None, int]:
 def _reached(frame: FrameType | None) -> tuple[SourceLocation | None, int, object]:
     while frame is not None:
         code = frame.f_code
-        if not _is_language(code.co_filename):
+        if not is_language(code.co_filename):
             key = id(code), frame.f_lasti
             if (found := _instructions.get(key)) is None:
                 if len(_instructions) > _MOST_INSTRUCTIONS:
@@ -45,7 +45,7 @@ def _reached(frame: FrameType | None) -> tuple[SourceLocation | None, int, objec
 # Python decodes a table to find a frame's line. An entry keeps its code alive, so that no other gets the same id.
 _instructions: dict[tuple[int, int], tuple[SourceLocation, int, object]] = {}
 _MOST_INSTRUCTIONS = 20_000
-_is_language = cache(lambda file: file.startswith(LANGUAGE) or file.endswith(f"compat{os.sep}_first_pending.py"))
+is_language = cache(lambda file: file.startswith(LANGUAGE))
 _line = cache(SourceLocation)  # every condition asks for its own, and thousands stand on the same line
 
 
@@ -82,7 +82,7 @@ def raised_at(traceback: TracebackType | None) -> SourceLocation | None:
 def returned_at(function: Callable[..., object], call_again: Callable[[], object]) -> SourceLocation | None:
     """The line on which a function returns. That is unknown once it has returned, so the function is called again."""
     place, code = definition(function), getattr(function, "__code__", None)
-    if code and _is_language(code.co_filename):  # a wrapper that gives the function its messages
+    if code and is_language(code.co_filename):  # a wrapper that gives the function its messages
         code = getattr(getattr(function, "__wrapped__", function), "__code__", None)
     observer: Any = sys.getprofile()
     if observer is not None and not callable(observer):  # cProfile's hook cannot be put back
