@@ -127,6 +127,31 @@ def test_a_result_has_its_counterexamples_in_words(spec, trace):
     assert (told.sentences, Path(told.places[0].file).name, "Q" in told.story) == (trace.sentences(), "own.py", True)
 
 
+@pytest.mark.parametrize("is_stored", [False, True])
+def test_reports_show_a_counterexample_that_is_only_words(spec, is_stored):
+    module, place = import_module("checker.judgement"), old("model.errors.Place")
+    words = module.Told(
+        ("A writes.", "B forgets."), (place("own.py", 7), None), "It is lost.", "Once\n\nupon <a> time\n"
+    )
+    finding = module.Finding(module.About.INVARIANT, "Q", module.Kind.VIOLATED, "is violated", place("own.toml", 3))
+    gate = module.Gate((module.Judged("own", "own.toml", (finding,), told={"Q": words}),))
+    gate = pickle.loads(ASSEMBLY.with_name("gate.pickle").read_bytes()) if is_stored else gate
+    root = old("checker.report.findings.Repository")(str(Path.cwd()))
+    assert "upon &lt;a&gt; time" in old("checker.report.junit.junit")(gate, root)
+    assert words.story in old("checker.report.markdown.markdown")(gate, root)
+    assert "2. B forgets." in old("checker.report.annotations.github_annotations")(gate, root)
+    document = old("checker.report.gate.gate_document")(gate, {}, root)
+    assert document["specs"][0]["findings"][0]["steps"] == list(words.sentences)
+    assert "  Once\n\n  upon <a> time\n" in text_of(old("checker.report.gate.gate_lines")(gate, {}, root, 80))
+
+    gate = module.Gate((replace(gate.specs[0], spec=replace(spec, invariants=("Q",))),))
+    text = text_of(old("checker.report.gate.gate_lines")(gate, {"own": {"Q": Path("q.json")}}, root, 80))
+    assert text.index("own.toml:3") < text.index("Once") < text.index("q.json")
+    (flow,) = json.loads(old("checker.report.sarif.sarif")(gate, root))["runs"][0]["results"][0]["codeFlows"]
+    places = [each["location"]["physicalLocation"] for each in flow["threadFlows"][0]["locations"]]
+    assert (flow["message"]["text"], [each["region"]["startLine"] for each in places]) == (words.failing, [7, 3])
+
+
 def test_reports_and_kinds():
     assert "check a.toml" in text_of(old("checker.report.started.started")(Path("new"), ["a.toml"], 80))
     importable = old("checker.own_origin.own_kind")("file", "Why").importable
@@ -235,7 +260,6 @@ def test_findings_take_words(spec, trace):
     finding = module.Finding(module.About.INVARIANT, "Q", module.Kind.AS_WISHED, text="holds")
     assert (finding.sentence, replace(finding, text="fails").text) == ("Q holds", "fails")
     told = module.Judged("own", "", (), spec, counterexamples={"Q": trace}).told
-    assert module.Judged("own", "", (), told=told).counterexamples == {"Q": trace}
     assert module.Judged("own", "", (), told=pickle.loads(pickle.dumps(told))).told == told
 
 

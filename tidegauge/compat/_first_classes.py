@@ -102,10 +102,7 @@ def _finding(call: Any, *given: Any, text: str | None = None, **named: Any) -> N
 
 
 def _specresult(call: Any, *given: Any, told: Any = None, **named: Any) -> None:
-    call(*given, **named)
-    found = call.__self__.counterexamples if told is None else told
-    traces = {name: getattr(each, "_trace", each) for name, each in found.items()}
-    object.__setattr__(call.__self__, "counterexamples", traces)
+    call(*given, **named | ({} if told is None else {"counterexamples": told}))
 
 
 def _brokers(call: Any, *given: Any, **named: Any) -> None:

@@ -16,7 +16,6 @@ from tidegauge.checker._kafka.new import report, start
 from tidegauge.checker._kafka.spec.source import kafka_source_of
 from tidegauge.checker.cli import options as cli
 from tidegauge.checker.options import Options
-from tidegauge.checker.report.findings import story
 from tidegauge.checker.spec import Known, protocol_source, user_protocol
 from tidegauge.checker.spec import spec_for_trace as _spec_for_trace
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
@@ -38,9 +37,6 @@ def _record(name: str, fields: str, **members: Any) -> Any:
 
 SearchChoice = _record("SearchChoice", "fail_fast max_states time_limit memory_limit symmetry reductions cache")
 Synchrony = _record("Synchrony", "caught_up", __call__=lambda self, *given: self.caught_up(*given))
-Told: Any = _record(
-    "Told", "sentences places failing story", __reduce__=lambda self: (Told, tuple(vars(self).values())[:4])
-)
 
 
 @dataclass(frozen=True)
@@ -207,16 +203,6 @@ def signals_held_back(signals: Set[signal.Signals]) -> Iterator[None]:
         yield
     finally:
         signal.pthread_sigmask(signal.SIG_SETMASK, before)
-
-
-def told(judged: Any) -> dict[str, Any]:
-    def of(trace: Any) -> Any:
-        places = tuple(trace.protocol.action_named[step.action].place for step in trace.steps)
-        words = Told(trace.sentences(), places, trace.reason().text, story(judged, trace))
-        vars(words)["_trace"] = trace  # for `Judged(told=)`
-        return words
-
-    return {name: trace if isinstance(trace, Told) else of(trace) for name, trace in judged.counterexamples.items()}
 
 
 def started(folder: Path, names: Sequence[str], width: int) -> Any:

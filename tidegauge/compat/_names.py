@@ -347,7 +347,7 @@ SUPPLIED: Final = {
     ),
     "model.language.marks": "PredicateFunction.is_witness=_first_classes.is_witness",
     "checker.spec.user_protocol": "UserSource.admission=_first_helpers.admission",
-    "checker.suite._internal.judgement": "SpecResult.told=_first_helpers.told",
+    "checker.suite._internal.judgement": "SpecResult.told=_first_reports.told",
     "checker.analysis.equivalents": "_earlier_lines=_equivalents.earlier_lines",
     "model.kafka._extension.assembly": (
         "_list_handlers=_model.list_handlers _released_rule=_model.released_rule _own_rule=_model.own_rule"

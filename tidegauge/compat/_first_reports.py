@@ -1,0 +1,60 @@
+"""The first release kept a counterexample in words. Importing this lets the gate's reports show one in that form."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from functools import partial
+from types import SimpleNamespace
+from typing import Any
+
+from tidegauge.checker.report import annotations as github
+from tidegauge.checker.report import findings, gate, junit, markdown, sarif
+from tidegauge.checker.text import BLANK, line
+from tidegauge.model.errors import SourceLocation
+
+
+@dataclass(frozen=True, slots=True)
+class Told:
+    sentences: tuple[str, ...]
+    places: tuple[SourceLocation | None, ...]
+    failing: str
+    story: str
+
+
+def told(judged: Any) -> dict[str, Told]:
+    def of(trace: Any) -> Told:
+        places = tuple(trace.protocol.action_named[step.action].place for step in trace.steps)
+        return Told(trace.sentences(), places, trace.reason().text, findings.story(judged, trace))
+
+    return {name: each if isinstance(each, Told) else of(each) for name, each in judged.counterexamples.items()}
+
+
+class _AsTrace:
+    def __init__(self, words: Told) -> None:
+        self.steps, self.story = words.sentences, words.story
+        self.sentences, self.places = lambda: words.sentences, lambda: words.places
+        self.reason = lambda: SimpleNamespace(text=words.failing)
+
+
+def _counterexample(usual: Any, judged: Any, finding: Any) -> Any:
+    return _AsTrace(found) if isinstance(found := usual(judged, finding), Told) else found
+
+
+def _story(usual: Any, judged: Any, trace: Any) -> Any:
+    return trace.story if isinstance(trace, _AsTrace) else usual(judged, trace)
+
+
+def _details(usual: Any, judged: Any, stored: Any, *layout: Any) -> Any:
+    if not any(isinstance(each, Told) for each in judged.counterexamples.values()):
+        return usual(judged, stored, *layout)
+    shortest = min(told(judged).values(), key=lambda each: len(each.sentences))
+    story = (line(text, margin="  ") if text else BLANK for text in shortest.story.splitlines())
+    bare = replace(judged, counterexamples={})
+    head, with_commands = list(usual(bare, {}, *layout)), list(usual(bare, stored, *layout))
+    return head and [*head, BLANK, *story, *with_commands[len(head) :]]
+
+
+for _names in map(vars, (github, gate, junit, markdown, sarif)):
+    _adapters: Any = {"counterexample": _counterexample, "story": _story}
+    _names.update({name: partial(each, _names[name]) for name, each in _adapters.items() if name in _names})
+vars(gate)["_details"] = partial(_details, vars(gate)["_details"])
