@@ -12,7 +12,7 @@ from typing import Any, TypeVar, cast
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language._syntax.sites import compares_with_none, mentions, selects, tests_presence
+from tidegauge.model.language._syntax.sites import compares_with_none, is_stored, mentions, selects, tests_presence
 
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 
@@ -24,10 +24,12 @@ class _Bound(partial[Any]):
         raise ModelError(f"{self!r} is used without being called", where=here(), instead=f"Write {self.__name__}(...)")
 
     def __eq__(self, other: object) -> Any:
-        is_another_method = type(other) is _Bound and type(self) is _Bound and self.func != other.func
+        frame, is_method = sys._getframe(1), type(self) is _Bound
+        is_another_method = is_method and type(other) is _Bound and self.func != other.func
         is_slip = is_another_method or not (other is None or callable(other))
-        is_slip |= other is None and compares_with_none(sys._getframe(1), self.__name__, is_method=type(self) is _Bound)
-        return self._refuse() if is_slip and self._is_strict(sys._getframe(1)) else self.func == other
+        if other is None and compares_with_none(frame, self.__name__, is_method=is_method):
+            is_slip = not (is_method and is_stored(frame, self))
+        return self._refuse() if is_slip and self._is_strict(frame) else self.func == other
 
     def __bool__(self) -> bool:
         frame = sys._getframe(1)

@@ -11,9 +11,9 @@ from typing import Any
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.draft import Impossible, draft_of
+from tidegauge.model.language._internal.memory import Memory, seen_by
 from tidegauge.model.language._internal.sizeless import is_false
 from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language._symbolic.memory import Memory, seen_by
 from tidegauge.model.language._syntax.blocks import block_at
 from tidegauge.model.language.scalars import as_truth
 

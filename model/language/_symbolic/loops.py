@@ -16,8 +16,8 @@ from typing import Any, Final
 
 from tidegauge.model.language._internal.containers import copy_of
 from tidegauge.model.language._internal.draft import symbolic_draft
+from tidegauge.model.language._internal.memory import Memory, seen_by
 from tidegauge.model.language._symbolic import terms as t
-from tidegauge.model.language._symbolic.memory import Memory, seen_by
 from tidegauge.model.language._symbolic.scalars import (
     COMPUTED,
     Choice,
@@ -123,7 +123,7 @@ class Span:
         loops.append(draft.opened(self.over, site))
         memory = Memory(seen_by(caller))
         yield self.item(wrap(loops[-1].variable))
-        memory.want_unchanged(loops.pop().variable)
+        _want_unchanged(memory, loops.pop().variable)
 
     def __len__(self) -> int:
         return len(self._members())
@@ -182,7 +182,7 @@ def through(over: Term, function: Callable[[Any], Any], site: Any) -> Iterator[t
     draft.quantifying.append((None, [loop]))
     memory = Memory(lambda: [function])
     result = function(wrap(loop.variable))
-    memory.want_unchanged(loop.variable)
+    _want_unchanged(memory, loop.variable)
     draft.quantifying.pop()
     yield loop, loop.variable, result
 
@@ -307,3 +307,10 @@ def minimum(*values: Any) -> Any:
 
 def maximum(*values: Any) -> Any:
     return _extreme(Op.MAXIMUM, Op.LARGEST, values)
+
+
+def _want_unchanged(memory: Memory, variable: Term) -> None:
+    """The one turn that is staged must stand for all."""
+    if memory.has_changed() or memory.has_iterator():
+        instead = "Compute each item from the loop's variable alone, without next(), append() or nonlocal"
+        raise Refused("this loop may keep a Python value from one turn to the next", instead, variable)

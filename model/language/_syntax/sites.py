@@ -11,6 +11,7 @@ from itertools import islice
 from types import CodeType, FrameType
 from typing import Any, Final, TypeVar
 
+from tidegauge.model.language._internal.memory import Memory, seen_by
 from tidegauge.model.language._syntax import bytecode
 
 _Answer = TypeVar("_Answer")
@@ -84,6 +85,11 @@ def mentions(frame: FrameType, name: str) -> bool:
     return any(getattr(each, "id", getattr(each, "attr", None)) == name for each in nodes)
 
 
+def is_stored(frame: FrameType, function: object) -> bool:
+    """Whether the program keeps it somewhere. Each `queue.pop` makes a new method, which nothing keeps."""
+    return any(each is function for each in Memory(seen_by(frame))._before)
+
+
 def tests_presence(frame: FrameType, function: object) -> bool:
     """Whether the frame tests a function in order to use it: `f = function or default`, or `if f: f(x)`."""
     path, names = path_to(frame), [name for name, each in frame.f_locals.items() if each is function]
@@ -97,7 +103,12 @@ def tests_presence(frame: FrameType, function: object) -> bool:
     match path:
         case [*_, outer, ast.BoolOp(ast.Or()) as either] if either is not getattr(outer, "test", None):
             return not isinstance(outer, ast.UnaryOp | ast.BoolOp | ast.comprehension)
-    return any(getattr(each, "id", None) in names for each in used)
+    # Python 3.11 places a test at the whole `if`, so only a condition with one operand shows what is tested.
+    match next((each.test for each in reversed(path) if isinstance(each, ast.If | ast.IfExp)), None):
+        case ast.UnaryOp(ast.Not(), test) | test if isinstance(test, ast.Attribute | ast.Subscript):
+            if (test is path[-1] or isinstance(path[-1], ast.If | ast.IfExp)) and is_stored(frame, function):
+                names.append(ast.unparse(test))
+    return any(ast.unparse(each) in names for each in used)
 
 
 def compares_with_none(frame: FrameType, name: str, *, is_method: bool) -> bool:

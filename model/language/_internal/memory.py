@@ -1,4 +1,4 @@
-"""What Python code can keep from one turn of a loop to the next. The one turn that is staged must stand for all."""
+"""The Python objects that staged code can reach, and so can keep from one turn of a loop, or a block, to the next."""
 
 from __future__ import annotations
 
@@ -9,9 +9,6 @@ from functools import cache
 from operator import is_
 from types import CodeType, FrameType, FunctionType, ModuleType
 from typing import Any, Final
-
-from tidegauge.model.language._symbolic.scalars import Refused
-from tidegauge.model.language._symbolic.terms import Term
 
 _OURS: Final = "tidegauge."
 _CACHED: Final = type(cache(len))
@@ -30,9 +27,6 @@ class Memory:
     def __init__(self, roots: Callable[[], Iterable[object]]) -> None:
         self._roots, self._before = roots, _reachable(roots())
 
-    def may_have_changed(self) -> bool:
-        return self.has_changed() or self.has_iterator()
-
     def has_changed(self) -> bool:
         before, after = self._before, _reachable(self._roots())
         return len(before) != len(after) or not all(map(is_, before, after))
@@ -43,11 +37,6 @@ class Memory:
 
     def cached_functions(self) -> list[Any]:
         return [each for each in self._before if type(each) is _CACHED]
-
-    def want_unchanged(self, variable: Term) -> None:
-        if self.may_have_changed():
-            instead = "Compute each item from the loop's variable alone, without next(), append() or nonlocal"
-            raise Refused("this loop may keep a Python value from one turn to the next", instead, variable)
 
 
 def _reachable(roots: Iterable[object]) -> list[object]:
