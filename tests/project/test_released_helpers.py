@@ -152,6 +152,14 @@ def test_reports_show_a_counterexample_that_is_only_words(spec, is_stored):
     assert (flow["message"]["text"], [each["region"]["startLine"] for each in places]) == (words.failing, [7, 3])
 
 
+def test_pickles_of_the_first_release_keep_each_value_in_its_field():
+    spec, outcome, options = pickle.loads(ASSEMBLY.with_name("objects.pickle").read_bytes())
+    assert (spec.title, spec.variant, spec.all_bounds()["losses"]) == ("x", NAMED_VARIANTS["published/kip-101"], 0)
+    assert (outcome.explored.distinct, outcome.explored.stopped, outcome.reservations) == (269_488, None, ())
+    assert options == Options(max_states=5)
+    assert pickle.loads(pickle.dumps((spec, outcome, options))) == (spec, outcome, options)
+
+
 def test_reports_and_kinds():
     assert "check a.toml" in text_of(old("checker.report.started.started")(Path("new"), ["a.toml"], 80))
     importable = old("checker.own_origin.own_kind")("file", "Why").importable

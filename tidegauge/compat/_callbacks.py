@@ -19,10 +19,8 @@ def adapt(command: Any) -> None:
     def callback(*given: Any, **named: Any) -> Any:
         if given and len(given) + len(named) < len(names := list(signature(today, follow_wrapped=False).parameters)):
             later = next((each for each in _INSERTED if each in names), None)
-            given, named = (
-                (),
-                dict(**dict(zip([each for each in names if each != later], given, strict=False)), **named),
-            )
+            released = [each for each in names if each != later]
+            given, named = (), dict(**dict(zip(released, given, strict=False)), **named)
         for old, new in (_RENAMED | _NEGATED).items():
             if old in named and old not in taken and new in taken:
                 named[new] = not named.pop(old) if old in _NEGATED else named.pop(old)

@@ -76,4 +76,4 @@ _NAMES = {
     new.split(":")[1]: old for old, new in FIRST_RENAMED.items() if new.startswith("compat._first_actions:first_")
 }
 globals().update({new: _all(resolved(old.replace(":", "."))) for new, old in _NAMES.items()})
-globals().update({f"first_{each}": Alias(f"model.kafka.{each}") for each in FIRST_VIEWS})
+globals().update({f"first_{each}": Alias(f"model.kafka.{each}") for each in FIRST_VIEWS.split()})

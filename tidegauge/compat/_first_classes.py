@@ -12,6 +12,18 @@ from tidegauge.compat._names import FIRST_CLASSES
 from tidegauge.model.language.expr import constant
 from tidegauge.model.language.marks import Role
 
+#: The order of positional arguments, and of the values in a pickle.
+_FIELDS = {
+    "Explored": "distinct generated depth complete stopped seconds steps_taken single",
+    "Options": "fail_fast max_states time_limit memory_limit symmetry reductions cache coverage",
+    "Outcome": "explored symmetry invariants witnesses never_enabled phases reservations coverage threats",
+    "Spec": """name title source notes origin quick_origin invariants reachable never_enabled expect counts
+        is_as_written sweep document section exact_counts""",
+    "Variant": """start truncation truncates synchrony truncation_fencing fetch_fencing isr_expansion isr_change
+        positions epoch_cache commit_waits_for commit_allowed election crash flush recovery restart request_fencing
+        admission checkpoint shutdown isr_members acks""",
+}
+
 
 def resolved(path: str) -> Any:
     module, name = current_name(*f"tidegauge.{path}".rsplit(".", 1)) or ("", "")
@@ -32,16 +44,18 @@ def _adapt(owner: Any, method: str, adapter: Any) -> None:
         lambda self, *given, **named: adapter(today.__get__(self, self if is_of_class else owner), *given, **named)
     )
     setattr(owner, method, classmethod(call) if is_of_class else call)
+    if count := len(_FIELDS.get(owner.__name__, "").split()):
+        usual = owner.__setstate__
+        owner.__setstate__ = lambda self, values: call(self, *values) if len(values) == count else usual(self, values)
 
 
-def _by_name(names: str, given: tuple[Any, ...], named: dict[str, Any]) -> tuple[tuple[()], dict[str, Any]]:
-    return (), dict(**dict(zip(names.split()[: len(given)], given, strict=True)), **named)
+def _by_name(owner: str, given: tuple[Any, ...], named: dict[str, Any]) -> tuple[tuple[()], dict[str, Any]]:
+    return (), dict(**dict(zip(_FIELDS[owner].split()[: len(given)], given, strict=True)), **named)
 
 
 def _spec(call: Any, *given: Any, **named: Any) -> None:
     if given[1:] and isinstance(given[1], str):
-        names = "name title source notes origin quick_origin invariants reachable never_enabled expect counts"
-        given, named = _by_name(f"{names} is_as_written sweep document section exact_counts", given, named)
+        given, named = _by_name("Spec", given, named)
     if "origin" in named:  # `replace` passes today's fields too
         named.setdefault("is_as_written", named.get("protocol_source") == named.get("written_source"))
         named["protocol_source"], named["user_invariants"] = resolved("compat._first_helpers.split")(
@@ -60,7 +74,7 @@ class _Clause(str):
 
 def _explored(call: Any, *given: Any, **named: Any) -> None:
     if given[3:] and isinstance(given[3], bool):
-        given, named = _by_name("distinct generated depth complete stopped seconds steps_taken single", given, named)
+        given, named = _by_name("Explored", given, named)
     if "complete" in named:
         named["stopped"] = None if named.pop("complete") else named["stopped"] or "it was stopped"
     if isinstance(text := named.get("stopped"), str):
@@ -70,7 +84,7 @@ def _explored(call: Any, *given: Any, **named: Any) -> None:
 
 def _outcome(call: Any, *given: Any, **named: Any) -> None:
     if given[5:] and isinstance(given[5], dict):
-        given, named = given[:5], _by_name("phases reservations coverage threats", given[5:], named)[1]
+        given, named = _by_name("Outcome", given, named)
     if reasons := named.get("reservations"):
         named["reservations"] = tuple(_reason(each) if isinstance(each, str) else each for each in reasons)
     call(*given, **named)
@@ -82,18 +96,13 @@ def _reason(text: str) -> InconclusiveReason:
 
 def _options(call: Any, *given: Any, **named: Any) -> None:
     if given[4:] and isinstance(given[4], str):
-        names = "fail_fast max_states time_limit memory_limit symmetry reductions cache coverage"
-        given, named = _by_name(names, given, named)
+        given, named = _by_name("Options", given, named)
     call(*given, **named)
 
 
 def _variant(call: Any, *given: Any, **named: Any) -> None:
     if given[9:] and given[9] in resolved("model.kafka.epoch_cache.EPOCH_CACHES"):
-        names = "epoch_cache commit_waits_for commit_allowed election crash flush recovery restart request_fencing"
-        given, named = (
-            given[:9],
-            _by_name(f"{names} admission checkpoint shutdown isr_members acks", given[9:], named)[1],
-        )
+        given, named = _by_name("Variant", given, named)
     call(*given, **named)
 
 

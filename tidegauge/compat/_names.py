@@ -99,13 +99,9 @@ MOVED: Final[dict[str, str]] = {
 #: Old `module:name` -> new `module:name`.
 RENAMED: Final[dict[str, str]] = {
     "checker._operations.assess.replay:run_of": "checker._decide.replayer:run_of",
-    **{
-        f"checker.run:{name}": f"compat._run:{name}"
-        for name in ("Opening", "Remainder", "replayed_runs", "with_proved")
-    },
+    **_each("checker.run:*", "compat._run:*", "Opening Remainder replayed_runs with_proved"),
     **_each("checker.certify.run:*", "compat._run:*", "LemmaSearch diagnosed updated"),
-    "checker.run:needing_search": "checker._decide.bounded:needing_search",
-    "checker.run:require_compatible": "checker._decide.bounded:require_compatible",
+    **_each("checker.run:*", "checker._decide.bounded:*", "needing_search require_compatible"),
     "checker.run:LAST_SEARCH": "checker._decide.searches:LAST_SEARCH",
     "checker.run:NOBODY": "checker.observer:SILENT",
     "checker.run:Watch": "checker.observer:Observer",
@@ -363,8 +359,8 @@ GAINED_FIELDS: Final = """
     checker.export.state_graph checker.outcome checker.spec.protocol_source checker.spec.user_protocol
     checker.suite._internal.judgement checker.trace._internal.frames checker._operations.disk.findings
     checker._operations.lab.plan checker._operations.lab.run checker._operations.lab.settings model.language.parts
-    checker.certify.result
-    model.language.reductions
+    checker.certify.result model.language.reductions checker._kafka.spec.source checker.spec.expectations
+    checker.spec.toml_file model.kafka.bounds
 """.split()  # noqa: SIM905  # a list would take a line for each
 
 #: Private fields that are gone, by the class and field that they followed. A pickle keeps their places. `*` marks those
@@ -388,18 +384,8 @@ for _old, _home in FIRST_RENAMED.items():
         RENAMED[f"model.kafka.deprecated:{_home.partition(':')[2]}"] = _home
 
 #: The modules with adapters that a user's file may import whole, as in `from model.kafka import broker`.
-FIRST_VIEWS: Final = (
-    "broker",
-    "controller",
-    "follower",
-    "invariants",
-    "leader",
-    "ledger",
-    "policy",
-    "state",
-    "synchrony",
-)
-RENAMED.update(_each("model.kafka.deprecated:first_*", "compat._first_actions:first_*", " ".join(FIRST_VIEWS)))
+FIRST_VIEWS: Final = "broker controller follower invariants leader ledger policy state synchrony"
+RENAMED.update(_each("model.kafka.deprecated:first_*", "compat._first_actions:first_*", FIRST_VIEWS))
 
 #: By module of the first release, the classes (or `Class.method`) that took other arguments.
 FIRST_CLASSES: Final = {

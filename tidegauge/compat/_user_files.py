@@ -14,7 +14,7 @@ from tidegauge.model.user_code import STANDARD
 
 def _home(module: str, name: str) -> tuple[str, str] | None:
     """Also of a name that the module had only imported, if a user's file may import it."""
-    if module == "model.kafka" and name in FIRST_VIEWS:
+    if module == "model.kafka" and name in FIRST_VIEWS.split():
         return "tidegauge.compat._first_actions", f"first_{name}"
     if found := compat.current_name(module, name):
         return found
