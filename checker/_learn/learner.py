@@ -102,13 +102,15 @@ class Learner:
     def _repaired(self, proof: Proof) -> Iterator[Learned | None]:
         """A design usually breaks one lemma, which takes dozens with it. The induction checker proves those again much
         sooner than the learner would, so they are only tried against the actions that are custom or broke a lemma."""
+        if len(self._lost) < _WORTH_REPAIRING:
+            return
         protocol, claims = self._protocol, {each.name: each.expr for each in (*self._lost, *self._goals)}
         together = ex.conjunction(claims.values())
         dropped = [each for each in self._certificate.dropped if each.name in claims]
         causes = [each for each in dropped if each.state and evaluate(together, each.state)]
         suspects = {protocol.steps[each.step].action for each in causes if each.step is not None}
         suspects |= {each.name for each in protocol.actions if not (each.place and each.place.is_ours)}
-        if len(self._lost) >= _WORTH_REPAIRING and (yield from proof.repair(suspects)):
+        if (yield from proof.repair(suspects)):
             new = [each.clauses() for each in proof.ledger.needed if not each.name]
             yield learned(protocol, new, [[each.expr] for each in self._lost])
 

@@ -11,6 +11,7 @@ from tidegauge.checker._learn.atoms import Atoms, Cube
 from tidegauge.checker._learn.cubes import MODELS, Cubes, cloud
 from tidegauge.checker._learn.ledger import Ledger, Lemmas, Obligations
 from tidegauge.checker._learn.net import Cone, GaveUp
+from tidegauge.checker._learn.preconditions import Preconditions
 from tidegauge.checker._learn.samples import Samples
 from tidegauge.checker._learn.system import Lemma, System
 from tidegauge.checker._learn.walks import Batch, Sample
@@ -40,6 +41,7 @@ class Proof:
 
     def __init__(self, system: System, atoms: Atoms) -> None:
         self.system, self._atoms, self.samples, self.ledger = system, atoms, Samples(system, atoms), Ledger(system)
+        self._preconditions = Preconditions(system, self.samples)
         self.false: set[str] = set()
         self._breakers = list(self.ledger.steps)  # the step that last broke a candidate is first
         self._guesses: set[Lemma] = set()  # refuted ones too, but no siblings
@@ -154,6 +156,9 @@ class Proof:
         samples, breaking, cubes = self.samples, [step.transition.guard, target], None
         cone, pooled = Cone(self.system.net, breaking), samples.in_pool(breaking)
         while not (reached := next(iter(samples.in_core(cone)), pooled)):
+            if cubes is None and (before := self._preconditions.of(lemma, step.transition, target)):
+                self.ledger.add(before)
+                return 0
             cubes = cubes or self._cubes(step, lemma, target, extra)
             found = cubes.search(500, 8)
             if all(price > _FIRST_BAR for price in found.values()):  # a cheap cube may need an atom of low rank

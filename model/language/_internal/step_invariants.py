@@ -35,7 +35,7 @@ class StepInvariant(Predicate):
         """The states from which the step violates it. A step that leaves a domain is a model error instead."""
         after = {len(self.cells) + cell.number: cell.read() for cell in self.cells}
         after |= {len(self.cells) + update.cell: update.value for update in step.updates}
-        holds = _substituted(self.relation.expr, after)
+        holds = substituted(self.relation.expr, after)
         return ex.conjunction((ex.negate(holds), step.enabled, *self._in_domains(step)))
 
     def pair(self, before: State, after: State) -> State:
@@ -57,7 +57,7 @@ def over_steps(invariants: tuple[Predicate, ...], steps: tuple[Step, ...]) -> tu
     return tuple(each.over(steps) if isinstance(each, StepInvariant) else each for each in invariants)
 
 
-def _substituted(root: Expr, values: Mapping[int, Expr]) -> Expr:
+def substituted(root: Expr, values: Mapping[int, Expr]) -> Expr:
     made: dict[Expr, Expr] = {}
     for node in ex.walk([root]):
         args = tuple(made[arg] for arg in node.args)
