@@ -79,8 +79,7 @@ def replayed_outcome(inquiry: Inquiry, method: str) -> Outcome:
 
 def cut_short(names: Sequence[str], interruption: KeyboardInterrupt, clock: Clock) -> Outcome:
     limit = interruption if isinstance(interruption, LimitReached) else LimitReached(Stopped.INTERRUPTED)
-    phases = {name: seconds for name, seconds in clock.seconds.items() if name != "searching"}  # nothing to resume
-    return unfinished(names, limit.stopped, limit.sentence if limit.doing or limit.where else "", phases)
+    return unfinished(names, limit.stopped, limit.sentence if limit.doing or limit.where else "", clock.seconds)
 
 
 def _cannot_fail(predicate: Predicate) -> bool:

@@ -14,10 +14,12 @@ from tidegauge.checker._decide.plans import GATE
 from tidegauge.checker._learn.learner import Learner
 from tidegauge.checker._learn.lemmas import learned
 from tidegauge.checker.certify import diagnosis
+from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.processes import WorkResult
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.verdict import Stopped
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -65,6 +67,17 @@ def test_a_right_design_is_proved_and_the_second_run_learns_nothing(command, mon
     assert (first.code, second.code, again["learned_lemmas"]) == (0, 0, document["learned_lemmas"])
     assert again["learned_lemmas"] > 0
     assert "learned" in second.out.partition("\n\n")[0]
+
+
+def test_a_limit_while_learning_keeps_the_time_of_earlier_searches(monkeypatch):
+    def out_of_memory(*_):
+        raise LimitReached(Stopped.MEMORY_LIMIT, "learning lemmas")
+
+    monkeypatch.setattr(Learner, "advance", out_of_memory)
+    outcome = decided(load_spec(written(PAD + RIGHT)), replace(DEFAULTS, max_states=200), SILENT, GATE)
+    assert (outcome.explored.stopped, "searching" in outcome.phases) == (Stopped.MEMORY_LIMIT, True)
+    ended = tidegauge("check", "own.toml", "--workers=1", FEW)
+    assert (ended.code, "--scratch" in ended.out) == (3, False)
 
 
 def test_a_small_model_is_simply_searched():
