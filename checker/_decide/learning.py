@@ -59,6 +59,9 @@ class Lessons:
         spec = self.inquiry.spec
         return key_of(code_hash(__name__), str(spec.path.resolve()) if spec and spec.path else self.exact_key)
 
+    def strongest(self) -> InductionCertificate | None:
+        return self.certificate or self.inquiry.shared(Proof).failed()
+
     def confirm(
         self, given: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool]
     ) -> Iterator[Evidence]:
@@ -117,8 +120,13 @@ def learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
 def idle_learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
     """After a proof, tries to learn why each action that was not seen never runs."""
     survey, is_spared = inquiry.shared(Survey), inquiry.account.learned or not inquiry.unproved
-    for name in survey.unseen if is_spared and not inquiry.provable else ():
-        yield from () if name in survey.optional else _whether_idle(inquiry, name, work)
+    if inquiry.provable or not is_spared or not survey.goals:
+        return
+    from tidegauge.checker.prove.circuit import TooWide
+
+    for name in (name for name in survey.unseen if name not in survey.optional):
+        with suppress(TooWide):
+            yield from _whether_idle(inquiry, name, work)
 
 
 def _whether_idle(inquiry: Inquiry, action: str, work: int) -> Iterator[Evidence]:
@@ -126,23 +134,20 @@ def _whether_idle(inquiry: Inquiry, action: str, work: int) -> Iterator[Evidence
     from tidegauge.checker._learn.learner import Learner
     from tidegauge.checker._learn.lemmas import Learned, restored
     from tidegauge.checker.prove._internal.rounds import confirmed
-    from tidegauge.checker.prove.circuit import TooWide
 
-    lessons, whole, rest = inquiry.shared(Lessons), inquiry.whole, (inquiry.options, inquiry.clock)
+    lessons, whole, options = inquiry.shared(Lessons), inquiry.whole, inquiry.options
     goal, key = inquiry.shared(Survey).disabled(action), key_of(lessons.exact_key, action, str(work))
-    known = recall(inquiry.options.kept(), key, tuple)
-    runs, stored = known or (False, None)
-    if (known is None or stored) and (given := lessons.certificate or inquiry.shared(Proof).failed()):
-        with suppress(TooWide):
-            if known is None:
-                found = Learner(replace(whole, lemma_sources=()), [goal], given, *rest).advance(work)
-                runs = isinstance(found, Trace) and not evaluate(goal.expr, found.states[-1])
-                stored = found.stored if isinstance(found, Learned) else None
-                remember(inquiry.options.kept(), key, (runs, stored))
-            if stored:
-                certificate = confirmed(whole, [goal], given, restored(whole, stored).lemmas, *rest)
-                yield Inductive.of(certificate, whole, inquiry.spec)
-    yield inquiry.ran([action] if runs else [])
+    runs, stored = (known := recall(options.kept(), key, tuple)) or (False, None)
+    if known is None and (given := lessons.strongest()):
+        found = Learner(replace(whole, lemma_sources=()), [goal], given, options, inquiry.clock).advance(work)
+        runs = isinstance(found, Trace) and not evaluate(goal.expr, found.states[-1])
+        stored = found.stored if isinstance(found, Learned) else None
+        remember(options.kept(), key, (runs, stored))
+    if runs:
+        yield inquiry.ran([action])
+    elif stored and (given := lessons.strongest()):
+        certificate = confirmed(whole, [goal], given, restored(whole, stored).lemmas, options, inquiry.clock)
+        yield Inductive.of(certificate, whole, inquiry.spec)
 
 
 def failed_step(inquiry: Inquiry) -> Iterator[Evidence]:
