@@ -41,3 +41,16 @@ def test_a_custom_invariant_that_needs_a_spare_lemma():
 def test_a_custom_offset_that_is_known_to_be_committed(twin):
     spec = ROOT / "tests/data/learning/share-offsets/spec.toml"
     assert tidegauge.certify(spec, features={"twin": twin}).proved == (twin == "no")
+
+
+@pytest.mark.parametrize("twin", ["no", "yes"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "pushed-acks",
+        *(pytest.param(each, marks=pytest.mark.thorough) for each in ("pushed-watermark", "staged-commit")),
+    ],
+)
+def test_kafkas_lemmas_extend_to_a_custom_message(name, twin):
+    spec = ROOT / "tests/data/learning" / name / "spec.toml"
+    assert tidegauge.certify(spec, features={"twin": twin}).proved == (twin == "no")

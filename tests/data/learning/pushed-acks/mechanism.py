@@ -7,7 +7,7 @@ FEATURES = [Feature("twin", ["no", "yes"])]
 
 
 def install(model):
-    def send(state, follower, leader, has_record):  # noqa: ARG001
+    def send(state, follower, leader, has_record):
         own = state.replicas[follower]
         with when(has_record):
             own.ack_epoch = own.leader_epoch
