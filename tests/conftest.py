@@ -27,7 +27,7 @@ build.staged_once = lru_cache(maxsize=500)(build._staged)
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
 # `make test` takes the first one, `make test-slow` goes through the random tests again with the second.
-# Hypothesis's own defaults depend on the variable CI. These draw the same examples everywhere.
+# Hypothesis's own defaults depend on the variable CI. These settings are the same everywhere.
 for profile, examples in (("ordinary", 25), ("thorough", 100)):
     settings.register_profile(profile, settings.get_profile("ci"), max_examples=examples)
 settings.load_profile("ordinary")

@@ -68,6 +68,8 @@ def action_of(line, folder):
         *("require(count == 2)", "require(maximum != 0)", "if quiet: state.n = 1", "require(not enabled)"),
         *("if has or False: state.n = 1", "require(has or True)", "require(has and True)"),
         "state.n = 1 if quiet or has else 0",
+        "act.has = state.set.has; state.n = int(callable(act.has)) if act.has else 0",
+        "from tidegauge.model import language; count(True); state.n = language.count(True) if language.count else 0",
         "act.f = int; state.n = act.f(not quiet) if act.f else 0",
         *("act.has = has; require(state.set.has != None)", "act.q = state.queue; require(act.q.pop != None)"),
         *("if state.queue.pop: state.queue.pop()", "act.has = has; state.n = 1 if act.has else 0"),

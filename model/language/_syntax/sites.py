@@ -8,7 +8,7 @@ import warnings
 from collections.abc import Callable, Iterator
 from functools import lru_cache
 from itertools import islice
-from types import CodeType, FrameType
+from types import CodeType, FrameType, ModuleType
 from typing import Any, Final, TypeVar
 
 from tidegauge.model.language._internal.memory import Memory, seen_by
@@ -96,7 +96,7 @@ def tests_presence(frame: FrameType, function: object) -> bool:
     if not path:
         return bytecode.keeps_tested(frame)
     scope = next(each for each in reversed(path) if isinstance(each, ast.FunctionDef | ast.Lambda | ast.Module))
-    calls = (each for each in ast.walk(scope) if isinstance(each, ast.Call))
+    calls = [each for each in ast.walk(scope) if isinstance(each, ast.Call)]
     used = (
         part for each in calls if ast.unparse(each.func) not in ("bool", "print") for part in (each.func, *each.args)
     )
@@ -106,9 +106,12 @@ def tests_presence(frame: FrameType, function: object) -> bool:
     # Python 3.11 places a test at the whole `if`, so only a condition with one operand shows what is tested.
     match next((each.test for each in reversed(path) if isinstance(each, ast.If | ast.IfExp)), None):
         case ast.UnaryOp(ast.Not(), test) | test if isinstance(test, ast.Attribute | ast.Subscript):
-            if (test is path[-1] or isinstance(path[-1], ast.If | ast.IfExp)) and is_stored(frame, function):
-                names.append(ast.unparse(test))
-    return any(ast.unparse(each) in names for each in used)
+            is_tested, text = test is path[-1] or isinstance(path[-1], ast.If | ast.IfExp), ast.unparse(test)
+            holder = {**frame.f_globals, **frame.f_locals}.get(text.partition(".")[0])
+            is_called = any(ast.unparse(each.func) == text for each in calls)
+            if is_tested and is_called and not isinstance(holder, ModuleType) and is_stored(frame, function):
+                return True
+    return any(getattr(each, "id", None) in names for each in used)
 
 
 def compares_with_none(frame: FrameType, name: str, *, is_method: bool) -> bool:
