@@ -1,8 +1,8 @@
 """Errors in a protocol's functions that Python accepts, found in the source before anything is run.
 
-A protocol's functions compute with objects that stand for every value. Python knows nothing of that: it compares
-objects with `is`, throws results away, and takes `acknowledged = True` for a variable of the function. Each of these
-does nothing, and a protocol that does nothing satisfies every invariant.
+A protocol's functions compute with objects that stand for every value. Python knows nothing of that: it throws
+results away, and takes `acknowledged = True` for a variable of the function. Each of these does nothing,
+and a protocol that does nothing satisfies every invariant.
 """
 
 from __future__ import annotations
@@ -133,10 +133,7 @@ def _miscompared(function: _Function) -> Iterator[Slip]:
     for node in ast.walk(function):
         if not isinstance(node, ast.Compare) or not _read(node) & symbolic:
             continue
-        if any(isinstance(relation, ast.Is | ast.IsNot) for relation in node.ops):
-            what = "`is` compares Python objects, not symbolic values"
-            yield Slip(node, what, "Write == and !=, with none for nothing, or .is_none and .is_some")
-        elif (junction := _swallowed(node)) is not None:
+        if (junction := _swallowed(node)) is not None:
             sign = "&" if isinstance(junction.op, ast.BitAnd) else "|"
             what = f"{sign} binds more tightly than a comparison, so this compares {ast.unparse(junction)}"
             yield Slip(node, what, f"Put parentheses around each comparison: (a == b) {sign} (c == d)")

@@ -22,6 +22,7 @@ from typing import Any, Final, NoReturn
 from tidegauge.model._internal.seen import READ
 from tidegauge.model.advice import advice_on, explained
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
+from tidegauge.model.language._plain.identity import NAMES, with_checked_identity
 from tidegauge.model.lint import want_no_slip
 from tidegauge.model.text_files import decode_text, encoding_of
 
@@ -124,11 +125,11 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
             raise ModelError(f"the import of {name} is circular", instead="Move the shared definitions to another file")
         return module
 
-    namespace: dict[str, Any] = {"__name__": path.stem, "__file__": str(path), "__syntax__": tree}
+    namespace: dict[str, Any] = {"__name__": path.stem, "__file__": str(path), "__syntax__": tree, **NAMES}
     if kind.imports_files:
         namespace["__builtins__"] = {**vars(builtins), "__import__": load}
     try:
-        exec(compile(tree, str(path), "exec", dont_inherit=True), namespace)
+        exec(compile(with_checked_identity(tree), str(path), "exec", dont_inherit=True), namespace)
     except ModelError as error:  # of a protocol that is staged while the file is loaded
         error.where = error.where or line_in(str(path), error.__traceback__)
         raise

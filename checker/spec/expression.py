@@ -124,6 +124,9 @@ class _Text:
         bound = {node.id for node in ast.walk(tree) if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store)}
         bound |= {node.arg for node in ast.walk(tree) if isinstance(node, ast.arg)}
         for node in ast.walk(tree):
+            if any(isinstance(each, ast.Is | ast.IsNot) for each in getattr(node, "ops", ())):
+                instead = "Write == and !=, with none for nothing, or .is_none and .is_some"
+                self._refuse_node(node, "`is` compares Python objects, not symbolic values", instead)
             self._want_sense(node)
             self._want_harmless(node, bound)
         self._note_columns(tree)

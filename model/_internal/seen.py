@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 from tidegauge.model.errors import SourceLocation
 
@@ -14,6 +14,23 @@ from tidegauge.model.errors import SourceLocation
 warned_lines: set[SourceLocation] = set()
 
 READ: Final[ContextVar[set[tuple[Path, bytes]]]] = ContextVar("read")
+
+
+class Caution(NamedTuple):
+    """A warning about a line. A doubt also makes a strict gate inconclusive."""
+
+    place: SourceLocation
+    text: str
+    is_doubt: bool = False
+
+
+def warn(cautions: Iterable[Caution]) -> None:
+    for place, text, _ in cautions:
+        if place not in warned_lines:
+            import logging  # slow to import; unlike `warnings`, no filter turns it into an exception
+
+            warned_lines.add(place)
+            logging.getLogger("tidegauge").warning("tidegauge: warning: %s: %s", place, text)
 
 
 @contextmanager

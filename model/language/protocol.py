@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
+from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language._internal.network import Network
 from tidegauge.model.language._internal.records import Whereabouts
@@ -130,8 +131,8 @@ class Protocol:
     _replaced: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Those of them that switch messages on, each with the reason.
     _conflict: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
-    #: Custom lines that change a set of the state through a local name, for a cache to warn of again.
-    _in_place: tuple[SourceLocation, ...] = field(default=(), compare=False, repr=False, kw_only=True)
+    #: Warnings about custom lines, for the gate, and for a cache to give again.
+    _cautions: tuple[Caution, ...] = field(default=(), compare=False, repr=False, kw_only=True)
 
     @cached_property
     def lemmas(self) -> tuple[Predicate, ...]:

@@ -16,13 +16,14 @@ from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, partial
 from typing import Any, TypeVar
 
-from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model._internal.seen import Caution, warn
+from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.annotations import declared_by, flat_names, messages_of, with_messages
 from tidegauge.model.language._internal.clashes import error_text
 from tidegauge.model.language._internal.containers import view
 from tidegauge.model.language._internal.draft import Draft, Impossible, being_staged, located
-from tidegauge.model.language._internal.in_place import warn
+from tidegauge.model.language._internal.in_place import IN_PLACE
 from tidegauge.model.language._internal.meanings import INITIAL, checked_meanings
 from tidegauge.model.language._internal.message_values import network_actions
 from tidegauge.model.language._internal.messages import want_outermost
@@ -80,7 +81,7 @@ class _Stage:
     mechanisms: Mapping[str, object]
     staged: Staged
     has_after: bool = False  # the function is also given the state after a step, as further cells
-    in_place: dict[SourceLocation, None] = field(default_factory=dict)
+    cautions: dict[Caution, None] = field(default_factory=dict)
     only: Container[str] | None = None  # the steps to stage, as traces name them; by default all
 
     def draft(self, shows_gaps: bool = False) -> Draft:
@@ -159,7 +160,7 @@ def protocol(
         reductions=_reductions(stage, list(reductions)),
         _meanings=checked_meanings(variables, meanings or {}),
         _stagers=_stagers(stage, [*lemmas, *terminal, *actions, *invariants, *witnesses, *progress], initial),
-        _in_place=tuple(stage.in_place),
+        _cautions=tuple(stage.cautions),
     )
     result.check()
     want_tellable(result)
@@ -194,6 +195,7 @@ def adding(
         progress=(*to.progress, *_stage_progress(stage, of(Role.ALWAYS_REACHABLE, Role.PROGRESS), to.goes_on)),
         lemma_sources=(*to.lemma_sources, *_deferred(stage, of(Role.LEMMA))),
         _stagers={**to._stagers, **_stagers(stage, marked)},
+        _cautions=(*to._cautions, *stage.cautions),
     )
     result.check()
     return result
@@ -311,8 +313,9 @@ def _call(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[obje
         with located(function), being_staged(draft):
             return function(state, *chosen, **mechanisms_for(function, stage.mechanisms))
     finally:
-        custom = [place for place in draft._in_place if place and not place.is_ours]
-        stage.in_place.update(dict.fromkeys(custom))
+        cautions = (*draft._doubts, *(Caution(place, IN_PLACE) for place in draft._in_place if place))
+        custom = [each for each in cautions if not each.place.is_ours]
+        stage.cautions.update(dict.fromkeys(custom))
         warn(custom)
 
 

@@ -33,9 +33,6 @@ def checked(text: str) -> None:
 SLIPS = {
     "acknowledged = True": "acknowledged is a local variable that is never read",
     "acknowledged: bool = client": "acknowledged is a local variable",
-    "require(state.holder is not None)": "`is` compares",
-    "holder = state.holder; require(holder is none)": "`is` compares",
-    "require(all_of(holder is none for holder in state.holders))": "`is` compares",
     "state.holder == client": "the value of this expression is unused",
     "state.ready": "the value of this expression is unused",
     "state.members.including(client)": "the value of this expression is unused",

@@ -40,9 +40,7 @@ def numbers_after(function):
 @pytest.mark.parametrize(
     "method", [lambda s: s.net.ack.count, lambda s: s.set.any, lambda s: s.queue.pop, lambda s: s.map.values]
 )
-@pytest.mark.parametrize(
-    "use", [lambda m: m == 2, lambda m: m != 0, lambda m: m in (1, 2), lambda m: not m, lambda m: m > 1]
-)
+@pytest.mark.parametrize("use", [lambda m: m == 2, lambda m: m != 0, lambda m: m in (1, 2), lambda m: m > 1])
 def test_a_method_that_is_not_called_is_refused_with_the_line(method, use):
     def act(state):
         require(use(method(state)))
@@ -65,15 +63,15 @@ def action_of(line, folder):
 @pytest.mark.parametrize(
     "line",
     [
-        *("require(count == 2)", "require(maximum != 0)", "if quiet: state.n = 1", "require(not enabled)"),
-        *("if has or False: state.n = 1", "require(has or True)", "require(has and True)"),
+        *("if quiet: state.n = 1", "require(not enabled)"),
+        *("if has or False: state.n = 1", "require(has and True)"),
         "state.n = 1 if quiet or has else 0",
         "act.has = state.set.has; state.n = int(callable(act.has)) if act.has else 0",
         "from tidegauge.model import language; count(True); state.n = language.count(True) if language.count else 0",
         "act.f = int; state.n = act.f(not quiet) if act.f else 0",
         *("act.has = has; require(state.set.has != None)", "act.q = state.queue; require(act.q.pop != None)"),
         *("if state.queue.pop: state.queue.pop()", "act.has = has; state.n = 1 if act.has else 0"),
-        *("if declares: state.n = 1", "require(empty_set != 0)", "require(state.queue.pop != None)"),
+        *("if declares: state.n = 1", "require(state.queue.pop != None)"),
         *("if None == first: state.n = 1", "require(any(filter(None, [quiet])))"),
         *("if list(filter(None, [1])) and has: state.n = 1", "[1 for _ in filter(None, [1]) if quiet]"),
         *("require(*filter(None, [not has]))", "require(*[each for each in (has and True,) if each])"),
@@ -83,9 +81,15 @@ def action_of(line, folder):
         *("require(bool(has))", "idle = quiet; require(not idle)", "if len([]) == 0 and count: state.n = 1"),
     ],
 )
-def test_a_function_that_is_not_called_is_refused_with_the_line(line, has_source, tmp_path):
+def test_a_function_that_is_tested_is_in_doubt_with_the_line(line, has_source, tmp_path):
+    staged = protocol("p", variables=VARIABLES, actions=[action(action_of(line, tmp_path if has_source else None))])
+    assert {(each.place.line, each.is_doubt) for each in staged._cautions} == {(4, True)}
+
+
+@pytest.mark.parametrize("test", ["count == 2", "maximum != state.n", "empty_set != state.set", "has == none"])
+def test_a_function_that_is_compared_with_a_value_is_refused(test, tmp_path):
     with pytest.raises(ModelError) as error:
-        numbers_after(action_of(line, tmp_path if has_source else None))
+        numbers_after(action_of(f"require({test})", tmp_path))
     assert error.value.where.line == 4
 
 
@@ -94,6 +98,9 @@ def test_a_function_that_is_not_called_is_refused_with_the_line(line, has_source
     [
         *(("state.n = count(~(state.set.has or bool)(1))", each) for each in (True, False)),
         ("total = None or count or sum; state.n = total(True)", True),
+        ("members = state.set; state.n = {members.add: 1}.get(members.add, 2)", True),
+        ("state.n = int(maximum in ('max', maximum))", True),
+        ("if {'add': state.set.add}.get('add'): state.n = 1", True),
         ("if has: state.n = count(~has(1))", True),
         *(
             (line, each)

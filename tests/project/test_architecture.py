@@ -21,7 +21,8 @@ from source_tree import ROOT, functions, imports, is_private, module_imports, mo
 PICTURE = """
 model/errors
 model/_internal  model/advice  model/lint  model/text_files
-model/user_code  model/language
+model/language
+model/user_code
 model/kafka
 model/replication
 checker/_internal  checker/changes  checker/files  checker/stopping  checker/text  checker/verdict

@@ -25,7 +25,7 @@ from tidegauge.checker.spec.protocol_source import (
     vocabulary_of,
 )
 from tidegauge.checker.spec.table import Table, blaming, shown
-from tidegauge.model._internal.seen import files_read
+from tidegauge.model._internal.seen import files_read, warn
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
 from tidegauge.model.kafka._assembly.features import HIDEABLE, MESSAGES, Inherited
@@ -37,7 +37,6 @@ from tidegauge.model.kafka._staging.build import fitting
 from tidegauge.model.kafka._staging.fallback import MERGED, Fallback, as_in_0_4, optional_messages, ruled_out
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.kafka.variant import named_variant
-from tidegauge.model.language._internal import in_place
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.user_code import SUFFIX as OWN_POLICY
 
@@ -147,7 +146,7 @@ class KafkaSource:
             with files_read() as files, as_in_0_4(self._as_in_0_4):
                 staged = fitting(*arguments, keep=self._stated)
             kept[:] = [(staged, files)]
-        in_place.warn(kept[0][0]._in_place)
+        warn(kept[0][0]._cautions)
         return kept[0][0]
 
     def _as_staged(self) -> KafkaSource:

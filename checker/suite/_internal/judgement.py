@@ -48,6 +48,7 @@ class Kind(enum.Enum):
     RESTRICTED = "undeclared restriction"
     CHANGED = "custom code"
     UNCOMPARED = "custom code not compared"
+    AMBIGUOUS = "ambiguous code"
 
 
 class About(enum.Enum):
@@ -170,7 +171,7 @@ def strictly(judged: SpecResult) -> SpecResult:
         fails = found.about is About.INVARIANT and found.name in idle and found.passed
         return replace(found, kind=Kind.UNEXERCISED) if fails else found
 
-    kinds = {kind: kind for kind in _STRICT}
+    kinds = {kind: kind for kind in _STRICT} | {Kind.AMBIGUOUS: Kind.INCONCLUSIVE}
     if judged.spec and RESTRICTS in judged.spec.document.data:
         kinds |= _WITH_RESTRICTS
     elif judged.spec and judged.outcome and judged.outcome._account.learned:
@@ -221,6 +222,9 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
         if name not in fallback:
             yield Finding(About.SPEC, name, Kind.MERGED, f"At the bounds of [certify]: {text}", spec.place("certify"))
     yield from _of_custom_code(spec, outcome)
+    for place, text, is_doubt in spec.window().protocol()._cautions if spec.code else ():
+        if is_doubt:
+            yield Finding(About.SPEC, place.portable, Kind.AMBIGUOUS, text, place)
     if text := unlimited_text(spec):
         yield Finding(About.SPEC, "bounds", Kind.UNLIMITED, text, spec.place("bounds"))
     for name in (

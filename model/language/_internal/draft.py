@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from types import FrameType
 from typing import Any, TypeVar, cast
 
+from tidegauge.model._internal.seen import Caution
 from tidegauge.model.advice import explained
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
@@ -71,6 +72,7 @@ class Draft(Source):
         self.clashes = self._faults.reported
         self._augmented: set[int] = set()  # changed only by `local |= other`, which a property may do to its own draft
         self._in_place: list[SourceLocation | None] = []  # the lines that did so
+        self._doubts: list[Caution] = []
         self._awaited_store: Container[int] = ()  # where the last of them assigns, as in `state.members |= other`
         self._failed_before: list[Expr] = []  # for each condition of the guard: where it no longer counts
         self._replaced: dict[int, list[Replacement]] = {}
@@ -224,6 +226,12 @@ def require(*conditions: Any) -> None:
         raise ModelError("require() works only inside an action that is being staged", where=here())
     for condition in conditions:
         drafts[-1].require(as_truth(condition))
+
+
+def doubt(text: str) -> None:
+    """The user's line runs with Python's meaning, which may not be the intended one."""
+    if drafts and not drafts[-1].is_symbolic and (place := here()):
+        drafts[-1]._doubts.append(Caution(place, text, is_doubt=True))
 
 
 def current_draft() -> Draft | None:

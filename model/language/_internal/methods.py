@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-import inspect
 import sys
 from collections.abc import Callable
 from functools import partial, update_wrapper
-from types import FrameType, FunctionType, MethodType
+from types import FunctionType, MethodType
 from typing import Any, TypeVar, cast
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._internal.draft import drafts
-from tidegauge.model.language._internal.source_location import here
-from tidegauge.model.language._syntax.sites import compares_with_none, is_stored, mentions, selects, tests_presence
+from tidegauge.model.language._internal.draft import doubt, drafts
+from tidegauge.model.language._internal.source_location import here, is_the_authors
+from tidegauge.model.language.scalars import Nothing, Scalarlike
 
 _Function = TypeVar("_Function", bound=Callable[..., Any])
 
@@ -24,22 +23,28 @@ class _Bound(partial[Any]):
         raise ModelError(f"{self!r} is used without being called", where=here(), instead=f"Write {self.__name__}(...)")
 
     def __eq__(self, other: object) -> Any:
-        frame, is_method = sys._getframe(1), type(self) is _Bound
-        is_another_method = is_method and type(other) is _Bound and self.func != other.func
-        is_slip = is_another_method or not (other is None or callable(other))
-        if other is None and compares_with_none(frame, self.__name__, is_method=is_method):
-            is_slip = not (is_method and is_stored(frame, self))
-        return self._refuse() if is_slip and self._is_strict(frame) else self.func == other
+        if drafts and isinstance(other, int | float | Scalarlike | Nothing | StrictMethods):
+            self._refuse()
+        is_same = self.func == (other.func if isinstance(other, _Bound) else other)
+        if not is_same and (not callable(other) or type(self) is type(other) is _Bound):
+            self._doubt("compared")
+        return is_same
 
     def __bool__(self) -> bool:
-        frame = sys._getframe(1)
-        return not self._is_strict(frame) or tests_presence(frame, self) or selects(frame) or bool(self._refuse())
+        self._doubt("tested")
+        return True
 
-    def _is_strict(self, _frame: FrameType) -> bool:
-        return bool(drafts)
+    def _doubt(self, use: str) -> None:
+        if is_the_authors(sys._getframe(2).f_code.co_filename):
+            doubt(
+                f"{self!r} is {use} without being called. Write {self.__name__}(...), or, to ask about the function "
+                "itself, use `is` or callable()."
+            )
 
     __lt__ = __le__ = __gt__ = __ge__ = _refuse
-    __hash__ = object.__hash__
+
+    def __hash__(self) -> int:
+        return hash(self.func)
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self.func, name) if name != "__wrapped__" else self.func
@@ -49,10 +54,6 @@ class _Bound(partial[Any]):
 
 
 class _Named(_Bound):
-    def _is_strict(self, frame: FrameType) -> bool:
-        """Under another name, a function that needs arguments was passed on purpose. `idle = quiet` may be a slip."""
-        return bool(drafts) and (mentions(frame, self.__name__) or not inspect.signature(self.func).parameters)
-
     def __reduce__(self) -> Any:
         return self.__qualname__
 
@@ -61,7 +62,7 @@ class _Named(_Bound):
 
 
 def strict(function: _Function) -> _Function:
-    """Comparing or testing the marked function raises `ModelError` while a function is staged."""
+    """While a function is staged, comparing the marked one with a value is an error, and testing it warns."""
     return cast(_Function, update_wrapper(_Named(function), function))
 
 
@@ -74,7 +75,7 @@ class _Method:
 
 
 class StrictMethods:
-    """Comparing or testing a public method of a subclass raises `ModelError`."""
+    """The public methods of a subclass are like `strict` functions."""
 
     __slots__ = ()
 

@@ -105,26 +105,6 @@ def drops_result(frame: FrameType) -> bool:
     return next(each for each in dis.get_instructions(frame.f_code) if each.offset > frame.f_lasti).opname == "POP_TOP"
 
 
-def last_operands(frame: FrameType) -> list[object]:
-    """The last two attributes, globals or constants that the frame has loaded."""
-    before = [each for each in dis.get_instructions(frame.f_code) if each.offset < frame.f_lasti][-2:]
-    loads = (each for each in before if each.opname.endswith(("_ATTR", "_GLOBAL", "_CONST", "_CONSTANT")))
-    return [None if each.argrepr == "None" else each.argval for each in loads]
-
-
-def is_testing(frame: FrameType) -> bool:
-    """Whether the frame itself asks for a truth value, and not a function or iterator that it runs."""
-    return any(part in dis.opname[frame.f_code.co_code[frame.f_lasti]] for part in ("JUMP", "BOOL", "NOT"))
-
-
-def keeps_tested(frame: FrameType) -> bool:
-    """Whether the frame is testing `a` in `x = a or b`."""
-    code = list(dis.get_instructions(frame.f_code))
-    before = [each.opname for each in code if each.offset < frame.f_lasti][-1]
-    jump = next((each.opname for each in code if each.offset >= frame.f_lasti and "JUMP" in each.opname), "")
-    return "IF_TRUE" in jump and (before == "COPY" or jump.endswith("OR_POP"))
-
-
 @lru_cache(maxsize=256)
 def starts_loop(code: CodeType, at: int) -> bool:
     """Python 3.15 starts the first clause of a generator expression in the call that makes the generator."""

@@ -1,0 +1,1 @@
+"""Python's own syntax on symbolic values."""
