@@ -8,6 +8,7 @@ ARGS ?=
 
 VENV := .venv
 BIN := $(VENV)/bin
+RUNNABLE := $(VENV)/.runnable
 INSTALLED := $(VENV)/.installed
 PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # Each target runs only some cases of a test, so the snapshots of the others are not unused.
@@ -22,6 +23,8 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
+# Two installations must not write to .venv at once.
+.NOTPARALLEL:
 .PHONY: help install check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples clean
 
 help: ## list the targets
@@ -29,8 +32,11 @@ help: ## list the targets
 
 install: $(INSTALLED) ## set up .venv with tidegauge, its tests and its tools
 
+# A check needs no test tools, and imports too little of its libraries to compile them all beforehand.
+$(RUNNABLE): BYTECODE := $(if $(PYTHONDONTWRITEBYTECODE),,--no-compile)
+$(INSTALLED): EXTRAS := [dev]
 # An environment that is there and works is kept; a broken or an old one is made anew.
-$(INSTALLED): pyproject.toml constraints.txt
+$(RUNNABLE) $(INSTALLED): pyproject.toml constraints.txt
 	@$(BIN)/python -c '$(NEW_ENOUGH)' 2>/dev/null || { \
 	    $(PYTHON) -c '$(NEW_ENOUGH)' 2>/dev/null || { echo "$(TOO_OLD)" >&2; exit 1; }; \
 	    $(PYTHON) -c 'import ensurepip, venv' 2>/dev/null || { echo "$(NO_VENV)" >&2; exit 1; }; \
@@ -39,14 +45,14 @@ $(INSTALLED): pyproject.toml constraints.txt
 	@echo "installing what pyproject.toml names, at the versions of constraints.txt"
 	@# The build backend comes first, pinned like the rest, so that nothing is fetched behind the constraints.
 	@$(PIP) install --constraint constraints.txt hatchling \
-	    && $(PIP) install --constraint constraints.txt --no-build-isolation --editable '.[dev]' \
+	    && $(PIP) install --constraint constraints.txt --no-build-isolation $(BYTECODE) --editable '.$(EXTRAS)' \
 	    || { echo "$(NO_PACKAGES)" >&2; exit 1; }
-	@touch $@
+	@touch $(RUNNABLE) $@
 
-check: $(INSTALLED) ## both invariants under each truncation policy and for current Kafka, on one screen
+check: $(RUNNABLE) ## both invariants under each truncation policy and for current Kafka, on one screen
 	@$(BIN)/tidegauge overview
 
-check-all: $(INSTALLED) ## every shipped spec except slow/, as tables
+check-all: $(RUNNABLE) ## every shipped spec except slow/, as tables
 	$(BIN)/tidegauge compare
 
 gate: $(INSTALLED) ## check the shipped specs against their expectations, starting from an empty cache

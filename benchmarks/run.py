@@ -207,7 +207,7 @@ def main() -> int:
 
 def run(repeat: int, largest: Bounds, peer: bool) -> None:
     """Measure and show everything."""
-    packages = ("numba", "llvmlite", "numpy", "z3-solver")
+    packages = ("llvmlite", "numpy", "z3-solver")
     versions = [
         f"Python {platform.python_version()}",
         *(f"{name} {importlib.metadata.version(name)}" for name in packages),

@@ -27,7 +27,7 @@ from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol, State
 
-if TYPE_CHECKING:  # z3, numba and llvmlite are loaded when they are needed, not when this is imported
+if TYPE_CHECKING:  # z3 and llvmlite are loaded when they are needed, not when this is imported
     from pathlib import Path
 
     from tidegauge.checker.compile.native import NativeProtocol

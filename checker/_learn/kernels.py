@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from tidegauge.checker._learn.intrinsics import flags, load, ones, population, repeated, store, words
-from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
+from tidegauge.checker.compile._translator.functions import kernel, part, text_of
 
 
 @part
@@ -154,5 +154,5 @@ def novel(values: int, pairs: int, count: int, kept: int) -> int:
 
 def source(names: tuple[str, ...]) -> str:
     """These kernels in LLVM IR."""
-    parameters = {globals()[name]: list(globals()[name].py_func.__annotations__)[:-1] for name in names}
+    parameters = {globals()[name]: list(globals()[name].__annotations__)[:-1] for name in names}
     return text_of({each: [(0,) * 5 if name == "cone" else 0 for name in own] for each, own in parameters.items()})

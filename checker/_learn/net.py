@@ -16,7 +16,7 @@ from typing import Any, Final, TypeAlias
 import numpy as np
 from numpy.typing import NDArray
 
-from tidegauge.checker.cache import Cache, code_hash, version_of
+from tidegauge.checker.cache import Cache, code_hash
 from tidegauge.checker.compile._internal.toolchain import kept_object, load_object, simplified
 from tidegauge.checker.prove.circuit import FALSE, IF, TRUE, Circuit, Gate, Literal
 
@@ -54,11 +54,11 @@ def address(items: Array) -> int:
 @cache
 def _kernels(kept: Cache) -> tuple[dict[str, Any], object]:
     def source() -> str:
-        from tidegauge.checker._learn import kernels  # loads numba
+        from tidegauge.checker._learn import kernels
 
         return simplified(kernels.source(_KERNELS))
 
-    identity = code_hash("tidegauge.checker._learn.kernels"), version_of("numba")
+    identity = [code_hash("tidegauge.checker._learn.kernels")]
     loaded = load_object(kept_object(kept, "loop", identity, source)[0], _KERNELS)
     entry = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_char_p)
     return {name: entry(at) for name, at in loaded.addresses.items()}, loaded

@@ -26,7 +26,7 @@ from tidegauge.checker._width.tables import (
     UNMET,
     Tables,
 )
-from tidegauge.checker.cache import Cache, code_hash, version_of
+from tidegauge.checker.cache import Cache, code_hash
 from tidegauge.checker.compile._internal.toolchain import LoadedObject, kept_object, load_object
 from tidegauge.checker.compile.packing import Packing
 from tidegauge.checker.search import Prepared
@@ -47,7 +47,7 @@ _INDEX_BITS: Final = 24
 
 @cache
 def kernels(kept: Cache) -> LoadedObject:
-    identity = code_hash(_KERNELS), version_of("numba")
+    identity = [code_hash(_KERNELS)]
     content, _ = kept_object(kept, "loop", identity, lambda: importlib.import_module(_KERNELS).source(), 1)
     return load_object(content, ("generate", "classify", "sift"))
 

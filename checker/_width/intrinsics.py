@@ -1,15 +1,14 @@
-"""What the kernels need and numba lacks: signed words at an address, and the instructions of `program.py`."""
+"""What the kernels need and Python lacks: signed words at an address, and the instructions of `program.py`."""
 
 from __future__ import annotations
 
 from typing import Any, Final, assert_never
 
 from llvmlite import ir
-from numba.core import types
 
 from tidegauge.checker._width.program import LANES, NUMBERS, Code
+from tidegauge.checker.compile._translator.functions import as_intrinsic
 from tidegauge.checker.explore._kernels.intrinsics import memory
-from tidegauge.checker.explore.core.numba_frontend import intrinsic
 
 _WORD, _HALF, _NUMBER = ir.IntType(64), ir.IntType(32), ir.IntType(16)
 _NUMBERS: Final = ir.VectorType(_NUMBER, LANES)
@@ -19,8 +18,8 @@ _PLACES: Final = ir.VectorType(_HALF, LANES)
 get, put = memory(64, "int")
 
 
-@intrinsic(types.none(types.int64, types.int64))
-def execute(_context: Any, builder: Any, instruction: Any, registers: Any) -> None:
+@as_intrinsic()
+def execute(builder: Any, instruction: Any, registers: Any) -> None:
     """Run the instruction at an address."""
     fields = builder.inttoptr(instruction, _HALF.as_pointer())
     code, to, *operands = (builder.zext(builder.load(builder.gep(fields, [_WORD(at)])), _WORD) for at in range(5))

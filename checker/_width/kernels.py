@@ -1,4 +1,4 @@
-"""The inner loops, which run in this order on each batch. This file imports numba, so it is loaded only to compile."""
+"""The inner loops, which run in this order on each batch."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ import numpy as np
 from tidegauge.checker._width.intrinsics import execute, get, put
 from tidegauge.checker._width.program import LANES
 from tidegauge.checker._width.tables import DROPPED, FAULTS, INDEX, KEPT, ROWS, SEEN, STEP, STEP_BITS, UNMET, Tables
+from tidegauge.checker.compile._translator.functions import kernel, part, text_of
 from tidegauge.checker.explore._kernels.intrinsics import call_expand, call_violated, lowest, read_16, write_16
-from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
 
 
 @part

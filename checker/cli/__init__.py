@@ -29,7 +29,7 @@ def main() -> NoReturn:
 
 
 def _leave(code: int) -> NoReturn:
-    """End the process without interpreter shutdown, which would free z3's and numba's objects one by one and can take
+    """End the process without interpreter shutdown, which would free z3's and LLVM's objects one by one and can take
     longer than the search; the system frees them at once. All output has been written."""
     for stream in filter(None, (sys.stdout, sys.stderr)):
         with contextlib.suppress(OSError, ValueError):  # the reader has gone

@@ -66,7 +66,7 @@ _ELSEWHERE = {name: f"_kafka.{name}.cli" for name in ("overview", "new")}
 _ELSEWHERE |= {name: f"_operations.{name}.cli" for name in GROUPS["Work with real Kafka"]}
 
 #: What decides results, beside tidegauge itself; named without being loaded.
-ENGINE = ("llvmlite", "numba", "numpy", "z3-solver")
+ENGINE = ("llvmlite", "numpy", "z3-solver")
 
 
 class _Commands(click.Group):

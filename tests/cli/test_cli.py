@@ -20,7 +20,7 @@ from tidegauge.checker.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.cli import options
 from tidegauge.model.errors import nearest
 
-ENGINE = {"llvmlite", "networkx", "numba", "numpy", "rich.progress", "z3"}
+ENGINE = {"llvmlite", "networkx", "numpy", "rich.progress", "z3"}
 
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -45,7 +45,7 @@ def test_who_says_nothing_gets_the_help() -> None:
 
 def test_version_names_the_engine() -> None:
     names = [line.split()[0] for line in tidegauge("--version").out.splitlines()]
-    assert names == ["tidegauge", "python", "llvmlite", "numba", "numpy", "z3-solver"]
+    assert names == ["tidegauge", "python", "llvmlite", "numpy", "z3-solver"]
 
 
 @pytest.mark.parametrize("arguments", [["--version"], ["list"], ["list", "--json", "-"], ["check", "nowhere"]])
@@ -61,7 +61,7 @@ def test_a_check_that_was_run_before_loads_next_to_nothing(tmp_path: Path) -> No
     arguments = ["check", "kip-320", "--replicas", "2", "--quiet", "--output", str(tmp_path)]
     assert tidegauge(*arguments).code == 0
     code = f"import sys; from tidegauge.checker.cli.application import run; run({arguments!r})\n"
-    code += "print(*{'email', 'multiprocessing', 'numba', 'numpy', 'rich', 'z3'} & set(sys.modules), file=sys.stderr)"
+    code += "print(*{'email', 'multiprocessing', 'numpy', 'rich', 'z3'} & set(sys.modules), file=sys.stderr)"
     assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True).stderr == "\n"
 
 

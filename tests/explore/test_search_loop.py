@@ -68,11 +68,11 @@ def test_one_made_elsewhere_is_not_used(tmp_path: Path, monkeypatch: pytest.Monk
 
 
 @pytest.mark.slow
-def test_numba_is_needed_once_at_most(tmp_path: Path) -> None:
+def test_the_translator_is_needed_once_at_most(tmp_path: Path) -> None:
     program = (
         "import sys; from tidegauge.checker.explore.core.search_loop import search_loop\n"
         "from tidegauge.checker.cache import user_cache\n"
-        "search_loop(2, user_cache()); print('numba' in sys.modules)"
+        "search_loop(2, user_cache()); print(any('_translator' in name for name in sys.modules))"
     )
     assert [output_of_a_new_process(program, tmp_path) for _ in range(2)] == [["True"], ["False"]]
 
@@ -88,8 +88,7 @@ def test_every_process_makes_the_same(tmp_path: Path) -> None:
     assert first == second
 
 
-def test_it_refers_to_nothing_of_numba() -> None:
-    """An object file that did could not be loaded by a process without numba."""
+def test_it_refers_to_nothing_outside_itself() -> None:
     names = {name for name in symbols(compiled(3)) if not name.startswith(".")}
     assert names == {"advance", "move", "<string>"}  # the last is what LLVM calls a module made from text
 

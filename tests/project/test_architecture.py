@@ -60,12 +60,11 @@ DOORS: dict[str, tuple[str, ...]] = {
     "crc32c": ("checker._operations.disk.checksums",),
     "llvmlite": (
         "checker.compile.*",
-        "checker.explore.core.numba_frontend",
         "checker.*.intrinsics",
         "checker._learn.intrinsics",
     ),
     "networkx": ("checker.export.graph",),
-    "numba": ("checker.explore.core.numba_frontend", "checker.*.intrinsics", "checker._learn.intrinsics"),
+    "numba": ("checker.explore.core.numba_frontend",),  # no dependency: one released function takes its types
     "numpy": (
         "compat._beam",
         "checker._width.*",

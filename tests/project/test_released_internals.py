@@ -56,7 +56,8 @@ def test_a_star_import_keeps_every_name(prefix):
     modules = {name: each for name, each in recorded().items() if name.startswith(prefix) and ".ray_" not in name}
     lost = [(module, name) for module, names in modules.items() for name in names.keys() - star(module).keys()]
     assert modules
-    assert lost == []
+    # What a module imported from numba is there only if numba is installed.
+    assert [(module, name) for module, name in lost if "numba" not in (name, modules[module][name][0][:5])] == []
 
 
 def test_a_star_import_does_both_in_a_mechanism(tmp_path):

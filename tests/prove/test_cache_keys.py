@@ -312,7 +312,7 @@ KEYS = {
     "cheap": lambda: cheap_key(KAFKA, "on"),
     "exact": lambda: exact_key(KAFKA, "on", "content"),
 }
-LIBRARIES = ("llvmlite", "numba", "numpy", "python-sat", "scipy", "z3-solver")
+LIBRARIES = ("llvmlite", "numpy", "python-sat", "scipy", "z3-solver")
 TOOLS = [
     ("symmetry", prover, "code_hash", prover.__name__),
     ("symmetry", prover, "version_of", "z3-solver"),
@@ -323,7 +323,6 @@ TOOLS = [
     ("native", toolchain, "machine", None),
     ("loop", search_loop, "code_hash", search_loop.__name__),
     ("loop", search_loop, "code_hash", search_loop.MODULES["walk_kernels"]),
-    ("loop", search_loop, "version_of", "numba"),
     ("loop", search_loop, "machine", None),
     ("cheap", result_cache, "source_hash", None),
     ("exact", result_cache, "engine_hash", None),

@@ -134,7 +134,7 @@ def test_other_projects_are_left_alone(pytester: pytest.Pytester) -> None:
             ours = {name for name in sys.modules if name.split(".")[0] == "tidegauge"}
             old_names = {"tidegauge.compat", *(f"tidegauge.compat._{n}" for n in ("deprecation", "names", "stars"))}
             assert ours == {"tidegauge", "tidegauge.checker", "tidegauge.checker.pytest_plugin", *old_names}
-            assert not {"numba", "z3", "llvmlite", "click"}.intersection(sys.modules)
+            assert not {"z3", "llvmlite", "click"}.intersection(sys.modules)
         """
     )
     ran(pytester, ".", "-p", "no:hypothesispytest", "-p", "no:syrupy").assert_outcomes(passed=1)

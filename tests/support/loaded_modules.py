@@ -10,7 +10,7 @@ from pathlib import Path
 from source_tree import ROOT
 
 # What `tidegauge --help` must not pay for.
-HEAVY = ("jinja2", "llvmlite", "networkx", "numba", "numpy", "rich.progress", "scipy", "z3")
+HEAVY = ("jinja2", "llvmlite", "networkx", "numpy", "rich.progress", "scipy", "z3")
 
 
 def newly_loaded(code: str, folder: Path = ROOT) -> set[str]:

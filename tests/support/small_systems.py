@@ -10,18 +10,17 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import Any
 
-import numba
 import numpy as np
+from c_functions import c_function
 
 from tidegauge.checker.cache import user_cache
 from tidegauge.checker.explore._kernels import kernels
 from tidegauge.checker.explore.breadth_first import Exploration, FirstHit, NativeFunctions, explore
 
-# Signed words, where the numbers are small: numba makes a float of an unsigned number plus a literal one.
-EXPAND = "int64(CPointer(int64), CPointer(int64), CPointer(uint16))"
-EXPAND_UNSIGNED = "int64(CPointer(uint64), CPointer(uint64), CPointer(uint16))"
-VIOLATED = "uint64(CPointer(int64))"
-CANONICAL = "void(CPointer(int64), CPointer(int64))"
+# What each argument points to. Words are signed where the numbers are small, as plain integers are.
+EXPAND, EXPAND_UNSIGNED = (np.int64, np.int64, np.uint16), (np.uint64, np.uint64, np.uint16)
+VIOLATED, VIOLATED_UNSIGNED = (np.int64,), (np.uint64,)
+CANONICAL = (np.int64, np.int64)
 
 _CALL_EXPAND = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p, ctypes.c_void_p, ctypes.c_void_p)
 _CALL_VIOLATED = ctypes.CFUNCTYPE(ctypes.c_uint64, ctypes.c_void_p)
@@ -124,7 +123,7 @@ class PlainSearch:
 def counters(words: int, limit: int) -> System:
     """A counter in each word, from 0 to `limit`; step i adds one to counter i. Predicate i: their sum is 3 * i."""
 
-    @numba.cfunc(EXPAND)
+    @c_function(EXPAND)
     def expand(state: Any, successors: Any, steps: Any) -> int:
         count = 0
         for step in range(words):
@@ -136,7 +135,7 @@ def counters(words: int, limit: int) -> System:
                 count += 1
         return count
 
-    @numba.cfunc(VIOLATED)
+    @c_function(VIOLATED)
     def violated(state: Any) -> int:
         total = 0
         for word in range(words):
@@ -150,7 +149,7 @@ def pancakes(size: int, words: int) -> System:
     """A stack of pancakes; step i turns the upper i + 2 of them over. Predicate 0: the stack is upside down."""
     share = -(-size // words)
 
-    @numba.cfunc(EXPAND)
+    @c_function(EXPAND)
     def expand(state: Any, successors: Any, steps: Any) -> int:
         for step in range(size - 1):
             for word in range(words):
@@ -166,12 +165,10 @@ def pancakes(size: int, words: int) -> System:
         parts = [order[first : first + share] for first in range(0, size, share)]
         return tuple(sum(pancake << 4 * place for place, pancake in enumerate(part)) for part in parts)
 
-    last = np.array(packed(range(size - 1, -1, -1)), np.int64)
-
-    @numba.cfunc(VIOLATED)
+    @c_function(VIOLATED)
     def violated(state: Any) -> int:
-        for word in range(words):
-            if state[word] != last[word]:
+        for place in range(size):
+            if state[place // share] >> (4 * (place % share)) & 15 != size - 1 - place:
                 return 0
         return 1
 
@@ -185,7 +182,7 @@ def necklaces(beads: int) -> System:
     """
     whole = 2**beads - 1
 
-    @numba.cfunc(EXPAND)
+    @c_function(EXPAND)
     def expand(state: Any, successors: Any, steps: Any) -> int:
         count = 0
         for step in range(beads):
@@ -195,7 +192,7 @@ def necklaces(beads: int) -> System:
                 count += 1
         return count
 
-    @numba.cfunc(CANONICAL)
+    @c_function(CANONICAL)
     def canonical(state: Any, representative: Any) -> None:
         rotated, least = state[0], state[0]
         for _ in range(beads):
@@ -203,7 +200,7 @@ def necklaces(beads: int) -> System:
             least = min(least, rotated)
         representative[0] = least
 
-    @numba.cfunc(VIOLATED)
+    @c_function(VIOLATED)
     def violated(state: Any) -> int:
         return (1 if state[0] == whole else 0) | (2 if not state[0] & 1 and state[0] >> (beads - 1) else 0)
 
@@ -215,7 +212,7 @@ def scattered(words: int, nodes: int) -> System:
     spread, back = np.uint64(0x9E3779B97F4A7C15), np.uint64(pow(0x9E3779B97F4A7C15, -1, 2**64))
     stir, half, size, one = np.uint64(0xD6E8FEB86659FD93), np.uint64(32), np.uint64(nodes), np.uint64(1)
 
-    @numba.cfunc(EXPAND_UNSIGNED)
+    @c_function(EXPAND_UNSIGNED)
     def expand(state: Any, successors: Any, steps: Any) -> int:
         mixed, count = state[0] * back, 0
         for step in range(8):
@@ -230,7 +227,7 @@ def scattered(words: int, nodes: int) -> System:
                 count += 1
         return count
 
-    @numba.cfunc("uint64(CPointer(uint64))")
+    @c_function(VIOLATED_UNSIGNED)
     def violated(state: Any) -> Any:
         return state[words - 1] >> np.uint64(50)
 
@@ -240,7 +237,7 @@ def scattered(words: int, nodes: int) -> System:
 def endless(words: int = 2) -> System:
     """A tree without end: from n to 2n + 1 and to 2n + 2."""
 
-    @numba.cfunc(EXPAND)
+    @c_function(EXPAND)
     def expand(state: Any, successors: Any, steps: Any) -> int:
         for step in range(2):
             for word in range(words):
@@ -254,7 +251,7 @@ def endless(words: int = 2) -> System:
 def faulty(limit: int) -> System:
     """A counter; step 0 adds one, step 1 adds two, and getting above `limit` is a fault. Predicate 0: it is 10."""
 
-    @numba.cfunc(EXPAND)
+    @c_function(EXPAND)
     def expand(state: Any, successors: Any, steps: Any) -> int:
         if state[0] + 2 > limit:
             return -2
@@ -263,7 +260,7 @@ def faulty(limit: int) -> System:
             steps[step] = step
         return 2
 
-    @numba.cfunc(VIOLATED)
+    @c_function(VIOLATED)
     def violated(state: Any) -> int:
         return 1 if state[0] == 10 else 0
 
@@ -273,7 +270,7 @@ def faulty(limit: int) -> System:
 def still(words: int = 1) -> System:
     """Nothing happens."""
 
-    @numba.cfunc(EXPAND)
+    @c_function(EXPAND)
     def expand(state: Any, successors: Any, steps: Any) -> int:  # noqa: ARG001 - the functions of C have these arguments
         return 0
 
@@ -289,10 +286,10 @@ def keyed() -> System:
     """
     stir, half, one = np.uint64(0xD6E8FEB86659FD93), np.uint64(32), np.uint64(1)
 
-    @numba.cfunc(EXPAND_UNSIGNED)
+    @c_function(EXPAND_UNSIGNED)
     def expand(state: Any, successors: Any, steps: Any) -> int:
         mixed, count = (state[0] + one) * stir ^ state[1], 0
-        size = (state[1] >> np.uint64(3) & np.uint64(2**16 - 1)) + one
+        size = (state[1] >> np.uint64(3) & np.uint64(0xFFFF)) + one
         for step in range(8):
             mixed = (mixed + one) * stir
             mixed ^= mixed >> half
@@ -305,7 +302,7 @@ def keyed() -> System:
                 count += 1
         return count
 
-    @numba.cfunc("uint64(CPointer(uint64))")
+    @c_function(VIOLATED_UNSIGNED)
     def violated(state: Any) -> Any:
         return ((state[0] + one) * stir ^ state[1]) * stir >> np.uint64(50)
 

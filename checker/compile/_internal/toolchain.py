@@ -67,7 +67,7 @@ def object_key(identity: Iterable[str], speed_level: int | None) -> str:
 
 
 def compile_object(source: str, speed_level: int | None = None) -> bytes:
-    """The object file for a module in LLVM IR: instructions that are well arranged already, or as numba leaves them,
+    """The object file for a module in LLVM IR: instructions that are well arranged already, or translated kernels,
     for LLVM's standard pipeline at a level from 1 to 3. Level 0 optimises nothing."""
     content = _compiled_apart(source, speed_level) if _may_take_long(source, speed_level) else b""
     return content or _compiled(source, speed_level)

@@ -1,1 +1,1 @@
-"""The search loops, as Python functions that numba compiles."""
+"""The search loops, as Python functions that `compile/_translator` turns into LLVM IR."""

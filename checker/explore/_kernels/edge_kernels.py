@@ -11,6 +11,7 @@ from typing import Any, Final
 
 import numpy as np
 
+from tidegauge.checker.compile._translator.functions import kernel, part, text_of
 from tidegauge.checker.explore._kernels.intrinsics import (
     call_expand,
     memory,
@@ -35,7 +36,6 @@ from tidegauge.checker.explore._kernels.kernels import (
     prefetch_rows,
 )
 from tidegauge.checker.explore.core.arrays import Choice, Links, Ways
-from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
 
 _EIGHT: Final = 8  # bytes of a word
 _read_8, _write_8 = memory(8)

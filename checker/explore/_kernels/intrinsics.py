@@ -1,7 +1,7 @@
-"""Processor operations that the kernels need and numba lacks: memory at an address, calls of compiled functions,
+"""Processor operations that the kernels need and Python lacks: memory at an address, calls of compiled functions,
 prefetching, a comparison of a whole line of slots, and locks.
 
-An address is an int64, as Python's numbers are, and with an index, which is a uint64, it makes an array.
+An address is an int64, as Python's numbers are, and with an index it makes an array.
 """
 
 from __future__ import annotations
@@ -9,9 +9,8 @@ from __future__ import annotations
 from typing import Any, Final
 
 from llvmlite import ir
-from numba.core import types
 
-from tidegauge.checker.explore.core.numba_frontend import intrinsic
+from tidegauge.checker.compile._translator.functions import as_intrinsic
 
 _WORD: Final = ir.IntType(64)
 
@@ -22,15 +21,15 @@ def _pointer(builder: Any, array: Any, index: Any, kind: ir.Type) -> Any:
 
 def memory(bits: int, sign: str = "uint") -> tuple[Any, Any]:
     """How to read and to write an item of an array of numbers."""
-    number, kind = getattr(types, f"{sign}{bits}"), ir.IntType(bits)
+    kind = ir.IntType(bits)
 
-    @intrinsic(number(types.int64, types.uint64))
-    def read(_context: Any, builder: Any, array: Any, index: Any) -> Any:
+    @as_intrinsic(signed=sign == "int")
+    def read(builder: Any, array: Any, index: Any) -> Any:
         return builder.load(_pointer(builder, array, index, kind))
 
-    @intrinsic(types.none(types.int64, types.uint64, number))
-    def write(_context: Any, builder: Any, array: Any, index: Any, value: Any) -> Any:
-        builder.store(value, _pointer(builder, array, index, kind))
+    @as_intrinsic()
+    def write(builder: Any, array: Any, index: Any, value: Any) -> Any:
+        builder.store(builder.trunc(value, kind), _pointer(builder, array, index, kind))
 
     return read, write
 
@@ -46,26 +45,26 @@ def _call(builder: Any, result: ir.Type, function: Any, *pointers: Any) -> Any:
     return builder.call(builder.inttoptr(function, kind.as_pointer()), pointers)
 
 
-@intrinsic(types.int64(types.int64, types.int64, types.int64, types.int64))
-def call_expand(_context: Any, builder: Any, expand: Any, state: Any, successors: Any, steps: Any) -> Any:
+@as_intrinsic(signed=True)
+def call_expand(builder: Any, expand: Any, state: Any, successors: Any, steps: Any) -> Any:
     return _call(builder, _WORD, expand, state, successors, steps)
 
 
-@intrinsic(types.uint64(types.int64, types.int64, types.uint64))
-def call_violated(_context: Any, builder: Any, violated: Any, words: Any, start: Any) -> Any:
+@as_intrinsic()
+def call_violated(builder: Any, violated: Any, words: Any, start: Any) -> Any:
     """Call it for the state that starts at an index of the words."""
     return _call(builder, _WORD, violated, _pointer(builder, words, start, _WORD))
 
 
-@intrinsic(types.none(types.int64, types.int64, types.uint64))
-def call_canonical(_context: Any, builder: Any, canonical: Any, words: Any, start: Any) -> Any:
+@as_intrinsic()
+def call_canonical(builder: Any, canonical: Any, words: Any, start: Any) -> Any:
     """Call it for the state that starts at an index of the words; the result takes its place."""
     state = _pointer(builder, words, start, _WORD)
     _call(builder, ir.VoidType(), canonical, state, state)
 
 
-@intrinsic(types.none(types.int64, types.int64, types.int64))
-def call_many(_context: Any, builder: Any, canonical_many: Any, words: Any, count: Any) -> Any:
+@as_intrinsic()
+def call_many(builder: Any, canonical_many: Any, words: Any, count: Any) -> Any:
     """The same for this many states from the first word on."""
     _call(builder, ir.VoidType(), canonical_many, words, count)
 
@@ -74,8 +73,8 @@ def _prefetching(to_write: int) -> Any:
     """How to prefetch the line of memory that a word is in, to be read soon, or to be written to; an address that does
     not exist does no harm."""
 
-    @intrinsic(types.none(types.int64, types.uint64))
-    def prefetch(_context: Any, builder: Any, words: Any, index: Any) -> None:
+    @as_intrinsic()
+    def prefetch(builder: Any, words: Any, index: Any) -> None:
         byte, number = ir.IntType(8).as_pointer(), ir.IntType(32)
         kind = ir.FunctionType(ir.VoidType(), [byte, number, number, number])
         ask = builder.module.declare_intrinsic("llvm.prefetch", [byte], kind)
@@ -88,8 +87,8 @@ def _prefetching(to_write: int) -> Any:
 prefetch, prefetch_to_write = _prefetching(0), _prefetching(1)
 
 
-@intrinsic(types.uint64(types.int64, types.uint64, types.uint64))
-def compare(_context: Any, builder: Any, slots: Any, line: Any, hashed: Any) -> Any:
+@as_intrinsic()
+def compare(builder: Any, slots: Any, line: Any, hashed: Any) -> Any:
     """Compare a line of slots with a hash: bits 0 to 7 mark which have its tag, bits 8 to 15 which are empty."""
     vector, number = ir.VectorType(_WORD, 8), ir.IntType(32)
     loaded = builder.load(_pointer(builder, slots, line, vector), align=64)
@@ -102,14 +101,14 @@ def compare(_context: Any, builder: Any, slots: Any, line: Any, hashed: Any) -> 
     return builder.or_(bits[0], builder.shl(bits[1], _WORD(8)))
 
 
-@intrinsic(types.uint64(types.uint64))
-def lowest(_context: Any, builder: Any, bits: Any) -> Any:
+@as_intrinsic()
+def lowest(builder: Any, bits: Any) -> Any:
     """The place of the lowest bit that is set."""
     return builder.cttz(bits, ir.IntType(1)(1))
 
 
-@intrinsic(types.none(types.int64))
-def lock(_context: Any, builder: Any, word: Any) -> None:
+@as_intrinsic()
+def lock(builder: Any, word: Any) -> None:
     """Wait until a word is zero, and set it to one. What other threads wrote before they released it is then visible. A
     waiting thread only reads, so that the word need not move between processors."""
     pointer = builder.inttoptr(word, _WORD.as_pointer())
@@ -124,7 +123,7 @@ def lock(_context: Any, builder: Any, word: Any) -> None:
     builder.position_at_end(held)
 
 
-@intrinsic(types.none(types.int64))
-def unlock(_context: Any, builder: Any, word: Any) -> None:
+@as_intrinsic()
+def unlock(builder: Any, word: Any) -> None:
     """Let go of it."""
     builder.store_atomic(_WORD(0), builder.inttoptr(word, _WORD.as_pointer()), "release", 8)

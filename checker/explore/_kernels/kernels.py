@@ -1,9 +1,8 @@
 """The inner loops of the search, which must be fast.
 
 The kernels know nothing of levels, limits or memory: they fill arrays that `visited.py` owns, and return when the
-caller has to act. They are given the arrays' addresses: numba then has no arrays to take apart, and needs half the
-time. The layout of `functions`, `table`, `rows`, `batch` and `tally` is described in `arrays.py`. This file is imported
-only if there is no machine code of it in the cache (`search_loop.py`), as it brings numba with it.
+caller has to act. They are given the arrays' addresses. The layout of `functions`, `table`, `rows`, `batch` and `tally`
+is described in `arrays.py`.
 
 How a state is looked up. Its hash has 64 bits. The upper half, the *tag*, is kept in the slot beside the state's index:
 
@@ -30,6 +29,7 @@ from typing import Any, Final
 
 import numpy as np
 
+from tidegauge.checker.compile._translator.functions import kernel, part, text_of
 from tidegauge.checker.explore._kernels.intrinsics import (
     call_canonical,
     call_expand,
@@ -61,9 +61,8 @@ from tidegauge.checker.explore.core.arrays import (
     Rows,
     Table,
 )
-from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
 
-# Typed, because numba, like numpy, makes a float of an unsigned and a signed integer.
+# Typed, because an operation on an unsigned and a plain integer has a signed result.
 EMPTY: Final = np.uint64(0)
 ONE: Final = np.uint64(1)
 HALF: Final = np.uint64(32)
@@ -73,7 +72,6 @@ _TOGETHER: Final = np.uint64(8)  # rows checked by `violated_by_any`
 _BYTE: Final = np.uint64(2**8 - 1)
 _LAST_SLOT: Final = np.uint64(2**7)
 _RECENT: Final = np.uint64(64 - RECENT_BITS)
-# Of the same type as what it is in place of, or numba would compile a function twice.
 NONE: Final = np.int64(0)
 # Odd numbers without a pattern: the fractions of the golden ratio, of the square root of 3 and of the square root of 5.
 _SEED: Final = np.uint64(0x9E3779B97F4A7C15)

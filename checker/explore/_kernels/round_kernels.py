@@ -14,12 +14,12 @@ from typing import Any, Final
 
 import numpy as np
 
+from tidegauge.checker.compile._translator.functions import kernel, part, text_of
 from tidegauge.checker.explore._kernels.intrinsics import lock, read, unlock, write
 from tidegauge.checker.explore._kernels.kernels import EMPTY, ONE, examples, move
 from tidegauge.checker.explore._kernels.shard_kernels import arrange, expand, index, insert, note_origins
 from tidegauge.checker.explore.core import arrays
 from tidegauge.checker.explore.core.arrays import Bucket, Counters, Outbox, Pieces, Round, Rows, Table
-from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
 
 _PATIENCE: Final = 100
 """How often a thread looks for something to do before it lets the system run another one."""
@@ -39,8 +39,6 @@ _TABLE: Final = len(Table._fields)
 _ROWS: Final = _TABLE + len(Rows._fields)
 _OF_SHARD: Final = np.int64(_ROWS + len(Counters._fields))
 
-# Typed, or numba would compile `insert` once more, for this number alone.
-_SINGLE: Final = np.int64(1)
 _END_OF_BUCKET: Final = np.uint64(Bucket._fields.index("end"))
 
 
@@ -184,7 +182,7 @@ def _insert(functions: Any, shared: Any, batch: Any, most: Any, piece: Any, shar
     bucket = shared.buckets + np.int64(piece % shared.slots * shards + shard) * _OF_BUCKET * _BYTES
     given = shared.shards + np.int64(shard) * _OF_SHARD * _BYTES
     table, rows, tally = _table(given), _rows(given + _TABLE * _BYTES), _counters(given + _ROWS * _BYTES)
-    insert(functions, table, rows, batch, bucket, _SINGLE, most, tally)
+    insert(functions, table, rows, batch, bucket, 1, most, tally)
     lock(shared.registers)
     write(shared.next, shard, piece + ONE)
     write(shared.busy, shard, EMPTY)

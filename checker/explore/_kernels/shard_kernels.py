@@ -14,6 +14,7 @@ from typing import Any, Final
 
 import numpy as np
 
+from tidegauge.checker.compile._translator.functions import kernel, part
 from tidegauge.checker.explore._kernels.intrinsics import (
     call_expand,
     prefetch,
@@ -42,7 +43,6 @@ from tidegauge.checker.explore._kernels.kernels import (
     seen_recently,
 )
 from tidegauge.checker.explore.core.arrays import COUNT, CURSOR, FAULTY, NO_PARENT, Batch
-from tidegauge.checker.explore.core.numba_frontend import kernel, part
 
 _LAST_OF_ALL: Final = np.uint32(NO_PARENT)
 # Where an origin has the step and the shard, above the parent.

@@ -12,6 +12,7 @@ from typing import Any, Final
 
 import numpy as np
 
+from tidegauge.checker.compile._translator.functions import kernel, part, text_of
 from tidegauge.checker.explore._kernels.intrinsics import (
     call_expand,
     call_violated,
@@ -23,7 +24,6 @@ from tidegauge.checker.explore._kernels.intrinsics import (
 )
 from tidegauge.checker.explore._kernels.kernels import EMPTY, HALF, INDEX, ONE, copy_state, examples
 from tidegauge.checker.explore.core.arrays import AT_FAULT, BEFORE, ENDED, GONE, START, Track, Walks
-from tidegauge.checker.explore.core.numba_frontend import kernel, part, text_of
 
 # splitmix64 (Steele, Lea and Flood: Fast Splittable Pseudorandom Number Generators, 2014).
 _NEXT: Final = np.uint64(0x9E3779B97F4A7C15)

@@ -1,4 +1,4 @@
-"""The search loops as LLVM IR, which numba generates from the kernels in a second or two."""
+"""The search loops as LLVM IR, translated from the kernels."""
 
 from __future__ import annotations
 

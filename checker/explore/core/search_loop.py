@@ -1,16 +1,14 @@
-"""The kernels as machine code, compiled on first use and cached. numba is imported only to compile them."""
+"""The kernels as machine code, compiled on first use and cached."""
 
 from __future__ import annotations
 
-import contextlib
 import ctypes
-import gc
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import cache
 from typing import TypeVar
 
-from tidegauge.checker.cache import Cache, code_hash, key_of, version_of
+from tidegauge.checker.cache import Cache, code_hash, key_of
 from tidegauge.checker.compile._internal.toolchain import LoadedObject, compile_object, load_object, machine
 from tidegauge.checker.explore.core.arrays import leaves
 from tidegauge.checker.explore.core.loop_ir import MODULES, loop_ir
@@ -108,7 +106,7 @@ def beam_loop(kept: Cache) -> _BeamLoop:
 
 def _loaded(loop: Callable[..., _Loop], module: str, words: int, kept: Cache) -> _Loop:
     sources = code_hash(MODULES[module]), code_hash(__name__)
-    key = key_of(*sources, version_of("numba"), module, str(words), machine())
+    key = key_of(*sources, module, str(words), machine())
     content = kept.load(CACHE_KIND, key)
     if content is None:
         content = compiled(words, module)
@@ -120,21 +118,7 @@ def _loaded(loop: Callable[..., _Loop], module: str, words: int, kept: Cache) ->
 
 def compiled(words: int, module: str = "kernels", written: str | None = None) -> bytes:
     """The kernels of a module as an object file; `written` is their IR, if the caller has it."""
-    with _garbage_left_alone():
-        return compile_object(written or loop_ir(module, words), speed_level=SPEED_LEVEL)
-
-
-@contextlib.contextmanager
-def _garbage_left_alone() -> Iterator[None]:
-    """numba makes very many objects that stay; to look for garbage among them takes a tenth of its time."""
-    if not gc.isenabled():
-        yield
-        return
-    gc.disable()
-    try:
-        yield
-    finally:
-        gc.enable()
+    return compile_object(written or loop_ir(module, words), speed_level=SPEED_LEVEL)
 
 
 def _called(address: int) -> Callable[..., int]:

@@ -1,0 +1,1 @@
+"""Translates kernels, the inner loops that are written in a small subset of Python, to LLVM IR."""
