@@ -50,7 +50,7 @@ def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> O
     exercises = {invariant.name: _exercise(invariant, reached) for invariant in protocol.invariants}
 
     def rebased(trace: Trace) -> Trace:
-        return trace if trace.bounds else replace(trace, protocol=protocol)
+        return trace if trace.bounds and trace.protocol.steps != protocol.steps else replace(trace, protocol=protocol)
 
     def restored(found: InvariantOutcome) -> InvariantOutcome:
         exercise = exercises.get(found.name) if found.verdict is Verdict.HOLDS else None
@@ -63,6 +63,15 @@ def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> O
         witnesses={name: steps for name, steps in outcome.witnesses.items() if name in own},
         reached=tuple(rebased(trace) for trace in outcome.reached if trace.predicate.name in own),
     )
+
+
+def with_thresholds(outcome: Outcome, missing: Mapping[str, Exercise]) -> Outcome:
+    """`missing` has, by property, a threshold of the user's code that is out of reach."""
+    found = (
+        replace(each, exercise=missing[each.name]) if each.verdict is Verdict.HOLDS and each.name in missing else each
+        for each in outcome.invariants
+    )
+    return replace(outcome, invariants=tuple(found))
 
 
 def _exercise(invariant: Predicate, reached: Mapping[Expr, bool]) -> Exercise | None:

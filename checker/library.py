@@ -236,7 +236,7 @@ def certify(
     defaults; `max_states` limits the small search after a failed proof. `workers` are processes, so a script that wants
     several needs `if __name__ == "__main__"`. `all_sizes` is `--all-sizes`. Raises `TidegaugeError` for whatever is
     wrong in what was given."""
-    from tidegauge.checker.certify._internal.request import requested
+    from tidegauge.checker._decide.request import requested
 
     with sized_for_proofs():
         subject, run_certify = requested(_spec(spec), all_sizes, {**(features or {}), **(bounds or {})})

@@ -10,10 +10,10 @@ from dataclasses import dataclass, replace
 from typing import Final
 
 from tidegauge.checker._decide.deep import BRIEFLY
-from tidegauge.checker._decide.evidence import Evidence, Exhausted
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.searches import affordable, if_complete
 from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker._evidence.verdict import Evidence, Exhausted
 from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.limits import LimitReached
@@ -26,7 +26,7 @@ from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.language.expr import disjunction, negate
 from tidegauge.model.language.formula import Formula, Shape
-from tidegauge.model.language.protocol import Predicate
+from tidegauge.model.language.protocol import Predicate, Protocol
 
 MOST_STATES: Final = 500_000
 
@@ -110,6 +110,15 @@ def _touched(inquiry: Inquiry, spec: Spec) -> list[str]:
         watches_all = RESTRICTS in spec.document.data and bool(design_of(spec).effects)
         usual = {each.name for each in protocol.actions if each.possible and watches_all}
         return [name for name in names if name in usual or runs_custom_code(protocol._stagers.get(name))]
+
+
+def custom_actions(protocol: Protocol) -> list[str]:
+    """Those that the user defines, and then those that run the user's code."""
+    from tidegauge.checker._show.calls import runs_custom_code
+
+    own = [each.name for each in protocol.actions if each.place and not each.place.is_ours]
+    others = (each.name for each in protocol.actions if each.name not in own)
+    return [*own, *(name for name in others if runs_custom_code(protocol._stagers.get(name)))]
 
 
 def _sought(inquiry: Inquiry, wanted: set[str]) -> Iterator[Evidence]:

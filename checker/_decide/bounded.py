@@ -12,7 +12,7 @@ from tidegauge.checker._decide.plans import Command
 from tidegauge.checker._decide.searches import full_search
 from tidegauge.checker.explore._origin.spec_origin import as_begun
 from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import Observer
+from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.reduced._internal.advice import advised
@@ -25,10 +25,9 @@ if TYPE_CHECKING:
     from tidegauge.checker.spec import Spec
 
 
-def at_own_bounds(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
+def at_own_bounds(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
     if (begun := as_begun(spec, options.resume)) is not spec:
-        return replace(at_own_bounds(begun, options, observer, command), _spec=begun)
-    clock = options.clock(observer)
+        return replace(at_own_bounds(begun, options, clock, command), _spec=begun)
     try:
         inquiry = Inquiry.of(spec, with_method(spec, options, command), clock)
         if _has_runs(spec, inquiry.protocol) and not (options.method or needing_search(options)):

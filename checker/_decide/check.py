@@ -18,8 +18,7 @@ if TYPE_CHECKING:
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Raises what `run.check` raises."""
     if spec.document.data.get("method") != SIZELESS:
-        return at_own_bounds(spec, options, observer, command)
-    from tidegauge.checker._decide.sizes.attempts import Attempts
-    from tidegauge.checker._decide.sizes.growth import at_chosen_bounds
+        return at_own_bounds(spec, options, options.clock(observer), command)
+    from tidegauge.checker._decide.sizes.answer import at_chosen_bounds
 
-    return at_chosen_bounds(Attempts(spec, options, observer, command))
+    return at_chosen_bounds(spec, options, options.clock(observer), command)

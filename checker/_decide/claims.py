@@ -8,14 +8,16 @@ from dataclasses import replace
 
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.actions import Survey
-from tidegauge.checker._decide.evidence import Evidence, Inductive, Scope, judged
 from tidegauge.checker._decide.induction import Proof
 from tidegauge.checker._decide.inquiry import Inquiry, fits_a_search
 from tidegauge.checker._decide.learning import Lessons
+from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker._evidence.scope import Scope
+from tidegauge.checker._evidence.verdict import Evidence, Inductive, judged
 from tidegauge.checker.certify.diagnosis import counterexample, root_cause, tested
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import Clock
+from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.prove.induction import InductionCertificate, Reason
 from tidegauge.checker.spec import Spec
@@ -39,6 +41,21 @@ def for_proof(spec: Spec, options: Options, clock: Clock) -> Inquiry:
         whole = spec.full_protocol()
         _, protocol = whole.lemmas, replace(whole.selecting(spec.invariants, ()), progress=())
     return Inquiry(protocol, whole, spec, replace(options, method=QUICK), clock, spec.never_enabled, needs_proof=True)
+
+
+def certify_within_bounds(
+    spec: Spec, options: Options, observer: Observer = SILENT, diagnose: bool = True
+) -> Certification:
+    want_no_audit(options)
+    if spec.unbounded:
+        what = f"an inductive proof needs a number for {' and '.join(spec.unbounded)}"
+        raise UsageError(what, instead="Give one, or use --all-sizes")
+    clock = options.clock(observer)
+    found = Certification(spec, tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants), phases=clock.seconds)
+    try:
+        return certification(found, for_proof(spec, options, clock), diagnose)
+    except KeyboardInterrupt as interruption:
+        return replace(found, stopped=reason_of(interruption))
 
 
 def certification(found: Certification, inquiry: Inquiry, diagnose: bool) -> Certification:
@@ -102,10 +119,14 @@ def with_refutations(found: Certification, inquiry: Inquiry) -> Certification:
 
 
 def with_actions(found: Certification, inquiry: Inquiry) -> Certification:
-    """With the actions of custom code that never run. At other bounds than the proof's, they are only not seen."""
+    """With the thresholds of custom code that are out of reach, and its actions that never run. At other bounds than
+    the proof's, those are only not seen."""
     spec, is_exact = found.spec, inquiry.is_searchable and not found.any_size
     if not spec.code:
         return found
+    with inquiry.clock.phase("staging", to_the_end=True):
+        missing = out_of_reach(spec, {*spec.all_bounds()} - {*found.any_size})
+        found = replace(found, _thresholds=tuple(f"{name} {each.text}." for name, each in missing.items()))
     if not inquiry.is_searchable and spec.written_source:
         with suppress(ModelError, SpecError, UsageError):
             inquiry = for_proof(spec._resized(spec.written_source.used_bounds()), inquiry.options, inquiry.clock)
@@ -124,13 +145,13 @@ def updated(
     """A claim is proved up to model errors, and `Certification.is_proved` asks that there are none."""
     dropped, by_name = {each.name: each for each in certificate.dropped}, {e.name: e for e in protocol.properties}
     proofs = [each for each in evidence if isinstance(each, Inductive)]
-    scope, up_to_errors = Scope.of(protocol, found.spec), [replace(each, in_domains=True) for each in proofs]
+    scope = Scope.of(protocol, found.spec)
 
     def claim(predicate: Predicate) -> Claim:
         name, summary = predicate.name, " ".join(predicate.summary.split())
         if isinstance(predicate, LivenessProperty):
             return Claim(name, Status.LIVENESS, summary)
-        holds = judged(scope, predicate, up_to_errors).verdict is Verdict.HOLDS
+        holds = judged(scope, predicate, proofs, up_to_errors=True).verdict is Verdict.HOLDS
         if holds or name not in dropped:
             return Claim(name, Status.PROVED if holds else Status.UNKNOWN, summary)
         number = dropped[name].step

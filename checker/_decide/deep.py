@@ -7,12 +7,12 @@ from dataclasses import replace
 from itertools import chain, islice
 from typing import TYPE_CHECKING, Any, Final
 
-from tidegauge.checker._decide.evidence import Evidence
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.known_runs import stored_witnesses
 from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker._decide.searches import SECOND_SEARCH, SHORT, first_states, trial_search
 from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker._internal.notes import tell_so_far, warn_cannot_hold
 from tidegauge.checker._internal.sliced import Sliced, only_smaller_text
 from tidegauge.checker.cache import code_hash, key_of
@@ -93,7 +93,7 @@ def _unless_in_vain(inquiry: Inquiry, turns: Iterator[Evidence]) -> Iterator[Evi
 def width(inquiry: Inquiry, states: int) -> Iterator[Evidence]:
     """Continues the width search for counterexamples, up to this many states in all."""
     while inquiry.is_large and not inquiry.has_fault and (goals := inquiry.refutable):
-        search = inquiry.shared(width_of)
+        inquiry.make_room(keep=(search := inquiry.shared(width_of)))
         before = search.states
         trace = search.advance(states, [each.name for each in goals])
         _count(inquiry, search.states - before)
@@ -105,6 +105,12 @@ def width(inquiry: Inquiry, states: int) -> Iterator[Evidence]:
                 warn_cannot_hold(inquiry.clock.observer, _FAULT)
             return
         yield from sampled(inquiry, trace)
+
+
+def brief_width(inquiry: Inquiry) -> Iterator[Evidence]:
+    """In a model that is known to be large."""
+    inquiry.is_large = True
+    yield from width(inquiry, min(BRIEFLY, inquiry.options.max_states or BRIEFLY))
 
 
 def sampled(inquiry: Inquiry, trace: Trace) -> Iterator[Evidence]:

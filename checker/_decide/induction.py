@@ -9,9 +9,9 @@ from itertools import islice
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._decide.actions import Survey
-from tidegauge.checker._decide.evidence import Inductive
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker._evidence.verdict import Inductive, Receipt
 from tidegauge.checker.cache import code_hash, key_of, version_of
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelFault
@@ -85,15 +85,14 @@ def _stored_or_proved(
 
     proof, cache = inquiry.shared(Proof), inquiry.options.kept()
     proof.goals, proof.certificate = goals, None
-    key, proved = key_of(proof.key(protocol), str(rounds)), set[str]()
-    if (stored := recall(cache, key, set)) is not None:
-        yield Inductive(inquiry.scope_of(protocol), [each for each in goals if each.name in stored], in_domains=True)
+    key = key_of(proof.key(protocol), str(rounds))
+    if stored := recall(cache, key, Receipt):
+        yield stored.proof(inquiry.scope_of(protocol), goals)
         return
     with suppress(TooWide):
-        for found in islice(proof.rounds(protocol), rounds):
-            yield found
-            proved = {each.name for each in goals if found.in_domains and found.covers(each)}
-    remember(cache, key, proved)
+        yield from islice(proof.rounds(protocol), rounds)
+    if proof.certificate:
+        remember(cache, key, Receipt(proof.certificate, goals))
 
 
 def _can_move(protocol: Protocol) -> bool:

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+import gc
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import takewhile
+from math import inf
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
 
-from tidegauge.checker._decide.account import Account
-from tidegauge.checker._decide.evidence import Evidence, Ran, Reached, Scope, best_trace, judged
+from tidegauge.checker._account import Account
+from tidegauge.checker._evidence.scope import Scope
+from tidegauge.checker._evidence.verdict import Evidence, Ran, Reached, best_trace, judged
 from tidegauge.checker.exercise import with_situations
+from tidegauge.checker.limits import resident_memory
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome
@@ -52,11 +56,15 @@ class Inquiry:
     needs_proof: bool = False
     #: Whether an action that never runs can fail the command.
     judges_idle: bool = False
+    #: The bounds that can keep a threshold out of reach, if not all.
+    limiting: Collection[str] | None = None
 
     evidence: list[Evidence] = field(default_factory=list, init=False)
     account: Account = field(default_factory=Account, init=False)
     #: Whether the last breadth-first search ended only because the model has more states than its budget.
     is_large: bool = field(default=False, init=False)
+    #: The sizes of the whole levels of the last search.
+    levels: Sequence[int] = field(default=(), init=False)
     #: Whether a sampled state has a model error.
     has_fault: bool = field(default=False, init=False)
     #: The counts of the short search, and of the search that ended the inquiry. They have no verdicts.
@@ -78,7 +86,7 @@ class Inquiry:
                 if self.limit or self.searched or (self.options.method == QUICK and self.refuted):
                     break
                 for each in method(self):
-                    self.scope.require(each)
+                    each.require_for(self.scope)
                     self.evidence.append(each)
         except KeyboardInterrupt as interruption:
             self.limit = interruption
@@ -189,6 +197,14 @@ class Inquiry:
         if make not in self._shared:
             self._shared[make] = make(self)
         return cast("_Shared", self._shared[make])
+
+    def make_room(self, keep: object = None) -> None:
+        """Frees the memory of paused engines, unless it is little beside the limit. They repeat their work if a later
+        method needs them, so that only the time depends on this."""
+        paused = [each for each in self._shared.values() if each is not keep and hasattr(each, "release")]
+        is_scarce = 4 * resident_memory() > (self.clock.most_memory or inf)
+        if is_scarce and sum(each.release() for each in paused):
+            gc.collect()
 
     @cached_property
     def symmetry(self) -> SymmetryCertificate | None:

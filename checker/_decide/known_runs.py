@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import cache
 from itertools import chain, islice
 from typing import Final
 
-from tidegauge.checker._decide.account import KNOWN, LISTED
-from tidegauge.checker._decide.evidence import Evidence
+from tidegauge.checker._account import KNOWN, LISTED
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.replayer import Replayer, Run, recast, run_of, without_needless_steps
+from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.shipped import counterexamples_folder
@@ -41,8 +40,7 @@ def listed_runs(inquiry: Inquiry) -> Iterator[Evidence]:
 def along(inquiry: Inquiry, traces: Sequence[Trace], method: str) -> Iterator[Evidence]:
     """These counterexamples, with the witnesses and actions on their way."""
     for each in (*traces, *Replayer(inquiry.protocol).traces(map(run_of, traces), inquiry.protocol.witnesses)):
-        found = inquiry.reached(each, method)
-        yield replace(found, scope=replace(found.scope, bounds=inquiry.scope.bounds))  # a window's runs are runs too
+        yield inquiry.reached(each, method)
     yield inquiry.ran({step.action for trace in traces for step in trace.steps})
 
 

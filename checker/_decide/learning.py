@@ -1,4 +1,4 @@
-"""After a failed induction: learn the missing lemmas, or else show the step that the proof fails on.
+"""After a failed induction: learn the missing lemmas.
 
 The learner is not trusted, and neither are stored lemmas. Only the induction checker's certificate is evidence.
 """
@@ -13,20 +13,19 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker._decide.actions import Survey
 from tidegauge.checker._decide.deep import sampled
-from tidegauge.checker._decide.evidence import Evidence, Inductive
 from tidegauge.checker._decide.induction import Proof
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker._internal.notes import tell_so_far
+from tidegauge.checker._evidence.verdict import Evidence, Inductive
 from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.trace import Trace
-from tidegauge.model.language.evaluate import evaluate, step_text
+from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Predicate
 
 if TYPE_CHECKING:
     from tidegauge.checker._learn.learner import Learner
     from tidegauge.checker._learn.lemmas import Learned
-    from tidegauge.checker.prove.induction import Dropped, InductionCertificate
+    from tidegauge.checker.prove.induction import InductionCertificate
 
 
 @dataclass
@@ -58,6 +57,11 @@ class Lessons:
         """Survives edits to the spec and its code."""
         spec = self.inquiry.spec
         return key_of(code_hash(__name__), str(spec.path.resolve()) if spec and spec.path else self.exact_key)
+
+    def release(self) -> bool:
+        if is_paused := self.learner is not None:
+            self.names, self.learner = (), None
+        return is_paused
 
     def strongest(self) -> InductionCertificate | None:
         return self.certificate or self.inquiry.shared(Proof).failed()
@@ -102,6 +106,7 @@ def learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
     from tidegauge.checker._learn.learner import Learner
     from tidegauge.checker.prove.circuit import TooWide
 
+    inquiry.make_room(keep=lessons)
     if lessons.names != (names := [each.name for each in goals]):
         guesses = recall(options.kept(), lessons.lasting_key, dict)
         unproved = [each for each in goals if each.name not in given.names]
@@ -148,45 +153,3 @@ def _whether_idle(inquiry: Inquiry, action: str, work: int) -> Iterator[Evidence
     elif stored and (given := lessons.strongest()):
         certificate = confirmed(whole, [goal], given, restored(whole, stored).lemmas, options, inquiry.clock)
         yield Inductive.of(certificate, whole, inquiry.spec)
-
-
-def failed_step(inquiry: Inquiry) -> Iterator[Evidence]:
-    """Says at once where induction failed, since what follows may take minutes."""
-    if cause := _cause(inquiry):
-        inquiry.note(failure=_failure(inquiry, cause))
-        if inquiry.is_large or inquiry.needs_proof:
-            tell_so_far(inquiry.clock.observer, f"{inquiry.account.failure} Looking for a bug and for lemmas.")
-    yield from ()
-
-
-def diagnosis(inquiry: Inquiry) -> Iterator[Evidence]:
-    """The counterexample to induction: the one nearest to a reachable state if the learner knows it, else a small
-    one."""
-    if cause := _cause(inquiry):
-        from tidegauge.checker.certify.diagnosis import counterexample
-
-        lessons = inquiry.shared(Lessons)
-        nearest, lessons.learner = lessons.learner and lessons.learner.nearest(), None  # a search may need its memory
-        with inquiry.clock.phase("minimising"):
-            shown = counterexample(inquiry.whole, nearest or cause, _as_it_is=nearest is not None)
-        inquiry.note(failure=_failure(inquiry, nearest or cause), counterexample=shown)
-    yield from ()
-
-
-def _cause(inquiry: Inquiry) -> Dropped | None:
-    will_be_searched = (inquiry.opening.explored.complete if inquiry.opening else True) and not inquiry.needs_proof
-    if will_be_searched or not inquiry.provable or (certificate := inquiry.shared(Proof).failed()) is None:
-        return None
-    from tidegauge.checker.certify.diagnosis import root_cause
-
-    return root_cause(certificate, inquiry.whole.lemmas, inquiry.provable)
-
-
-def _failure(inquiry: Inquiry, cause: Dropped) -> str:
-    if inquiry.has_fault:
-        return inquiry.account.failure
-    if cause.step is None:
-        return f"Induction fails: {cause.name} is false initially."
-    step = step_text(inquiry.whole, inquiry.whole.steps[cause.step])
-    claim = f"that {cause.name}" if cause.name[0].islower() and " " in cause.name else cause.name
-    return f"Induction fails: {step} is not shown to preserve {claim}."

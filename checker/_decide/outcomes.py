@@ -7,11 +7,12 @@ from dataclasses import replace
 
 from tidegauge.checker._decide.actions import Survey
 from tidegauge.checker._decide.inquiry import Inquiry
-from tidegauge.checker.exercise import with_exercise
+from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker.exercise import with_exercise, with_thresholds
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.outcome import InvariantOutcome, Outcome, unfinished
+from tidegauge.checker.outcome import Exercise, InvariantOutcome, Outcome, unfinished
 from tidegauge.checker.text import listed
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.language._internal.step_invariants import StepInvariant
@@ -21,6 +22,7 @@ from tidegauge.model.language.protocol import LivenessProperty, Predicate, Proto
 
 def outcome_of(inquiry: Inquiry, method: str) -> Outcome:
     """Raises a model error that a search has met, unless there is a counterexample too."""
+    thresholds = _thresholds(inquiry)
     protocol, survey, outcome = inquiry.protocol, inquiry.shared(Survey), _extent(inquiry)
     properties = (*protocol.invariants, *protocol.progress)
     has_looked = not inquiry.limit and (inquiry.searched or not inquiry.refuted)
@@ -44,7 +46,19 @@ def outcome_of(inquiry: Inquiry, method: str) -> Outcome:
         outcome = replace(outcome, _account=replace(inquiry.account, failure="", counterexample=None))
     if not outcome.explored.complete:  # a complete search knows better
         outcome = replace(outcome, never_enabled=survey.idle, _seen=survey.seen, _unseen=survey.unseen)
-    return with_exercise(outcome, protocol, inquiry.watched).or_fault()
+    outcome = with_thresholds(with_exercise(outcome, protocol, inquiry.watched), thresholds)
+    return (replace(outcome, _spec=inquiry.spec) if inquiry.scope.is_chosen else outcome).or_fault()
+
+
+def _thresholds(inquiry: Inquiry) -> dict[str, Exercise]:
+    verdicts = (inquiry.verdict(each).verdict for each in (*inquiry.protocol.invariants, *inquiry.protocol.progress))
+    if inquiry.spec and inquiry.spec.code and inquiry.tests_vacuity and not inquiry.limit and Verdict.HOLDS in verdicts:
+        try:
+            with inquiry.clock.phase("staging"):
+                return out_of_reach(inquiry.spec, inquiry.limiting)
+        except KeyboardInterrupt as interruption:
+            inquiry.limit = interruption
+    return {}
 
 
 def _extent(inquiry: Inquiry) -> Outcome:

@@ -8,12 +8,29 @@ from functools import partial
 from typing import Final
 
 from tidegauge.checker._decide.actions import actions, actions_after_learning
-from tidegauge.checker._decide.deep import MOST_SAMPLED, before_proof, before_search, smaller_bounds, width, witnesses
+from tidegauge.checker._decide.causes import diagnosis, failed_step
+from tidegauge.checker._decide.deep import (
+    MOST_SAMPLED,
+    before_proof,
+    before_search,
+    brief_width,
+    smaller_bounds,
+    width,
+    witnesses,
+)
 from tidegauge.checker._decide.induction import certified, idle_induction, induction
 from tidegauge.checker._decide.inquiry import Method
 from tidegauge.checker._decide.known_runs import known_runs
-from tidegauge.checker._decide.learning import diagnosis, failed_step, idle_learning, learning, recalled_lemmas
-from tidegauge.checker._decide.searches import last_search, remaining_search, second_search, short_search, third_search
+from tidegauge.checker._decide.learning import idle_learning, learning, recalled_lemmas
+from tidegauge.checker._decide.searches import (
+    first_look,
+    last_search,
+    remaining_search,
+    search_if_proved,
+    second_search,
+    short_search,
+    third_search,
+)
 
 #: After a failed induction, the searches for a bug and for lemmas take ever longer turns.
 SHORT_TURNS: Final = (partial(width, states=500_000), partial(learning, work=6_000), partial(width, states=4_000_000))
@@ -31,6 +48,10 @@ _IF_UNSEEN: Final = (_IDLE_TURN, actions_after_learning)
 
 AUTO: Final = (short_search, actions, induction, *_IF_UNPROVED, *_IF_UNSEEN, witnesses, remaining_search)
 QUICK: Final = (known_runs, before_search, short_search, before_proof, *AUTO[1:])
+#: At the sizes that `sizes/` chooses: a breadth-first search, the start of a proof, and where induction fails.
+FIRST_LOOK: Final = (first_look,)
+ONE_SIZE: Final = (actions, induction, witnesses, search_if_proved)
+DEEP: Final = (brief_width,)
 #: For a caller that has looked for a counterexample already, and has more to try.
 PROOF_FIRST: Final = (actions, induction, witnesses, remaining_search)
 
@@ -58,5 +79,5 @@ GATE: Final = Command(judges_idle=True)
 #: For `compare`, `overview`, `diff` and `shrink`.
 EXACT: Final = Command(compares_lengths=True)
 STRETCH: Final = Command(tests_vacuity=False)
-#: For `assess`, and for one size among several.
+#: For `assess`.
 VERDICT_ONLY: Final = Command(auto=PROOF_FIRST, tests_vacuity=False)

@@ -7,9 +7,10 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._decide.counts import explored_by, summary_of
-from tidegauge.checker._decide.evidence import Evidence, Exhausted, Ran, Reached, Scope, best_trace
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker._evidence.scope import Scope
+from tidegauge.checker._evidence.verdict import Evidence, Exhausted, Ran, Reached, best_trace
 from tidegauge.checker.cache import Cache, code_hash, key_of
 from tidegauge.checker.explore._origin.spec_origin import origin_of
 from tidegauge.checker.limits import LimitReached
@@ -32,6 +33,8 @@ if TYPE_CHECKING:
 SHORT: Final = 50_000
 #: After a failed proof, a search that ends within this many states is cheaper than anything else.
 SECOND_SEARCH: Final = 1_000_000
+#: Nearly every wrong policy fails within this many.
+FIRST_STATES: Final = 1_500_000
 #: Divided by a model's size, the states that cost about as much as a long turn of learning.
 _THIRD_SEARCH: Final = 200_000_000_000
 _MOST_IN_THIRD: Final = 30_000_000
@@ -52,9 +55,19 @@ def short_search(inquiry: Inquiry) -> Iterator[Evidence]:
 
 
 def second_search(inquiry: Inquiry) -> Iterator[Evidence]:
-    """A model that is small enough is simply searched."""
+    """A model that is small enough, or is forecast to be, is simply searched."""
+    from tidegauge.checker.explore.core.forecast import expected_states
+
     if inquiry.is_large and inquiry.undecided and not inquiry.account.learned:
         yield from trial_search(inquiry, SECOND_SEARCH)
+        forecast = expected_states(inquiry.levels) if inquiry.levels[1:] else None
+        if (
+            not inquiry.searched
+            and inquiry.refutable
+            and forecast
+            and SECOND_SEARCH < affordable(inquiry) >= forecast[1]
+        ):
+            yield from trial_search(inquiry, affordable(inquiry))
 
 
 def third_search(inquiry: Inquiry) -> Iterator[Evidence]:
@@ -119,6 +132,19 @@ def full_search(inquiry: Inquiry) -> Iterator[Evidence]:
     yield from found
 
 
+def first_look(inquiry: Inquiry) -> Iterator[Evidence]:
+    """Until every invariant is violated, in a model that is known to be large."""
+    most, names = inquiry.options.max_states or FIRST_STATES, frozenset(inquiry.protocol.invariant_names)
+    inquiry.searched, found = _searched(
+        inquiry, inquiry.watched, replace(inquiry.options, max_states=most, _until=names)
+    )
+    yield from found
+
+
+def search_if_proved(inquiry: Inquiry) -> Iterator[Evidence]:
+    yield from () if inquiry.unproved else remaining_search(inquiry)
+
+
 def remaining_search(inquiry: Inquiry) -> Iterator[Evidence]:
     """For what is not proved, until all of it is found."""
     options = inquiry.options
@@ -160,6 +186,7 @@ def _for_remainder(inquiry: Inquiry, options: Options) -> tuple[Outcome, list[Ev
 
 
 def _searched(inquiry: Inquiry, protocol: Protocol, options: Options) -> tuple[Outcome, list[Evidence]]:
+    inquiry.make_room()
     clock = inquiry.clock
     with gathered(options, clock) as cluster:
         report = None if protocol.wants_fairness else symmetry_report(protocol, options, clock)
@@ -168,6 +195,7 @@ def _searched(inquiry: Inquiry, protocol: Protocol, options: Options) -> tuple[O
         except CutShort as limit:
             inquiry.limit = limit
             return unfinished((), limit.stopped), [inquiry.reached(each, SEARCH) for each in limit.settled.values()]
+        inquiry.levels = search.exploration.level_sizes[:-1]
         is_unbounded = isinstance(search, WindowSearch)
         scope = Scope.of(search.protocol, inquiry.spec) if is_unbounded else inquiry.scope_of(search.protocol)
         counts, found = summary_of(inquiry, search, report), list[Evidence]()

@@ -12,6 +12,7 @@ from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
+from itertools import islice
 from typing import Final
 
 import numpy as np
@@ -44,7 +45,7 @@ class Width:
     a step left its domain. Symmetry is not used."""
 
     def __init__(self, prepared: Prepared, options: Options, clock: Clock, seed: int = 0) -> None:
-        self.states = 0
+        self.states = self._recorded = 0
         self.taken: set[str] = set()
         self.met_fault = False
         self._prepared, self._options, self._clock, self._seed = prepared, options, clock, seed
@@ -72,6 +73,10 @@ class Width:
         with self._clock.phase("replaying", to_the_end=True):
             return confirmed(replay(self._protocol, self._predicates[min(met)], *self._met[min(met)]))
 
+    def release(self) -> bool:
+        """Drops its states, if it has any. The next `advance` finds them again."""
+        return vars(self).pop("_batches", None) is not None
+
     def shrunk(self, trace: Trace) -> Trace:
         """A trace to the same target that is no longer, and has fewer kinds of action if possible."""
         best = trace
@@ -96,10 +101,10 @@ class Width:
 
     @cached_property
     def _batches(self) -> Iterator[tuple[Attempt, int]]:
-        return _restarting(self._prepared, self._options.kept(), self._plan)
+        return islice(_restarting(self._prepared, self._options.kept(), self._plan), self._recorded, None)
 
     def _record(self, attempt: Attempt, count: int) -> None:
-        self.states += count
+        self.states, self._recorded = self.states + count, self._recorded + 1
         self.met_fault |= attempt.met_fault
         self._met = attempt.met | self._met
         self.taken.update(self._protocol.steps[number].action for number in (attempt.taken > self._steps).nonzero()[0])

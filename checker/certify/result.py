@@ -92,6 +92,7 @@ class Certification:
     #: Actions with custom code that never run, and those that were only not seen to.
     _idle: tuple[str, ...] = field(default=(), kw_only=True)
     _unseen: tuple[str, ...] = field(default=(), kw_only=True)
+    _thresholds: tuple[str, ...] = field(default=(), kw_only=True)  # a sentence for each that is out of reach
 
     @property
     def _refutation(self) -> Trace | None:
@@ -107,7 +108,7 @@ class Certification:
     def _warnings(self) -> list[str]:
         """How what is claimed differs from what the user asked for."""
         kept = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
-        return [*spec_warnings(self.spec), *map(kept.format, self.inherited), *self._design.warnings]
+        return [*self._thresholds, *spec_warnings(self.spec), *map(kept.format, self.inherited), *self._design.warnings]
 
     @property
     def unproved(self) -> tuple[Claim, ...]:

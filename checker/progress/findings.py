@@ -9,7 +9,8 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TypeAlias
 
-from tidegauge.checker._decide.evidence import Evidence, Exhausted, Reached, Scope, judged
+from tidegauge.checker._evidence.scope import Scope
+from tidegauge.checker._evidence.verdict import Evidence, Exhausted, Reached, judged
 from tidegauge.checker.cache import Cache
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Clock

@@ -18,6 +18,7 @@ from tidegauge.model.language._internal.network import Network
 from tidegauge.model.language._internal.records import Whereabouts
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._internal.subsets import Subsets
+from tidegauge.model.language._margins import Margins
 from tidegauge.model.language.domains import (
     Domain,
     Key,
@@ -133,6 +134,8 @@ class Protocol:
     _conflict: tuple[tuple[str, str], ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Warnings about custom lines, for the gate, and for a cache to give again.
     _cautions: tuple[Caution, ...] = field(default=(), compare=False, repr=False, kw_only=True)
+    #: Of the comparisons in custom code.
+    _margins: Mapping[str, Margins] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
 
     @cached_property
     def lemmas(self) -> tuple[Predicate, ...]:

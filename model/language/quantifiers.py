@@ -27,6 +27,7 @@ from tidegauge.model.language._internal.methods import strict
 from tidegauge.model.language._internal.sets import combined_sets
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._internal.sources import Computed
+from tidegauge.model.language._margins import compared
 from tidegauge.model.language.domains import INT, Bool, Option, Range, Scalar, Set
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.runs import Claim
@@ -133,8 +134,8 @@ def _extreme(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, ...
     if not items:
         raise ModelError("minimum() and maximum() need at least one value", where=here(), instead="Give one value")
     result = lift(items[0], Range(0, 0))
-    for item in items[1:]:
-        result = pick(result, lift(item, Range(0, 0)))
+    for operand, item in enumerate(items[1:]):
+        result = pick(*compared(result, "<>", lift(item, Range(0, 0)), 0 if only_one else operand))
     return number(result)
 
 

@@ -16,6 +16,7 @@ from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.clashes import Clash, any_occurs
 from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._margins import compared
 from tidegauge.model.language.domains import BOOL, INT, Bool, Enum, Json, Option, Range, Scalar, Scalarset
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
@@ -47,7 +48,7 @@ class Scalarlike:
         self.domain = domain
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic, as in every embedded language
-        same = ex.equal(self.expr, lift(other, self.domain))
+        same = ex.equal(*compared(self.expr, "==", lift(other, self.domain)))
         for option, value in ((self, other), (other, self)):
             if isinstance(option, Scalarlike) and isinstance(option.domain, Option) and option.expr.sort == INT:
                 ours, theirs = (any_occurs(clashes_of(each, option.domain)) for each in (option, value))
@@ -223,6 +224,9 @@ class Number(Scalarlike):
             what = f"{operator} is limited to {LARGEST_TABLE:,} values and 60 bits, and this number is in {low}..{high}"
             raise ModelError(what, where=here(), instead="Use a smaller range")
 
+        if operator != "**":
+            compared(self.expr, "<", right)
+
         def table(first: int, last: int) -> Expr:
             if first == last:
                 return ex.constant(compute(first, right.value))
@@ -232,16 +236,16 @@ class Number(Scalarlike):
         return number(table(low, high))
 
     def __lt__(self, other: object) -> Truth:
-        return _atom(ex.less(self.expr, lift(other, self.domain)), self._fixed_with(other))
+        return _atom(ex.less(*compared(self.expr, "<", lift(other, self.domain))), self._fixed_with(other))
 
     def __gt__(self, other: object) -> Truth:
-        return _atom(ex.less(lift(other, self.domain), self.expr), self._fixed_with(other))
+        return _atom(ex.less(*compared(lift(other, self.domain), "<", self.expr)), self._fixed_with(other))
 
     def __le__(self, other: object) -> Truth:
-        return _atom(ex.at_most(self.expr, lift(other, self.domain)), self._fixed_with(other))
+        return _atom(ex.negate(ex.less(*compared(lift(other, self.domain), "<", self.expr))), self._fixed_with(other))
 
     def __ge__(self, other: object) -> Truth:
-        return _atom(ex.at_most(lift(other, self.domain), self.expr), self._fixed_with(other))
+        return _atom(ex.negate(ex.less(*compared(self.expr, "<", lift(other, self.domain)))), self._fixed_with(other))
 
     def __bool__(self) -> bool:
         """An option has no truth, since its none is stored as a number."""

@@ -30,6 +30,7 @@ from tidegauge.model.language._internal.messages import want_outermost
 from tidegauge.model.language._internal.source_location import definition, here, returned_at
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._internal.updates import check_reliances, possible_errors, step_of, want_no_gap
+from tidegauge.model.language._margins import ACTIONS, Margins, recorded
 from tidegauge.model.language.asking import Staged
 from tidegauge.model.language.domains import Domain, Record, Scalar, leaf_count
 from tidegauge.model.language.drawing import Drawer
@@ -82,6 +83,7 @@ class _Stage:
     staged: Staged
     has_after: bool = False  # the function is also given the state after a step, as further cells
     cautions: dict[Caution, None] = field(default_factory=dict)
+    margins: dict[str, Margins] = field(default_factory=dict)
     only: Container[str] | None = None  # the steps to stage, as traces name them; by default all
 
     def draft(self, shows_gaps: bool = False) -> Draft:
@@ -141,9 +143,7 @@ def protocol(
     stage = _Stage(record := Record(**variables), domains or {}, mechanisms or {}, Staged(cells_of(record)), only=_only)
     actions, invariants, witnesses = [*actions, *network_actions(variables)], list(invariants), list(witnesses)
     progress, terminal, lemmas = list(progress), list(terminal), list(lemmas)
-    for function in actions:
-        stage.staged.add(*_stage_action(stage, _marked(function, ActionFunction, "@action")))
-    stage.staged.complete = True
+    _stage_actions(stage, actions)
     result = Protocol(
         name=name,
         variables=dict(variables),
@@ -161,6 +161,7 @@ def protocol(
         _meanings=checked_meanings(variables, meanings or {}),
         _stagers=_stagers(stage, [*lemmas, *terminal, *actions, *invariants, *witnesses, *progress], initial),
         _cautions=tuple(stage.cautions),
+        _margins=stage.margins,
     )
     result.check()
     want_tellable(result)
@@ -196,6 +197,7 @@ def adding(
         lemma_sources=(*to.lemma_sources, *_deferred(stage, of(Role.LEMMA))),
         _stagers={**to._stagers, **_stagers(stage, marked)},
         _cautions=(*to._cautions, *stage.cautions),
+        _margins={**to._margins, **stage.margins},
     )
     result.check()
     return result
@@ -221,6 +223,13 @@ def _marked(function: object, kind: type[Marked], mark: str) -> Marked:
     plain = getattr(function, "function", function)
     name = getattr(plain, "__name__", repr(plain))
     raise ModelError(f"{name} is not marked with {mark}", where=definition(plain), instead=f"Write {mark} above it")
+
+
+def _stage_actions(stage: _Stage, actions: Iterable[ActionFunction]) -> None:
+    with recorded(stage.margins, ACTIONS):
+        for function in actions:
+            stage.staged.add(*_stage_action(stage, _marked(function, ActionFunction, "@action")))
+    stage.staged.complete = True
 
 
 def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list[Step]]:
@@ -347,7 +356,8 @@ def _stage_predicate(stage: _Stage, marked: PredicateFunction) -> Predicate:
         what = f"{marked.name} is marked with {marked.role.value} but listed as a state predicate"
         raise ModelError(what, where=definition(marked.function), instead="Give it to protocol(progress=[…])")
     of_steps = marked.role is Role.INVARIANT and compares_states(marked.function)
-    formula = _condition(replace(stage, has_after=True) if of_steps else stage, marked.function)
+    with recorded(stage.margins, marked.name):
+        formula = _condition(replace(stage, has_after=True) if of_steps else stage, marked.function)
     parts = marked.name, formula, definition(marked.function), inspect.getdoc(marked.function) or ""
     situations = tuple(_stage_situation(stage, each) for each in marked.situations)
     if of_steps:
@@ -379,9 +389,11 @@ def _stage_progress(
 def _stage_liveness(stage: _Stage, marked: PredicateFunction) -> LivenessProperty:
     function = marked.function
     if marked.role is Role.ALWAYS_REACHABLE:
-        claim = Claim(Course.ALWAYS_REACHABLE, _condition(stage, function))
+        with recorded(stage.margins, marked.name):
+            claim = Claim(Course.ALWAYS_REACHABLE, _condition(stage, function))
     elif marked.role is Role.PROGRESS:
-        claim = _claim(stage, function)
+        with recorded(stage.margins, marked.name):
+            claim = _claim(stage, function)
     else:
         what = f"{function.__name__} is marked with {marked.role.value} but listed as a liveness property"
         raise ModelError(what, where=definition(function), instead="Mark it with @progress or @always_reachable")

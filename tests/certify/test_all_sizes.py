@@ -11,8 +11,8 @@ from click.testing import CliRunner
 from shipped import KAFKA_SPECS
 
 import tidegauge
+from tidegauge.checker._decide.request import requested
 from tidegauge.checker._decide.sizes.proof import SMALL, certify_all_sizes
-from tidegauge.checker.certify._internal.request import requested
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.cli.certify import command
 from tidegauge.checker.observer import SILENT

@@ -32,15 +32,14 @@ checker/options
 checker/_show  checker/mutants  checker/prove
 checker/coverage  checker/spec
 checker/_restrictions  checker/_tla  checker/compile  checker/trace
-checker/_decide/account
+checker/_account
 checker/outcome  checker/explore  checker/export
-checker/_decide/evidence  checker/_learn  checker/exercise  checker/search
+checker/_evidence  checker/_learn  checker/exercise  checker/search
 checker/audit  checker/progress  checker/reduced  checker/simulate
 checker/_width
 checker/certify
 checker/_decide
 checker/certify/run  checker/run
-checker/certify/_internal/request
 checker/suite
 checker/analysis  checker/pytest_plugin
 checker/report  checker/web
@@ -252,7 +251,19 @@ def test_only_the_decider_creates_holds() -> None:
     worst_of_several = {"outcome", "suite.sweep", "_operations.assess.assessment"}
     allowed = {f"{name}:verdict" for name in (*worst_of_several, "spec.expectations")}  # the last: what a spec expects
     allowed.add("suite._internal.stretch:worst_verdict")
-    assert found - allowed == {"_decide.evidence:judged", "_decide.claims:claim"}
+    assert found - allowed == {"_evidence.verdict:judged", "_decide.claims:claim"}
+
+
+@pytest.mark.parametrize(
+    ("kind", "makers"),
+    [
+        ("Inductive", {"checker._evidence.verdict", "compat._run"}),  # a released function is told what is proved
+        ("SizelessCertificate", {"checker.prove._all_sizes.attempt"}),
+    ],
+)
+def test_only_a_prover_s_certificate_becomes_a_proof(kind, makers):
+    found = {name for name, path in modules().items() if re.search(rf"\b{kind}\(", path.read_text(encoding="utf-8"))}
+    assert found == {f"tidegauge.{name}" for name in makers}
 
 
 def test_model_knows_the_standard_library_and_itself_only() -> None:

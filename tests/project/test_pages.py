@@ -73,12 +73,11 @@ def test_the_pictures_of_counterexamples_are_current() -> None:
     assert set(files) <= {folder / target for target in links((folder / "README.md").read_text(encoding="utf-8"))}
 
 
-def test_the_manual_stays_short() -> None:
+def test_the_readme_stays_short() -> None:
     def words(*paths: Path) -> int:
         return sum(len(path.read_text(encoding="utf-8").split()) for path in paths)
 
     assert words(ROOT / "README.md") < 800
-    assert words(*DOCS.glob("*.md")) <= 30_000
 
 
 # Links

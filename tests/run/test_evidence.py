@@ -6,12 +6,14 @@ import pytest
 from tiny_protocols import tiny
 
 from tidegauge.checker._decide import store
-from tidegauge.checker._decide.evidence import Exhausted, Inductive, Ran, Reached, Scope, judged
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.replayer import Replayer
+from tidegauge.checker._evidence.scope import Scope
+from tidegauge.checker._evidence.verdict import Exhausted, Inductive, Ran, Reached, judged
 from tidegauge.checker.cache import Cache
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.prove._all_sizes.attempt import SizelessCertificate
 from tidegauge.checker.prove.induction import prove_inductive
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.trace import replay
@@ -86,7 +88,46 @@ def test_a_result_about_a_window_is_refused_for_unbounded_epochs():
     inquiry = inquiry_of(replace(SPEC, unbounded=("epochs",)))
     for each in (Inductive.of(prove_inductive(MODEL, ()), MODEL, inquiry.spec), Exhausted(inquiry.scope_of(MODEL), ())):
         with pytest.raises(InternalError):
-            inquiry.scope.require(each)
+            each.require_for(inquiry.scope)
+
+
+BOUNDED, ALL = Scope.of(MODEL, SPEC), Scope.of_any(("log_size", "records", "epochs"), SPEC)
+
+
+@pytest.mark.parametrize(
+    ("asked", "evidence", "verdict"),
+    [
+        (ALL, Reached(BOUNDED, GOALS, SHORT), "violated"),
+        (ALL, Inductive(BOUNDED, GOALS, True), "inconclusive"),
+        (ALL, Exhausted(BOUNDED, GOALS), "inconclusive"),
+        (ALL, Inductive(Scope.of_any(("epochs",), SPEC), GOALS, True), "inconclusive"),
+        (ALL, Inductive(ALL, [replace(GOALS[0], name="Other")], True), "inconclusive"),
+        (ALL, Inductive(ALL, GOALS, True), "holds"),
+        (BOUNDED, Inductive(ALL, GOALS, True), "holds"),
+    ],
+)
+def test_traces_carry_up_and_proofs_down(asked, evidence, verdict):
+    assert judged(asked, GOALS[0], [evidence]).verdict.value == verdict
+
+
+def test_scopes_with_other_rules_or_numbers_are_not_in_order():
+    fewer, other = SPEC._resized({"replicas": 2}), SPEC.changed(features={"truncation": "kip-101"})
+    for asked, evidence in (
+        (ALL, [Reached(Scope.of(MODEL, fewer), GOALS, SHORT)]),
+        (ALL, [Reached(Scope.of(MODEL, other), GOALS, SHORT)]),
+        (Scope.of(MODEL, other), [Inductive(ALL, GOALS, True)]),
+        (BOUNDED, [Reached(ALL, GOALS, SHORT)]),
+        (ALL, [Reached(BOUNDED, GOALS, SHORT), Inductive(ALL, GOALS, True)]),
+    ):
+        with pytest.raises(InternalError):
+            judged(asked, GOALS[0], evidence)
+
+
+def test_a_proof_for_all_sizes_has_the_scope_of_its_certificate():
+    certificate = SizelessCertificate(SPEC.full_protocol().content_hash, ("epochs",), GOALS)
+    assert Inductive.for_all_sizes(certificate, SPEC).scope == Scope.of_any(("epochs",), SPEC)
+    with pytest.raises(InternalError):
+        Inductive.for_all_sizes(replace(certificate, model_hash=MODEL.content_hash), SPEC)
 
 
 def test_a_certificate_of_another_protocol_is_refused():

@@ -3,16 +3,21 @@
 import json
 import shutil
 from pathlib import Path
+from types import SimpleNamespace
 
 import jsonschema
 import pytest
 from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._decide.sizes import attempts, growth
+from tidegauge.checker._decide.plans import CHECK
+from tidegauge.checker._decide.request import requested
+from tidegauge.checker._decide.sizes import growth, liveness
+from tidegauge.checker._decide.sizes.question import Question
 from tidegauge.checker._kafka.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
-from tidegauge.checker.certify.result import Certification, Claim, Status
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.prove.induction import prove_inductive
 from tidegauge.checker.report.list_specs import list_report
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
@@ -58,7 +63,9 @@ def test_a_wrong_policy_gets_a_counterexample_that_replays(policy, name, steps):
 
 @pytest.mark.slow
 @pytest.mark.thorough
-@pytest.mark.parametrize(("policy", "code"), [("rewritten.py", 0), ("keeps_committed.py", 0), ("at_most_six.py", 1)])
+@pytest.mark.parametrize(
+    ("policy", "code"), [("five_epochs.py", 1), ("rewritten.py", 0), ("keeps_committed.py", 0), ("at_most_six.py", 1)]
+)
 def test_the_long_verdicts(policy, code):
     Path("at_most_six.py").write_text(Path("at_most_two.py").read_text().replace("log_end - 2", "log_end - 6"))
     ended, found = checked(policy)
@@ -68,19 +75,42 @@ def test_the_long_verdicts(policy, code):
 
 @pytest.mark.slow
 def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
-    def unproved(spec, *_, **__):
-        return Certification(spec, (Claim("Durability", Status.UNKNOWN),), in_domains=True)
-
-    monkeypatch.setattr(growth, "certify_all_sizes", unproved)
-    monkeypatch.setattr(growth, "_LARGER", ())
+    failing = SimpleNamespace(failed_steps=lambda: ["truncate()"], certificate=None)
+    monkeypatch.setattr(growth, "attempt_at", lambda *_: failing)
+    monkeypatch.setattr(growth, "_growing", lambda: [growth.SMALL])
     code, found = checked("rewritten.py", "--invariant", "Durability")
     assert (code, found["Durability"]["verdict"]) == (3, "inconclusive")
     assert found["Durability"]["holds_within"]["log_size"] == 3
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("policy", "bound"), [("five_epochs.py", "--replicas=3"), ("at_most_five.py", "--min-insync=2")]
+)
+def test_induction_chooses_larger_bounds_if_only_the_cluster_is_given(policy, bound):
+    Path("at_most_five.py").write_text(Path("at_most_two.py").read_text().replace("log_end - 2", "log_end - 5"))
+    code, found = checked(policy, bound, "--invariant", "Durability")
+    assert (code, found["Durability"]["scope"]["replicas"]) == (1, 3)
+    assert tidegauge("export", found["Durability"]["trace"], "--policy", policy, "-o", "trace.svg").code == 0
+
+
+@pytest.mark.parametrize(("bounds", "is_sizeless"), [({}, True), ({"replicas": 2}, True), ({"epochs": 3}, False)])
+def test_certify_respects_the_method(bounds, is_sizeless):
+    Path("spec.toml").write_text('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nbounds.crashes = 1')
+    _, prove = requested(load_spec("spec.toml"), False, bounds)
+    assert getattr(prove, "keywords", {}).get("kept") == ({"crashes", *bounds} if is_sizeless else None)
+
+
+def test_a_threshold_is_taken_from_the_staged_code():
+    Path("sum.py").write_text(Path("stalls_far_ahead.py").read_text().replace("> 3", "> 2 + 1"))
+    specs = map(policy_spec, ("rewritten.py", "stalls_far_ahead.py", "sum.py"))
+    questions = (Question(each, (), (), DEFAULTS, DEFAULTS.clock(SILENT), CHECK) for each in specs)
+    assert [each.has_threshold for each in questions] == [False, True, True]
+
+
+@pytest.mark.slow
 def test_given_bounds_ask_for_a_bounded_verdict(monkeypatch):
-    monkeypatch.setitem(attempts.LIVENESS, "epochs", 3)
+    monkeypatch.setitem(liveness.LIVENESS, "epochs", 3)
     code, found = checked("at_most_two.py", "--epochs", "3", "--log-size", "2")
     assert (code, found["Durability"]["scope"]["log_size"], found["TruncationEnds"]["verdict"]) == (0, 2, "holds")
 

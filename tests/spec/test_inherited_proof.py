@@ -4,8 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from tidegauge.checker._decide.request import requested
 from tidegauge.checker._decide.sizes import proof as all_sizes
-from tidegauge.checker.certify._internal.request import requested
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.certify import certification_document
 from tidegauge.checker.spec import load_spec

@@ -72,5 +72,5 @@ def certified(text, symbolic=None, **options):
     names = [each.name for each in form.functions if each.role.value == "@invariant" and each.name != "Unselected"]
     spec = file.with_suffix(".toml")
     spec.write_text(f'title = "t"\nprotocol = "{file}:tiny"\ninvariants = {names}\n', encoding="utf-8")
-    with mock.patch.object(all_sizes, "symbolic_form", return_value=(form, {})):
+    with mock.patch.object(all_sizes, "symbolic_form", return_value=(form, {"log_size": 1})):
         return all_sizes.certify_all_sizes(load_spec(spec), Options(**options), diagnose=False)

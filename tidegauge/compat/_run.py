@@ -6,9 +6,9 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
 from tidegauge.checker._decide import claims, deep, known_runs, plans, searches
-from tidegauge.checker._decide.evidence import Inductive
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.outcomes import outcome_of, replayed_outcome
+from tidegauge.checker._evidence.verdict import Inductive
 from tidegauge.checker.certify.result import Certification
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import SILENT, Clock, Observer

@@ -1,177 +1,118 @@
-"""Searches at growing bounds, and a proof for all sizes. An invariant holds only by that proof."""
+"""The methods for a question about all sizes. They work at bounds of their choice, and only one proves anything."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker._decide.account import Account
-from tidegauge.checker._decide.bounded import needing_search
-from tidegauge.checker._decide.plans import PROOF_FIRST, STRETCH, VERDICT_ONLY
-from tidegauge.checker._decide.sizes.attempts import Attempts
-from tidegauge.checker._decide.sizes.proof import SMALL, certify_all_sizes
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.actions import custom_actions
+from tidegauge.checker._decide.searches import FIRST_STATES
+from tidegauge.checker._decide.sizes.proof import SMALL, attempt_at
+from tidegauge.checker._decide.sizes.question import MOST_RECORDS, Question, with_fewest_replicas
+from tidegauge.checker._evidence.verdict import Evidence, Inductive
 from tidegauge.checker._internal.notes import tell_so_far
-from tidegauge.checker.limits import reason_of
-from tidegauge.checker.options import AUTO, QUICK
-from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome, unfinished
+from tidegauge.checker.options import AUTO, SEARCH
+from tidegauge.checker.prove._all_sizes.solver import Context, tuned
+from tidegauge.checker.prove._internal.first_failure import first_failure
+from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.meaning import scope_text
-from tidegauge.checker.spec._internal.symbolic import lifted_bounds
-from tidegauge.checker.spec.proof import COUNTS, SIZELESS, SIZES
-from tidegauge.checker.text import agreeing, listed
-from tidegauge.checker.verdict import Stopped, Verdict
-from tidegauge.model.errors import ModelError
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.model.errors import ModelError, SpecError, UsageError
 
-#: Log size, records and epochs. Nearly every wrong policy fails at the first, within this many states.
-_FIRST: Final = (3, 4, 5)
-_FIRST_STATES: Final = 1_500_000
-#: If there is no proof: what a search can finish, and then long logs and many epochs.
-_COMPLETE: Final = ((1, 2, 4), (2, 2, 4))
-_LARGER: Final = ((8, 9, 3), (5, 6, 4), (3, 5, 7))
-_STATES: Final = 10_000_000
-_LIMITS: Final = (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED, Stopped.DISK_FULL)
+#: Nearly every wrong policy fails here.
+_FIRST: Final = {"log_size": 3, "records": 4, "epochs": 5, "crashes": 1, "losses": 1}
+MOST_EPOCHS: Final = 7
+#: The code, a search or the solver does not take the bounds.
+_TOO_LARGE: Final = (ModelError, SpecError, UsageError, TooWide)
 
 
-def at_chosen_bounds(attempts: Attempts) -> Outcome:
-    """Given bounds, a query or another method ask for a bounded verdict. Liveness has small bounds of its own,
-    unless it is all that is asked of given ones."""
-    spec, options = attempts.spec, attempts.options
-    progress = spec.vocabulary().progress
-    liveness = [name for name in spec.invariants if name in progress]
-    safety = [name for name in spec.invariants if name not in liveness]
-    if not (safety or spec.queries):
-        return attempts.liveness(liveness) if spec.method == SIZELESS else attempts.run(spec, options)
-    if spec.method != SIZELESS or spec.queries or options.method or needing_search(options):
-        return _bounded(attempts, safety, liveness)
-    growth = _Growth(attempts, safety, liveness)
+def first_search(question: Question) -> Iterator[Evidence]:
+    yield from question.from_fewest_replicas(question.at(_FIRST), plans.FIRST_LOOK, SEARCH)
+
+
+def small_induction(question: Question) -> Iterator[Evidence]:
+    """It also reaches the witnesses, and sees which actions run."""
+    states = question.options.max_states or FIRST_STATES
+    question.small = question.inquiry(question.at(SMALL), AUTO, max_states=states, reductions=False)
+    yield from question.pursued(question.small, plans.ONE_SIZE)
+
+
+def all_sizes_induction(question: Question) -> Iterator[Evidence]:
+    """After its first failure it could still succeed with fewer lemmas, but a bug is likelier and cheaper to find."""
+    if not question.small or question.small.unproved:
+        return
+    tell_so_far(question.clock.observer, f"{question.covered()} Trying all sizes.")
+    spec = question.at(SMALL)
     try:
-        last = growth.run()
-    except KeyboardInterrupt as interruption:
-        last = unfinished((), reason_of(interruption))
-    return growth.ended_by(last)
+        with tuned():
+            attempt = attempt_at(spec, question.lifted, question.options, question.clock, Context(0, None))
+            for step in attempt.failed_steps():
+                yield from larger_bounds(question, step.partition("(")[0])
+                if question.is_refuted:
+                    return
+    except ModelError as error:  # the code needs the value of a bound, which a search can give it
+        question.obstacle = f"There is no proof for all sizes: {error}"
+    else:
+        yield from [Inductive.for_all_sizes(attempt.certificate, spec)] if attempt.certificate else ()
 
 
-def _bounded(attempts: Attempts, safety: Sequence[str], liveness: Sequence[str]) -> Outcome:
-    spec, options = replace(attempts.spec, invariants=tuple(safety), method=QUICK), attempts.options
-    is_plain = not (options.method or needing_search(options) or spec.queries or spec.unbounded)
-    may_stop = is_plain and attempts.command.may_stop_early
-    outcome = attempts.with_fewest_replicas(spec, _FIRST_STATES) if may_stop else None
-    if outcome and outcome.verdict is Verdict.VIOLATED:
-        outcome = replace(outcome, explored=replace(outcome.explored, stopped=Stopped.FIRST_FOUND), method=QUICK)
-    elif not (outcome and outcome.explored.stopped in _LIMITS):
-        outcome = attempts.run(spec, options)
-    if not liveness:
-        return outcome
-    stopped = outcome.explored.stopped
-    live = unfinished(liveness, stopped) if stopped and stopped in _LIMITS else attempts.liveness(liveness)
-    reasons = (*outcome.reservations, *(each for each in live.reasons if each not in outcome.reasons))
-    shown = live if live.verdict is Verdict.VIOLATED and outcome.verdict is not Verdict.VIOLATED else outcome
-    invariants = (*outcome.invariants, *live.invariants)
-    return replace(outcome, invariants=invariants, reservations=reasons, phases=attempts.phases, _spec=shown._spec)
+def past_thresholds(question: Question) -> Iterator[Evidence]:
+    """A fault may hide behind a number in the code, and the proof for all sizes takes far longer to fail."""
+    yield from with_few_replicas(question) if question.has_threshold else ()
 
 
-class _Growth:
-    """Keeps the best result for each property. An inconclusive one has the bounds at which it is known to hold."""
+def larger_bounds(question: Question, action: str = "") -> Iterator[Evidence]:
+    """`action` is the one that a proof has failed on."""
+    yield from with_few_replicas(question, action)
+    for spec in _not_inductive(question, action, lambda same: same):
+        yield from question.pursued(question.inquiry(spec), plans.DEEP)
 
-    def __init__(self, attempts: Attempts, safety: Sequence[str], liveness: Sequence[str]) -> None:
-        self._attempts, self._safety, self._liveness, spec = attempts, safety, liveness, attempts.spec
-        document = spec.document
-        stated = (name for name in COUNTS if ("bounds", name) in document.lines)
-        self._kept = {*document.fixed_counts, *(name for name in stated if not document._is_shipped("bounds", name))}
-        self._lifted = lifted_bounds(spec, self._kept)
-        self._found = {
-            name: InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=name in liveness)
-            for name in (*safety, *liveness)
-        }
-        self._account = Account()
-        self._obstacle = "Beyond that, no counterexample was found, and the induction fails."
 
-    def run(self) -> Outcome:
-        """The attempt that ends the check: by a counterexample, a limit or the proof."""
-        for outcome in self._outcomes():
-            self._record(outcome)
-            is_settled = all(each.verdict is Verdict.HOLDS for each in self._found.values())
-            if is_settled or outcome.verdict is Verdict.VIOLATED or outcome.explored.stopped in _LIMITS:
-                return outcome
-        return unfinished((), Stopped.SOME_SIZES)
+def with_few_replicas(question: Question, action: str = "") -> Iterator[Evidence]:
+    for spec in _not_inductive(question, action, with_fewest_replicas):
+        with suppress(*_TOO_LARGE):
+            yield from question.from_fewest_replicas(spec, plans.DEEP)
 
-    def _outcomes(self) -> Iterator[Outcome]:
-        attempts = self._attempts
-        yield attempts.with_fewest_replicas(self._sized(_FIRST), _FIRST_STATES)
-        if self._liveness:
-            yield attempts.liveness(self._liveness)
-        options = replace(attempts.limited(AUTO, _FIRST_STATES), reductions=False)
-        yield (small := attempts.run(self._at(SMALL), options, replace(attempts.command, auto=PROOF_FIRST)))
-        larger = (attempts.with_fewest_replicas(self._sized(size), _STATES) for size in _LARGER)
-        if is_inductive := all(each.method == PROOF for each in small.invariants):
-            tell_so_far(attempts.observer, " ".join((*self._covered(), "Trying all sizes.")))
-            if attempts.has_threshold():  # a proof takes far longer to fail than these searches
-                yield from larger
-            yield self._for_all_sizes(small)
-        if all(self._found[name].verdict is Verdict.HOLDS for name in self._safety):
-            return
-        for size in () if is_inductive else _COMPLETE:
-            yield attempts.run(self._sized(size), attempts.limited(AUTO, _STATES), VERDICT_ONLY)
-        yield from larger
-        if not is_inductive:  # with learned lemmas
-            yield attempts.run(self._at(SMALL), options, STRETCH)
 
-    def _sized(self, size: Sequence[int]) -> Spec:
-        return replace(self._at(dict(zip(SIZES, size, strict=True)) | dict.fromkeys(COUNTS, 1)), reachable=())
+def _not_inductive(question: Question, action: str, searched: Callable[[Spec], Spec]) -> Iterator[Spec]:
+    """The spec at each of the growing bounds at which induction fails, since elsewhere there is no bug. It may fail
+    from a state that only larger bounds reach, so they rise further until the question is decided."""
+    replicas = searched(question.spec).all_bounds()["replicas"]
+    if replicas in question.grown or not question.is_open:
+        return
+    question.grown.add(replicas)
+    specs = [replace(question.at(bounds), reachable=()) for bounds in _growing()]
+    is_suspect = action or (question.small and question.small.unproved)
+    if is_suspect or _fails(question, searched(specs[-1]), action) is not False:
+        yield from (each for each in specs if not question.is_refuted and _fails(question, searched(each), action))
 
-    def _at(self, bounds: Mapping[str, int]) -> Spec:
-        return self._attempts.at({name: bounds[name] for name in self._lifted}, self._safety)
 
-    def _for_all_sizes(self, small: Outcome) -> Outcome:
-        """`small` has the witnesses, and knows which actions run."""
-        attempts, spec = self._attempts, self._at(SMALL)
-        verdicts: dict[str, InvariantOutcome] = {}
-        try:
-            proof = certify_all_sizes(spec, attempts.options, attempts.observer, False, self._kept, verdicts=verdicts)
-        except ModelError as error:  # the code needs the value of a bound, which a search can give it
-            self._obstacle = f"There is no proof for all sizes: {error}"
-            return small
-        attempts.count(proof.phases)
-        if not proof.is_proved:
-            return unfinished((), proof.stopped) if proof.stopped else small
-        spec = replace(spec, unbounded=proof.any_size)
-        self._obstacle = f"A limit stopped the check of {listed(self._liveness)}."  # all that can still be open
-        for each in small.invariants:
-            self._found[each.name] = replace(verdicts[each.name], exercise=each.exercise)
-        return replace(small, invariants=(), _spec=spec)
+def _growing() -> Iterator[dict[str, int]]:
+    """Longer logs and more epochs apart, since a search gets less far with both. One record does not fit the log, so
+    that a full log can diverge."""
+    log_size, epochs = SMALL["log_size"], SMALL["epochs"]
+    for more in range(1, MOST_RECORDS - log_size):
+        if epochs + more <= MOST_EPOCHS:
+            yield SMALL | {"records": log_size + more, "epochs": epochs + more}
+        yield SMALL | {"log_size": log_size + more, "records": log_size + more + 1}
+    for size in (log_size + 2, MOST_RECORDS - 1):
+        yield SMALL | {"log_size": size, "records": size + 1, "epochs": MOST_EPOCHS}
 
-    def _record(self, outcome: Outcome) -> None:
-        self._account = outcome._account
-        for each in outcome.invariants:
-            if each.verdict is Verdict.VIOLATED or each.name in self._liveness:
-                self._found[each.name] = each
-            elif each.verdict is Verdict.HOLDS and (self._found[each.name].method != PROOF or self._account.learned):
-                self._found[each.name] = replace(each, verdict=Verdict.INCONCLUSIVE, exercise=None)
 
-    def _covered(self) -> Iterator[str]:
-        names: dict[str, list[str]] = {}
-        for each in (self._found[name] for name in self._safety if self._found[name]._bounds):
-            names.setdefault(scope_text(each._bounds), []).append(each.name)
-        how = ", by learned lemmas" * bool(self._account.learned)
-        return (f"{listed(some)} {agreeing(len(some), 'are')} proved {scope}{how}." for scope, some in names.items())
+def _fails(question: Question, spec: Spec, action: str) -> bool | None:
+    """Whether the action, or else one that runs custom code, breaks a lemma or an invariant. None if unknown."""
+    with suppress(*_TOO_LARGE), question.clock.phase("trying larger bounds"), prints_aside():
+        whole = spec.full_protocol()
+        names = [action] if action in whole.action_named else custom_actions(whole) or whole.action_named
+        steps = [each for each in whole.steps if each.action in names]
+        return first_failure(whole, (*whole.lemmas, *whole.selecting(spec.invariants).invariants), steps) is not None
+    return None
 
-    def ended_by(self, last: Outcome) -> Outcome:
-        spec, found, stopped = self._attempts.spec, tuple(self._found.values()), last.explored.stopped
-        verdicts, advice = {each.verdict for each in found}, ""
-        if verdicts != {Verdict.HOLDS} and stopped not in _LIMITS:
-            early = Stopped.REFUTED if Verdict.VIOLATED in verdicts else Stopped.SOME_SIZES
-            stopped = early if Verdict.INCONCLUSIVE in verdicts else Stopped.SETTLED
-        if Verdict.INCONCLUSIVE in verdicts and Verdict.VIOLATED not in verdicts:
-            advice = " ".join((*self._covered(), *(() if stopped in _LIMITS else (self._obstacle,))))
-        shown = last._spec if last._spec and Verdict.VIOLATED in verdicts else replace(spec, unbounded=self._lifted)
-        return replace(
-            last,
-            explored=replace(last.explored, stopped=stopped),
-            invariants=found,
-            phases=self._attempts.phases,
-            method=SIZELESS,
-            _spec=replace(shown, invariants=spec.invariants, expect=spec.expect),
-            _advice=advice,
-            _account=self._account,
-        )
+
+def small_learning(question: Question) -> Iterator[Evidence]:
+    """Learned lemmas are for one size, so a proof can only add to what an inconclusive result says."""
+    if (small := question.small) and small.unproved:
+        yield from question.pursued(replace(small, tests_vacuity=False), plans.AUTO)

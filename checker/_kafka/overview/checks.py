@@ -7,10 +7,10 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker._decide.evidence import Evidence
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.known_runs import along
 from tidegauge.checker._decide.outcomes import replayed_outcome
+from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker._kafka.overview.entries import REPLAYABLE
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Observer

@@ -14,6 +14,13 @@ from tidegauge.model.language._symbolic import Form
 from tidegauge.model.language.protocol import Protocol
 
 
+def kept_counts(spec: Spec) -> set[str]:
+    """The crashes and losses that the method `all-sizes` leaves as they are: the user's and those of a base's proof."""
+    document = spec.document
+    stated = (name for name in COUNTS if ("bounds", name) in document.lines)
+    return {*document.fixed_counts, *(name for name in stated if not document._is_shipped("bounds", name))}
+
+
 def lifted_bounds(spec: Spec, kept: Collection[str]) -> tuple[str, ...]:
     """Those that a proof for all sizes lifts: the spec's crashes and losses stay if they are 0 or `kept`."""
     used = spec.used_bounds()

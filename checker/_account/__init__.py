@@ -18,3 +18,4 @@ class Account:
     learned: int = 0  # the number of learned lemmas that the proof has
     failure: str = ""  # a sentence on the step that induction failed on
     counterexample: Any = None  # the `InductionCounterexample` for that
+    false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes

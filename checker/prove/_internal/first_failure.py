@@ -1,0 +1,23 @@
+"""A counterexample to induction without a whole proof. It steers searches and explains, and proves nothing."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from tidegauge.checker.prove.induction import IN_DOMAINS, Dropped, Reason
+from tidegauge.checker.prove.inductive_step import DOMAINS, Problem, StepPool
+from tidegauge.checker.prove.normal_form import normal_form
+from tidegauge.checker.prove.sat import BUDGET
+from tidegauge.model.language.protocol import Predicate, Protocol, Step
+
+
+def first_failure(protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step]) -> Dropped | None:
+    """All claims are assumed, so the failure is no consequence of another."""
+    problem = Problem.of(protocol.cells, steps, normal_form(protocol.cells), claims, BUDGET)
+    with StepPool(problem, 1) as pool:
+        for step in steps:
+            for index, state in pool.check([step.number], tuple(range(len(claims)))).items():
+                name = IN_DOMAINS if index == DOMAINS else claims[index].name
+                reason = Reason.UNKNOWN if state is None else Reason.NOT_INDUCTIVE
+                return Dropped(name, reason, state, step.number, (problem.known, *problem.claims))
+    return None

@@ -1,0 +1,80 @@
+"""A comparison that the bounds make constant leaves a verdict not exercised."""
+
+import json
+import shutil
+from pathlib import Path
+
+import pytest
+from command_line import elsewhere, tidegauge
+from source_tree import ROOT
+
+from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker.spec import load_spec
+
+PROTOCOL = """from tidegauge.model.language import *
+def above(a, b): return a > b
+def counter(top=2, limit=2):
+    @action
+    def up(state):
+        require(above(top, state.n))
+        state.n, state.flag = state.n + 1, {}
+    @invariant
+    def low(state): return ~state.flag | (state.n > 0)
+    @invariant
+    def other(state): return state.n != 7
+    return protocol("c", variables={{"n": Range(0, top), "flag": Bool()}}, actions=[up], invariants=[low, other])
+"""
+
+
+@pytest.fixture(autouse=True)
+def _elsewhere(tmp_path, monkeypatch):
+    elsewhere(tmp_path, tmp_path / "cache", monkeypatch)
+
+
+def project(condition):
+    Path("c.py").write_text(PROTOCOL.format(condition))
+    Path("c.toml").write_text('title = "c"\nprotocol = "c.py:counter"\ninvariants = ["Low"]\nexpect.Low = "holds"')
+    return load_spec("c.toml")
+
+
+@pytest.mark.parametrize(
+    ("condition", "line"),
+    [
+        *((f"state.n {each}", 7) for each in ("> 2", ">= 3", "< 3", "<= 2", "== 3", "!= 4000", "> limit")),
+        *((each, 7) for each in ("2 - state.n < 0", "minimum(state.n, 2) == 1", "state.n // 10 == 1")),
+        ("above(state.n, 2)", 2),
+        *((f"state.n {each}", None) for each in ("> 1", ">= 2", "== 2", ">= 0", "<= top", "== -1", "% 2 == 0")),
+        ("maximum(state.n, 0) == 1", None),
+        ("any_of(state.n == k for k in range(1, 9))", None),
+    ],
+)
+def test_the_line_and_the_bound(condition, line):
+    found = {name: (each._threshold, each.bound) for name, each in out_of_reach(project(condition)).items()}
+    assert found == ({"Low": (f"c.py:{line}", "top")} if line else {})
+
+
+def test_the_threshold_of_a_property_is_its_own():
+    assert [*out_of_reach(project("state.n > 0").changed(invariants=["Low", "Other"]))] == ["Other"]
+
+
+def test_the_cache_tells_apart_code_that_stages_alike():
+    for condition, code in (("state.n <= top", 0), ("state.n <= 2", 1), ("state.n <= top", 0)):
+        project(condition)
+        ended = tidegauge("gate", "c.toml", "--strict")
+        assert (ended.code, "c.py:7" in ended.out) == (code, bool(code))
+
+
+def test_check_and_certify_name_it():
+    project("state.n <= 2")
+    found = json.loads(tidegauge("check", "c.toml", "--json", "-").out)["invariants"]["Low"]
+    assert (found["verdict"], found["exercised"]) == ("holds", False)
+    assert "c.py:7" in str(found)
+    assert "c.py:7" in str(json.loads(tidegauge("certify", "c.toml", "--json", "-").out)["warnings"])
+
+
+@pytest.mark.slow
+def test_a_rule_about_followers_that_are_far_behind():
+    shutil.copytree(ROOT / "tests/data/thresholds", ".", dirs_exist_ok=True)
+    spec = load_spec("spec.toml").changed({"replicas": 2})
+    assert {each.bound for each in out_of_reach(spec).values()} == {"log_size and records"}
+    assert not out_of_reach(spec.changed({"log_size": 3, "records": 3}))
