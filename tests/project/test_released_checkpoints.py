@@ -79,6 +79,8 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         ("13c8ed7a", "careful-plain"),
         ("13c8ed7a", "own-commit-plain"),
         *(pytest.param("13c8ed7a", each, marks=THOROUGH) for each in ("careful-reduced", "own-commit-reduced")),
+        ("2b5f52e4", "replication-plain"),
+        pytest.param("2b5f52e4", "careful-plain", marks=THOROUGH),
     ],
 )
 def test_a_checkpoint_that_records_its_spec_resumes_to_its_result(release, name):

@@ -25,8 +25,8 @@ from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.evaluate import step_text
 
-FIRST, SECOND, THIRD, FOURTH, FIFTH = "84beac0", "8675894", "4490167", "2d996a79", "13c8ed7a"
-BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH}  # their archives have only what changed
+FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = "84beac0", "8675894", "4490167", "2d996a79", "13c8ed7a", "2b5f52e4"
+BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH}  # their archives have only what changed
 THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 
 pytestmark = [
@@ -38,7 +38,7 @@ pytestmark = [
 @pytest.fixture(scope="module")
 def released(tmp_path_factory):
     folder = tmp_path_factory.mktemp("releases")
-    for release in (FIRST, SECOND, THIRD, FOURTH, FIFTH):
+    for release in (FIRST, SECOND, THIRD, *BUILDS_ON):
         if release in BUILDS_ON:
             for part in ("specs", "counterexamples", "documents"):
                 shutil.copytree(folder / BUILDS_ON[release] / part, folder / release / part)
@@ -62,6 +62,7 @@ def python(*arguments):
         pytest.param(THIRD, 173, marks=pytest.mark.slow),
         pytest.param(FOURTH, 188, marks=THOROUGH),
         pytest.param(FIFTH, 212, marks=THOROUGH),
+        pytest.param(SIXTH, 218, marks=THOROUGH),
     ],
 )
 def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
@@ -73,7 +74,7 @@ def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
 
 
 def test_every_shipped_spec_and_counterexample_keeps_its_name(released):
-    folder = released / FIFTH
+    folder = released / SIXTH
     names = {f"{path.parent.name}/{path.stem}" for path in folder.glob("specs/*/*.toml")}
     assert names - set(shipped_specs()) == set()
     assert all(trace_path(path.stem).name == path.name for path in folder.glob("counterexamples/*"))
@@ -104,6 +105,7 @@ def test_every_trace_opens_whole(released, release, pattern, count):
         pytest.param(FOURTH, "losses-raised-min-isr-*", 1, marks=pytest.mark.slow),
         pytest.param(FOURTH, "*", 16, marks=THOROUGH),
         pytest.param(FIFTH, "*", 21, marks=THOROUGH),
+        pytest.param(SIXTH, "*", 4, marks=THOROUGH),
     ],
 )
 def test_every_compact_trace_opens_whole(released, release, pattern, count):
@@ -130,6 +132,8 @@ def test_every_compact_trace_opens_whole(released, release, pattern, count):
         pytest.param(FIFTH, "careful-crash*", 1, marks=pytest.mark.slow),
         pytest.param(FIFTH, "strong-*", 3, marks=pytest.mark.slow),
         pytest.param(FIFTH, "*", 6, marks=THOROUGH),
+        pytest.param(SIXTH, "strong-*", 3, marks=THOROUGH),
+        (SIXTH, "examples-replication-*", 3),
     ],
 )
 def test_every_full_trace_opens_whole(released, release, pattern, count):
@@ -178,6 +182,8 @@ def test_there_is_a_record_of_every_kind_of_document(released, release, more):
     [
         (THIRD, "lab"),
         (FIFTH, "all-sizes"),
+        (SIXTH, "crashes"),
+        (SIXTH, "policy"),
         *((FOURTH, name) for name in ("lab", "fuzz", "fuzz-against", "overview", "all-sizes")),
     ],
 )
@@ -258,7 +264,7 @@ def test_the_overview_keeps_its_rows_and_cells(released, is_checked, monkeypatch
         *(pytest.param(each, marks=THOROUGH) for each in ("rule", "mechanism")),
     ],
 )
-@pytest.mark.parametrize("release", [FOURTH, pytest.param(FIFTH, marks=THOROUGH)])
+@pytest.mark.parametrize("release", [FOURTH, *(pytest.param(each, marks=THOROUGH) for each in (FIFTH, SIXTH))])
 def test_the_projects_that_new_made_pass(released, release, name, monkeypatch):
     monkeypatch.chdir(released / release / "projects" / name)
     ended = tidegauge("gate", ".", "--workers", "1")

@@ -43,6 +43,18 @@ def test_a_shipped_spec_keeps_its_model_and_layout(name, model, packing):
     assert (today["model"], today["packing"]) == (model, packing)
 
 
+@pytest.mark.parametrize(
+    ("name", "model", "packing"),
+    [
+        pytest.param(*row[:3], id=row[0], marks=[] if row[0] == "examples/replication" else THOROUGH)
+        for row in rows("2b5f52e4/specs.txt")
+    ],
+)
+def test_a_spec_that_2b5f52e4_added_or_corrected_keeps_its_model_and_layout(name, model, packing):
+    today = identity_of(load_spec(name))
+    assert (today["model"], today["packing"]) == (model, packing)
+
+
 @pytest.mark.parametrize(("name", "bounds", "expected"), list(variants()))
 def test_a_named_variant_keeps_its_model(name, bounds, expected):
     assert kafka(NAMED_VARIANTS[name], bounds).content_hash == expected

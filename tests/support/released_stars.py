@@ -50,7 +50,8 @@ def add(prefix):
             }
             before, sources = known.get(module), origins(path)
             always = bound if before is None else bound & {name for name in before if not before[name][1]}
-            names = {name: each[0] for name, each in (before or {}).items()} | {k: sources.get(k, "") for k in bound}
+            names = {name: each[0] for name, each in (before or {}).items()}
+            names |= {k: sources.get(k, names.get(k, "")) for k in bound}  # the release may bind it from this record
             known[module] = {name: (origin, name not in always) for name, origin in names.items()}
     write(known)
 
