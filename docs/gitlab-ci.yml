@@ -1,12 +1,14 @@
 # A job for GitLab: copy this file, or include it, and extend the job. docs/ci.md says how to use it.
+#
+# Set these in your job or at the top level. This job gives them no value, since that would hide a top-level one.
+#   TIDEGAUGE_PACKAGE        what pip installs: git+https://HOST/OWNER/tidegauge@REVISION
+#   TIDEGAUGE_SPECS          specs and folders of specs, one a line; by default, specs
+#   TIDEGAUGE_STRICT         "true" also fails a result that may be vacuous
+#   TIDEGAUGE_TIME_LIMIT     for all specs together: 90s, 10m, 1h
+#   TIDEGAUGE_CHANGED_SINCE  a git revision; needs GIT_DEPTH to reach it
 .tidegauge:
   image: python:3.12
   variables:
-    TIDEGAUGE_PACKAGE: "" # what pip installs: git+https://HOST/OWNER/tidegauge@REVISION
-    TIDEGAUGE_SPECS: specs # specs and folders of specs, one a line
-    TIDEGAUGE_STRICT: "false" # "true" also fails a result that may be vacuous
-    TIDEGAUGE_TIME_LIMIT: "" # for all specs together: 90s, 10m, 1h
-    TIDEGAUGE_CHANGED_SINCE: "" # a git revision; needs GIT_DEPTH to reach it
     TIDEGAUGE_CACHE_DIR: $CI_PROJECT_DIR/.cache/tidegauge
   cache:
     key: tidegauge
@@ -15,7 +17,7 @@
   before_script:
     # A name alone would be whatever somebody has uploaded under it.
     - |
-      case "$TIDEGAUGE_PACKAGE" in
+      case "${TIDEGAUGE_PACKAGE:-}" in
         git+*://*/*@?*) python -m pip install --quiet --disable-pip-version-check "$TIDEGAUGE_PACKAGE" ;;
         *) echo "TIDEGAUGE_PACKAGE is no git+https://HOST/OWNER/tidegauge@REVISION" >&2; exit 2 ;;
       esac
@@ -42,7 +44,7 @@
           named=1
         fi
       done <<SPECS
-      ${TIDEGAUGE_SPECS:-}
+      ${TIDEGAUGE_SPECS-specs}
       SPECS
       if [ "$named" -eq 0 ]; then
         echo "TIDEGAUGE_SPECS names no spec and no folder of specs" >&2

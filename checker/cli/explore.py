@@ -65,7 +65,7 @@ def _begin(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Wa
     if stored.warning:
         warn(stored.warning)
     # A loaded trace has every property of its protocol, also those that its spec does not claim.
-    origin = known.spec or (load_spec(stored.spec.name) if stored.spec.name in shipped_specs() else None)
+    origin = known.spec or (load_spec(file) if (file := shipped_specs().get(stored.spec.name)) else None)
     target = () if stored.trace.is_walk else (stored.trace.predicate.name,)
     featured = (*target, *(origin.invariants if origin else ()))
     spec = stored.trace._spec or stored.spec  # it knows its bases, whose rules give the cause

@@ -9,6 +9,7 @@ from typing import Any, Final
 
 from tidegauge.checker.options import AUTO, METHODS, QUICK, SEARCH
 from tidegauge.checker.spec._internal.choice import shipped_model, traits_of
+from tidegauge.checker.spec._internal.folders import want_nothing_hidden
 from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, RESTRICTS, START, VARIANT
 from tidegauge.checker.spec._internal.traits import OLDER_RULES
 from tidegauge.checker.spec.expectations import expectations, expected_counts, wants_exact_counts
@@ -63,6 +64,8 @@ def load_spec(spec: str | Path) -> Spec:
     Raises `SpecError`, with file and line, for whatever is wrong in the file, `UsageError` if there is none, and
     `ModelError` for an error in custom code that the spec names, which is run.
     """
+    if isinstance(spec, str):
+        want_nothing_hidden(spec)
     return _loaded(spec, is_trusted=False)
 
 
@@ -253,7 +256,7 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
     name = document.get("spec")
     if not isinstance(name, str):
         raise TraceError("spec and variant must be strings")
-    spec = load_spec(name) if known.spec is None and name in shipped_specs() else known.spec
+    spec = _loaded(name, is_trusted=False) if known.spec is None and name in shipped_specs() else known.spec
     if known.spec is not None:
         _want_same_variant(document, known.spec)
     source = _protocol_source_of(document, spec, known)

@@ -328,9 +328,10 @@ def test_the_hook(runner: Runner) -> None:
 
 
 def gitlab(runner: Runner, shell: str, code: int = 0, **variables: str) -> subprocess.CompletedProcess[str]:
+    """The variables are top-level ones, which those of a job override."""
     script = "\n".join(JOB["script"])
     own = {name: value for name, value in JOB["variables"].items() if "$" not in value}
-    return runner.run((shell, "-e"), script, {**own, **variables, "CODE": str(code)})
+    return runner.run((shell, "-e"), script, {**variables, **own, "CODE": str(code)})
 
 
 @pytest.mark.parametrize("shell", ["sh", "bash"])
@@ -402,7 +403,8 @@ def test_the_job_for_gitlab_keeps_what_the_gate_writes() -> None:
 
 def test_every_variable_for_gitlab_is_documented() -> None:
     (rows,) = (rows[1:] for rows in PAGE.tables() if rows[0][0] == "variable")
-    assert [row[0].strip("`") for row in rows] == [each for each in JOB["variables"] if each != DIRECTORY_VARIABLE]
+    read = re.findall(r"TIDEGAUGE_\w+", "".join(JOB["before_script"] + JOB["script"]))
+    assert {row[0].strip("`") for row in rows} == set(read)
 
 
 # The real gate

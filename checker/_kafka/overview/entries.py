@@ -8,6 +8,7 @@ from typing import Final, NamedTuple
 
 from tidegauge.checker._kafka.overview.tables import TABLES
 from tidegauge.checker.spec import Expectation, Spec, load_spec
+from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.suite.row import Row
 from tidegauge.model.kafka._proofs.assumption import ASSUMED
 from tidegauge.model.kafka.releases import CURRENT
@@ -88,7 +89,8 @@ def pinned_entries(shown: Sequence[str], hidden: Sequence[str] = ()) -> list[Ent
     for table, labels in TABLES.items():
         for name, usual in labels.items():
             for number, (label, checks) in enumerate(_ROWS[name].items()):
-                specs = [_spec(load_spec(name), each, wanted) for each in checks if set(each.steps) & set(wanted)]
+                path = shipped_specs()[name]  # a project may have that name too
+                specs = [_spec(load_spec(path), each, wanted) for each in checks if set(each.steps) & set(wanted)]
                 specs = [replace(spec, name=f"{name}/more-crashes") for spec in specs] if number else specs
                 specs += _selected(load_spec(_STRONG_SPECS[name]), shown) if name in _STRONG_SPECS else ()
                 entries += [Entry(table, label or usual, tuple(specs))]

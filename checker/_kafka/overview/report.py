@@ -168,7 +168,9 @@ def _next_election(rows: Sequence[Row], width: int) -> Iterator[Line]:
     """No loss beside diverged logs may only mean that the epochs ran out."""
     for loss, divergence in (STRONG, (LOSS, DIVERGENCE)):
         diverged = (row.spec for row in rows if divergence in row.traces and loss not in row.traces)
-        if spec := next((spec for spec in diverged if spec.all_bounds() == load_spec(spec.name).all_bounds()), None):
+        if spec := next(
+            (spec for spec in diverged if spec.all_bounds() == load_spec(spec.files[0]).all_bounds()), None
+        ):
             more = f"--epochs {spec.all_bounds()['epochs'] + 1} --invariant {loss} --fail-fast"
             yield from wrapped("Where logs diverge, one more election can lose a record:", width, Style.WARNING)
             yield line(f"  {checking(spec)} {more}")

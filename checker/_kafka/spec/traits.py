@@ -25,8 +25,10 @@ from tidegauge.model.kafka._assembly.features import HIDEABLE
 from tidegauge.model.kafka._bugs.fixes import FAULTS, FIXES
 from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.kafka._display.mistakes import mistake
+from tidegauge.model.kafka._extension.context import SELECTED, Selected
 from tidegauge.model.kafka._extension.features import is_user_rule
 from tidegauge.model.kafka._extension.loader import FUNCTIONS, read_policy
+from tidegauge.model.kafka._extension.wiring import Wiring
 from tidegauge.model.kafka._proofs.assumption import assumption
 from tidegauge.model.kafka._protocol.invariants import STRONGER
 from tidegauge.model.kafka._staging.custom_mechanism import load_mechanisms
@@ -86,6 +88,21 @@ class CustomTraits(Traits):
         with suppress(TidegaugeError), sized_for_proofs(), prints_aside():  # its file may have changed since
             return dict(self.source.protocol()._conflict)
         return {}
+
+    def slips(self) -> dict[SourceLocation, str]:
+        return self._wiring().slips
+
+    def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
+        return self._wiring().handlers()
+
+    def _wiring(self) -> Wiring:
+        source = self.source
+        with suppress(TidegaugeError), sized_for_proofs(), prints_aside():  # its file may have changed since
+            if isinstance(source, KafkaSource) and not source.mechanisms.paths:  # staging would add nothing
+                return assemble(source.variant, source.size)._wiring if source.code else Wiring()
+            if isinstance(variant := source.protocol()._context.get(SELECTED), Selected):
+                return variant.wiring
+        return Wiring()
 
     def uncorrected(self) -> ProtocolSource:
         source = self.source

@@ -88,4 +88,5 @@ def spec_warnings(spec: Spec) -> list[str]:
     """How the model that is checked differs from the one that the user asked for."""
     merged = traits_of(spec.protocol_source).fallback_warnings().values()
     older = _UNCORRECTED if getattr(spec.protocol_source, "_as_in_0_4", False) else ""
-    return [text for text in (*merged, unlimited_text(spec), older) if text]
+    slips = (f"{place.portable}: {text}" for place, text in traits_of(spec.protocol_source).slips().items())
+    return [text for text in (*merged, *slips, unlimited_text(spec), older) if text]

@@ -151,6 +151,14 @@ class Traits:
         """The features that have merged steps although nobody asked for that, each with the reason."""
         return {}
 
+    def slips(self) -> dict[SourceLocation, str]:
+        """Warnings for the lines of custom code that misname a parameter or a choice."""
+        return {}
+
+    def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
+        """By hook and line, whether the protocol has the event of a custom handler."""
+        return {}
+
     def fallback_warnings(self) -> dict[str, str]:
         """The same features, each with a sentence."""
         return {}

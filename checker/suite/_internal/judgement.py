@@ -49,6 +49,9 @@ class Kind(enum.Enum):
     CHANGED = "custom code"
     UNCOMPARED = "custom code not compared"
     AMBIGUOUS = "ambiguous code"
+    MISNAMED = "wrong name"
+    UNHANDLED = "handler never runs"
+    UNSELECTED = "property not selected"
 
 
 class About(enum.Enum):
@@ -72,7 +75,7 @@ PRECEDENCE: Final = (
 
 
 #: The notices that `--strict` fails on.
-_STRICT: Final = (Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED)
+_STRICT: Final = (Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED, Kind.MISNAMED, Kind.UNHANDLED)
 #: What further notices become under `--strict`, if the spec has the key `restricts`.
 _WITH_RESTRICTS: Final = {
     Kind.RESTRICTED: Kind.RESTRICTED,
@@ -221,6 +224,8 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     for name, text in in_proof.items():
         if name not in fallback:
             yield Finding(About.SPEC, name, Kind.MERGED, f"At the bounds of [certify]: {text}", spec.place("certify"))
+    for place, text in traits_of(spec.protocol_source).slips().items():
+        yield Finding(About.SPEC, place.portable, Kind.MISNAMED, text, place)
     yield from _of_custom_code(spec, outcome)
     for place, text, is_doubt in spec.window().protocol()._cautions if spec.code else ():
         if is_doubt:

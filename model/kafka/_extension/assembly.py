@@ -15,6 +15,7 @@ from tidegauge.model.kafka._extension.features import Feature, Features, is_user
 from tidegauge.model.kafka._extension.handlers import AFTER, BEFORE, HOOKS, OF_ACTIONS, handle, run_handler
 from tidegauge.model.kafka._extension.loader import CONDITION, MEMBERS, Usage, is_custom, load_rule, want_signature
 from tidegauge.model.kafka._extension.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER, in_order
+from tidegauge.model.kafka._extension.wiring import Wiring
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
 from tidegauge.model.kafka.core.state import domains
@@ -64,6 +65,7 @@ class Model:
         self._assumes = ""  # as `Protocol._assumes`
         self._taken: set[tuple[object, str]] = set()
         self.usage = Usage()
+        self._wiring = Wiring()
         self.has_custom_updates = False
         self._controller: dict[str, Domain] = {}
         self._replica: dict[str, Domain] = {}
@@ -150,6 +152,7 @@ class Model:
         if hook not in HOOKS:
             raise ModelError(f"there is no hook {hook!r}", instead=nearest(str(hook), HOOKS))
         _want_handler(handler, HOOKS[hook])
+        self._wiring.check_order(handler, f"the hook {hook}", HOOKS[hook])
         self._hooks[hook].append(handler)
 
     def _insert(self, place: int, parts: Iterable[object]) -> None:
@@ -168,6 +171,7 @@ class Model:
         offered = _positional(action.function)
         taken = _taken_by(handler, offered)
         if is_custom(handler):
+            self._wiring.check_order(handler, name_of(action), offered)
             self.rules[OF_ACTIONS].setdefault((side, name_of(action), len(offered)), []).append((handler, taken))
 
         @functools.wraps(action.function)
@@ -231,6 +235,8 @@ class Model:
             raise ModelError(f"{name} is an action", instead=f'Write model.replace(model.rule("{name}"), …)')
         if callable(self.rule(name)) and not callable(rule):
             raise ModelError(f"the rule {name} cannot be {rule!r}", instead="Give a function")
+        if is_custom(rule) and inspect.isfunction(usual := self.rule(name)) and not is_custom(usual):
+            self._wiring.check_order(rule, f"the rule {name}", _positional(usual))
         rule = self.usage.watched(_own_rule(self, name, rule) if _is_custom_call() else rule, name)
         bundle, _, part = name.partition(".")
         self.rules[bundle] = dataclasses.replace(self.rules[bundle], **{part: rule}) if part else rule
@@ -246,7 +252,9 @@ class Model:
         if not is_user_rule(choice):
             return kind.rules[choice]
         self.has_custom_updates |= kind.bundle is not None or kind.gives not in (CONDITION, MEMBERS)
-        return self.usage.watched(load_rule(kind, choice), feature.name)
+        rule = load_rule(kind, choice)
+        self._wiring.check_order(rule, f"the rule {feature.name}", kind.takes)
+        return self.usage.watched(rule, feature.name)
 
 
 def name_of(part: Part) -> str:

@@ -13,6 +13,7 @@ from typing import Any, Final, TypeVar, cast
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.kafka._extension.features import Choices, Features, is_user_rule
 from tidegauge.model.kafka._extension.loader import PASSED
+from tidegauge.model.kafka._extension.wiring import Wiring
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core import rules as types
 from tidegauge.model.kafka.core.initial import Initial
@@ -72,6 +73,7 @@ class Selected(Choices):
         self.has_custom_requests = False  # a mechanism calls `send_alter_partition`
         self.elects_from_isr_only: Callable[[], bool] = lambda: False  # asked of a custom election rule
         self.chosen: dict[str, Any] = {}
+        self.wiring = Wiring()
 
     def changed(self, choices: Mapping[str, object]) -> Selected:
         """A copy with other choices, which need not fit the rest."""

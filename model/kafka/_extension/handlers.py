@@ -63,9 +63,16 @@ def hook(name: str, *arguments: Any, **rules: object) -> None:
     """Run the handlers of a hook. They may also request the given `rules`."""
     draft = draft_of(f"the hook {name}")
     installed: Any = draft.mechanisms.get("hooks")
+    note_reached(name)
     for handler in handlers_by_variables(name, draft._variables) if installed is None else installed[name]:
         handle(name, handler, *arguments, **rules)
     draft.allow_overwriting()
+
+
+def note_reached(name: str) -> None:
+    variant: Any = draft_of(name).mechanisms.get(SELECTED)
+    if variant is not None:
+        variant.wiring.reached.add(name)
 
 
 def event(name: str) -> Callable[[Shipped], Shipped]:
@@ -143,6 +150,7 @@ def announce(name: str, *arguments: Any, when: Truth | bool = True) -> None:
     condition = as_truth(when)
     for handler in filter(is_custom, installed.get(name, ())):
         if not is_false(condition):
+            note_reached(name)
             with only_if(condition):
                 run_handler(handler, *arguments)
 

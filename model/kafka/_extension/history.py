@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from tidegauge.model.kafka._extension.assembly import SHIPPED_VARIABLES
 from tidegauge.model.kafka._extension.context import features
-from tidegauge.model.kafka._extension.handlers import OF_ACTIONS, announce, as_step_of, run_handler
+from tidegauge.model.kafka._extension.handlers import OF_ACTIONS, announce, as_step_of, note_reached, run_handler
 from tidegauge.model.kafka._extension.loader import is_custom
 from tidegauge.model.kafka.core.rules import Brokers, Positions
 from tidegauge.model.kafka.core.state import Replica, State
@@ -110,6 +110,7 @@ def _recalling(state: State) -> Callable[..., None]:
 
     def recall(hook: str, *arguments: Any, when: Truth | bool = True) -> None:
         for handler in hooks.get(hook, ()) if when else ():
+            note_reached(hook)
             run_handler(handler, *arguments, hooks=dict.fromkeys(hooks, ()))
             for at, value in given.items():
                 draft.cells[at] = value

@@ -16,9 +16,10 @@ from tidegauge.model.kafka._display.network import in_flight
 from tidegauge.model.kafka._extension.assembly import SHIPPED_VARIABLES, Model, Structural
 from tidegauge.model.kafka._extension.context import AS_IN_0_4, SELECTED
 from tidegauge.model.kafka._extension.features import Choices
-from tidegauge.model.kafka._extension.loader import is_custom
+from tidegauge.model.kafka._extension.loader import FUNCTIONS, is_custom
 from tidegauge.model.kafka._extension.order import PROPERTY_ORDER, in_order
 from tidegauge.model.kafka._extension.released import adopt_variables
+from tidegauge.model.kafka._extension.wiring import Choice
 from tidegauge.model.kafka._optional.clients.own_commits import record_own_commits
 from tidegauge.model.kafka._proofs.lemmas import rules_out_divergence
 from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
@@ -30,6 +31,7 @@ from tidegauge.model.kafka._staging.fallback import first_fitting, require_no_by
 from tidegauge.model.kafka._staging.whereabouts import whereabouts
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
+from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol, protocol
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
@@ -81,10 +83,17 @@ def assemble(
     for module in MODULES:
         module.install(model)
     model.rules[SHIPPED_VARIABLES] = model.state()
-    model.features = Choices(asdict(variant) | chosen)  # a custom feature may hide a shipped one
+    wiring = model.rules[SELECTED].wiring = model._wiring
+    for name, passed in FUNCTIONS.items():
+        wiring.check_order(getattr(model.rules.get("truncation_policy"), name, None), "the model", passed)
+    if custom:  # whose features may hide shipped ones
+        known = {**SHIPPED_FEATURES, **{each.name: each for mechanism in custom for each in mechanism.features}}
+        values = (asdict(variant) | chosen).items()
+        model.features = Choices({name: Choice(each).watched(known[name], wiring) for name, each in values})
     for mechanism in custom:
         mechanism.install(model)
         adopt_variables(model.rules[SELECTED], model._custom_variables)
+    wiring.hooks = model._hooks
     return model
 
 

@@ -61,6 +61,7 @@ def load_mechanisms(paths: Iterable[Path]) -> list[CustomMechanism]:
         tree = parsed(path, _KIND)
         mentions = [node for node in ast.walk(tree) if isinstance(node, ast.Name)]
         _quote_domains(tree, {node.id for node in mentions if isinstance(node.ctx, ast.Store)})
+        _compare_with_each(tree)
         names = run(path, _KIND, tree)
         if not inspect.isfunction(names.get("install")):
             instead = "Write def install(model); tidegauge new NAME --mechanism writes an example"
@@ -97,6 +98,15 @@ def _quote_domains(tree: ast.Module, assigned: set[str]) -> None:
     for node in ast.walk(tree):
         if isinstance(node, ast.arg) and isinstance(node.annotation, ast.Name) and node.annotation.id in domains:
             node.annotation = ast.copy_location(ast.Constant(node.annotation.id), node.annotation)
+
+
+def _compare_with_each(tree: ast.Module) -> None:
+    """`x in {"a", "b"}` becomes `x in ("a", "b")`: a set goes by hashes, so a feature would not see its members."""
+    for node in ast.walk(tree):
+        match node:
+            case ast.Compare(ops=[ast.In() | ast.NotIn()], comparators=[ast.Set(elts=members) as written]):
+                if all(isinstance(each, ast.Constant) and isinstance(each.value, str) for each in members):
+                    node.comparators = [ast.copy_location(ast.Tuple(members, ast.Load()), written)]
 
 
 def _want_installed(path: Path, names: Mapping[str, Any], used: set[str]) -> None:

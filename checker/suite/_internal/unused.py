@@ -1,0 +1,58 @@
+"""Custom handlers and properties that no spec of a gate uses. Specs often share a file, and each uses a part of it."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.shipped import specs_folder
+from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult
+from tidegauge.model.errors import TidegaugeError
+
+
+def unused_by(spec: Spec) -> list[Finding]:
+    """The notices of a spec that is alone in its gate."""
+    parts = list(_parts(spec))
+    return list(dict.fromkeys(notice for notice, _ in parts if (notice, True) not in parts))
+
+
+def without_used(results: Sequence[SpecResult], specs: Iterable[Spec | None]) -> tuple[SpecResult, ...]:
+    """Without those of these notices that one of the specs refutes."""
+    noticed = {_key(each) for one in results for each in one.notices if each.kind in (Kind.UNHANDLED, Kind.UNSELECTED)}
+    used: set[object] = set()
+    for spec in specs:
+        if spec and noticed - used:  # looking may stage it
+            used |= {_key(notice) for notice, is_used in _parts(spec) if is_used}
+    return tuple(replace(one, notices=tuple(each for each in one.notices if _key(each) not in used)) for one in results)
+
+
+def _key(notice: Finding) -> object:
+    return notice.kind, notice.name, notice.place and (os.path.realpath(notice.place.file), notice.place.line)
+
+
+def _is_shipped(path: Path) -> bool:
+    return path.parent.resolve().is_relative_to(specs_folder())
+
+
+def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
+    """For each handler and property, its notice and whether the spec uses it."""
+    if all(map(_is_shipped, spec.code)):
+        return
+    with suppress(TidegaugeError):  # which the spec's own check reports
+        known = spec.vocabulary()
+        for name, each in known.predicates.items():
+            if each.place and not each.place.is_ours and not _is_shipped(Path(each.place.file)):
+                key = "reachable" if name in known.witnesses else "progress" if name in known.progress else "invariants"
+                text = f"{name} is not checked, because no spec selects it. List it under {key}."
+                is_selected = name in (*spec.invariants, *spec.reachable, *spec.document.data.get(key, ()))
+                yield Finding(About.SPEC, name, Kind.UNSELECTED, text, each.place), is_selected
+        for sized in (spec, spec.at_proof_bounds()) if spec.proof else (spec,):
+            for (hook, place), runs in traits_of(sized.protocol_source).handlers().items():
+                text = f"The handler of {hook} never runs, because no spec has that event."
+                text += " Add a spec whose features and bounds allow it, or remove the handler."
+                yield Finding(About.SPEC, hook, Kind.UNHANDLED, text, place), runs

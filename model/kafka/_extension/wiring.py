@@ -1,0 +1,72 @@
+"""Notes where custom code is not connected to the model as it reads: a verdict would then be about something else."""
+
+from __future__ import annotations
+
+import dis
+import inspect
+import sys
+from collections.abc import Sequence
+from typing import Any
+
+from tidegauge.model.errors import SourceLocation, nearest
+from tidegauge.model.kafka._extension.features import Feature
+from tidegauge.model.kafka._extension.loader import is_custom
+from tidegauge.model.user_code import definition
+
+
+class Wiring:
+    """`slips` has a warning for some lines. `reached` has the hooks that staging has come to."""
+
+    def __init__(self) -> None:
+        self.slips: dict[SourceLocation, str] = {}
+        self.hooks: dict[str, list[Any]] = {}
+        self.reached: set[str] = set()
+
+    def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
+        """By hook and line, whether a custom handler has its event."""
+        custom = ((hook, each) for hook, listed in self.hooks.items() for each in listed if is_custom(each))
+        return {(hook, place): hook in self.reached for hook, each in custom if (place := definition(each))}
+
+    def check_order(self, function: Any, caller: str, passed: Sequence[str]) -> None:
+        """Arguments go by position, so a parameter that is named after another one gets the wrong value."""
+        if not is_custom(function) or not (code := getattr(inspect.unwrap(function), "__code__", None)):
+            return
+        read, passed = set(code.co_cellvars), [name.lstrip("_") for name in passed]
+        for each in (each for each in dis.get_instructions(code) if "LOAD_FAST" in each.opname):
+            read.update(each.argval if isinstance(each.argval, tuple) else [each.argval])
+        for name, given in zip(code.co_varnames[: code.co_argcount], passed, strict=False):
+            if name != given and name in passed and name in read:
+                text = f"The parameter {name} of {function.__name__} receives {given} from {caller}."
+                place = SourceLocation(code.co_filename, code.co_firstlineno)
+                self.slips.setdefault(place, f"{text} Write the parameters in this order: {', '.join(passed)}.")
+
+
+class Choice(str):
+    """The value of a feature, which notes a comparison that none of the choices could satisfy."""
+
+    __slots__ = ("_feature", "_wiring")
+    __hash__ = str.__hash__
+
+    def watched(self, feature: Feature, wiring: Wiring) -> Choice:
+        self._feature, self._wiring = feature, wiring
+        return self
+
+    def __eq__(self, other: object) -> bool:
+        self._note(other)
+        return super().__eq__(other)
+
+    def __ne__(self, other: object) -> bool:
+        self._note(other)
+        return super().__ne__(other)
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return str, (str(self),)
+
+    def _note(self, other: object) -> None:
+        feature, caller = self._feature, sys._getframe(2)
+        if type(other) not in (str, bool, int, float, list, tuple, set, type(None)) or other in feature.choices:
+            return
+        place = SourceLocation(caller.f_code.co_filename, caller.f_lineno)
+        if not place.is_ours and not feature._is_custom(str(other)):
+            text = f"The feature {feature.name} is compared with {other!r}, which is none of its choices."
+            self._wiring.slips.setdefault(place, f"{text} {nearest(str(other), feature.choices)}")
