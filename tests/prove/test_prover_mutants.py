@@ -33,7 +33,8 @@ def copy(tmp_path_factory):
     folder = tmp_path_factory.mktemp("mutated")
     for name in ("tidegauge", "checker", "model", "specs", "counterexamples", "docs", "tests"):
         shutil.copytree(ROOT / name, folder / name, symlinks=True, ignore=shutil.ignore_patterns("__pycache__", "data"))
-    shutil.copytree(ROOT / "tests/data/policies", folder / "tests/data/policies")
+    for name in ("policies", "restrictions"):
+        shutil.copytree(ROOT / "tests/data" / name, folder / "tests/data" / name)
     shutil.copy(ROOT / "pyproject.toml", folder)
     ended = run_tests(folder, *sorted({each.test for each in MUTANTS}))
     assert ended.returncode == pytest.ExitCode.OK, ended.stdout + ended.stderr
