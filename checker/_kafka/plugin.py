@@ -2,16 +2,36 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
 from tidegauge.checker._kafka.spec.missing_features import missing_features
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source, kafka_source_of
 from tidegauge.checker._kafka.spec.traits import CustomTraits, KafkaTraits
 from tidegauge.checker.spec._internal.choice import ShippedModel, register
+from tidegauge.checker.spec._internal.traits import Traits
 from tidegauge.checker.spec.protocol_source import ProtocolSource
+from tidegauge.checker.spec.user_protocol import UserSource
 
 
-def _traits(source: ProtocolSource) -> CustomTraits:
-    return KafkaTraits(source) if isinstance(source, KafkaSource) else CustomTraits(source)
+def _traits(source: ProtocolSource) -> Traits:
+    if isinstance(source, KafkaSource):
+        return KafkaTraits(source)
+    if isinstance(source, UserSource) and source._is_machine:
+        from tidegauge.checker._kafka.machine.traits import MachineTraits
+
+        return MachineTraits(source)
+    return CustomTraits(source)
 
 
-register(ShippedModel(kafka_source, kafka_source_of, _traits, missing_features, POLICIES, policy_spec, other_meaning))
+def _machine(name: str, path: Path) -> UserSource:
+    from tidegauge.checker._kafka.machine.source import machine_source
+
+    return machine_source(name, path)
+
+
+register(
+    ShippedModel(
+        kafka_source, kafka_source_of, _traits, missing_features, POLICIES, policy_spec, other_meaning, _machine
+    )
+)

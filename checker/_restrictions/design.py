@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from tidegauge.checker._restrictions.difference import BLOCKS, CHANGES, REMOVES, REPLACES, WEAKENS, Difference
-from tidegauge.checker._restrictions.lines import with_users_lines
+from tidegauge.checker._restrictions.lines import with_edited_lines, with_users_lines
 from tidegauge.checker.limits import LimitReached, room_for_depth
 from tidegauge.checker.observer import SILENT, Clock
 from tidegauge.checker.spec import Spec
@@ -40,7 +40,7 @@ class Design:
 
     @property
     def restricted(self) -> list[str]:
-        return list(dict.fromkeys(each.action for each in self.differences if each.kind != CHANGES))
+        return list(dict.fromkeys(each.name for each in self.differences if each.kind != CHANGES))
 
     @property
     def undeclared(self) -> list[str]:
@@ -55,7 +55,7 @@ class Design:
     def restrictions(self, names: Collection[str]) -> dict[Difference, str]:
         """A sentence for each line that restricts some of these actions."""
         by_line: dict[Difference, list[Difference]] = {}
-        for each in (each for each in self.differences if each.kind != CHANGES and each.action in names):
+        for each in (each for each in self.differences if each.kind != CHANGES and each.name in names):
             by_line.setdefault(each._replace(action=""), []).append(each)
         return {some[0]: _sentence(some[0], listed([each.action for each in some])) for some in by_line.values()}
 
@@ -93,7 +93,7 @@ class Design:
                 "kind": each.kind,
                 "file": each.place.portable_file,
                 "line": each.place.line,
-                "declared": each.action not in self.undeclared,
+                "declared": each.name not in self.undeclared,
             }
             for each in self.differences
             if each.kind != CHANGES and each.place
@@ -108,7 +108,8 @@ def _sentence(found: Difference, names: str) -> str:
         WEAKENS: f"changes {found.variable} in {names}, which stands for a bound, history or a message in flight",
         REPLACES: "replaces the initial state" if found.action == START else f"replaces {names}",
     }
-    return f"{found.place.portable if found.place else 'Custom code'} {what[found.kind]}."
+    said = f"lets {names} {found.what}" if found.what else what[found.kind]
+    return f"{found.place.portable if found.place else 'Custom code'} {said}."
 
 
 def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Design:
@@ -150,7 +151,7 @@ def _above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
 
 
 def _compared(spec: Spec, any_size: Collection[str]) -> list[Difference]:
-    from tidegauge.checker._restrictions.steps import differences
+    from tidegauge.checker._restrictions.steps import differences, weakened
 
     source, traits = spec.protocol_source, traits_of(spec.protocol_source)
     texts = tuple((path, read_bytes(path)) for path in spec.code)
@@ -167,7 +168,11 @@ def _compared(spec: Spec, any_size: Collection[str]) -> list[Difference]:
         assert plain is not None
         design, base = spec.full_protocol(), plain.protocol()
         found = [*_replaced(design, base, spec.invariants), *differences(design, base, traits.bookkeeping)]
-        taken = with_users_lines([each for each in found if each.kind != CHANGES], design, source.code)
+        taken = [each for each in found if each.kind != CHANGES]
+        if edits := traits_of(spec.protocol_source).edits():
+            taken = [*with_edited_lines(taken, edits), *weakened(design, edits.weakenings())]
+        else:
+            taken = with_users_lines(taken, design, source.code)
         _KEPT[key] = [*taken, *(each for each in found if each.kind == CHANGES)]
     return _KEPT[key]
 

@@ -21,3 +21,9 @@ class Difference(NamedTuple):
     kind: str
     place: SourceLocation | None = None
     variable: str = ""
+    what: str = ""  # of a `Weakening`
+
+    @property
+    def name(self) -> str:
+        """Under `restricts`. To declare a stricter guard must not also excuse what the action does to the question."""
+        return f"{self.action}:{self.variable}" if self.what else self.action

@@ -11,6 +11,7 @@ from types import FrameType
 from typing import Any
 
 from tidegauge.checker._restrictions.difference import REPLACES, Difference
+from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import START
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.draft import require
@@ -30,6 +31,11 @@ def with_users_lines(found: Sequence[Difference], design: Protocol, files: Seque
         return known.get(each.place) or known.get(None) or _mention(each.action, files)
 
     return list(dict.fromkeys(each._replace(place=line(each)) for each in found))
+
+
+def with_edited_lines(found: Sequence[Difference], edits: Edits) -> list[Difference]:
+    lines = (edits.line("initial" if each.action == START else each.action, each.place) for each in found)
+    return list(dict.fromkeys(each._replace(place=line) for each, line in zip(found, lines, strict=True)))
 
 
 def _behind_guards(stage: Callable[[], object], files: set[Path]) -> dict[SourceLocation | None, SourceLocation]:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from tidegauge.checker._restrictions.difference import BLOCKS, CHANGES, REMOVES, WEAKENS, Difference
 from tidegauge.checker.prove.answers import Proved
 from tidegauge.checker.prove.circuit import FALSE, TRUE, Literal, constant
 from tidegauge.checker.prove.sat import SatSolver
 from tidegauge.checker.prove.symbolic import Symbolic, arbitrary
+from tidegauge.checker.spec._internal.edits import Weakening
 from tidegauge.model.language.protocol import Protocol, Step
 
 
@@ -20,6 +21,16 @@ def differences(design: Protocol, base: Protocol, bookkeeping: Mapping[str, str]
     with SatSolver(now) as solver:
         pair = _Pair(design, base, bookkeeping, now, solver)
         return list(dict.fromkeys(each for step in base.steps for each in pair.compared(step)))
+
+
+def weakened(design: Protocol, candidates: Iterable[Weakening]) -> list[Difference]:
+    """For each action and variable, the first that the solver does not rule out."""
+    now, found = arbitrary(design.cells), dict[tuple[str, str], Difference]()
+    with SatSolver(now) as solver:
+        for action, variable, what, place, states in candidates:
+            if (action, variable) not in found and not isinstance(solver.prove(-now.holds(states)), Proved):
+                found[action, variable] = Difference(action, WEAKENS, place, variable, what)
+    return list(found.values())
 
 
 class _Pair:

@@ -75,6 +75,9 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
     top = Table(document, (), dict(document.data))
     top.want_only(KEYS)
     source = _protocol_source(top)
+    with blaming(document.place("bounds")):
+        document = traits_of(source).completed(document)
+    top = Table(document, (), dict(document.data))
     blank = Spec(document.name, source, user_invariants(top), document=document)
     with blaming(document.place(FEATURES)):
         blank._want_messages()
@@ -109,11 +112,12 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
 
 def _want_restrictable(top: Table, source: ProtocolSource, vocabulary: Vocabulary) -> None:
     traits, names = traits_of(source), top.values[RESTRICTS]
-    if not traits.is_shipped:
+    if not (edits := traits.edits()) and not traits.is_shipped:
         raise top.error("a custom protocol has no steps of Kafka to restrict", RESTRICTS, instead="Remove the key")
     known = [*vocabulary.actions, *vocabulary.properties, START]
     if isinstance(names, list) and any(name not in known for name in names):  # perhaps an action that it has removed
         known += plain.vocabulary().actions if (plain := traits.without_code(top.document)) else ()
+        known += [f"{action}:{name}" for action in vocabulary.actions for name in edits.variables()] if edits else []
     top.names(RESTRICTS, dict.fromkeys(known), "action", [])
 
 

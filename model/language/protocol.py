@@ -126,6 +126,10 @@ class Protocol:
     _records: Callable[[], Mapping[str, Whereabouts]] | None = field(default=None, compare=False, repr=False)
     #: For pictures: lists the messages that are in flight in a state.
     _in_flight: Network | None = field(default=None, compare=False, repr=False, kw_only=True)
+    #: Of an edited copy: the text that replaces a step's sentence and arrows, or else one to append to the sentence.
+    _edited_step: Callable[[Step, State, State], tuple[str, str]] | None = field(
+        default=None, compare=False, repr=False, kw_only=True
+    )
     #: Words to print for values whose stored names would mislead, by domain and name.
     _shown_as: Mapping[tuple[Domain, str], str] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: Features that were asked for and would have bypassed custom code, each with the choice that it has instead.

@@ -212,8 +212,9 @@ def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -
     if action.describe is None:
         shown = without_keys(action, protocol.arguments(step))
         return f"{step.action}({', '.join(f'{name}={each}' for name, each in shown.items())})"
+    instead, further = protocol._edited_step(step, before, after) if protocol._edited_step else ("", "")
     try:
-        return _said(protocol, step, before, after, "describe", telling.text)
+        return instead or _said(protocol, step, before, after, "describe", telling.text) + further
     except ModelError as slip:
         return f"{step_text(protocol, step)} ({telling.remark(slip)})"
 
@@ -238,8 +239,8 @@ def _said(
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
     """What a step is in a sequence diagram; by default a note with its sentence, over the individuals it names."""
-    remark = ""
-    if protocol.action_named[step.action].draws is not None:
+    remark, is_edited = "", protocol._edited_step and protocol._edited_step(step, before, after)[0]
+    if protocol.action_named[step.action].draws is not None and not is_edited:
         try:
             return _said(protocol, step, before, after, "draws", telling.steps_drawn)
         except ModelError as slip:

@@ -161,7 +161,7 @@ def test_mistakes_in_the_spec(old: str, new: str, expected: str) -> None:
 def test_the_schema_knows_specs_of_own_protocols() -> None:
     validator = schema("spec")
     validator.validate(tomllib.loads(SPEC))
-    for mistake in ("my_protocol.py", "my_protocol:lock"):
+    for mistake in ("my_protocol", "my_protocol:lock"):
         assert not validator.is_valid(tomllib.loads(SPEC.replace("my_protocol.py:lock", mistake)))
     for addition in ('variant = "published/kip-320"\n[bounds]', "[features]\n[bounds]"):
         assert not validator.is_valid(tomllib.loads(SPEC.replace("[bounds]", addition)))

@@ -7,7 +7,7 @@ from pathlib import Path
 import click
 
 from tidegauge.checker._kafka.new.report import new_report
-from tidegauge.checker._kafka.new.start import start, start_mechanism, start_rule
+from tidegauge.checker._kafka.new.start import start, start_machine, start_mechanism, start_rule
 from tidegauge.checker.cli.options import PATH
 from tidegauge.checker.report.console import Console
 from tidegauge.model.errors import ExitCode, UsageError
@@ -19,7 +19,8 @@ from tidegauge.model.errors import ExitCode, UsageError
     "--rule", metavar="FEATURE", help="Write a custom rule for this feature instead, and a spec that uses it."
 )
 @click.option("--mechanism", is_flag=True, help="Write a mechanism with its own state and actions instead, and a spec.")
-def command(name: Path, rule: str | None, mechanism: bool) -> ExitCode:
+@click.option("--machine", is_flag=True, help="Write a copy of the small state machine to edit instead, and a spec.")
+def command(name: Path, rule: str | None, mechanism: bool, machine: bool = False) -> ExitCode:
     """Create the folder NAME with a working example: a spec, a custom truncation policy, a custom invariant, a pytest
     test and a CI job.
 
@@ -27,7 +28,10 @@ def command(name: Path, rule: str | None, mechanism: bool) -> ExitCode:
     """
     if mechanism and rule is not None:
         raise UsageError("--rule and --mechanism cannot be combined", instead="A mechanism can also replace rules")
-    started = start_mechanism(name) if mechanism else start(name) if rule is None else start_rule(name, rule)
+    if machine and (mechanism or rule is not None):
+        raise UsageError("--machine cannot be combined with --rule or --mechanism", instead="Edit the machine itself")
+    make = start_machine if machine else start_mechanism if mechanism else start
+    started = make(name) if rule is None else start_rule(name, rule)
     console = Console()
     console.show(new_report(name, started, console.width))
     return ExitCode.PASSED

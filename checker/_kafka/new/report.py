@@ -15,6 +15,8 @@ _WHAT = {
     "policy.py": "your truncation policy",
     "invariants.py": "your invariants",
     "mechanism.py": "your mechanism",
+    "machine.py": "the protocol, to edit",
+    "machine.toml": "its spec, for other bounds and declared restrictions",
     "rule.py": "your rule",
     "README.md": "a guide to these files",
     ".gitignore": "ignores generated output",
@@ -39,7 +41,7 @@ def _lines(folder: Path, started: Started, width: int) -> Iterator[Line]:
             yield from wrapped(needs, width, Style.WARNING)
         yield BLANK
     yield from wrapped("Next:", width, Style.FAINT)
-    spec = next(name for name in started.names if name.endswith(".toml"))
+    spec = next(name for name in started.names if name.endswith((".toml", "machine.py")))
     yield Line((plain(f"  cd {shlex.quote(str(folder))}"),))
     for command in (f"tidegauge check {spec}", "tidegauge gate . --strict"):
         yield Line((plain(f"  {command}"),))

@@ -15,6 +15,8 @@ from pathlib import Path
 from string import Template
 from typing import Final
 
+from tidegauge.checker._kafka.machine.lines import ORIGINAL
+from tidegauge.checker._kafka.machine.source import BOUNDS
 from tidegauge.checker._kafka.new import skeleton
 from tidegauge.checker.files import work_tree, write_folder, write_text
 from tidegauge.model.errors import OutputError, UsageError, nearest
@@ -86,6 +88,18 @@ def start_rule(folder: Path, feature: str) -> Started:
 def start_mechanism(folder: Path) -> Started:
     """The same with an example of a custom mechanism, and a spec that lists it."""
     texts = {"mechanism.py": _text("mechanism.py.txt", {}), f"{_free(folder)}.toml": _text("mechanism.toml.txt", {})}
+    write_folder(folder, texts)
+    return Started(tuple(texts))
+
+
+def start_machine(folder: Path) -> Started:
+    """The same with a copy of the small state machine, and the spec in which to declare restrictions."""
+    _free(folder)
+    _, _, code = ORIGINAL.read_text(encoding="utf-8").split('"""', 2)
+    code = re.sub(r"(?m)^# (mypy|ruff): .*\n", "", code)
+    for name, value in BOUNDS.items():
+        code = re.sub(rf"\b{name}: int = \d+", f"{name}: int = {value}", code)
+    texts = {"machine.py": _text("machine.py.txt", {}).rstrip() + code, "machine.toml": _text("machine.toml.txt", {})}
     write_folder(folder, texts)
     return Started(tuple(texts))
 

@@ -83,6 +83,7 @@ def spec_schema() -> Schema:
         # A spec that extends another may take any key from there.
         "anyOf": [
             {"required": [EXTENDS]},
+            {"required": [PROTOCOL], "properties": {PROTOCOL: _text(f"{re.escape(SUFFIX)}$")}},
             *(
                 {"required": ["title", model, asked]}
                 for model in (VARIANT, PROTOCOL)
@@ -127,7 +128,7 @@ def _keys() -> dict[str, Schema]:
             "type": "string",
             "pattern": REFERENCE,
             "description": "A custom protocol: FILE:FUNCTION, in or below the spec's directory. The "
-            "function's parameters are the bounds.",
+            "function's parameters are the bounds. A FILE alone is an edited copy of the state machine.",
         },
         MECHANISMS: _names("Python files beside the spec or below its folder that add to the Kafka protocol.")
         | {"items": _text(f"{re.escape(SUFFIX)}$")},

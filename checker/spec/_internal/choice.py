@@ -26,6 +26,7 @@ class ShippedModel(NamedTuple):
     policies: Collection[str]
     policy_spec: Callable[[str], Any]
     other_meaning: Callable[[str, Any], str]
+    machine: Callable[[str, Path], Any]  # the `UserSource` of an edited copy of the small state machine
 
 
 _registered: Final[list[ShippedModel]] = []

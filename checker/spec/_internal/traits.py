@@ -11,6 +11,7 @@ from tidegauge.checker.spec.toml_file import Document
 from tidegauge.model.errors import SourceLocation, UsageError
 
 if TYPE_CHECKING:
+    from tidegauge.checker.spec._internal.edits import Edits
     from tidegauge.model.language._symbolic import Form
     from tidegauge.model.language.protocol import Protocol, State, Step
     from tidegauge.model.language.show import Snapshot
@@ -117,6 +118,14 @@ class Traits:
     def without_code(self, _document: Document) -> ProtocolSource | None:
         """With the rules that the spec would have without its custom code. None if no code can restrict a step."""
         return None
+
+    def edits(self) -> Edits | None:
+        """None unless the protocol is an edited copy of a shipped one."""
+        return None
+
+    def completed(self, document: Document) -> Document:
+        """With the keys that its spec may leave out."""
+        return document
 
     def has_initial(self) -> bool:
         """Whether the spec gives the initial state."""

@@ -8,6 +8,7 @@ is trusted here, and none changes a verdict.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from itertools import dropwhile
 from typing import Final
@@ -16,7 +17,7 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.trace._internal.departure import Departure, departures_of
 from tidegauge.checker.trace._internal.reason import descend, unit_of, unmet_requirement
 from tidegauge.checker.trace.trace import Trace
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, TidegaugeError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Field, Part
 from tidegauge.model.language.evaluate import Memo, evaluate
@@ -93,6 +94,8 @@ def cause_of(trace: Trace) -> Cause | None:
     predicate = trace.predicate
     if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
         return None
+    if edit := _by_edits(trace):
+        return edit
     found = departures_of(trace, trace._spec) if trace._spec else []
     if not found:
         return _by_lemmas(trace)
@@ -102,6 +105,20 @@ def cause_of(trace: Trace) -> Cause | None:
     hint = _by_lemmas(trace)
     agreed = next((each for each in found if hint and each.number == hint.step), None)
     return _by_rules(trace, agreed or found[0], is_sure=agreed is not None)
+
+
+def _by_edits(trace: Trace) -> Cause | None:
+    """The first step that departs from the original. That edit may be harmless, so later ones are named too."""
+    found: dict[str, tuple[int, str]] = {}
+    with suppress(TidegaugeError):  # the file may have changed since
+        edits = trace._spec and traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits()
+        for number, place, usual in edits.causes(trace.steps, trace.states) if edits else ():
+            found.setdefault(place.portable, (number, usual))
+    if not found:
+        return None
+    (line, (number, usual)), *later = found.items()
+    others = (f"Step {at} follows the edit at {other}." for other, (at, _) in later)
+    return Cause(number, f"follows the edit at {line}", (usual, *others), (), is_in_words=True)
 
 
 def _by_rules(trace: Trace, found: Departure, *, is_sure: bool) -> Cause:

@@ -1,0 +1,87 @@
+"""The edited line behind a difference. Statements are compared, so comments and layout do not count."""
+
+from __future__ import annotations
+
+import ast
+import inspect
+from collections.abc import Collection, Iterator, Sequence
+from difflib import SequenceMatcher
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language.protocol import Step
+from tidegauge.model.replication import replication
+
+ORIGINAL: Final = Path(inspect.getfile(replication))
+
+
+class _Statement(NamedTuple):
+    """Of a block, only its header. `owner` is the function that it is in, or else the name that it defines."""
+
+    owner: str
+    text: str
+    lines: range
+    names: frozenset[str]
+
+
+def _statements(body: Sequence[ast.stmt], owner: str = "") -> Iterator[_Statement]:
+    for node in body:
+        if isinstance(node, ast.FunctionDef) and node.name == replication.__name__:
+            defaults = zip(node.args.kwonlyargs, node.args.kw_defaults, strict=True)
+            switches = ((name, each) for name, each in defaults if each and not ast.unparse(each).isdigit())
+            yield from (_statement(name.arg, each, [each]) for name, each in switches)
+            yield from _statements(node.body)
+        elif not (isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant)):
+            parts = list(ast.iter_child_nodes(node))
+            name = owner or str(getattr(node, "name", "") or getattr(next(iter(parts), None), "id", ""))
+            yield _statement(name, node, [each for each in parts if not isinstance(each, ast.stmt)])
+            yield from _statements([each for each in parts if isinstance(each, ast.stmt)], name)
+
+
+def _statement(owner: str, node: ast.stmt | ast.expr, parts: Sequence[ast.AST]) -> _Statement:
+    inside = [each for part in parts for each in ast.walk(part)]
+    last = max([node.lineno, *(getattr(each, "end_lineno", 0) for each in inside)])
+    text = " ".join((owner, type(node).__name__, *map(ast.dump, parts)))
+    names = frozenset(each.id for each in inside if isinstance(each, ast.Name))
+    return _Statement(owner, text, range(node.lineno, last + 1), names)
+
+
+class Lines:
+    def __init__(self, path: Path, tree: ast.Module) -> None:
+        self._file, self._own = str(path), list(_statements(tree.body))
+        usual = list(_statements(ast.parse(ORIGINAL.read_bytes()).body))
+        #: For each changed line of either file, the copy's statement. For a deleted one, that is the one before it.
+        self._edits: dict[SourceLocation | None, _Statement] = {}
+        matcher = SequenceMatcher(None, [each.text for each in usual], [e.text for e in self._own], autojunk=False)
+        for _, start, end, first, last in (each for each in matcher.get_opcodes() if each[0] != "equal"):
+            for each in self._own[first:last]:
+                self._edits |= {SourceLocation(self._file, line): each for line in each.lines}
+            for at, each in enumerate(usual[start:end], start=first):
+                self._edits |= {SourceLocation(str(ORIGINAL), n): self._own[min(at, last - 1)] for n in each.lines}
+
+    def behind(self, action: str, places: Sequence[SourceLocation | None]) -> SourceLocation:
+        """`places` are lines of either file that show the difference. If none of them is edited, it is the nearest
+        edit in what they use, or else in what the action uses."""
+        own = [each for each in places if each and each.file != str(ORIGINAL)]
+        lines = {each.line for each in own if each.file == self._file}
+        near = [each for each in self._own if lines.intersection(each.lines)]
+        edits = [self._edits[each] for each in places if each in self._edits]
+        for names in ({n for e in near for n in e.names}, {e.owner for e in near}, {action}):
+            edits = edits or self._used_by(names)
+        if edits or not own:
+            edits = edits or [each for each in self._own if each.owner == action] or self._used_by({"actions"})
+            return SourceLocation(self._file, edits[0].lines[0] if edits else 0)
+        return own[0]
+
+    def of_effect(self, step: Step, twin: Step | None, cells: Collection[int]) -> SourceLocation:
+        updates = (*step.updates, *(twin.updates if twin else ()))
+        return self.behind(step.action, [each.place for each in updates if each.cell in cells])
+
+    def _used_by(self, names: set[str]) -> list[_Statement]:
+        while not (found := [each for each in self._edits.values() if each.owner in names]):
+            used = {name for each in self._own if each.owner in names for name in each.names}
+            if used <= names:
+                break
+            names = names | used
+        return found

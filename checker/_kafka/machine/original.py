@@ -1,0 +1,110 @@
+"""The unedited machine beside a copy. The two share the original's variables, but may number their cells otherwise."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+from functools import lru_cache
+from typing import Final, NamedTuple
+
+from tidegauge.checker._kafka.policy import POLICIES
+from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
+from tidegauge.checker.spec.table import Table
+from tidegauge.checker.spec.toml_file import load_document
+from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.language._internal.step_invariants import rebuilt
+from tidegauge.model.language.domains import Field
+from tidegauge.model.language.evaluate import evaluate
+from tidegauge.model.language.expr import Expr, Op, walk
+from tidegauge.model.language.protocol import Cell, Condition, Protocol, State, Step
+from tidegauge.model.replication import replication
+
+POLICY: Final = "kip-279"
+
+
+@lru_cache(maxsize=8)
+def full_model(bounds: Bounds, on_fetch: bool) -> KafkaSource:
+    """The rules of Kafka's model that the machine equals."""
+    document = load_document(POLICIES[f"{POLICY}-on-fetch" if on_fetch else POLICY])
+    return replace(kafka_source(Table(document, (), dict(document.data))), size=bounds)
+
+
+def variable_of(cell: Cell) -> str:
+    """`replicas.log.id`, for any replica and offset."""
+    return ".".join(part.name for part in cell.path.parts if isinstance(part, Field))
+
+
+def moved(roots: Iterable[Expr], source: Protocol, target: Protocol) -> Callable[[Expr], Expr]:
+    """Rewrites these expressions of one protocol for the cells of another."""
+    cells, made = {cell.path: cell for cell in target.cells}, dict[Expr, Expr]()
+    for node in walk(roots):
+        if node.op is Op.READ:
+            made[node] = cells[source.cells[node.value].path].read()
+        else:
+            args = tuple(made[arg] for arg in node.args)
+            made[node] = node if args == node.args else rebuilt(node, args)
+    return made.__getitem__
+
+
+class Departure(NamedTuple):
+    """The original lacks a step, has a guard that is `unmet`, or gives some cells other `values`."""
+
+    twin: Step | None
+    unmet: Condition | None = None
+    values: tuple[tuple[int, int], ...] = ()
+
+
+class Pair:
+    """Raises `ModelError` unless the copy has every variable of the original, with its domain."""
+
+    def __init__(self, copy: Protocol, bounds: dict[str, int], place: SourceLocation | None) -> None:
+        on_fetch = "fetch_diverging" in copy.action_named and "ask_and_truncate" not in copy.action_named
+        self.copy, self.kafka = copy, full_model(Bounds(**bounds), on_fetch)
+        self.original = replication(load_policy(POLICY), fencing=True, on_fetch=on_fetch, **bounds)
+        #: The copy's number for each cell of the original.
+        self.shared = _shared(self.original, copy, place)
+        self.moved = moved(self.original.expressions(), self.original, copy)
+        self._steps = {(each.action, each.arguments): self._on_copy(each) for each in self.original.steps}
+        self.edited = {each.action for each in copy.steps if _meaning(each) != _meaning(self.twin(each))}
+        self.added = [cell for cell in copy.cells if cell.number not in self.shared]
+
+    def twin(self, step: Step) -> Step | None:
+        """The original's step, on the cells of the copy, whose action may have further parameters."""
+        action = self.original.action_named.get(step.action)
+        return self._steps.get((step.action, step.arguments[: len(action.parameters)])) if action else None
+
+    def departure(self, step: Step, before: State, after: State) -> Departure | None:
+        """None if the original does the same to its variables. A new step that leaves them alone is no departure."""
+        twin = self.twin(step)
+        if twin and (unmet := next((each for each in twin.guard if not evaluate(each.expr, before)), None)):
+            return Departure(twin, unmet)
+        values = {cell: before[cell] for cell in self.shared}
+        values |= {each.cell: int(evaluate(each.value, before)) for each in (twin.updates if twin else ())}
+        other = tuple((cell, value) for cell, value in values.items() if value != after[cell])
+        return Departure(twin, values=other) if other else None
+
+    def _on_copy(self, step: Step) -> Step:
+        guard = tuple(Condition(self.moved(each.expr), each.place) for each in step.guard)
+        updates = tuple(replace(e, cell=self.shared[e.cell], value=self.moved(e.value)) for e in step.updates)
+        return replace(step, guard=guard, updates=updates)
+
+
+def _meaning(step: Step | None) -> object:
+    return step and (step.enabled, {each.cell: each.value for each in step.updates})
+
+
+def _shared(original: Protocol, copy: Protocol, place: SourceLocation | None) -> list[int]:
+    numbers = {(cell.path, cell.domain): cell.number for cell in copy.cells}
+    why = "Kafka's properties and lemmas read the original's variables"
+    for name in (variable_of(cell) for cell in original.cells if (cell.path, cell.domain) not in numbers):
+        what = "changes the domain of" if name in map(variable_of, copy.cells) else "lacks"
+        instead = "Declare it as the original does, even if it is unused. You may add others"
+        raise ModelError(f"the machine {what} the variable {name}", where=place, why=why, instead=instead)
+    for action in (each for each in copy.actions if each.name in original.action_named):
+        usual = [each.name for each in original.action_named[action.name].parameters]
+        if [each.name for each in action.parameters[: len(usual)]] != usual:
+            instead = f"Start them with state, {', '.join(usual)}, or give the action another name"
+            raise ModelError(f"{action.name} lacks the original's parameters", where=action.place, instead=instead)
+    return [numbers[cell.path, cell.domain] for cell in original.cells]

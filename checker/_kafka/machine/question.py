@@ -1,0 +1,157 @@
+"""What a copy must leave alone for its verdict to mean what the original's does. This is trusted code.
+
+`_restrictions` finds the original's steps that a copy blocks. The rules here are for the steps that it takes, including
+new ones and those that the original would refuse. Each is decided over all states, reachable or not.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, Final, cast
+
+from tidegauge.checker._kafka.machine.lines import Lines
+from tidegauge.checker._kafka.machine.original import Pair, variable_of
+from tidegauge.checker.spec._internal.edits import Weakening
+from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, protocol
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.step_invariants import StepInvariant
+from tidegauge.model.language.protocol import Cell, Step
+
+_OF_CRASHES: Final = ("crashes_left", "losses_left", "recovering")
+_HISTORY: Final = ("acknowledged", *_OF_CRASHES)
+_LEADERS: Final = ("quorum.leader", "quorum.leader_epoch", "replicas.leader", "replicas.leader_epoch")
+#: Where both machines take a step, they must agree on these.
+_FIXED: Final = {
+    **dict.fromkeys(("crashes_left", "losses_left", "next_record", "next_epoch"), "which counts towards a bound"),
+    **dict.fromkeys((*_LEADERS, "requests.leader"), "which decides whose log Durability reads"),
+    **dict.fromkeys(("replicas.up", "quorum.fenced"), "which records a fault"),
+}
+
+
+def _passes(state: Any, after: Any, replica: Any, offset: Any) -> Truth:
+    """Whether a leader's high watermark passes the offset."""
+    old, new = state.replicas[replica], after.replicas[replica]
+    leads = (old.leader == replica) | (new.leader == replica)
+    return all_of(leads, old.high_watermark <= offset, offset < new.high_watermark)
+
+
+def _acknowledges(state: Any, after: Any, record: Any) -> Truth:
+    return any_of(
+        all_of(_passes(state, after, each, at), log.has(at), log[at].id == record, after.acknowledged[record] == at)
+        for each in state.replicas
+        for log in [after.replicas[each].log]
+        for at in log.offsets
+    )
+
+
+def commits_are_acknowledged(state: Any, after: Any) -> Truth:
+    done = [(record, _acknowledges(state, after, record)) for record in state.acknowledged]
+    return all_of(
+        implies(_passes(state, after, each, at), log.has(at) & any_of((log[at].id == one) & yes for one, yes in done))
+        for each in state.replicas
+        for log in [after.replicas[each].log]
+        for at in log.offsets
+    )
+
+
+def only_commits_are_acknowledged(state: Any, after: Any) -> Truth:
+    old, new = state.acknowledged, after.acknowledged
+    return all_of((old[record] == new[record]) | _acknowledges(state, after, record) for record in old)
+
+
+def _crashes(state: Any, after: Any, replica: Any) -> Truth:
+    return all_of(state.replicas[replica].up, ~after.replicas[replica].up, after.crashes_left == state.crashes_left - 1)
+
+
+def crashes_are_counted(state: Any, after: Any) -> Truth:
+    return any_of(after.crashes_left == state.crashes_left, *(_crashes(state, after, each) for each in state.replicas))
+
+
+def losses_are_counted(state: Any, after: Any) -> Truth:
+    old, new = state.replicas, after.replicas
+    loses = any_of(_crashes(state, after, each) & (new[each].log.length < old[each].log.length) for each in old)
+    return any_of(after.losses_left == state.losses_left, loses & (after.losses_left == state.losses_left - 1))
+
+
+def recovery_ends_in_the_isr(state: Any, after: Any) -> Truth:
+    def is_recovering(each: Any) -> Truth:
+        rejoins = all_of(~state.quorum.isr.has(each), after.quorum.isr.has(each), after.replicas[each].up)
+        return any_of(state.recovering.has(each), _crashes(state, after, each)) & ~rejoins
+
+    return all_of(after.recovering.has(each) == is_recovering(each) for each in state.replicas)
+
+
+def new_records_have_new_ids(state: Any, after: Any) -> Truth:
+    """The properties know a record by its id, so another with the same id would hide its loss."""
+
+    def is_right(leader: Any, at: Any) -> Truth:
+        own, end = after.replicas[leader], state.replicas[leader].log.length
+        known = any_of(each.log.has(at) & (each.log[at].id == own.log[at].id) for each in state.replicas.values())
+        is_new = all_of(end <= at, own.log[at].id == state.next_record + at - end, own.log[at].id < after.next_record)
+        return implies((own.leader == leader) & own.log.has(at), known | is_new)
+
+    rights = (is_right(each, at) for each in state.replicas for at in state.replicas[each].log.offsets)
+    return all_of(state.next_record <= after.next_record, *rights)
+
+
+#: Each with the variable to declare, and what an action does that breaks it.
+RULES: Final = {
+    commits_are_acknowledged: ("acknowledged", "commit a record without acknowledging it"),
+    only_commits_are_acknowledged: ("acknowledged", "change acknowledged without a commit"),
+    crashes_are_counted: ("crashes_left", "change crashes_left other than by one for a crash"),
+    losses_are_counted: ("losses_left", "change losses_left other than by one for a loss"),
+    recovery_ends_in_the_isr: ("recovering", "miscount the recovering brokers, on which the assumption rests"),
+    new_records_have_new_ids: ("next_record", "give a new record an id that may be in use"),
+}
+
+
+def declared_as(cell: Cell) -> str:
+    """`replicas.log`, for any part of a log."""
+    return ".".join(variable_of(cell).split(".")[:2])
+
+
+def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
+    """The original's steps obey the rules, so only edited actions are looked at."""
+    copy = pair.copy
+    rules = protocol("rules", variables=copy.variables, actions=[], invariants=[invariant(each) for each in RULES])
+    for step in (each for each in copy.steps if each.action in pair.edited):
+        twin = pair.twin(step)
+        broken = (cast("StepInvariant", each).violation(step) for each in rules.invariants)
+        found = [(*said, states) for said, states in zip(RULES.values(), broken, strict=True)]
+        for name, what, states in (*found, *(_changes(pair, step, twin) if twin else ())):
+            cells = [cell.number for cell in copy.cells if declared_as(cell) == name]
+            yield Weakening(step.action, name, what, lines.of_effect(step, twin, cells), states)
+        yield from _reads(pair, step, lines)
+
+
+def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.Expr]]:
+    own, usual = ({each.cell: each.value for each in one.updates} for one in (step, twin))
+    for cell in (pair.copy.cells[at] for at in pair.shared if own.get(at) is not usual.get(at)):
+        new, old = own.get(cell.number, cell.read()), usual.get(cell.number, cell.read())
+        name, harm = variable_of(cell), ex.TRUE
+        if step.action == "lose_power":
+            why = "which is part of what the fault does"
+        elif name in _FIXED:
+            why = _FIXED[name]
+        elif step.action == "write" and name in ("replicas.log", "replicas.log.id"):
+            why = "which holds what the producer sent"
+        elif name == "acknowledged":  # a step may commit more records than the original's, but not fewer
+            why, harm = "which may then lack a record", ex.equal(new, ex.constant(cell.domain.low))
+        elif name == "replicas.proposal.stands":
+            why, harm = "which stands for a request in flight", old
+        else:
+            continue
+        states = ex.conjunction((step.enabled, twin.enabled, ex.negate(ex.equal(new, old)), harm))
+        yield declared_as(cell), f"differ from the original in {declared_as(cell)}, {why}", states
+
+
+def _reads(pair: Pair, step: Step, lines: Lines) -> Iterator[Weakening]:
+    """A design that reads history knows what no broker can. Only the guard of a crash may read that of crashes."""
+    history = {cell.number: name for cell in pair.copy.cells if (name := variable_of(cell)) in _HISTORY}
+    allowed = _OF_CRASHES if any(history.get(each.cell) in _OF_CRASHES[:2] for each in step.updates) else ()
+    uses = [(each.expr, each.place, allowed) for each in step.guard]
+    uses += [(each.value, each.place, ()) for each in step.updates if each.cell not in history]
+    for expr, place, excused in uses:
+        for name in sorted({history[at] for at in ex.cells_read(expr) if at in history}.difference(excused)):
+            what = f"read {name}, which is history that no broker knows"
+            yield Weakening(step.action, name, what, lines.behind(step.action, [place]), step.enabled)

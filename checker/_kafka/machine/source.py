@@ -1,0 +1,91 @@
+"""The source of a spec with `protocol = "machine.py"`, which names a file and no function."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from functools import lru_cache
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._kafka.machine.lines import ORIGINAL, Lines
+from tidegauge.checker._kafka.machine.original import POLICY, Pair, full_model
+from tidegauge.checker._kafka.machine.variant import as_variant
+from tidegauge.checker._kafka.spec.vocabulary import HELPERS
+from tidegauge.checker.spec.protocol_source import option_of
+from tidegauge.checker.spec.user_protocol import UserSource
+from tidegauge.model.errors import ModelError, SourceLocation, UsageError
+from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.replication import replication
+from tidegauge.model.user_code import definition
+
+BOUNDS: Final = {"replicas": 3, "log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2, "min_insync": 2}
+
+
+@dataclass(frozen=True)
+class MachineSource(UserSource):
+    """With `is_original`, it stands for the machine that its file is a copy of."""
+
+    _is_machine = True
+    is_original: bool = False
+
+    @property
+    def size(self) -> dict[str, int]:
+        """Without the bounds that the copy adds."""
+        return {name: value for name, value in self.sizes if name in BOUNDS}
+
+    def pair(self) -> Pair:
+        return self._parts()[0]
+
+    def lines(self) -> Lines:
+        return Lines(self.path, self._syntax())
+
+    def protocol(self) -> Protocol:
+        pair, variant = self._parts()
+        return replace(pair.original, _on_request=variant._on_request) if self.is_original else self._checked(variant)
+
+    def names(self) -> dict[str, Any]:
+        return {**HELPERS, **super().names()}
+
+    def with_bounds(self, changes: Mapping[str, int], owner: str) -> UserSource:
+        Bounds(**{name: value for name, value in changes.items() if name in BOUNDS})  # refuses 0 replicas
+        return super().with_bounds(changes, owner)
+
+    def _parts(self) -> tuple[Pair, Protocol]:
+        full_model(Bounds(**self.size), False)._require_size()
+        return _staged(replace(self, is_original=False), self._definition())
+
+
+@lru_cache(maxsize=8)
+def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, Protocol]:
+    """An edit of the file gives another `function`."""
+    policy = {"policy": load_policy(POLICY)} if _defaults(function).get("policy") is inspect.Parameter.empty else {}
+    pair = Pair(source._called_with(policy), source.size, definition(function))
+    return pair, as_variant(pair, definition(function))
+
+
+def _defaults(function: Callable[..., Any]) -> dict[str, Any]:
+    return {name: each.default for name, each in inspect.signature(function).parameters.items()}
+
+
+def machine_source(name: str, path: Path) -> MachineSource:
+    """Further parameters with a number as their default are bounds too. Runs the file."""
+    if path.resolve() == ORIGINAL.resolve():
+        raise UsageError(f"{path} is what copies are compared with", instead="Run tidegauge new NAME --machine")
+    blank = MachineSource(name, path, replication.__name__)
+    if not callable(function := blank._definition()):
+        raise ModelError(f"{blank.function} is no function", where=SourceLocation(str(path), 0))
+    own, usual = _defaults(function), _defaults(replication)
+    changed = min(([each for each in BOUNDS if own.get(each) != one[each]] for one in (BOUNDS, usual)), key=len)
+    for bound in changed:
+        raise ModelError(
+            f"the machine changes the parameter {bound}",
+            where=definition(function),
+            why="The bounds are part of the question",
+            instead=f"Restore it, and give {option_of(bound)} or write {bound} under [bounds] in the spec",
+        )
+    further = {key: value for key, value in own.items() if type(value) is int and key not in usual}
+    return replace(blank, sizes=tuple((BOUNDS | further).items()))

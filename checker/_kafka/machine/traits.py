@@ -1,0 +1,106 @@
+"""What the checker asks about an edited machine."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from tidegauge.checker._kafka.machine.lines import Lines
+from tidegauge.checker._kafka.machine.original import POLICY, Departure, Pair, full_model
+from tidegauge.checker._kafka.machine.question import declared_as, weakenings
+from tidegauge.checker._kafka.machine.source import MachineSource
+from tidegauge.checker._kafka.policy import POLICIES
+from tidegauge.checker._kafka.spec.traits import KafkaTraits
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.spec._internal.edits import Weakening
+from tidegauge.checker.spec._internal.keys import RESTRICTS
+from tidegauge.checker.spec._internal.traits import Traits
+from tidegauge.checker.spec.toml_file import EXPECT, INVARIANTS, PROGRESS, Document, load_document
+from tidegauge.checker.text import listed
+from tidegauge.model.errors import SourceLocation
+from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka._display.abridged import abridged
+from tidegauge.model.language.protocol import State, Step
+from tidegauge.model.language.show import differences
+
+
+class MachineTraits(Traits):
+    """`Traits` documents the methods."""
+
+    source: MachineSource
+    glosses = KafkaTraits.glosses
+    abridged = staticmethod(abridged)
+
+    @property
+    def _kafka(self) -> KafkaTraits:
+        return KafkaTraits(full_model(Bounds(**self.source.size), False))
+
+    def stretched_bounds(self) -> dict[str, str]:
+        return self._kafka.stretched_bounds()
+
+    def smaller_bounds(self) -> list[dict[str, int]]:
+        return self._kafka.smaller_bounds()
+
+    def merged_steps(self) -> list[str]:
+        return [*self._kafka.merged_steps(), "a fetch and its response"]
+
+    def without_code(self, _document: Document) -> MachineSource:
+        return replace(self.source, is_original=True)
+
+    def edits(self) -> MachineEdits:
+        return MachineEdits(self.source.pair(), self.source.lines())
+
+    def completed(self, document: Document) -> Document:
+        """Every property of the file is checked and must hold, and no restriction is declared."""
+        known, usual = self.source.vocabulary(), load_document(POLICIES[POLICY])
+        defaults = {
+            "title": f"The state machine in {self.source.path.name}",
+            "method": QUICK,
+            INVARIANTS: [*known.invariants],
+            PROGRESS: [*known.progress],
+            "reachable": [*known.witnesses],
+            "never_enabled": [name for name in usual.data["never_enabled"] if name in known.actions],
+            RESTRICTS: [],
+        }
+        data = {**defaults, **document.data}
+        lists = (data[key] for key in (INVARIANTS, PROGRESS) if isinstance(data[key], list))
+        if isinstance(stated := data.get(EXPECT, {}), dict):
+            data[EXPECT] = {str(name): "holds" for names in lists for name in names} | stated
+        inherited = {key: place for key, place in usual.lines.items() if key[0] == "never_enabled"}
+        return replace(document, data=data, lines={**inherited, **document.lines})
+
+
+class MachineEdits:
+    """`Edits` documents the methods."""
+
+    def __init__(self, pair: Pair, lines: Lines) -> None:
+        self._pair, self._lines = pair, lines
+
+    def variables(self) -> Collection[str]:
+        return dict.fromkeys(map(declared_as, self._pair.original.cells))
+
+    def weakenings(self) -> Iterator[Weakening]:
+        return weakenings(self._pair, self._lines)
+
+    def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
+        return self._lines.behind(action, [place])
+
+    def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[tuple[int, SourceLocation, str]]:
+        pair = self._pair
+        if steps and tuple(states[0][at] for at in pair.shared) not in pair.original.initial:
+            yield 1, self.line("initial", None), "The original does not start in the state before it."
+        for number, step in enumerate(steps, start=1):
+            if found := pair.departure(step, states[number - 1], states[number]):
+                yield number, *self._explained(step, found, states[number])
+
+    def _explained(self, step: Step, found: Departure, after: State) -> tuple[SourceLocation, str]:
+        if found.unmet:
+            code = found.unmet.place.source().partition("  #")[0] if found.unmet.place else ""
+            return self.line(step.action, found.unmet.place), f"The original refuses it: {code}."
+        values = dict(found.values)
+        place = self._lines.of_effect(step, found.twin, values)
+        if found.twin is None:
+            return place, "The original has no such step."
+        usual = tuple(values.get(at, value) for at, value in enumerate(after))
+        changes = differences(self._pair.copy, usual, after)
+        return place, f"The original leaves {listed([f'{e.path}={e.before} (here {e.after})' for e in changes])}."

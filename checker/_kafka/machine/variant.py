@@ -1,0 +1,148 @@
+"""Gives a copy what Kafka's model has beyond its steps: properties, lemmas, fairness, sentences and pictures."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import cache, partial
+from typing import Final, TypeVar
+
+from tidegauge.checker._kafka.machine.original import Pair, moved, variable_of
+from tidegauge.checker.text import listed
+from tidegauge.model._internal.seen import Caution
+from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.kafka._display.lanes import lanes
+from tidegauge.model.kafka._display.network import in_flight
+from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
+from tidegauge.model.kafka._staging.build import assemble, marked, stage
+from tidegauge.model.kafka._staging.whereabouts import whereabouts
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.marks import Role
+from tidegauge.model.language.protocol import Action, Predicate, Protocol, State, Step, Update
+from tidegauge.model.language.show import differences
+from tidegauge.model.language.staging import adding
+
+MAIN: Final = ("Durability", "Agreement")
+WITNESS: Final = "RecordAcknowledged"
+#: The record first acknowledged at each offset. Lemmas need it; no step or property depends on its value.
+_VISIBLE: Final = "visible"
+
+_Named = TypeVar("_Named", bound=Predicate)
+
+
+def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
+    """The copy's guards, and what its steps do to its own variables, stay as they are."""
+    if _VISIBLE in pair.copy.variables:
+        raise ModelError(f"{_VISIBLE} is the name of a variable that proofs add", where=place, instead="Rename yours")
+    model = assemble(pair.kafka.variant, pair.kafka.size)
+    kafka = stage(model)
+    ours, copy = {WITNESS, *kafka._on_request}, _with_visible(pair.copy, kafka)
+    custom = {".".join(variable_of(cell).split(".")[:depth]) for cell in pair.added for depth in (1, 2)}
+    custom -= {".".join(variable_of(cell).split(".")[:depth]) for cell in kafka.cells for depth in (1, 2)}
+    actions = {_short(each.name): each for each in kafka.actions}
+
+    def own(predicates: tuple[_Named, ...]) -> tuple[_Named, ...]:
+        return tuple(each for each in predicates if each.name not in ours)
+
+    bare = replace(
+        copy,
+        actions=tuple(_like(actions[e.name], e, pair) if e.name in actions else e for e in copy.actions),
+        steps=tuple(_fair_steps(pair, copy, kafka)),
+        invariants=(),
+        witnesses=own(copy.witnesses),
+        progress=own(copy.progress),
+        lemma_sources=(),
+        draws_state=copy.draws_state or partial(lanes, custom=custom),
+        _stagers={name: each for name, each in copy._stagers.items() if name not in ours},
+        _meanings={**kafka._meanings, **copy._meanings},
+        _cautions=(*copy._cautions, *_overruled(pair, ours)),
+        _records=cache(partial(whereabouts, copy, model.record, model.rules)),
+        _in_flight=partial(in_flight, custom=custom),
+        _edited_step=partial(_edited_step, pair),
+        _on_request=kafka._on_request,
+        _context=kafka._context,
+        _assumes=kafka._assumes + _durable(pair),
+    )
+    witness = [each for each in marked(model, Role.WITNESS) if each.name == WITNESS]
+    whole = adding(bare, [*marked(model, Role.LEMMA), *witness], model.rules)._including(MAIN)
+    return replace(
+        whole,
+        invariants=(*whole.invariants, *own(copy.invariants)),
+        lemma_sources=(*whole.lemma_sources, *copy.lemma_sources),
+        _spare_lemmas=lambda: adding(bare, spare(model), model.rules).lemmas,
+    )
+
+
+def _short(action: str) -> str:
+    return action.removesuffix("_if_matching")
+
+
+def _durable(pair: Pair) -> str:
+    """To leave a broker's new variable out of `lose_power` is easy, and claims that it is flushed at once."""
+    lost = {each.cell for step in pair.copy.steps if step.action == "lose_power" for each in step.updates}
+    kept = (cell for cell in pair.added if cell.number not in lost and cell.domain.size > 1)
+    names = dict.fromkeys(map(variable_of, kept))
+    return f", and that a crash keeps {listed([*names])}" if names else ""
+
+
+def _with_visible(copy: Protocol, kafka: Protocol) -> Protocol:
+    wider = replace(copy, variables={**copy.variables, _VISIBLE: kafka.variables[_VISIBLE]})
+    visible = wider.cells[len(copy.cells) :]
+    records = [cell for cell in copy.cells if variable_of(cell) == "acknowledged"]
+
+    def updates(step: Step) -> Iterator[Update]:
+        assigned = {each.cell: each.value for each in step.updates}
+        for offset, cell in enumerate(visible if any(each.number in assigned for each in records) else ()):
+            first = none = ex.constant(cell.domain.low)
+            for number, each in enumerate(records):
+                is_there = ex.equal(assigned.get(each.number, each.read()), ex.constant(offset))
+                first = ex.choose(is_there, ex.constant(number), first)
+            yield Update(cell.number, ex.choose(ex.equal(cell.read(), none), first, cell.read()), None, proved=True)
+
+    steps = tuple(replace(step, updates=(*step.updates, *updates(step))) for step in copy.steps)
+    return replace(wider, steps=steps, initial=tuple((*s, *(c.domain.low for c in visible)) for s in copy.initial))
+
+
+def _like(usual: Action, own: Action, pair: Pair) -> Action:
+    """With further parameters, fairness is for some choice of them, and the usual sentence would omit them."""
+    fair_each = None if own.parameters == usual.parameters else tuple(each.name for each in usual.parameters)
+    own = replace(own, fairness=usual.fairness, fair_each=fair_each)
+    if own.describe or own.draws or fair_each:
+        return own
+    describe, draws = usual.describe, usual.draws
+    if own.name in pair.edited:  # it may ask the leader something else than the original's policy would
+        describe, draws = getattr(describe, "func", describe), getattr(draws, "func", draws)
+    return replace(own, describe=describe, draws=draws)
+
+
+def _fair_steps(pair: Pair, copy: Protocol, kafka: Protocol) -> Iterator[Step]:
+    usual = {(_short(each.action), each.arguments): each.fair_where for each in kafka.steps}
+    on_copy = moved(usual.values(), kafka, copy)
+    for step in copy.steps:
+        twin = pair.twin(step)
+        yield replace(step, fair_where=on_copy(usual[twin.action, twin.arguments])) if twin else step
+
+
+def _overruled(pair: Pair, ours: set[str]) -> Iterator[Caution]:
+    copy, original = pair.copy, pair.original
+    usual = {each.name: pair.moved(each.expr) for each in (*original.invariants, *original.witnesses)}
+    for each in (*copy.invariants, *copy.witnesses, *copy.progress):
+        if each.name in ours and each.place and each.expr is not usual.get(each.name):
+            yield Caution(each.place, f"Kafka's {each.name} is checked in place of this one. To check both, rename it.")
+    for action in copy.actions:
+        if action.fairness and action.place and action.name in original.action_named:
+            yield Caution(action.place, f"{action.name} keeps the fairness that it has in Kafka's model.")
+
+
+def _edited_step(pair: Pair, step: Step, before: State, after: State) -> tuple[str, str]:
+    """As `Protocol._edited_step`."""
+    copy, own = pair.copy, pair.copy.action_named.get(step.action)
+    if not own or own.describe or own.draws or own.name not in pair.edited:
+        return "", ""
+    differs = pair.departure(step, before, after)
+    new = tuple(before[at] if at in pair.shared and not differs else value for at, value in enumerate(after))
+    changes = ", ".join(f"{each.path}={each.after}" for each in differences(copy, before, new))
+    if differs:
+        return " → ".join(filter(None, (step_text(copy, step), changes))), ""
+    return "", changes and f" It sets {changes}."

@@ -1,0 +1,34 @@
+"""What the checker asks about an edited copy of a shipped protocol."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from typing import NamedTuple, Protocol
+
+from tidegauge.model.errors import SourceLocation
+from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.protocol import State, Step
+
+
+class Weakening(NamedTuple):
+    """It is one if any state satisfies `states`. `what` completes "lets the action …"."""
+
+    action: str
+    variable: str
+    what: str
+    place: SourceLocation
+    states: Expr
+
+
+class Edits(Protocol):
+    def variables(self) -> Collection[str]:
+        """Those that a weakening can name."""
+
+    def weakenings(self) -> Iterator[Weakening]:
+        """The ways in which a step of the copy may change the question."""
+
+    def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
+        """The edit behind a difference that shows at this line."""
+
+    def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[tuple[int, SourceLocation, str]]:
+        """Each step of a trace that departs from the original: its number, the edit, and what the original does."""
