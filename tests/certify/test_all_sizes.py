@@ -11,6 +11,7 @@ from click.testing import CliRunner
 from shipped import KAFKA_SPECS
 
 import tidegauge
+from tidegauge.checker._decide.claims import certify_within_bounds
 from tidegauge.checker._decide.request import requested
 from tidegauge.checker._decide.sizes.proof import SMALL, certify_all_sizes
 from tidegauge.checker.certify.run import certify
@@ -446,7 +447,7 @@ def test_a_size_among_the_settings_is_not_lifted():
 def test_the_table_chooses_the_proof(tmp_path):
     def chosen(table, all_sizes=False, **bounds):
         subject, prove = requested(load_spec(written(tmp_path, f"{HEAD}{TWO}[certify]\n{table}")), all_sizes, bounds)
-        return prove is not certify, subject.all_bounds()["replicas"]
+        return prove is not certify_within_bounds, subject.all_bounds()["replicas"]
 
     assert chosen("all_sizes = true\nbounds = { replicas = 3 }") == (True, 3)
     assert chosen("all_sizes = true", epochs=5) == (False, 2)

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from tiny_protocols import cases, never_refute, source
 
+from tidegauge.checker._decide import claims
 from tidegauge.checker._decide.learning import Lessons
-from tidegauge.checker.certify import run
 from tidegauge.checker.certify.result import Status
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.limits import LimitReached
@@ -157,7 +157,7 @@ def counting(monkeypatch, afterwards=lambda: None):
         afterwards()
         return found
 
-    monkeypatch.setattr(run, "certify", counted)
+    monkeypatch.setattr(claims, "certify_within_bounds", counted)
     return modes
 
 

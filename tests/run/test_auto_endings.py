@@ -138,7 +138,9 @@ def test_a_model_error_is_not_hidden_by_a_reached_witness():
 
 
 def test_a_cached_proof_counts_only_for_its_own_goals(monkeypatch):
-    monkeypatch.setattr(induction, "recall", lambda *_: {"Late", "Other"})
+    receipt = object.__new__(induction.Receipt)
+    receipt._names, receipt._in_domains = {"Late", "Other"}, True
+    monkeypatch.setattr(induction, "recall", lambda *_: receipt)
     assert [(each.method, each.steps) for each in check_protocol(selected("Late"), AUTO).invariants] == [
         ("search", None),
         ("search", 7),
