@@ -19,3 +19,4 @@ class Account:
     failure: str = ""  # a sentence on the step that induction failed on
     counterexample: Any = None  # the `InductionCounterexample` for that
     false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes
+    warnings: tuple[str, ...] = ()  # about what was not asked

@@ -19,6 +19,7 @@ from tidegauge.checker.reduced._internal.advice import advised
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed
 from tidegauge.model.errors import ModelFault, UsageError
+from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
@@ -43,6 +44,8 @@ def at_own_bounds(spec: Spec, options: Options, clock: Clock, command: Command) 
 
 def _has_runs(spec: Spec, protocol: Protocol) -> bool:
     """The spec lists a counterexample for everything that is asked of it, and does not ask for a search."""
+    if not spec.invariants:
+        return False
     listed = all(name in spec.expect and spec.expect[name]._run for name in spec.invariants)
     return listed and not (spec.queries or protocol.progress or spec.document.data.get("method") == SEARCH)
 
@@ -54,7 +57,9 @@ def answered(inquiry: Inquiry, command: Command) -> Outcome:
         require_compatible(options)
     if inquiry.spec and inquiry.spec.unbounded:  # a proof would be about the window only
         method = SEARCH
-    elif method == QUICK and (not protocol.invariants or inquiry.sought):  # shortest traces are wanted
+    elif method == QUICK and (
+        not (protocol.invariants or protocol.progress) or inquiry.sought
+    ):  # shortest traces are wanted
         method = AUTO
     options = replace(_for_progress(protocol, options), method=method)
     inquiry = replace(inquiry, options=options, tests_vacuity=command.tests_vacuity, judges_idle=command.judges_idle)
@@ -95,6 +100,8 @@ def _for_progress(protocol: Protocol, options: Options) -> Options:
     elsewhere."""
     if not protocol.progress:
         return options
+    for each in (each for each in protocol.progress if isinstance(each, Recovery)):
+        raise UsageError(f"{each.name} needs spare epochs, which a staged protocol lacks", instead="Check a spec")
     elsewhere = {name: getattr(options, name) for name in ("scratch", "checkpoint", "resume", "cluster")}
     for option in (name for name, place in elsewhere.items() if place is not None):
         names = listed([each.name for each in protocol.progress])

@@ -5,11 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._decide.bounded import at_own_bounds
+from tidegauge.checker._decide.outcomes import cut_short
 from tidegauge.checker._decide.plans import Command
-from tidegauge.checker.observer import Observer
+from tidegauge.checker.observer import Clock, Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 if TYPE_CHECKING:
     from tidegauge.checker.spec import Spec
@@ -17,8 +19,21 @@ if TYPE_CHECKING:
 
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Raises what `run.check` raises."""
+    clock = options.clock(observer)
+    if RECOVERABILITY not in spec.invariants or not isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
+        return _by_its_method(spec, options, clock, command)
+    from tidegauge.checker._decide.with_recovery import with_recovery, without_recovery
+
+    try:
+        rest = without_recovery(spec, options, clock)
+    except KeyboardInterrupt as interruption:
+        return cut_short(spec.invariants, interruption, clock)
+    return with_recovery(spec, _by_its_method(*rest, clock, command), options, clock, command)
+
+
+def _by_its_method(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
     if spec.document.data.get("method") != SIZELESS:
-        return at_own_bounds(spec, options, options.clock(observer), command)
+        return at_own_bounds(spec, options, clock, command)
     from tidegauge.checker._decide.sizes.answer import at_chosen_bounds
 
-    return at_chosen_bounds(spec, options, options.clock(observer), command)
+    return at_chosen_bounds(spec, options, clock, command)

@@ -26,7 +26,7 @@ def listed_runs(inquiry: Inquiry) -> Iterator[Evidence]:
     """Raises `SpecError` for a run that is no counterexample as it stands."""
     spec, protocol, traces = inquiry.spec, inquiry.protocol, []
     assert spec is not None
-    for each in protocol.invariants:
+    for each in (*protocol.invariants, *protocol.progress):
         try:
             traces.append(compact.replayed({"steps": list(spec.expect[each.name]._run)}, protocol, each))
         except TraceError as error:

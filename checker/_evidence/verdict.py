@@ -12,12 +12,15 @@ from tidegauge.checker.options import SEARCH
 from tidegauge.checker.outcome import PROOF, InvariantOutcome
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.checker.text import agreeing, listed
 from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import InternalError
+from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
 if TYPE_CHECKING:
+    from tidegauge.checker._recovery.certificate import RecoveryCertificate
     from tidegauge.checker.prove._all_sizes.attempt import SizelessCertificate
     from tidegauge.checker.prove.induction import InductionCertificate
 
@@ -82,6 +85,24 @@ class Inductive(Evidence):
         return cls(Scope.of_any(certificate.unknown, spec), certificate.proved, in_domains=True)
 
 
+@dataclass(frozen=True)
+class Recovers(Evidence):
+    """Every reachable state can recover. `provisos` are sentences on what that does and does not mean."""
+
+    provisos: tuple[str, ...]
+
+    @classmethod
+    def of(cls, certificate: RecoveryCertificate, spec: Spec | None, has_qualifying: bool) -> Recovers:
+        goal, used = certificate.goal, certificate.actions
+        provisos = [f"It may take {dict(goal.spare)['epochs']} more epochs, and an unlucky fair cycle is not excluded."]
+        if custom := [name for name in goal.custom if name in used]:
+            provisos.append(f"It assumes that {listed(custom)} eventually {agreeing(len(custom), 'run')}.")
+        provisos += [f"It assumes that {text} ({name})." for name, text in goal.caveats if name in used]
+        if not has_qualifying:
+            provisos.append("No state was found that qualifies for recovery while a broker stays down.")
+        return cls(Scope.of(certificate.protocol, spec), (goal,), tuple(provisos))
+
+
 class Receipt:
     """What the store keeps of a certificate. Its key must include the formulas of the goals."""
 
@@ -107,7 +128,8 @@ def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_er
     name, is_live = goal.name, isinstance(goal, LivenessProperty)
     relevant = [each for each in evidence if _is_about(each, goal, scope)]
     proofs = [each for each in relevant if isinstance(each, Inductive) and not is_live]
-    searches = [each for each in relevant if isinstance(each, Exhausted)]
+    decisive = Recovers if isinstance(goal, Recovery) else Exhausted
+    searches: list[Evidence] = [each for each in relevant if isinstance(each, decisive)]
     traces = [each for each in relevant if isinstance(each, Reached)]
     if any(trace.carries_to(each.scope) for trace in traces for each in (*proofs, *searches)):
         raise InternalError(f"{name} has both a proof and a counterexample")
@@ -120,6 +142,8 @@ def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_er
         return outcome(
             Verdict.VIOLATED, found.placed() if bounds else found.trace, trap=found.trap, method=found.method
         )
+    if isinstance(found, Recovers):
+        return outcome(Verdict.HOLDS, method=PROOF, _provisos=found.provisos)
     if isinstance(found, Exhausted):
         return outcome(Verdict.HOLDS, remark=found.remark)
     return outcome(Verdict.HOLDS, method=PROOF) if found else outcome(Verdict.INCONCLUSIVE)

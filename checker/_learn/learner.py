@@ -80,12 +80,12 @@ class Learner:
         system = System(protocol, self._certificate, Net(options.kept()), self._charge)
         atoms = Atoms(system, [each.expr for each in (*protocol.lemmas, *self._goals, *protocol.invariants)])
         proof = self._proof = Proof(system, atoms)
-        goals = [(each.name, part) for each in self._goals for part in _clauses(each.expr)]
-        goals += [] if self._certificate.in_domains else [("", each) for each in _within_domains(protocol)]
-        seeds = [(each.name, part) for each in self._lost for part in _clauses(each.expr)]
+        goals = [(each.name, part) for each in self._goals for part in clauses_of(each.expr)]
+        goals += [] if self._certificate.in_domains else [("", each) for each in within_domains(protocol)]
+        seeds = [(each.name, part) for each in self._lost for part in clauses_of(each.expr)]
         if not all(each.place and each.place.is_ours for each in self._goals):  # they only distract from shipped goals
             with suppress(ModelError):  # custom code may have changed the variables that they read
-                seeds += [("", part) for each in protocol._spare_lemmas() for part in _clauses(each.expr)]
+                seeds += [("", part) for each in protocol._spare_lemmas() for part in clauses_of(each.expr)]
         try:
             yield from proof.begin(goals, seeds + [("", each) for each in restored(protocol, guesses).new])
             yield from self._repaired(proof)
@@ -156,20 +156,20 @@ class Learner:
                     yield distances.min(), Dropped(dropped.name, Reason.NOT_INDUCTIVE, state, dropped.step, assumed)
 
 
-def _clauses(claim: Expr, depth: int = 2) -> list[Expr]:
+def clauses_of(claim: Expr, depth: int = 2) -> list[Expr]:
     """Its conjuncts, with `a | (b & c)` split into `a | b` and `a | c` this many times over."""
     if claim.op is Op.AND:
-        return [part for arg in claim.args for part in _clauses(arg, depth)]
+        return [part for arg in claim.args for part in clauses_of(arg, depth)]
     if claim.op is Op.NOT and claim.args[0].op is Op.OR:
-        return _clauses(ex.conjunction(map(ex.negate, claim.args[0].args)), depth)
+        return clauses_of(ex.conjunction(map(ex.negate, claim.args[0].args)), depth)
     inner = [arg for arg in claim.args if arg.op is Op.AND]
     if claim.op is not Op.OR or not depth or len(inner) != 1:
         return [claim]
     rest = [arg for arg in claim.args if arg is not inner[0]]
-    return [part for arg in inner[0].args for part in _clauses(ex.disjunction([*rest, arg]), depth - 1)]
+    return [part for arg in inner[0].args for part in clauses_of(ex.disjunction([*rest, arg]), depth - 1)]
 
 
-def _within_domains(protocol: Protocol) -> Iterator[Expr]:
+def within_domains(protocol: Protocol) -> Iterator[Expr]:
     """For each step, that it is disabled or assigns no value outside a domain."""
     for step in protocol.steps:
         outside = []

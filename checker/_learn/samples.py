@@ -20,16 +20,13 @@ _ROOM: Final = 200_000_000
 _MOST_PAIRED: Final = 1_000  # inputs
 
 
-class Samples:
-    """`surprises` have refuted a lemma. After `flush`, `truths` is a table of the even atoms in the core."""
+class Pool:
+    """`surprises` have refuted a lemma."""
 
-    def __init__(self, system: System, atoms: Atoms) -> None:
-        self._system, self._atoms, self._dice, self._net = system, atoms, system.dice, system.net
+    def __init__(self, system: System) -> None:
+        self._dice, self._net = system.dice, system.net
         self.initial = [Sample(system.encoded(each)) for each in system.protocol.initial]
         self.core, self.surprises, self.walker = list(self.initial), list[Sample](), Walker(system, self.initial[0])
-        self._table, self.truths = (np.empty((rows, 0), np.int64) for rows in (self._net.inputs, len(atoms.cone.roots)))
-        self.flushed = 0
-        self._rows = lru_cache(maxsize=None)(self._row)
         inputs = np.sort(self._dice.permutation(np.arange(2, self._net.inputs))[:_MOST_PAIRED])
         cells = np.tile(system.cell_of[inputs], 2)
         self._unseen = np.ascontiguousarray(np.hstack([inputs, -inputs])[np.argwhere(cells[:, None] < cells)])
@@ -53,6 +50,17 @@ class Samples:
                 self._unseen = self._unseen[: self._net.call("novel", values, self._unseen, len(self._unseen), kept)]
                 self.core += map(batch.sample, LANES * block + lanes(kept[0]))
             yield Batch(batch.table.copy(), batch.sample)
+
+
+class Samples(Pool):
+    """After `flush`, `truths` is a table of the even atoms in the core."""
+
+    def __init__(self, system: System, atoms: Atoms) -> None:
+        super().__init__(system)
+        self._atoms = atoms
+        self._table, self.truths = (np.empty((rows, 0), np.int64) for rows in (self._net.inputs, len(atoms.cone.roots)))
+        self.flushed = 0
+        self._rows = lru_cache(maxsize=None)(self._row)
 
     def surprise(self, sample: Sample) -> None:
         self.core.append(sample)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from functools import cache, cached_property
 
 import numpy as np
@@ -67,21 +67,28 @@ class Swap(Move):
 class System:
     """`given` is what is already proved. `cells` has the range of inputs of each cell, and `noise` arbitrary states."""
 
-    def __init__(self, protocol: Protocol, given: InductionCertificate, net: Net, charge: Callable[[int], None]):
+    def __init__(self, protocol: Protocol, given: InductionCertificate | None, net: Net, charge: Callable[[int], None]):
         self.protocol, self.net, self.charge, self.dice = protocol, net, charge, np.random.default_rng(1)
         self.now = now = arbitrary(protocol.cells, net)
         rungs = [(at, value) for at, each in enumerate(now.values) for value in each.values[1:]]
         self.cell_of, self._rungs = np.array([(-1, 0), (-1, 0), *rungs]).T
         self.cells = np.array([(bits[1], bits[-1] + 1) for _, bits in now.values if bits[1:]], np.int64)
         self.transitions = [Transition(net, now, step) for step in protocol.steps]
-        self.swaps = [Swap(net, now, protocol, each) for each in given.group.transpositions()]
-        self.given = net.conjuncts(now.holds(given.invariant))
+        self.swaps: list[Swap] = []
+        self.given: Sequence[Literal] = ()
+        if given:
+            self.assume(given)
         codes = [self.dice.choice(each.values, 16 * LANES) for each in now.values]
         self.noise = packed([self.encoded(each) for each in np.array(codes).T])
         self.expressions: dict[Literal, Expr] = {}
         self._alike: dict[object, list[Literal]] = {}
         self._canonical, self.swapped = cache(self._first_equivalent), cache(self._swapped)
         self._comparer = self.solver()
+
+    def assume(self, given: InductionCertificate) -> None:
+        """Walks need no certificate, so it may come later."""
+        self.swaps = [Swap(self.net, self.now, self.protocol, each) for each in given.group.transpositions()]
+        self.given = self.net.conjuncts(self.now.holds(given.invariant))
 
     def solver(self, facts: Iterable[Literal] = ()) -> Solver:
         return Solver(self.net, self.charge, facts)

@@ -24,6 +24,7 @@ from tidegauge.checker.search import Search
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind
 from tidegauge.model.errors import InternalError, StaleTraceError
+from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.protocol import LivenessProperty
 
 #: A counterexample with the size of its trap, or a remark on a property that has none.
@@ -65,6 +66,8 @@ class Findings:
         return found, None
 
     def _about(self, liveness: LivenessProperty, scope: Scope) -> Evidence:
+        if isinstance(liveness, Recovery):  # the graph has faults among its steps, and no spare epochs
+            return Exhausted(scope, ())
         try:
             found = self._of_conjuncts(liveness) if liveness.wants_fairness else self._of_ways(liveness)
         except StaleTraceError as error:

@@ -9,8 +9,9 @@ from __future__ import annotations
 from dataclasses import replace
 
 from tidegauge.checker.trace import Trace, replay
+from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.asking import moves
-from tidegauge.model.language.expr import TRUE, Expr, conjunction, disjunction, negate
+from tidegauge.model.language.expr import FALSE, TRUE, Expr, conjunction, disjunction, negate
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import PREDICATE_LIMIT, LivenessProperty, Predicate, Protocol
 
@@ -36,6 +37,8 @@ def _kept_at_stops(protocol: Protocol, liveness: LivenessProperty) -> Predicate:
 
 
 def _owed_at_stop(protocol: Protocol, liveness: LivenessProperty) -> Expr:
+    if isinstance(liveness, Recovery):  # a walk may have stopped at a bound
+        return FALSE
     waits = liveness.wants_fairness and (liveness.undisturbed or not protocol.goes_on)
     fair = [step for some in protocol.awaited for step in some]
     steps = fair if waits else [replace(step, fair_where=TRUE) for step in protocol.steps]

@@ -14,7 +14,7 @@ from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS,
 from tidegauge.checker.spec._internal.traits import OLDER_RULES
 from tidegauge.checker.spec.expectations import expectations, expected_counts, wants_exact_counts
 from tidegauge.checker.spec.proof import SIZELESS, SIZES, proof_request
-from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside
+from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, prints_aside, require_recoverable
 from tidegauge.checker.spec.query import queries_of
 from tidegauge.checker.spec.shipped import EXAMPLES, reading_order, shipped_name, shipped_specs
 from tidegauge.checker.spec.spec import Spec
@@ -34,6 +34,7 @@ from tidegauge.checker.spec.toml_file import (
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
 from tidegauge.checker.spec.user_protocol import PROTOCOL, named_source, user_source, user_source_of
 from tidegauge.model.errors import TraceError, UsageError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import NO_DEADLOCK
 
 KEYS: Final = (
@@ -83,7 +84,7 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
         blank._want_messages()
     with blaming(document.place("bounds")):
         vocabulary = _named_by(top) if is_trusted else blank.vocabulary()
-    vocabulary = replace(vocabulary, invariants=(*vocabulary.invariants, *vocabulary._on_request))
+    vocabulary = vocabulary._offered
     _want_in_place(top, vocabulary)
     if RESTRICTS in top.values and not is_trusted:
         _want_restrictable(top, source, vocabulary)
@@ -105,6 +106,9 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
         exact_counts=wants_exact_counts(top),
         sweep=swept_bounds(top, source, document.name),
     )
+    if RECOVERABILITY in invariants and not is_trusted:
+        with blaming(top.place(PROGRESS)):  # it does not cover every feature
+            loaded.vocabulary()
     violated = [name for name, expected in loaded.expect.items() if expected.steps is not None]
     provable = [name for name in invariants if name not in (*violated, *vocabulary.progress)]
     return _with_method(top, replace(loaded, proof=proof_request(top, source, provable)))
@@ -183,6 +187,8 @@ def _properties(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:
     """The properties that a spec checks: the invariants and liveness properties that it lists, and deadlock freedom if
     it asks for that."""
     no_deadlock = (NO_DEADLOCK,) if top.flag(DEADLOCK) else ()
+    with blaming(top.place(PROGRESS)):
+        require_recoverable(listed if isinstance(listed := top.values.get(PROGRESS), list) else (), vocabulary)
     progress = top.names(PROGRESS, vocabulary.progress, "liveness property", [])
     invariants = top.names(INVARIANTS, vocabulary.invariants, "invariant", [] if progress or no_deadlock else None)
     return tuple(dict.fromkeys((*invariants, *no_deadlock, *progress, *_expected_beyond_base(top, vocabulary))))

@@ -10,13 +10,14 @@ import sys
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, redirect_stdout
 from contextvars import ContextVar
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Final
 from typing import Protocol as Interface
 
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.model.errors import ModelFault, TraceError, UsageError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import NO_DEADLOCK, Parameter, Predicate, Protocol
 
 #: Symmetry sorts individuals, but tries every order of those that look alike: 8! is 40,320 orders for one state.
@@ -70,6 +71,13 @@ class Vocabulary:
     def properties(self) -> tuple[str, ...]:
         return tuple(dict.fromkeys((*self.invariants, NO_DEADLOCK, *self.progress)))
 
+    @property
+    def _offered(self) -> Vocabulary:
+        """With each property that is staged on request in its list."""
+        invariants = (name for name in self._on_request if name != RECOVERABILITY)
+        progress = (name for name in self._on_request if name == RECOVERABILITY)
+        return replace(self, invariants=(*self.invariants, *invariants), progress=(*self.progress, *progress))
+
 
 def vocabulary_of(protocol: Protocol) -> Vocabulary:
     """What a protocol has."""
@@ -81,6 +89,12 @@ def vocabulary_of(protocol: Protocol) -> Vocabulary:
         tuple(each.name for each in protocol.progress),
         _on_request=protocol._unrequested,
     )
+
+
+def require_recoverable(names: Iterable[object], vocabulary: Vocabulary) -> None:
+    if RECOVERABILITY in names and RECOVERABILITY not in vocabulary._offered.properties:
+        what = f"{RECOVERABILITY} is defined only for the Kafka model, and this is a custom protocol"
+        raise UsageError(what, instead="State its own goal with @always_reachable or @progress")
 
 
 def unknown_code(what: str, name: str, further: str = "") -> TraceError:

@@ -10,6 +10,8 @@ from functools import partial
 from typing import Final
 
 from tidegauge.checker.text import listed
+from tidegauge.checker.trace._internal.stuck import stall_at
+from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.evaluate import awaited, changes, evaluate, step_text, successors
 from tidegauge.model.language.protocol import Course, Fairness, LivenessProperty, Protocol, State, Step
 
@@ -22,6 +24,8 @@ def refutes(
 ) -> bool:
     """Whether a replayed trace violates a liveness property: either it repeats forever from state number `loop`, or it
     ends where the goal is no longer reachable. For the latter, up to `MOST_STATES` states are examined."""
+    if isinstance(liveness, Recovery):
+        return loop is None and stall_at(protocol, liveness, states[-1]) is not None
     if loop is None:
         return not liveness.wants_fairness and _is_trap(protocol, liveness, states[-1])
     missed = [not evaluate(liveness.expr, state) for state in states]

@@ -13,6 +13,7 @@ from tidegauge.checker.trace._internal.last_step import holds_on_arrival
 from tidegauge.checker.trace._internal.reason import Reason, obstacle, reason_for
 from tidegauge.checker.trace.lasso import refutes
 from tidegauge.model.errors import ModelFault
+from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, changes, enabled, evaluate, step_text
 from tidegauge.model.language.protocol import Action, LivenessProperty, Predicate, Protocol, State, Step
@@ -139,7 +140,7 @@ def lassos(trace: Trace) -> Iterator[Trace]:
     more."""
     protocol, steps, states = trace.protocol, trace.steps, trace.states
     loops = [number for number, state in enumerate(states) if state == states[-1]]
-    for liveness in protocol.progress:
+    for liveness in (each for each in protocol.progress if not isinstance(each, Recovery)):
         unmet = [each for each in liveness.conjuncts if not evaluate(each.expr, states[-1])]
         ways = loops if liveness.wants_fairness else [None] * _is_over(protocol, states[-1])
         for loop in [way for way in ways if any(refutes(protocol, each, steps, states, way) for each in unmet)][:1]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 import inspect
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, ClassVar, TypeAlias, overload
 
 from tidegauge.model.errors import ModelError, nearest
@@ -29,6 +29,7 @@ class ActionFunction(NoCondition):
     fairness: Fairness | None = None
     fair_where: Function | None = None
     fair_each: tuple[str, ...] | None = None
+    _is_fault: bool = field(default=False, kw_only=True)
 
     def __repr__(self) -> str:
         return f"the action {self.function.__name__}"
@@ -93,6 +94,7 @@ def action(
     fair_where: Function | None = None,
     fair_each: Sequence[str] | None = None,
     tells: Describer | None = None,
+    fault: bool = False,
 ) -> Callable[[Function], ActionFunction]: ...
 
 
@@ -105,6 +107,7 @@ def action(
     fair_where: Function | None = None,
     fair_each: Sequence[str] | None = None,
     tells: Describer | None = None,
+    fault: bool = False,
 ) -> ActionFunction | Callable[[Function], ActionFunction]:
     """Mark a function as an action. `describe(before, after, **parameters)` gives the sentence for a step in a trace,
     `draws`, called with the same arguments, what the step is in a sequence diagram (see `sequence_diagram`).
@@ -113,7 +116,12 @@ def action(
     eventually happens if it stays enabled, "strong" if it is enabled infinitely often. With `fair_where`, a condition
     that takes the same arguments as the action, fairness applies only where it holds: a broker that is down will be
     missed, one that runs may be. `fair_each` names the parameters to whose choices fairness applies, if not all: for
-    the others any choice will do, and with [] any step of the action. Raises `ModelError` for any other fairness."""
+    the others any choice will do, and with [] any step of the action. Raises `ModelError` for any other fairness.
+
+    `fault` marks an action that `Recoverability` must not rely on."""
+    if fault not in (False, True) or (fault and fair):
+        what = "a fault cannot be fair" if fair else f"fault={fault!r} is neither True nor False"
+        raise ModelError(what, where=here(), instead='Write either fault=True or fair="weak"')
     if tells is not None and describe is not None:  # a wrapper, as for other old keywords, would mislead `here`
         raise ModelError("tells= is the old name of describe=", where=here(), instead="Give only describe=")
     if function is not None:
@@ -121,12 +129,14 @@ def action(
             raise ModelError(
                 f"@action({function!r}) names no function", where=here(), instead='Write @action(fair="weak")'
             )
-        return ActionFunction(function)
+        return ActionFunction(function, _is_fault=fault)
     fairness = _fairness(fair, fair_where=fair_where, fair_each=fair_each)
 
     def mark(marked: Function) -> ActionFunction:
         each = None if fair_each is None else _parameters_in(fair_each, marked)
-        return ActionFunction(marked, describe if tells is None else tells, draws, fairness, fair_where, each)
+        return ActionFunction(
+            marked, describe if tells is None else tells, draws, fairness, fair_where, each, _is_fault=fault
+        )
 
     return mark
 

@@ -136,6 +136,7 @@ class Action:
     fair_each: tuple[str, ...] | None = None
     #: The parameters that were declared as messages. Each has become one parameter for each key field: `m_ballot`.
     _messages: Mapping[str, Kind] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
+    _is_fault: bool = field(default=False, repr=False, kw_only=True)
 
     def waited_for(self, step: Step) -> tuple[int, ...]:
         """The arguments that distinguish a step of this action, for fairness, from steps that cannot replace it."""

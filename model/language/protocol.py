@@ -16,6 +16,7 @@ from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language._internal.network import Network
 from tidegauge.model.language._internal.records import Whereabouts
+from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._internal.subsets import Subsets
 from tidegauge.model.language._margins import Margins
@@ -380,6 +381,9 @@ class Protocol:
         for liveness in self.progress_conjuncts:
             premise = index[liveness.premise.expr] if liveness.premise else None
             yield f"progress {liveness.name} {liveness.course} {premise} {index[liveness.expr]} {liveness.undisturbed}"
+            if isinstance(liveness, Recovery):
+                yield from _node_names(liveness.expressions()).values()
+                yield f"benign {[[step.number for step, _ in each.benign] for each in liveness.clauses]}"
         if self.wants_fairness:
             yield from (f"fair {action.name} {action.fairness}" for action in self.actions)
             yield from (f"fair each {a.name} {a.fair_each}" for a in self.actions if a.fair_each is not None)

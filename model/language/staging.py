@@ -262,7 +262,8 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
         raise ModelError(what, where=definition(function.function), instead="Leave out fair=…")
     summary = inspect.getdoc(function.function) or ""
     marks = (function.describe, function.draws, function.fairness, flat_names(function.fair_each, messages))
-    return Action(name, parameters, possible, definition(function.function), summary, *marks, _messages=messages), steps
+    parts = name, parameters, possible, definition(function.function), summary, *marks
+    return Action(*parts, _messages=messages, _is_fault=function._is_fault), steps
 
 
 def _fair_where(

@@ -34,7 +34,9 @@ checker/coverage  checker/spec
 checker/_restrictions  checker/_tla  checker/compile  checker/trace
 checker/_account
 checker/outcome  checker/explore  checker/export
-checker/_evidence  checker/_learn  checker/exercise  checker/search
+checker/_learn  checker/exercise  checker/search
+checker/_recovery
+checker/_evidence
 checker/audit  checker/progress  checker/reduced  checker/simulate
 checker/_width
 checker/certify
@@ -71,6 +73,7 @@ DOORS: dict[str, tuple[str, ...]] = {
         "checker.explore.*",
         "checker.progress.*",
         "checker._learn.*",
+        "checker._recovery.benign",
     ),
     "psutil": ("checker.limits",),
     "pydot": ("checker.export.graph",),

@@ -312,9 +312,9 @@ def _whole(least: int) -> Schema:
 
 def _every_vocabulary() -> Vocabulary:
     """The names of all variants that differ from a named one in one rule and what it needs: no rule goes unseen."""
-    found = list(_vocabularies())
+    found = [each._offered for each in _vocabularies()]
     return Vocabulary(
-        tuple(dict.fromkeys(name for each in found for name in (*each.invariants, *each._on_request))),
+        tuple(dict.fromkeys(name for each in found for name in each.invariants)),
         tuple(dict.fromkeys(name for each in found for name in each.witnesses)),
         {name: parameters for each in found for name, parameters in each.actions.items()},
         progress=tuple(dict.fromkeys(name for each in found for name in each.progress)),

@@ -31,6 +31,7 @@ from tidegauge.model.kafka._extension.loader import FUNCTIONS, read_policy
 from tidegauge.model.kafka._extension.wiring import Wiring
 from tidegauge.model.kafka._proofs.assumption import assumption
 from tidegauge.model.kafka._protocol.invariants import STRONGER
+from tidegauge.model.kafka._protocol.liveness import EXEMPT
 from tidegauge.model.kafka._staging.custom_mechanism import load_mechanisms
 from tidegauge.model.kafka._staging.fallback import MERGED, Misfit, extensions_of, fallback_text, first_fitting
 from tidegauge.model.kafka.protocol import assemble
@@ -80,7 +81,7 @@ def merged_name(variant: str) -> str:
 class CustomTraits(Traits):
     """A protocol that calls `kafka()` has its invariants, and may have fallen back to merged steps."""
 
-    stronger = STRONGER
+    stronger = STRONGER | EXEMPT
     glosses = _GLOSSES
     printer = KafkaPrinter
 

@@ -15,6 +15,7 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
     assuming: dict[str, dict[str, None]] = {}
     skips: dict[str, str] = {}
     bounded: list[str] = []
+    provisos: dict[str, list[str]] = {}
     for each in results:
         if each.spec and each.outcome:
             holding = [found.name for found in each.outcome.invariants if found.verdict is Verdict.HOLDS]
@@ -23,8 +24,11 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
                 for found in each.outcome.invariants
                 if found.name in holding and found.is_about_runs and found._bounds
             ]
+            for found in (found for found in each.outcome.invariants if found._provisos):
+                provisos.setdefault(" ".join(found._provisos), []).append(each.spec.name)
             skips |= skipped(each.spec, {*holding} - {*skips})
             if assumed := holding and assumption_of(each.spec):
                 assuming.setdefault(assumed, {})[each.spec.name] = None
     assumptions = [f"What holds in {listed([*names])} assumes that {text}." for text, names in assuming.items()]
+    bounded += [f"Recovery is always possible in {listed(names)}. {text}" for text, names in provisos.items()]
     return [*assumptions, *bounded, *(f"{name} {text}." for name, text in sorted(skips.items()))]

@@ -37,12 +37,12 @@ def assuming(spec: Spec) -> str:
 
 
 def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:
-    """What to say of each of the invariants that has a stronger form, unless custom code has taken either name."""
+    """What to say of each of the properties that has a stronger form, unless custom code has taken either name."""
     traits = traits_of(spec.protocol_source)
     names = [name for name in holding if name in traits.stronger]
     if names and (spec.code or not traits.is_shipped):
         staged = _staged(spec)
-        ours = {each.name for each in staged.invariants if each.place and each.place.is_ours} if staged else set()
+        ours = {each.name for each in staged.properties if each.place and each.place.is_ours} if staged else set()
         ours.update(staged._unrequested if staged else ())
         names = [name for name in names if {name, traits.stronger[name][1]} <= ours]
     return {name: "skips {}; {} does not".format(*traits.stronger[name]) for name in names}

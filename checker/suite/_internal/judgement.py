@@ -47,6 +47,7 @@ class Kind(enum.Enum):
     OUTDATED = "outdated expectation"
     RESTRICTED = "undeclared restriction"
     CHANGED = "custom code"
+    STUCK = "stuck state"
     UNCOMPARED = "custom code not compared"
     AMBIGUOUS = "ambiguous code"
     MISNAMED = "wrong name"
@@ -306,6 +307,8 @@ def _expected(spec: Spec, name: str) -> str:
 
 
 def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kind, str]:
+    if found.verdict is Verdict.INCONCLUSIVE and found.is_about_runs and found.remark:
+        return Kind.INCONCLUSIVE, f"is inconclusive: {found.remark}"
     if found.verdict is Verdict.INCONCLUSIVE:
         return Kind.INCONCLUSIVE, f"is inconclusive: {_why_stopped(outcome)}. {outcome._account.failure}".rstrip(". ")
     is_searched = found.method != PROOF and not (found.is_about_runs and found._bounds)  # or by a search of its own
@@ -321,7 +324,7 @@ def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kin
         return Kind.INCONCLUSIVE, f"{text}, but a shorter trace may exist"
     if expected is None:
         return Kind.OPEN, text
-    if steps == expected.steps or (expected._run and steps is not None):
+    if steps == expected.steps or (expected._run and steps is not None) or (expected.steps and found._is_stall):
         return Kind.PASSED, text
     kind = Kind.HOLDS if steps is None else Kind.VIOLATED if expected.steps is None else Kind.LENGTH
     return kind, text

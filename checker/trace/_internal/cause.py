@@ -14,14 +14,15 @@ from itertools import dropwhile
 from typing import Final
 
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.trace._internal.blockage import point_of_no_return
 from tidegauge.checker.trace._internal.departure import Departure, departures_of
-from tidegauge.checker.trace._internal.reason import descend, unit_of, unmet_requirement
+from tidegauge.checker.trace._internal.reason import deciding, descend, unit_of, unmet_requirement
 from tidegauge.checker.trace.trace import Trace
 from tidegauge.model.errors import ModelError, TidegaugeError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Field, Part
 from tidegauge.model.language.evaluate import Memo, evaluate
-from tidegauge.model.language.expr import Expr, Op, cells_read, walk
+from tidegauge.model.language.expr import Op, cells_read, walk
 from tidegauge.model.language.protocol import NO_DEADLOCK, Cell, Predicate, State
 from tidegauge.model.language.show import differences, sentence, show_state, snapshot
 
@@ -90,8 +91,12 @@ class Cause:
 
 
 def cause_of(trace: Trace) -> Cause | None:
-    """Only a violated invariant has a cause: liveness, deadlocks and a user's query have none."""
+    """A violated invariant and a stuck state have a cause. Other liveness, deadlocks and a user's query have none."""
     predicate = trace.predicate
+    if stall := trace._stall:
+        step, is_exact = point_of_no_return(stall, trace.states)
+        fault = "is the point of no return" if is_exact else "is at or past the point of no return"
+        return Cause(step, fault, (), (), is_in_words=True) if step else None
     if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
         return None
     if edit := _by_edits(trace):
@@ -188,9 +193,9 @@ def _by_lemmas(trace: Trace) -> Cause | None:
 def _starts_broken(trace: Trace, lemma: Predicate) -> bool:
     """Whether a lemma that is never true turns on values that no step changes, and the violation on one of them. The
     cause is then in the initial state. Other such lemmas just do not describe this protocol."""
-    cells = _deciding(lemma.expr, trace.states[0])
+    cells = deciding(lemma.expr, trace.states[0])
     is_untouched = all(state[at] == trace.states[0][at] for state in trace.states for at in cells)
-    return is_untouched and not cells.isdisjoint(_deciding(trace.predicate.expr, trace.states[-1]))
+    return is_untouched and not cells.isdisjoint(deciding(trace.predicate.expr, trace.states[-1]))
 
 
 def _lemmas_about(trace: Trace) -> Sequence[Predicate]:
@@ -205,7 +210,7 @@ def _lemmas_about(trace: Trace) -> Sequence[Predicate]:
     # Nor can they argue for an invariant that turns on a variable which none of them reads.
     cells = trace.protocol.cells
     read = {_variable(cells[node.value]) for node in walk(each.expr for each in lemmas) if node.op is Op.READ}
-    return lemmas if all(_variable(cells[at]) in read for at in _deciding(predicate.expr, trace.states[-1])) else ()
+    return lemmas if all(_variable(cells[at]) in read for at in deciding(predicate.expr, trace.states[-1])) else ()
 
 
 def _variable(cell: Cell) -> tuple[Part, ...]:
@@ -215,22 +220,8 @@ def _variable(cell: Cell) -> tuple[Part, ...]:
 def _broken(lemma: Predicate, state: State) -> tuple[BrokenLemma, frozenset[int]]:
     bindings, premises, scope, _ = descend(lemma.formula, state)
     case = ", ".join(dict.fromkeys(f"{each.name} = {each.shown}" for each in bindings))
-    cells = frozenset().union(*(_deciding(each.expr, state) for each in (*premises, scope)))
+    cells = frozenset().union(*(deciding(each.expr, state) for each in (*premises, scope)))
     return BrokenLemma(lemma.name, " ".join(lemma.summary.split()), case), cells
-
-
-def _deciding(root: Expr, state: State) -> frozenset[int]:
-    """Few cells whose values alone give the expression its value: one false conjunct is enough, and one branch."""
-    memo: Memo = {}
-    found: dict[Expr, frozenset[int]] = {}
-    for node in walk([root]):
-        value, parts = evaluate(node, state, memo), node.args
-        if node.op is Op.IF:
-            parts = (parts[0], parts[1] if memo[parts[0]] else parts[2])
-        elif node.op is (Op.OR if value else Op.AND):
-            parts = (min((each for each in parts if memo[each] == value), key=lambda each: len(found[each])),)
-        found[node] = frozenset([node.value] if node.op is Op.READ else ()).union(*(found[each] for each in parts))
-    return found[root]
 
 
 def _involved(trace: Trace, step: int, cells: frozenset[int]) -> Iterator[Involved]:

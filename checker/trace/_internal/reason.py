@@ -22,8 +22,8 @@ from typing import Final, assert_never
 from tidegauge.model.errors import SourceLocation, UsageError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Record, shown_outside
-from tidegauge.model.language.evaluate import evaluate, step_text
-from tidegauge.model.language.expr import Expr, Op, cells_read, constant
+from tidegauge.model.language.evaluate import Memo, evaluate, step_text
+from tidegauge.model.language.expr import Expr, Op, cells_read, constant, walk
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.protocol import NO_DEADLOCK, Condition, Predicate, Protocol, State, Step
 from tidegauge.model.language.show import show_expr, show_state
@@ -42,7 +42,8 @@ class Reading:
 class Reason:
     """`where` is the line on which the failing part begins (file relative to its package), `text` the line itself,
     `condition` the whole part on one line. `comparison` is what in it is false, with its values; empty if nothing so
-    small can be named. Of a deadlock, `missing` says of each action what it would take."""
+    small can be named. Of a deadlock, `missing` says of each action what it would take; of a run without progress,
+    which guard is in the way."""
 
     bindings: tuple[Binding, ...]
     where: str
@@ -87,7 +88,7 @@ def _reason(protocol: Protocol, formula: Formula, start: SourceLocation | None, 
         bindings=bindings,
         where=place.portable if place else "",
         text=place.source() if place else "",
-        condition=_condition(place) if place else "",
+        condition=quoted(place) if place else "",
         comparison=_comparison(protocol, part.expr, state),
         readings=_readings(protocol, [*premises, scope], state),
     )
@@ -102,7 +103,7 @@ def _missing(protocol: Protocol, state: State) -> Iterator[str]:
             nearest[step.action] = unmet, step
     for _, step in nearest.values():
         condition = _unmet(step, state)
-        required = _condition(condition.place) if condition.place else "a condition that has no line"
+        required = quoted(condition.place) if condition.place else "a condition that has no line"
         comparison = _comparison(protocol, condition.expr, state)
         yield f"{step_text(protocol, step)}: {required}{f'; false condition: {comparison}' if comparison else ''}"
 
@@ -112,7 +113,7 @@ def unmet_requirement(protocol: Protocol, step: Step, state: State) -> str:
     false."""
     unmet = _unmet(step, state)
     comparison = _comparison(protocol, unmet.expr, state)
-    required = f"The failing guard is {_condition(unmet.place)} in {unmet.place.portable}" if unmet.place else ""
+    required = f"The failing guard is {quoted(unmet.place)} in {unmet.place.portable}" if unmet.place else ""
     return ", ".join(filter(None, (required, f"false condition: {comparison}" if comparison else "")))
 
 
@@ -176,6 +177,20 @@ def _asks_about_steps(formula: Formula) -> bool:
     return formula.shape is Shape.STEPS or any(map(_asks_about_steps, formula.parts))
 
 
+def deciding(root: Expr, state: State) -> frozenset[int]:
+    """Few cells whose values alone give the expression its value: one false conjunct is enough, and one branch."""
+    memo: Memo = {}
+    found: dict[Expr, frozenset[int]] = {}
+    for node in walk([root]):
+        value, parts = evaluate(node, state, memo), node.args
+        if node.op is Op.IF:
+            parts = (parts[0], parts[1] if memo[parts[0]] else parts[2])
+        elif node.op is (Op.OR if value else Op.AND):
+            parts = (min((each for each in parts if memo[each] == value), key=lambda each: len(found[each])),)
+        found[node] = frozenset([node.value] if node.op is Op.READ else ()).union(*(found[each] for each in parts))
+    return found[root]
+
+
 def unit_of(path: str, units: Iterable[str]) -> str:
     """Of the paths that `show_state` names, that of the whole set or sequence that a cell belongs to."""
     return max((unit for unit in units if path == unit or path.startswith((f"{unit}[", f"{unit}."))), key=len)
@@ -184,7 +199,7 @@ def unit_of(path: str, units: Iterable[str]) -> str:
 # The condition as it was written
 
 
-def _condition(place: SourceLocation) -> str:
+def quoted(place: SourceLocation) -> str:
     """The expression that begins with this line, on one line; the line as it stands if none does."""
     try:
         found = _written_at(read_text(Path(place.file)), place.line)

@@ -7,6 +7,8 @@ required where no leader can be elected, for lack of candidates or leader epochs
 
 from __future__ import annotations
 
+from typing import Final
+
 from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.kafka._protocol.checks import for_every_follower
@@ -27,8 +29,17 @@ from tidegauge.model.language import (
     reachable,
     terminal,
 )
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.marks import PredicateFunction
 from tidegauge.model.language.runs import Claim
+
+_UNELECTABLE: Final = "states in which the election rule has no candidate, or no epoch is left"
+#: What each liveness property skips, and the property that does not.
+EXEMPT: Final = {
+    "TruncationEnds": ("states without a working leader", RECOVERABILITY),
+    "ReplicasRejoin": (f"fenced brokers, and {_UNELECTABLE}", RECOVERABILITY),
+    "AcknowledgedIsReadable": (_UNELECTABLE, RECOVERABILITY),
+}
 
 
 @invariant

@@ -24,6 +24,7 @@ from tidegauge.model.kafka._optional.clients.own_commits import record_own_commi
 from tidegauge.model.kafka._proofs.lemmas import rules_out_divergence
 from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
 from tidegauge.model.kafka._protocol.initial import STARTS, starting_from
+from tidegauge.model.kafka._protocol.recoverability import with_recoverability
 from tidegauge.model.kafka._protocol.state import RESPONSE
 from tidegauge.model.kafka._staging.custom_mechanism import choices_of, load_mechanisms
 from tidegauge.model.kafka._staging.epoch_lookup import with_lookup
@@ -34,6 +35,7 @@ from tidegauge.model.kafka.core.initial import Initial
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol, protocol
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
 from tidegauge.model.language.protocol import Predicate
 from tidegauge.model.language.reductions import Reduction
@@ -136,6 +138,9 @@ def _protocol_of(model: Model) -> Protocol:
     actions = (replace(each, possible=False) if each.name in model.optional else each for each in staged.actions)
     records = cache(partial(whereabouts, staged, model.record, model.rules))
     sources = zip(lemmas, staged.lemma_sources, strict=True)
+    recoverable = partial(
+        with_recoverability, min_insync=model.bounds.min_insync, host=staged, added=model._custom_variables
+    )
     shortcuts = {
         "NoDivergenceBelowHighWatermark": tuple(stage for each, stage in sources if rules_out_divergence(each))
     }
@@ -149,7 +154,8 @@ def _protocol_of(model: Model) -> Protocol:
         _spare_lemmas=partial(_lemmas_alone, staged, spare(model), model.rules),
         _on_request={
             name: partial(adding, marked=each, mechanisms=model.rules) for name, each in model._on_request.items()
-        },
+        }
+        | {RECOVERABILITY: recoverable},
         _assumes=model._assumes,
         _context={SELECTED: model.rules[SELECTED]},
     )

@@ -1,0 +1,153 @@
+"""Why a run makes no progress: the false guard without which it would. Nothing here changes a verdict."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from itertools import groupby, islice
+from typing import Final, NamedTuple
+
+from tidegauge.checker.text import listed
+from tidegauge.checker.trace._internal.reason import deciding, quoted, unit_of
+from tidegauge.checker.trace._internal.stuck import Runs, Stall, conjuncts
+from tidegauge.model.errors import ModelFault, SourceLocation, UndecidedTraceError
+from tidegauge.model.language._internal.recovery import Clause
+from tidegauge.model.language.evaluate import evaluate, step_text
+from tidegauge.model.language.expr import TRUE, Expr
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import LivenessProperty, Protocol, State, Step
+from tidegauge.model.language.show import sentence, show_state
+
+#: The states whose guards are examined, the suspects that are tried, and the states of each try.
+_EXAMINED, _TRIED, _EACH_TRY = 60, 60, 150
+_MOST_VALUES: Final = 4
+_HANDLER, _BODY = r"^model\.\w+\(.*lambda [^:]*: (.*)\)$", r"\1"
+
+
+class _Suspect(NamedTuple):
+    step: Step
+    state: State
+    unmet: tuple[Expr, ...]
+    place: SourceLocation | None
+
+
+def stall_of_cycle(protocol: Protocol, liveness: LivenessProperty, states: Sequence[State]) -> Stall:
+    """The states that a counterexample to any other liveness property stays in."""
+    fair = tuple((step, step.fair_where) for some in protocol.awaited for step in some)
+    steps = fair if liveness.wants_fairness and fair else tuple((step, TRUE) for step in protocol.steps)
+    runs = Runs(protocol, Clause((liveness,), steps))
+    return Stall(runs, {state: runs.height(state) for state in states})
+
+
+def never_text(stall: Stall) -> str:
+    """`Even if faults stop, B never rejoins the ISR.`, and a step that tries in vain."""
+    runs, state = stall.runs, _furthest(stall)[0]
+    missed = runs.clause.milestones[stall.states[state]]
+    cells = deciding(missed.expr, state)
+    idle = (step for step in runs.enabled(state) if runs.after(step, state) == state)
+    futile = [step for step in idle if any(each.cell in cells for each in step.updates)][:1]
+    tried = (f" Changes nothing: {sentence(runs.protocol, step, state, state)}" for step in futile)
+    return f"{runs.clause.setting}, {missed.summary}.{''.join(tried)}"
+
+
+def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool]:
+    """The step from which every state of the trace is stuck, and whether the state before it is known not to be."""
+    known = set(stall.states)
+    for number in range(len(states) - 1, 0, -1):
+        try:
+            applies = evaluate(stall.runs.clause.qualifies, states[number - 1])
+            if not applies or (more := stall.runs.trap(states[number - 1], known)) is None:
+                return number, True
+        except (UndecidedTraceError, ModelFault):
+            return number, False
+        known.update(more)
+    return 0, True
+
+
+def false_guards(stall: Stall, history: Sequence[State]) -> tuple[str, ...]:
+    """The user's guards are suspected first, and then those of steps that change what is missing and little else."""
+    runs, states, height = stall.runs, _furthest(stall), max(stall.states.values())
+    if height == len(runs.clause.milestones) or _distance(runs, states[0], height):
+        return ()  # no guard is in the way, and the run only avoids the goal
+    *met, missed = (deciding(each.expr, states[0]) for each in runs.clause.milestones[: height + 1])
+
+    def rank(each: _Suspect) -> tuple[int, ...]:
+        cells = {one.cell for one in each.step.updates}
+        aim = not cells & missed, sum(bool(cells & one) for one in met)
+        return (
+            (0, len(each.unmet), *aim)
+            if _is_custom(each.place)
+            else (1, each.state != states[0], *aim, len(each.unmet))
+        )
+
+    suspects = sorted(_suspects(runs, states[:: 1 + len(states) // _EXAMINED]), key=rank)
+    for _, alike in groupby(suspects, rank):
+        tried = ((_distance(runs, each.state, height, each), each) for each in islice(alike, _TRIED))
+        if helping := [pair for pair in tried if pair[0]]:
+            return (_text(runs, min(helping, key=lambda pair: pair[0])[1], history),)
+    return ()
+
+
+def _furthest(stall: Stall) -> list[State]:
+    """The states, those first in which least is left to do."""
+    tests = [stall.runs.value(each.expr) for each in stall.runs.clause.milestones]
+    return sorted(stall.states, key=lambda state: [test(state) for test in tests])[::-1]
+
+
+def _suspects(runs: Runs, states: Sequence[State]) -> Iterator[_Suspect]:
+    seen = set()
+    for step, counts in runs.clause.benign:
+        parts = {part: condition for condition in step.guard for part in conjuncts(condition.expr)}
+        for state in filter(runs.value(counts), states):
+            unmet = tuple(part for part in parts if not runs.value(part)(state))
+            if 0 < len(unmet) <= 2 and (step.number, unmet) not in seen:
+                seen.add((step.number, unmet))
+                places = [_custom_line(parts[each].formula, state) or parts[each].place for each in unmet]
+                yield _Suspect(step, state, unmet, min(places, key=_is_custom))
+
+
+def _distance(runs: Runs, start: State, height: int, forced: _Suspect | None = None) -> int:
+    """How many states it takes to get higher by a step that ignores its false guards; 0 if that fails."""
+    with suppress(ModelFault):
+        start, waived = (runs.after(forced.step, start), forced.unmet) if forced else (start, ())
+        reached = enumerate(islice(runs.reach([start], waived=waived), _EACH_TRY), start=1)
+        return next((count for count, (_, own) in reached if own > height), 0)
+    return 0
+
+
+def _is_custom(place: SourceLocation | None) -> bool:
+    return place is not None and not place.portable.startswith("model/")
+
+
+def _custom_line(formula: Formula | None, state: State) -> SourceLocation | None:
+    """The innermost line of the user's among the parts that give a formula its value."""
+    if formula is None:
+        return None
+    parts, value = formula.parts, evaluate(formula.expr, state)
+    if formula.shape in (Shape.ALL, Shape.ANY):
+        parts = tuple(each for each in parts if evaluate(each.expr, state) == value)
+    inner = next(filter(None, (_custom_line(each, state) for each in parts)), None)
+    return inner or (formula.place if _is_custom(formula.place) else None)
+
+
+def _text(runs: Runs, suspect: _Suspect, history: Sequence[State]) -> str:
+    """`fetch(follower=B), by require(~own.failed) in mine.py:9, where replicas[B].failed = yes (since step 4).`"""
+    protocol, (step, state, unmet, place) = runs.protocol, suspect
+    now, before = dict(show_state(protocol, state)), [dict(show_state(protocol, each)) for each in history]
+    cells = sorted({cell for each in unmet for cell in deciding(each, state)})
+    lines = {each.place for one, _ in runs.clause.benign for each in one.updates if each.cell in cells}
+
+    def since(path: str) -> int:
+        return max((at + 1 for at, each in enumerate(before) if each[path] != now[path]), default=0)
+
+    paths = sorted(dict.fromkeys(unit_of(str(protocol.cells[cell].path), now) for cell in cells), key=since)
+    if len(paths) > _MOST_VALUES:
+        paths = [*filter(since, paths)] or paths
+    values = [
+        f"{path} = {now[path]}" + f" (since step {since(path)})" * (0 < since(path) < len(before)) for path in paths
+    ]
+    guard = f", by {re.sub(_HANDLER, _BODY, quoted(place))} in {place.portable}" if place else ""
+    assigned = listed(sorted(each.portable for each in lines if each and _is_custom(each))[:_MOST_VALUES])
+    found = f", where {listed(values[-_MOST_VALUES:])}" if values else ""
+    return f"{step_text(protocol, step)}{guard}{found}.{assigned and f' Assigned in {assigned}.'}"

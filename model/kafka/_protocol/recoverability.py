@@ -1,0 +1,275 @@
+"""Recoverability: from every reachable state, some run of benign steps leads to a recovered partition.
+
+It has two clauses. In the first, every broker restarts. In the second, stopped brokers stay down, and the others must
+recover if they number min ISR and include an ISR member.
+
+This file is trusted. It reads variables and staged steps, and calls none of the design's rules, so a design cannot
+excuse its own stall. It serves any protocol that has Kafka's variables.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator
+from dataclasses import replace
+from functools import partial
+from typing import Any, Final, TypeAlias
+
+from tidegauge.model.errors import UsageError
+from tidegauge.model.kafka._protocol.leader import has_unread
+from tidegauge.model.kafka.core.state import Replica
+from tidegauge.model.language import Truth, all_of, any_of, implies, reachable, where
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.recovery import RECOVERABILITY, Clause, Recovery
+from tidegauge.model.language._internal.source_location import definition
+from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.model.language.domains import Field
+from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import Action, Course, Predicate, Protocol, Step
+from tidegauge.model.language.staging import adding
+
+_Milestones: TypeAlias = Iterator[tuple[str, Truth]]
+
+_SUMMARY: Final = "Once faults stop, the partition can get a leader, a full ISR with equal logs, and a committed write."
+_CAVEATS: Final = (
+    ("elect_when_possible", "the controller elects whenever it can, for which Kafka may need its periodic rebalance"),
+)
+#: By an action of theirs, the features that the definition does not cover.
+_UNCOVERED: Final = {"produce_succeeds": ("retries", "Its producer may stop writing for reasons of its own")}
+#: With one of these, a follower's failure takes a leader epoch too.
+_SHRINKING: Final = {"controller_shrinks_isr", "fence_member"}
+
+
+class _Partition:
+    """A symbolic state and the protocol's steps. Features show in which variables there are."""
+
+    def __init__(self, protocol: Protocol, state: Any, min_insync: int, host: Protocol, added: Collection[str]) -> None:
+        self.protocol, self.state, self.quorum, self.replicas = protocol, state, state.quorum, state.replicas
+        paths = ([part.name for part in cell.path.parts if isinstance(part, Field)] for cell in host.cells)
+        self.has = ({".".join(names[:2]) for names in paths} - set(added)).__contains__
+        self.custom = tuple(
+            each.name for each in protocol.actions if _is_custom(host.action_named.get(each.name, each))
+        )
+        self.min_insync = self.quorum.min_insync if self.has("quorum.min_insync") else min_insync
+        self.is_led = any_of((self.quorum.leader == each) & self.runs(each) for each in self.replicas)
+
+    def runs(self, replica: Replica) -> Truth:
+        return all_of(self.replicas[replica].up if self.has("replicas.up") else True)
+
+    def is_in(self, variable: str, replica: Replica) -> Truth:
+        return all_of(self.has(f"quorum.{variable}") and getattr(self.quorum, variable).has(replica))
+
+    def stays(self, replica: Replica) -> Truth:
+        return self.runs(replica) & ~self.is_in("shutting_down", replica)
+
+    def takes_part(self, replica: Replica) -> Truth:
+        return self.stays(replica) & ~self.is_in("removed", replica)
+
+    def can_do_without_stopped(self) -> Truth:
+        return all_of(
+            any_of(~self.stays(each) for each in self.replicas),
+            sum(where(self.takes_part(each), 1, 0) for each in self.replicas) >= self.min_insync,
+            any_of(self.takes_part(each) & self.quorum.isr.has(each) for each in self.replicas),
+        )
+
+    # A recovered partition. The order only steers proofs and reports.
+
+    def milestones(self, restarts: bool) -> _Milestones:
+        for each in self.replicas:
+            yield f"{each} never completes its shutdown", implies(self.runs(each), self.stays(each))
+            yield f"{each} never restarts", self.runs(each) | (not restarts)
+        for each in self.replicas if self.has("quorum.fenced") else ():
+            yield f"{each} is never fenced", self.runs(each) | self.is_in("fenced", each) | restarts
+            yield f"{each} is never unfenced", implies(self.runs(each), ~self.is_in("fenced", each))
+        yield "no leader is ever elected", self.is_led
+        yield from self.leading()
+        yield from self.following()
+        yield "the leader never commits its whole log", self.of_leader(_has_committed)
+        if self.has("replicas.epoch_cache"):  # in the published models, a high watermark travels only with a record
+            yield from self.of_followers("learns the high watermark", partial(_same, "high_watermark"))
+        yield "the leader never accepts a write", self.accepts_write()
+
+    def leading(self) -> _Milestones:
+        def knows(variable: str) -> Truth:
+            return self.of_leader(lambda own: getattr(own, variable) == getattr(self.quorum, variable))
+
+        yield "the elected leader never takes over", knows("leader") & knows("leader_epoch")
+        if self.has("replicas.proposal"):
+            yield "the leader's ISR change never ends", self.of_leader(lambda own: own.proposal.isr.is_empty)
+        if self.has("replicas.isr_response"):
+            unread = any_of((self.quorum.leader == each) & has_unread(self.state, each) for each in self.replicas)
+            yield "the leader never reads its metadata", ~unread
+        if self.has("quorum.min_insync"):
+            yield "the leader never learns min ISR", knows("min_insync")
+        yield "the leader never learns the ISR", knows("isr")
+
+    def following(self) -> _Milestones:
+        def agrees(_: Replica, own: Any, leader: Any) -> Truth:
+            starts = (own.log_start, leader.log_start) if self.has("replicas.log_start") else ()
+            stored = {at: all_of(own.log.has(at), *(start <= at for start in starts)) for at in own.log.offsets}
+            equal = (implies(is_stored, own.log[at] == leader.log[at]) for at, is_stored in stored.items())
+            return all_of(own.log.length <= leader.log.length, *equal)
+
+        def has_copied(offset: int, _: Replica, own: Any, leader: Any) -> Truth:
+            return implies(leader.log.has(offset), own.log.has(offset))
+
+        def has_reported(name: Replica, _: Any, leader: Any) -> Truth:
+            return any_of(_has_committed(leader), leader.positions[name] >= leader.log.length)
+
+        yield from self.of_followers("follows the leader", partial(_same, "leader_epoch"))
+        if self.has("replicas.truncating"):
+            yield from self.of_followers("completes its truncation", lambda _, own, __: ~own.truncating)
+        yield from self.of_followers("drops the records that the leader lacks", agrees)
+        for offset in next(iter(self.replicas.values())).log.offsets:
+            yield from self.of_followers("catches up with the leader", partial(has_copied, offset))
+        yield from self.of_followers("rejoins the ISR", lambda name, *_: self.quorum.isr.has(name))
+        if self.has("replicas.positions"):  # implied by the commit, whose plans it shortens
+            yield from self.of_followers("confirms the uncommitted records", has_reported)
+
+    def accepts_write(self) -> Truth:
+        """If the bounds have room. The state after that write must recover too, which commits it."""
+        accepted = (
+            ex.conjunction((step.enabled, (self.quorum.leader == name).expr, _rises(step, own.log.length)))
+            for step in self.protocol.steps
+            if self.may_write(step) and not self.protocol.action_named[step.action]._is_fault
+            for name, own in self.replicas.items()
+        )
+        fits = _is_below_bound(self.state.next_record) & self.of_leader(lambda own: ~own.log.is_full)
+        return implies(fits, Truth(Formula(Shape.STEPS, ex.disjunction(accepted))))
+
+    def of_leader(self, claim: Callable[[Any], Truth]) -> Truth:
+        return all_of(implies(self.quorum.leader == leader, claim(self.replicas[leader])) for leader in self.replicas)
+
+    def of_followers(self, what: str, claim: Callable[[Replica, Any, Any], Truth]) -> _Milestones:
+        for name, own in self.replicas.items():
+            holds = all_of(
+                implies(self.quorum.leader == leader, claim(name, own, self.replicas[leader]))
+                for leader in self.replicas
+                if leader != name
+            )
+            yield f"{name} never {what}", implies(self.takes_part(name), holds)
+
+    # Benign steps
+
+    def counts(self, step: Step, restarts: bool) -> Expr:
+        """A fair step counts. So does an unmarked custom one, unless it acts like a fault, an operator or a client."""
+        action = self.protocol.action_named[step.action]
+        if action._is_fault or not (action.fairness or action.name in self.custom):
+            return ex.FALSE
+        harms = [] if restarts else [_changes(step, self.stays(each)) for each in self.replicas]
+        if not action.fairness:
+            budgets = filter(self.has, ("next_record", "crashes_left", "losses_left"))
+            harms += [_changes(step, getattr(self.state, name)) for name in budgets]
+            harms.append(ex.conjunction((self.is_led.expr, _changes(step, self.state.next_epoch))))
+            for each in self.replicas:
+                kept = self.stays(each), ~self.is_in("removed", each), self.runs(each) & ~self.is_in("fenced", each)
+                harms += [ex.conjunction((one.expr, _changes(step, one))) for one in kept]
+        return ex.conjunction((step.fair_where, ex.negate(ex.disjunction(harms))))
+
+    def may_write(self, step: Step) -> bool:
+        return _changes(step, self.state.next_record) is not ex.FALSE
+
+    # Bounds. Reaching one is neither a stall nor a recovery.
+
+    def record_fits(self) -> Truth:
+        return _is_below_bound(self.state.next_record) & all_of(~own.log.is_full for own in self.replicas.values())
+
+    def at_bound(self, step: Step) -> Expr:
+        """The step is disabled, but only by conditions on something that is used up."""
+        used_up = {self.state.next_epoch.expr: _runs_out(step, self.state.next_epoch)}
+        if self.may_write(step):
+            sizes = self.state.next_record, *(own.log.length for own in self.replicas.values())
+            used_up |= {each.expr: _runs_out(step, each) for each in sizes}
+        parts = step.enabled.args if step.enabled.op is ex.Op.AND else (step.enabled,)
+        lifted = ex.conjunction(
+            ex.disjunction((part, *filter(None, map(used_up.get, ex.walk([part]))))) for part in parts
+        )
+        return ex.FALSE if lifted is step.enabled else ex.conjunction((lifted, ex.negate(step.enabled)))
+
+    def room(self) -> tuple[Truth, dict[str, int]]:
+        """Whether the bounds leave enough to recover in, and the most that this takes. A low estimate costs a proof."""
+        named, epoch = self.protocol.action_named, self.state.next_epoch
+        fair = [step for step in self.protocol.steps if named[step.action].fairness]
+        steps_down = any(step.action in self.custom and _changes(step, epoch) is not ex.FALSE for step in fair)
+        needed = where(self.is_led, 0, where(self.quorum.leader.is_none, 1, 2)) + int(steps_down)
+        if named.keys() & _SHRINKING:
+            needed += self.quorum.isr.filter(lambda each: ~self.runs(each) & (self.quorum.leader != each)).size
+        has_room, spare = epoch + needed <= epoch.expr.high, {"epochs": needed.expr.high}
+        if any(map(self.may_write, fair)):
+            return has_room & self.record_fits(), spare | {"records": 1, "log_size": 1}
+        return has_room, spare
+
+    # The property
+
+    def clause(self, restarts: bool, qualifies: Truth, setting: str) -> Clause:
+        wanted = (Predicate(RECOVERABILITY, each.formula, None, text) for text, each in self.milestones(restarts))
+        counted = ((step, self.counts(step, restarts)) for step in self.protocol.steps)
+        benign = tuple((step, counts) for step, counts in counted if counts is not ex.FALSE)
+        at_bound = ex.disjunction(ex.conjunction((counts, self.at_bound(step))) for step, counts in benign)
+        return Clause(
+            tuple(each for each in wanted if each.expr is not ex.TRUE), benign, qualifies.expr, at_bound, setting
+        )
+
+    def recovery(self) -> Recovery:
+        whole = self.clause(True, all_of(), "Even if faults stop")
+        degraded = self.clause(False, self.can_do_without_stopped(), "While the stopped brokers stay down")
+        goal, (has_room, spare) = Formula(Shape.STEPS, whole.goal), self.room()
+        return Recovery(
+            *(RECOVERABILITY, goal, definition(with_recoverability), _SUMMARY, Course.ALWAYS_REACHABLE),
+            clauses=(whole, degraded),
+            has_room=has_room.expr,
+            spare=tuple(spare.items()),
+            custom=self.custom,
+            caveats=_CAVEATS,
+        )
+
+
+def with_recoverability(protocol: Protocol, min_insync: int, host: Protocol, added: Collection[str]) -> Protocol:
+    """The protocol has the variables of `host`, a Kafka model, and of those a design has `added` some.
+    Raises `UsageError` for a feature that the definition does not cover."""
+    for feature, why in (each for action, each in _UNCOVERED.items() if action in protocol.action_named):
+        instead = f'Set {feature} = "none", or leave {RECOVERABILITY} out'
+        raise UsageError(f"{RECOVERABILITY} does not cover the feature {feature}", why=why, instead=instead)
+    staged: list[Recovery] = []
+
+    @reachable
+    def recoverability(state: Any) -> Truth:
+        staged.append(staged[0] if staged else _Partition(protocol, state, min_insync, host, added).recovery())
+        return all_of()
+
+    stagers = adding(replace(protocol, steps=(), invariants=(), witnesses=(), progress=()), [recoverability])._stagers
+    return replace(protocol, progress=(*protocol.progress, staged[0]), _stagers=stagers)
+
+
+def _is_custom(action: Action) -> bool:
+    """The language's own actions lose and duplicate messages."""
+    return not (action.place and action.place.portable.startswith(("model/kafka/", "model/language/")))
+
+
+def _same(variable: str, _: Replica, own: Any, leader: Any) -> Truth:
+    return all_of(getattr(own, variable) == getattr(leader, variable))
+
+
+def _has_committed(leader: Any) -> Truth:
+    return all_of(leader.high_watermark == leader.log.length)
+
+
+def _is_below_bound(number: Any) -> Truth:
+    return all_of(number < number.expr.high)
+
+
+def _after(step: Step, value: Any) -> Expr:
+    return substituted(value.expr, {each.cell: each.value for each in step.updates})
+
+
+def _changes(step: Step, value: Any) -> Expr:
+    return ex.negate(ex.equal(value.expr, _after(step, value)))
+
+
+def _rises(step: Step, number: Any) -> Expr:
+    return ex.less(number.expr, _after(step, number))
+
+
+def _runs_out(step: Step, number: Any) -> Expr:
+    overflows = ex.less(ex.constant(number.expr.high), _after(step, number))
+    return ex.disjunction((ex.negate(_is_below_bound(number).expr), overflows))
