@@ -126,7 +126,7 @@ def imported_sources(module: str) -> dict[str, str]:
     waiting = [module]
     while waiting:
         name = waiting.pop()
-        if name not in found:
+        if name not in found and (name == module or not name.startswith("tidegauge.compat")):  # it only helps to stage
             found[name] = _file_of(name).read_text(encoding="utf-8")
             for origin, names in _IMPORT.findall(found[name]):
                 parts = [f"{origin}.{each.split()[0]}" for each in names.strip("()").split(",") if each.strip()]

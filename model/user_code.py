@@ -22,7 +22,8 @@ from typing import Any, Final, NoReturn
 from tidegauge.model._internal.seen import READ
 from tidegauge.model.advice import advice_on, explained
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
-from tidegauge.model.language._plain.identity import NAMES, with_checked_identity
+from tidegauge.model.language._plain.compiling import compiled
+from tidegauge.model.language._plain.files import PLAIN, is_plain
 from tidegauge.model.lint import want_no_slip
 from tidegauge.model.text_files import decode_text, encoding_of
 
@@ -53,9 +54,9 @@ class Kind:
     imports_files: bool = False
 
 
-#: Rewrites a file's imports of earlier releases to today's names. The compatibility code supplies it.
-_current_imports: Callable[[Path], ast.NodeTransformer] = NotImplemented
-
+#: The bytes of a file, and the levels of its syntax tree. A plain one is rewritten, which multiplies both.
+_LARGEST, _LARGEST_PLAIN = 2_000_000, 200_000
+_DEEPEST, _DEEPEST_PLAIN = 450, 80
 
 _LANGUAGE: Final = "tidegauge.model.language"
 _KAFKA: Final = "tidegauge.model.kafka"
@@ -64,13 +65,15 @@ _REPLICATION: Final = "tidegauge.model.replication"
 
 def written_in_language(name: str, purpose: str) -> Kind:
     """A file written in the language. Messages call it `name`."""
-    listed = (_LANGUAGE, f"{_LANGUAGE}.*", f"{_KAFKA}.*")
+    listed = (PLAIN, _LANGUAGE, f"{_LANGUAGE}.*", f"{_KAFKA}.*")
     return Kind(name, purpose, _of_the_model, listed, (*STANDARD, "collections"))
 
 
 def _of_the_model(module: str) -> tuple[str, ...] | None:
     """The language and its modules, and the Kafka protocol, from which one may take what one likes."""
-    if module not in (_LANGUAGE, _KAFKA, _REPLICATION) and not module.startswith((f"{_LANGUAGE}.", f"{_KAFKA}.")):
+    if module not in (_LANGUAGE, _KAFKA, _REPLICATION, PLAIN) and not module.startswith(
+        (f"{_LANGUAGE}.", f"{_KAFKA}.")
+    ):
         return None
     try:
         names = [name for name in dir(importlib.import_module(module)) if not name.startswith("_")]
@@ -82,7 +85,8 @@ def _of_the_model(module: str) -> tuple[str, ...] | None:
 def content(path: Path, kind: Kind) -> bytes:
     """What the file holds. Raises `ModelError` if it cannot be read."""
     try:
-        text = path.read_bytes()
+        with path.open("rb") as file:
+            text = file.read(_LARGEST + 1)
     except OSError as error:
         what = f"the {kind.name} cannot be read: {error.strerror or error}"
         raise ModelError(what, where=SourceLocation(str(path), 0)) from error
@@ -93,8 +97,10 @@ def content(path: Path, kind: Kind) -> bytes:
 def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
     """The file as Python, with nothing in it run. Raises `ModelError`, with the line, for what it may not import or
     call, and for what would do nothing."""
+    from tidegauge.compat._user_files import CurrentImports
+
     tree = _tree(path, kind, content(path, kind) if text is None else text)
-    ast.fix_missing_locations(_current_imports(path).visit(tree))
+    ast.fix_missing_locations(CurrentImports(path).visit(tree))
     own_names = _defined_names(tree)
     for node in ast.walk(tree):
         _want_harmless(path, kind, node)
@@ -125,11 +131,11 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
             raise ModelError(f"the import of {name} is circular", instead="Move the shared definitions to another file")
         return module
 
-    namespace: dict[str, Any] = {"__name__": path.stem, "__file__": str(path), "__syntax__": tree, **NAMES}
+    namespace: dict[str, Any] = {"__name__": path.stem, "__file__": str(path), "__syntax__": tree}
     if kind.imports_files:
         namespace["__builtins__"] = {**vars(builtins), "__import__": load}
     try:
-        exec(compile(with_checked_identity(tree), str(path), "exec", dont_inherit=True), namespace)
+        exec(compiled(tree, str(path), namespace), namespace)
     except ModelError as error:  # of a protocol that is staged while the file is loaded
         error.where = error.where or line_in(str(path), error.__traceback__)
         raise
@@ -206,13 +212,22 @@ def _tree(path: Path, kind: Kind, text: bytes) -> ast.Module:
     where = SourceLocation(str(path), 0)
     # Python honours a coding comment by itself, but cannot read UTF-16.
     source = decode_text(text, str(path), error=ModelError) if encoding_of(text)[0] else text
+    limit = _LARGEST_PLAIN if PLAIN.encode() in text.replace(b"\0", b"") else _LARGEST
+    if len(text) > limit:
+        raise ModelError(f"the {kind.name} has more than {limit:,} bytes", where=where, instead="Make it shorter")
     try:
-        return ast.parse(source, filename=str(path))
+        tree = ast.parse(source, filename=str(path))
     except SyntaxError as error:
         what = f"the {kind.name} is not Python: {error.msg}"
         raise ModelError(what, where=SourceLocation(str(path), error.lineno or 0)) from error
     except (ValueError, RecursionError, MemoryError) as error:  # NUL bytes, or nested far too deep
         raise ModelError(f"the {kind.name} cannot be parsed as Python", where=where) from error
+    level: list[ast.AST] = [tree]
+    for _ in range(_DEEPEST_PLAIN if is_plain(tree) else _DEEPEST):
+        where = next((SourceLocation(str(path), each.lineno) for each in level if hasattr(each, "lineno")), where)
+        if not (level := [part for each in level for part in ast.iter_child_nodes(each)]):
+            return tree
+    raise ModelError(f"the {kind.name} is nested too deeply", where=where, instead="Split this into smaller parts")
 
 
 def _defined_names(tree: ast.Module) -> set[str]:
@@ -251,7 +266,7 @@ def _want_harmless(path: Path, kind: Kind, node: ast.AST) -> None:
 def _want_names(path: Path, kind: Kind, node: ast.ImportFrom, module: str, names: list[str]) -> None:
     if module in kind.standard:
         return
-    known = kind.importable(module)
+    known = _of_the_model(module) if module == PLAIN else kind.importable(module)
     if known is None:
         _refuse_module(path, kind, node, module)
     for name in names:

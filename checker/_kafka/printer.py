@@ -99,7 +99,7 @@ class KafkaPrinter(Pruner):
             case "rule.mark.call":
                 return cls.runs(attrgetter(f"{free['bundle']}.{free['part']}".rstrip("."))(context.rules))
             case "Model.final.call":
-                return cls.runs(free["self"].rule(free["name"]))
+                return cls.runs(free["self"]._rule(free["name"]))
             case "Model._as_part.run":
                 return cls.runs(free["final"]())
             case "Model._extend.extended":

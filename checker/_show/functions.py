@@ -20,7 +20,14 @@ from tidegauge.model.language.marks import Role
 from tidegauge.model.text_files import decode_text, read_bytes
 
 #: Our modules that pass calls on, and are no part of any protocol.
-_PLUMBING: Final = ("checker/", "compat", "model/user_code.py", "model/errors.py")
+_PLUMBING: Final = (
+    "checker/",
+    "compat",
+    "model/_internal/",
+    "model/kafka/_extension/plain_policy.py",
+    "model/user_code.py",
+    "model/errors.py",
+)
 
 _MARKS: Final = ("@action", *(each.value for each in Role))
 

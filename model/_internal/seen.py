@@ -17,11 +17,11 @@ READ: Final[ContextVar[set[tuple[Path, bytes]]]] = ContextVar("read")
 
 
 class Caution(NamedTuple):
-    """A warning about a line. A doubt also makes a strict gate inconclusive."""
+    """A warning about a line. An ambiguity also makes a strict gate inconclusive."""
 
     place: SourceLocation
     text: str
-    is_doubt: bool = False
+    is_ambiguity: bool = False
 
 
 def warn(cautions: Iterable[Caution]) -> None:

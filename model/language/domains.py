@@ -280,6 +280,8 @@ class Map:
 
     key: Scalar
     value: Domain
+    #: In plain Python, a key whose value is none is absent.
+    _is_sparse: bool = field(default=False, compare=False, repr=False, kw_only=True)
 
     def __post_init__(self) -> None:
         _require_scalar(self.key, "the keys of a map", "For a pair of keys, write Map(A, Map(B, value))")

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from typing import TypeAlias, assert_never
 
 from tidegauge.model.errors import ModelFault
-from tidegauge.model.language._internal.clashes import NO_CELL, REPLACED, STRAY, Misuse, error_text
+from tidegauge.model.language._internal.clashes import NO_CELL, REPLACED, STRAY, Misuse, Raised, error_text
 from tidegauge.model.language.domains import shown_outside
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Protocol, State, Step, Update
@@ -111,7 +111,8 @@ def _fault(protocol: Protocol, step: Step, update: Update, state: State, memo: M
         instead = "Look it up again after the assignment that replaces it"
     if isinstance(what, Misuse):
         message, instead = assignment, what.instead
-    return ModelFault(message, assignment=assignment, cell=cell.path.names, value=value, where=place, instead=instead)
+    names = () if isinstance(what, Raised) else cell.path.names
+    return ModelFault(message, assignment=assignment, cell=names, value=value, where=place, instead=instead)
 
 
 def changes(protocol: Protocol, step: Step, state: State) -> bool:

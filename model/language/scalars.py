@@ -17,6 +17,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.clashes import Clash, any_occurs
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._margins import compared
+from tidegauge.model.language._plain.files import USE_PLAIN
 from tidegauge.model.language.domains import BOOL, INT, Bool, Enum, Json, Option, Range, Scalar, Scalarset
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
@@ -84,9 +85,9 @@ class Scalarlike:
             "a symbolic value cannot be used as a Python bool",
             where=here(),
             why="Python's if, and, or, not and in cannot look at every state at once",
-            instead="Choose a value with where(condition, a, b), and put updates under `with when(condition):`. "
-            "Combine conditions with &, |, ~, all_of(...) and any_of(...); for min and max, write minimum(...) and "
-            "maximum(...)",
+            instead=f"{USE_PLAIN}. Or choose a value with where(condition, a, b), and put updates under "
+            "`with when(condition):`. Combine conditions with &, |, ~, all_of(...) and any_of(...); for min and max, "
+            "write minimum(...) and maximum(...)",
         )
 
     def _fixed_with(self, other: object) -> bool:

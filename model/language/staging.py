@@ -323,7 +323,7 @@ def _call(stage: _Stage, draft: Draft, function: Function, chosen: Iterable[obje
         with located(function), being_staged(draft):
             return function(state, *chosen, **mechanisms_for(function, stage.mechanisms))
     finally:
-        cautions = (*draft._doubts, *(Caution(place, IN_PLACE) for place in draft._in_place if place))
+        cautions = (*draft._ambiguities, *(Caution(place, IN_PLACE) for place in draft._in_place if place))
         custom = [each for each in cautions if not each.place.is_ours]
         stage.cautions.update(dict.fromkeys(custom))
         warn(custom)

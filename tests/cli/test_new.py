@@ -71,7 +71,7 @@ def test_the_rule_is_todays(project: Path) -> None:
 def test_a_change_for_the_worse_is_noticed(project: Path) -> None:
     policy = project / "policy.py"
     text = policy.read_text(encoding="utf-8")
-    policy.write_text(text.replace("minimum(own.end_offset, answer.end_offset, log_end)", "log_end"), encoding="utf-8")
+    policy.write_text(text.replace("min(own.end_offset, answer.end_offset, log_end)", "log_end"), encoding="utf-8")
     ended = tidegauge("check", "our-rule.toml", "--workers", "1", "--json", "-")
     assert ended.code == 1
     assert json.loads(ended.out)["invariants"]["Agreement"]["verdict"] == "violated"

@@ -1,11 +1,11 @@
 """`model/replication.py` equals the full model: proved by SAT for every state within the bounds, reachable or not."""
 
 import inspect
-import runpy
 from functools import cache
 from pathlib import Path
 
 import pytest
+from plain_programs import loaded
 from shipped import KAFKA_SPECS
 
 from tidegauge.checker.prove.answers import Proved
@@ -90,20 +90,20 @@ def two_replicas():
 @pytest.mark.parametrize(
     ("old", "new", "differing"),
     [
-        ("maximum(own.high_watermark, own.epoch_start)", "own.high_watermark", "propose_expansion"),
-        ("state.recovering.size < min_insync", "state.recovering.size < 1", "lose_power"),
-        ("other.positions[replica] = none", "other.positions[replica] = 0", "register_uncleanly"),
-        (", elect_preferred)", ")", "elect_preferred"),
-        ("epoch_cache[0] = 0", "epoch_cache[0] = none", "initial"),
-        ("any_of(holds(", "all_of(holds(", "Durability"),
-        ("& (offset < b.high_watermark)", "", "Agreement"),
+        ("max(own.high_watermark, own.epoch_start)", "own.high_watermark", "propose_expansion"),
+        ("len(state.recovering) < min_insync", "len(state.recovering) < 1", "lose_power"),
+        ("other.positions[replica] = None", "other.positions[replica] = 0", "register_uncleanly"),
+        (", elect_preferred)", ", elect_preferred)[:-1]", "elect_preferred"),
+        ("epoch_cache[0] = 0", "epoch_cache[0] = 1", "initial"),
+        ("any(holds(", "all(holds(", "Durability"),
+        ("and offset < b.high_watermark", "", "Agreement"),
     ],
 )
 def test_an_altered_small_model_is_rejected(tmp_path, old, new, differing):
     source = Path(inspect.getfile(replication)).read_text(encoding="utf-8")
     assert source.count(old) == 1
     (path := tmp_path / "altered.py").write_text(source.replace(old, new), encoding="utf-8")
-    altered = small_model(two_replicas(), runpy.run_path(str(path))["replication"])
+    altered = small_model(two_replicas(), loaded(path)["replication"])
     assert differences(altered, two_replicas().protocol()) == {differing}
 
 

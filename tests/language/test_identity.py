@@ -1,4 +1,4 @@
-"""`is` in a user's file is decided by its operands, and a doubtful line keeps a strict gate from passing."""
+"""`is` in a user's file is decided by its operands, and an ambiguous line keeps a strict gate from passing."""
 
 import pytest
 from command_line import tidegauge
@@ -74,7 +74,7 @@ def test_identity_is_checked_in_a_policy(tmp_path):
 
 
 @pytest.mark.parametrize("body", ["return given is not None", "return bool(s.set.any)"])
-def test_a_doubt_makes_a_strict_gate_inconclusive_also_from_the_cache(body, tmp_path):
+def test_an_ambiguity_makes_a_strict_gate_inconclusive_also_from_the_cache(body, tmp_path):
     spec = spec_with(body, tmp_path)
     runs = [tidegauge("gate", str(spec), "--workers", "1", *flags) for flags in (["--strict"], [], ["--strict"])]
     assert [each.code for each in runs] == [3, 0, 3]

@@ -81,9 +81,9 @@ def action_of(line, folder):
         *("require(bool(has))", "idle = quiet; require(not idle)", "if len([]) == 0 and count: state.n = 1"),
     ],
 )
-def test_a_function_that_is_tested_is_in_doubt_with_the_line(line, has_source, tmp_path):
+def test_a_function_that_is_tested_is_ambiguous_with_the_line(line, has_source, tmp_path):
     staged = protocol("p", variables=VARIABLES, actions=[action(action_of(line, tmp_path if has_source else None))])
-    assert {(each.place.line, each.is_doubt) for each in staged._cautions} == {(4, True)}
+    assert {(each.place.line, each.is_ambiguity) for each in staged._cautions} == {(4, True)}
 
 
 @pytest.mark.parametrize("test", ["count == 2", "maximum != state.n", "empty_set != state.set", "has == none"])

@@ -24,6 +24,7 @@ model/_internal  model/advice  model/lint  model/text_files
 model/language
 model/user_code
 model/kafka
+model/plain
 model/replication
 checker/_internal  checker/changes  checker/files  checker/stopping  checker/text  checker/verdict
 checker/cache  checker/limits  checker/processes
@@ -97,7 +98,7 @@ _bugs bounds core epoch_cache truncation _extension _display _protocol _proofs _
 variant releases _staging protocol
 """
 
-KAFKA_ROOMS = ("model/kafka", "model/replication", "checker/_kafka", "checker/_operations")
+KAFKA_ROOMS = ("model/kafka", "model/plain", "model/replication", "checker/_kafka", "checker/_operations")
 # All that the rest imports from them: the model only, since `checker/_kafka` registers itself.
 COMPOSITION = {
     # The completion of `--set`.
@@ -274,7 +275,7 @@ def test_model_knows_the_standard_library_and_itself_only() -> None:
         str(found)
         for found in imports()
         if found.importer.startswith("tidegauge.model")
-        and not found.target.startswith("tidegauge.model")
+        and not found.target.startswith(("tidegauge.model", "tidegauge.compat"))
         and found.target not in sys.stdlib_module_names
     ]
     assert not foreign, "\n".join(foreign)
@@ -294,7 +295,8 @@ def test_each_foreign_library_has_one_door() -> None:
 def test_imports_have_no_cycle() -> None:
     graph: dict[str, set[str]] = {module: set() for module in modules()}
     for found in imports():
-        if found.target in graph and found.target != found.importer:
+        is_adapter = has_layer(found.importer) and found.target.startswith("tidegauge.compat")  # listed in a test below
+        if found.target in graph and found.target != found.importer and not is_adapter:
             graph[found.importer].add(found.target)
     try:
         graphlib.TopologicalSorter(graph).prepare()
@@ -325,10 +327,13 @@ def test_replication_handles_no_hook_and_looks_for_no_variable() -> None:
     assert [path.name for path in paths if patching.search(path.read_text(encoding="utf-8"))] == []
 
 
-def test_compatibility_code_is_imported_only_to_install_its_import_hook() -> None:
+def test_compatibility_code_is_imported_only_for_its_import_hook_and_by_released_entry_points() -> None:
     importers = {found.importer for found in imports() if found.target.startswith("tidegauge.compat")}
     outside = {name for name in importers if not name.startswith("tidegauge.compat")}
-    assert outside == {"tidegauge", "tidegauge.checker.pytest_plugin"}
+    assert {name.removeprefix("tidegauge.") for name in outside} == {
+        *("tidegauge", "checker.pytest_plugin", "checker.analysis.equivalents", "model.user_code"),
+        *(f"model.kafka._extension.{name}" for name in ("assembly", "context", "handlers")),
+    }
 
 
 def test_importing_model_loads_no_third_party_package() -> None:

@@ -16,8 +16,9 @@ from pathlib import Path
 
 import click
 
-#: Private fields of `Options` and `Outcome`.
+#: Private fields of `Options`, `Outcome` and `Protocol`.
 DELETED = ("_exercised=", "_judges_idle=", "_may_stop_early=", "_short_search=", "_sliced=", "_is_replayed=")
+DELETED += ("_in_place=",)
 VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 
 

@@ -48,6 +48,7 @@ _OF_TODAYS_MODEL: Final = {"bounds", "chosen", "event", "features", "hook", "rul
 _ADAPTED: Final = {*ALIASES, *GAINED_FIELDS, *(old.rpartition(".")[0] for old in MOVED)}
 _DIFFERED: Final = {old.partition(":")[0] for old in (*FIRST_RENAMED, *FIRST_PARAMETERS, *FIRST_CLASSES)}
 _HOT: Final = "tidegauge.model.language.expr"  # a module with `__getattr__` is slower to read from
+_MACHINE: Final = "tidegauge.model.replication"  # released as a module, and now plain Python
 _PLUGIN: Final = "checker.pytest_plugin"  # which pytest must load itself
 _STARRED: Final[dict[str, set[str]]] = {}  # what `import *` is about to read, which the program may never use
 _ROOT: Final = Path(__file__).parent.parent
@@ -300,7 +301,10 @@ class _ForwardingLoader(SourceFileLoader):
     """Loads a module that still exists, and forwards the names that left it or changed."""
 
     def exec_module(self, module: ModuleType) -> None:
-        super().exec_module(module)
+        if module.__name__ == _MACHINE:
+            _call("_user_files", "run_as_a_users_file", module)
+        else:
+            super().exec_module(module)
         if module.__name__ == _HOT:
             vars(module)["__all__"] = _StarNames(_HOT)
             return
@@ -317,8 +321,7 @@ class _ForwardingLoader(SourceFileLoader):
         for entry in SUPPLIED.get(module.__name__.removeprefix(_PREFIX), "").split():
             name, _, function = entry.partition("=")
             owner, _, name = name.rpartition(".")
-            call = partial(_call, *function.split("."))
-            setattr(getattr(module, owner) if owner else module, name, property(call) if owner else call)
+            setattr(getattr(module, owner), name, property(partial(_call, *function.split("."))))
 
 
 def _places(self: Any) -> Iterator[tuple[Any, bool]]:

@@ -207,7 +207,7 @@ def released_rule(model: Model, name: str, rule: Any) -> Any:
 
 def own_rule(model: Model, name: str, rule: Any) -> Any:
     """The reverse: to put back what `Model.rule` gave changes nothing."""
-    now = model.rule(name)
+    now = model._rule(name)
     if isinstance(rule, BUNDLES) and type(rule) is type(now):
         parts = {each.name: own_rule(model, f"{name}.{each.name}", getattr(rule, each.name)) for each in fields(rule)}
         return replace(rule, **parts)

@@ -333,8 +333,7 @@ for _old, _homes in (*_KAFKA_MOVED.items(), *DOCUMENTED.items()):
     _listed = MOVED.get(f"model.kafka.{_old}", "").split()
     MOVED[f"model.kafka.{_old}"] = " ".join([*(f"model.kafka.{home}" for home in _homes.split()), *_listed])
 
-#: By module, `attribute=module.function` for what it leaves to this package. So the model imports nothing from here.
-#: `Class.name` becomes a property.
+#: By module, `Class.name=module.function` for each released property that this package computes.
 SUPPLIED: Final = {
     "checker._kafka.spec.source": "KafkaSource.admission=_first_helpers.admission",
     "checker.spec.spec": (
@@ -344,13 +343,6 @@ SUPPLIED: Final = {
     "model.language.marks": "PredicateFunction.is_witness=_first_classes.is_witness",
     "checker.spec.user_protocol": "UserSource.admission=_first_helpers.admission",
     "checker.suite._internal.judgement": "SpecResult.told=_first_reports.told",
-    "checker.analysis.equivalents": "_earlier_lines=_equivalents.earlier_lines",
-    "model.kafka._extension.assembly": (
-        "_list_handlers=_model.list_handlers _released_rule=_model.released_rule _own_rule=_model.own_rule"
-    ),
-    "model.kafka._extension.context": "features_by_variables=_kafka.features_of",
-    "model.kafka._extension.handlers": "handlers_by_variables=_kafka.client_handlers",
-    "model.user_code": "_current_imports=_user_files.CurrentImports",
 }
 
 #: Modules with a slotted dataclass that gained a field after a release. Its old pickles get the default.
@@ -360,7 +352,7 @@ GAINED_FIELDS: Final = """
     checker.suite._internal.judgement checker.trace._internal.frames checker._operations.disk.findings
     checker._operations.lab.plan checker._operations.lab.run checker._operations.lab.settings model.language.parts
     checker.certify.result model.language.reductions checker._kafka.spec.source checker.spec.expectations
-    checker.spec.toml_file model.kafka.bounds
+    checker.spec.toml_file model.kafka.bounds model.language.domains
 """.split()  # noqa: SIM905  # a list would take a line for each
 
 #: Private fields that are gone, by the class and field that they followed. A pickle keeps their places. `*` marks those

@@ -4,12 +4,19 @@ import ast
 import warnings
 from dataclasses import dataclass
 from pathlib import Path
+from types import ModuleType
 
 from tidegauge import compat
 from tidegauge.compat import _stars
 from tidegauge.compat._deprecation import public, warning
 from tidegauge.compat._names import FIRST_VIEWS
+from tidegauge.model.language._plain.compiling import compiled
 from tidegauge.model.user_code import STANDARD
+
+
+def run_as_a_users_file(module: ModuleType) -> None:
+    file = str(module.__file__)
+    exec(compiled(ast.parse(Path(file).read_bytes(), file), file, vars(module)), vars(module))
 
 
 def _home(module: str, name: str) -> tuple[str, str] | None:

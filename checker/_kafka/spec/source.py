@@ -188,7 +188,7 @@ class KafkaSource:
         if not (is_custom or self.size.crashes):
             return []
         staged = self.protocol()
-        name = name_of(assemble(self.variant, self.size).rule("crash")) if is_custom else None
+        name = name_of(assemble(self.variant, self.size)._rule("crash")) if is_custom else None
         assigned = ((step, {staged.cells[each.cell].path.names for each in step.updates}) for step in staged.steps)
         return [paths for step, paths in assigned if step.action == name or ("crashes_left",) in paths]
 

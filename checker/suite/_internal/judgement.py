@@ -228,8 +228,8 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     for place, text in traits_of(spec.protocol_source).slips().items():
         yield Finding(About.SPEC, place.portable, Kind.MISNAMED, text, place)
     yield from _of_custom_code(spec, outcome)
-    for place, text, is_doubt in spec.window().protocol()._cautions if spec.code else ():
-        if is_doubt:
+    for place, text, is_ambiguity in spec.window().protocol()._cautions if spec.code else ():
+        if is_ambiguity:
             yield Finding(About.SPEC, place.portable, Kind.AMBIGUOUS, text, place)
     if text := unlimited_text(spec):
         yield Finding(About.SPEC, "bounds", Kind.UNLIMITED, text, spec.place("bounds"))

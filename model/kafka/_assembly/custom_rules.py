@@ -40,8 +40,8 @@ def install(model: Model) -> None:
     if is_user_rule(features.crash):
         # A rule that does not count its crashes needs no bound `crashes`, and a stated 0 is refused.
         limits = {"limits_crashes": bool(model.bounds.crashes > 0), "limits_losses": features.limits_losses}
-        model.replace(model.rule("crash"), _counting(model.rule("crash"), **limits))
-    model.deferred.append(functools.partial(_add_elections, model, model.rule("succession.follows")))
+        model.replace(model._rule("crash"), _counting(model._rule("crash"), **limits))
+    model.deferred.append(functools.partial(_add_elections, model, model._rule("succession.follows")))
     if is_user_rule(features.election) and features.restart == "leaves-isr":
         # A rule that elects from the ISR only needs the last member to stay in it, as without the ELR.
         features.elects_from_isr_only = functools.cache(lambda: _inputs(model, without_isr=True) is None)
@@ -111,7 +111,7 @@ def _inputs(model: Model, *, without_isr: bool) -> set[str] | None:
         if (without_isr or _is_usual(found)) and any(each() for each in watches):
             raise ModelError(
                 "which elections this rule makes possible may depend on the bounds",
-                where=definition(model.rule("succession.follows")),
+                where=definition(model._rule("succession.follows")),
                 why="Proofs for all sizes and the export to TLA+ need the same actions at all bounds",
                 instead="Read no log or number in it and copy no whole record, or use a search or a proof with bounds",
             )
@@ -141,12 +141,12 @@ def _add_optional(model: Model, *actions: ActionFunction) -> None:
 
 def _add_elections(model: Model, original: object) -> None:
     features = model.features
-    is_replaced = model.rule("succession.follows") is not original
+    is_replaced = model._rule("succession.follows") is not original
     if features.controller != "kraft":
         if is_replaced:
             raise ModelError(
                 "the ZooKeeper controller does not use the rule succession.follows",
-                where=definition(model.rule("succession.follows")),
+                where=definition(model._rule("succession.follows")),
                 instead="Replace the action elect_from_isr",
             )
         return
@@ -158,22 +158,22 @@ def _add_elections(model: Model, original: object) -> None:
         if features.reassignment != "none":
             _add_optional(model, assign_replica_and_elect)
     if is_user_rule(features.restart) and (features.elects_others or is_replaced):
-        _add_optional(model, _and_elect(model.get(model.rule("restart"))))
+        _add_optional(model, _and_elect(model.get(model._rule("restart"))))
 
 
 # Separate messages
 
 
 def fit_to_messages(model: Model) -> None:
-    features, store, fetch_fencing = model.features, model.rule("membership.store"), model.rule("fetch_fencing")
+    features, store, fetch_fencing = model.features, model._rule("membership.store"), model._rule("fetch_fencing")
 
     def record_custom_changes() -> None:
-        if model.rule("membership.store") is not store:
+        if model._rule("membership.store") is not store:
             model.wrap("membership.store", _recording_changes)
 
     def refuse_bypassed(feature: str, rule: str, shipped: object) -> None:
         """A late fetch cannot use a rule that reads the follower as it is on arrival."""
-        if model.rule(rule) is not shipped:
+        if model._rule(rule) is not shipped:
             what = f"{feature} cannot be combined with a custom rule {rule}"
             instead = "Remove one of the two, or move the rule into a mechanism's handler of the hook fetch_offset"
             raise ModelError(what, why="Late fetches would bypass the rule", instead=instead)

@@ -37,8 +37,8 @@ def install(model: Model) -> None:
     model.optional |= present.intersection(_OPTIONAL.split())
     if features.isr_messages == "separate":
         model.optional.add("leader_learns_isr")
-    if features.min_insync_change == "any" and model.rule("producer.admits") is is_enough:
-        model.override("producer.admits", always)  # that has the controller's value, which may be above the leader's
+    if features.min_insync_change == "any" and model._rule("producer.admits") is is_enough:
+        model._override("producer.admits", always)  # that has the controller's value, which may be above the leader's
     if features.response_records == "several":
         model.provide(_receive_record=model._as_part("receive_record"))
     if features.consumer_metadata == "misses-reassignment":

@@ -79,7 +79,7 @@ def _add_actions(model: Model, features: Selected) -> None:
     def add_chosen(name: str) -> None:
         action = features.chosen[name]
         model.provide(**{name: action if is_user_rule(getattr(features, name)) else with_keywords(action, features)})
-        model.add(model.rule(name))
+        model.add(model._rule(name))
 
     add(*actions.of_controller(features), *actions.of_leader(features), *actions.of_follower(features))
     if features.crash != "none":

@@ -5,7 +5,6 @@ from __future__ import annotations
 import dataclasses
 import functools
 import inspect
-import sys
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import Any, Final, TypeAlias
 
@@ -29,11 +28,6 @@ _Declared: TypeAlias = "Domain | tuple[Domain, str]"
 
 #: The rule that has the variables of the shipped mechanisms.
 SHIPPED_VARIABLES: Final = "_shipped_variables"
-
-# The compatibility code supplies what custom code sees of shipped handlers and rules.
-_list_handlers: Callable[[Model], None] = NotImplemented
-_released_rule: Callable[[Model, str, Any], Any] = NotImplemented
-_own_rule: Callable[[Model, str, Any], Any] = NotImplemented
 
 
 class Structural(PredicateFunction):
@@ -76,8 +70,9 @@ class Model:
     @property
     def hooks(self) -> dict[str, list[Function]]:
         """The handlers of each hook."""
-        if _is_custom_call():
-            _list_handlers(self)
+        from tidegauge.compat._model import list_handlers
+
+        list_handlers(self)
         return self._hooks
 
     @hooks.setter
@@ -211,6 +206,11 @@ class Model:
 
     def rule(self, name: str) -> Any:
         """A rule, or a function in a bundle of them: `isr_expansion`, `commitment.waits_for`."""
+        from tidegauge.compat._model import released_rule
+
+        return released_rule(self, name, self._rule(name))
+
+    def _rule(self, name: str) -> Any:
         bundles = {key: rule for key, rule in self.rules.items() if dataclasses.is_dataclass(rule)}
         known = {key: rule for key, rule in self.rules.items() if key != SELECTED} | {
             f"{key}.{part.name}": getattr(rule, part.name)
@@ -219,31 +219,36 @@ class Model:
         }
         if name not in known:
             raise ModelError(f"this variant has no rule {name!r}", instead=nearest(str(name), known))
-        return _released_rule(self, name, known[name]) if _is_custom_call() else known[name]
+        return known[name]
 
     def final(self, name: str) -> Function:
         """A function that calls the rule as the last mechanism leaves it."""
 
         def call(*arguments: Any) -> Any:
-            return self.rule(name)(*arguments)
+            return self._rule(name)(*arguments)
 
         return call
 
     def override(self, name: str, rule: object) -> None:
         """Replace a rule."""
-        if isinstance(self.rule(name), ActionFunction):
+        from tidegauge.compat._model import own_rule
+
+        self._override(name, own_rule(self, name, rule))
+
+    def _override(self, name: str, rule: object) -> None:
+        if isinstance(self._rule(name), ActionFunction):
             raise ModelError(f"{name} is an action", instead=f'Write model.replace(model.rule("{name}"), …)')
-        if callable(self.rule(name)) and not callable(rule):
+        if callable(self._rule(name)) and not callable(rule):
             raise ModelError(f"the rule {name} cannot be {rule!r}", instead="Give a function")
-        if is_custom(rule) and inspect.isfunction(usual := self.rule(name)) and not is_custom(usual):
+        if is_custom(rule) and inspect.isfunction(usual := self._rule(name)) and not is_custom(usual):
             self._wiring.check_order(rule, f"the rule {name}", _positional(usual))
-        rule = self.usage.watched(_own_rule(self, name, rule) if _is_custom_call() else rule, name)
+        rule = self.usage.watched(rule, name)
         bundle, _, part = name.partition(".")
         self.rules[bundle] = dataclasses.replace(self.rules[bundle], **{part: rule}) if part else rule
 
     def wrap(self, name: str, wrapper: Callable[[Any], object]) -> None:
         """Replace a rule with `wrapper(rule)`."""
-        self.override(name, wrapper(self.rule(name)))
+        self._override(name, wrapper(self._rule(name)))
 
     def chosen(self, feature: Feature) -> Any:
         """The shipped or custom rule that the variant names for a feature."""
@@ -260,10 +265,6 @@ class Model:
 def name_of(part: Part) -> str:
     """As specs spell it."""
     return part.name if isinstance(part, PredicateFunction) else part.function.__name__
-
-
-def _is_custom_call() -> bool:
-    return not sys._getframe(2).f_globals.get("__name__", "").startswith("tidegauge.")
 
 
 def _key(part: Part) -> tuple[object, str]:

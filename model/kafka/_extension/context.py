@@ -33,9 +33,6 @@ AS_IN_0_4: Final = ContextVar("as_in_0_4", default=False)
 #: The shipped function of each `@rule`.
 SHIPPED_RULES: Final[dict[str, Callable[..., Any]]] = {}
 
-#: The features of a user's protocol that borrows Kafka's actions. The compatibility code supplies them.
-features_by_variables: Callable[[Any], Selected] = NotImplemented
-
 
 class Selected(Choices):
     """The shipped features of one variant, and what follows from them and the bounds."""
@@ -206,3 +203,10 @@ def passing(passed: Mapping[str, object]) -> AbstractContextManager[None]:
     outer = known.get(PASSED, {})
     other = {name: each for name, each in passed.items() if outer.get(name, known.get(name)) is not each}
     return with_rules(**{PASSED: {**outer, **other}} if other else {})
+
+
+def features_by_variables(variables: Any) -> Selected:
+    """The features of a user's protocol that borrows Kafka's actions."""
+    from tidegauge.compat._kafka import features_of
+
+    return features_of(variables)

@@ -45,8 +45,6 @@ HOOKS: Final = {
 #: The function of each `@event`.
 EVENTS: Final[dict[str, Function]] = {}
 
-#: The handlers in a user's protocol that borrows Kafka's actions. The compatibility code supplies them.
-handlers_by_variables: Callable[[str, Any], list[Function]] = NotImplemented
 
 BEFORE: Final = "before"
 AFTER: Final = "after"
@@ -175,3 +173,10 @@ def as_step_of(action: str, *arguments: Any) -> Iterator[None]:
     yield
     for handler, taken in installed.get((AFTER, action, len(arguments)), ()):
         handle(AFTER, handler, *arguments[:taken])
+
+
+def handlers_by_variables(hook: str, variables: Any) -> list[Function]:
+    """The handlers in a user's protocol that borrows Kafka's actions."""
+    from tidegauge.compat._kafka import client_handlers
+
+    return client_handlers(hook, variables)

@@ -18,6 +18,7 @@ from typing import Any, Final
 
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, nearest
 from tidegauge.model.kafka import epoch_cache
+from tidegauge.model.kafka._extension.plain_policy import compare_with_python, for_the_model
 from tidegauge.model.kafka.core.rules import BUNDLES
 from tidegauge.model.kafka.truncation import is_user_policy
 from tidegauge.model.kafka.truncation.policies import (
@@ -31,6 +32,7 @@ from tidegauge.model.kafka.truncation.policies import none as no_truncation  # `
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import Number, SetValue, Truth
 from tidegauge.model.language._internal.draft import current_draft
+from tidegauge.model.language._plain.files import PLAIN, is_plain
 from tidegauge.model.language.marks import ActionFunction, Function
 from tidegauge.model.language.scalars import as_truth
 from tidegauge.model.user_code import Kind, definition, parsed, run, written_in_language
@@ -216,8 +218,11 @@ _POLICY: Final = Kind(
     "truncation policy",
     "A policy is a single file that computes a truncation offset",
     (_OURS | _OF_POLICIES).get,
-    (*_OURS, "tidegauge.model.kafka.truncation.policies.*"),
+    (PLAIN, *_OURS, "tidegauge.model.kafka.truncation.policies.*"),
 )
+
+
+_compared: set[tuple[Path, str]] = set()  # one check loads its policy many times
 
 
 def read_policy(path: Path) -> dict[str, Any]:
@@ -230,13 +235,24 @@ def read_policy(path: Path) -> dict[str, Any]:
     if not FUNCTIONS.keys() & namespace.keys():
         instead = f"Define at least cut({', '.join(FUNCTIONS['cut'])})"
         raise ModelError(f"the file defines none of {', '.join(FUNCTIONS)}", where=_top(path), instead=instead)
-    return namespace
+    if not is_plain(tree):
+        return namespace
+    own = {name: namespace[name] for name in FUNCTIONS if is_custom(namespace.get(name))}
+    for name, function in own.items() if (key := (path, ast.dump(tree))) not in _compared else ():
+        compare_with_python(name, function)
+    _compared.add(key)
+    return namespace | {name: for_the_model(function) for name, function in own.items()}
 
 
 def _want_known_functions(path: Path, tree: ast.Module) -> None:
     """A function that nobody will call is a misspelt one, or a helper."""
+    known = (
+        {*FUNCTIONS, *(each.id for each in ast.walk(tree) if isinstance(each, ast.Name))}
+        if is_plain(tree)
+        else FUNCTIONS
+    )
     for node in tree.body:
-        if isinstance(node, ast.FunctionDef) and not node.name.startswith("_") and node.name not in FUNCTIONS:
+        if isinstance(node, ast.FunctionDef) and not node.name.startswith("_") and node.name not in known:
             raise ModelError(
                 f"a truncation policy has no function {node.name!r}",
                 where=SourceLocation(str(path), node.lineno),

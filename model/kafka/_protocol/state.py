@@ -68,7 +68,7 @@ def declare_replicas(model: Model, features: Selected) -> None:
     )
     if features.uses_epoch_caches:
         declare(
-            epoch_cache=(Map(epoch, Option(offset)), "Where each known leader epoch starts."),
+            epoch_cache=(Map(epoch, Option(offset), _is_sparse=True), "Where each known leader epoch starts."),
             truncating=(Bool(), "The replica has adopted a leader epoch, and has yet to truncate for it."),
             positions=(Map(model.replica, Option(offset)), "A leader's record of each follower's last fetch offset."),
             epoch_start=(offset, "A leader's log end when its epoch began."),

@@ -134,7 +134,7 @@ def require_no_bypass(
 
 def misses_late_fetches(model: Model) -> Iterator[tuple[str, str]]:
     """A late fetch runs no handler of an ordinary one, which could read the follower as it is by then."""
-    yield from (("handles the hook fetch", _SEE_FETCHES) for each in model.hooks["fetch"] if _is_custom(each))
+    yield from (("handles the hook fetch", _SEE_FETCHES) for each in model._hooks["fetch"] if _is_custom(each))
     yield from ((each, _SEE_FETCHES) for each in extensions_of(model, _FETCHES))
 
 
@@ -149,7 +149,7 @@ def misses_isr_messages(model: Model, staged: Protocol) -> Iterator[tuple[str, s
             yield f"replaces {name}", "send_alter_partition" if name.startswith("propose") else ""
     yield from ((each, _ADMIT) for each in extensions_of(model, ["controller_alters_isr", "controller_expands_isr"]))
     for name, call in (("membership.stands", _ADMIT), ("membership.hears", "")):
-        if _is_custom(model.rule(name)):
+        if _is_custom(model._rule(name)):
             yield f"changes {name}", call
     for step in staged.steps:
         for update in (each for each in step.updates if each.place and not each.place.is_ours):

@@ -15,6 +15,7 @@ from tidegauge.model.language.marks import ActionFunction
 
 MECHANISMS: Final = {name: feature.custom for name, feature in SHIPPED_FEATURES.items() if feature.custom is not None}
 
+_PLAIN: Final = "from tidegauge.model.plain import *  # this file is plain Python"
 
 #: The modules from which custom code imports the shipped functions of `_protocol`.
 _IMPORTED_FROM: Final = {
@@ -50,7 +51,7 @@ def rule_text(feature: str) -> str:
     if mechanism.bundle is not None:
         return _bundle_text(mechanism.bundle, mechanism.takes, example, feature)
     function = example.function if isinstance(example, ActionFunction) else example
-    head = f"from {_module(function, feature)} import {function.__name__}"
+    head = f"from {_module(function, feature)} import {function.__name__}\n{_PLAIN}"
     doc = f'"""{(inspect.getdoc(function) or feature).splitlines()[0]}"""'
     if isinstance(example, ActionFunction):
         return _action_text(as_imported(example, ""), head, doc)
@@ -67,7 +68,7 @@ def _bundle_text(bundle: type, parts: tuple[str, ...], example: Any, feature: st
     }
     imports = [f"from {module} import {', '.join(names)}" for module, names in taken.items()]
     given = "".join(f"    {part}={function.__name__},\n" for part, function in functions.items())
-    return "\n".join(imports) + f"\n\nours = {bundle.__name__}(\n{given})\n"
+    return "\n".join([*imports, _PLAIN]) + f"\n\nours = {bundle.__name__}(\n{given})\n"
 
 
 def _action_text(example: ActionFunction, head: str, doc: str) -> str:
@@ -75,6 +76,5 @@ def _action_text(example: ActionFunction, head: str, doc: str) -> str:
     function, fair = example.function, f'(fair="{example.fairness.value}")' if example.fairness else ""
     asked = [name for name, each in inspect.signature(function).parameters.items() if each.kind is each.KEYWORD_ONLY]
     names, passed = ", ".join(asked), ", ".join(f"{name}={name}" for name in asked)
-    imports = f"{head}\nfrom tidegauge.model.language import action\n"
     call = f"{function.__name__}.function(state, replica, {passed})"
-    return f'{imports}\n\n@action{fair}\ndef ours(state, replica: "Replica", *, {names}):\n    {doc}\n    {call}\n'
+    return f'{head}\n\n\n@action{fair}\ndef ours(state, replica: "Replica", *, {names}):\n    {doc}\n    {call}\n'

@@ -17,6 +17,7 @@ from tidegauge.model.kafka.core.state import ReplicaState
 from tidegauge.model.kafka.epoch_cache import NOT_KNOWN, UNDEFINED, EpochEnd, compare_fetch
 from tidegauge.model.language import MapValue, Number, Truth, where
 from tidegauge.model.language._internal.sizeless import is_symbolic, marked_unless
+from tidegauge.model.language._plain.files import USE_PLAIN, want_loaded
 from tidegauge.model.user_code import definition, line_in
 
 
@@ -115,6 +116,7 @@ class Policy:
 
 def _called(function: Callable[..., Any], *given: Any) -> Any:
     """Call a function of a policy; an error in it is reported at its own line."""
+    want_loaded(function)
     place = definition(function)
     try:
         return function(*given)
@@ -124,6 +126,8 @@ def _called(function: Callable[..., Any], *given: Any) -> Any:
         where = line_in(place.file, error.__traceback__) if place else None
         if isinstance(error, ModelError):
             error.where = where or error.where
+            if error.instead.startswith(USE_PLAIN):
+                error.instead = f"{USE_PLAIN}. Or choose a Cut with either_cut(condition, a, b)"
             raise
         what = f"{_name(function)} raised {type(error).__name__}: {reason_of(error)}"
         raise ModelError(what, where=where or place) from error

@@ -34,6 +34,10 @@ class Misuse(str):
         return made
 
 
+class Raised(Misuse):
+    """The text of an exception that plain Python would raise. It is about no cell."""
+
+
 class Effect(enum.Enum):
     """What a clash does to the rest of its step."""
 
@@ -73,7 +77,7 @@ class Clash:
 def error_text(what: str, number: int, cells: Sequence[Leaf | Cell]) -> str:
     """What a step does wrong to a cell. An error about a set is reported for its first cell."""
     if number == NO_CELL:
-        return f"{what} a set"
+        return what if isinstance(what, Raised) else f"{what} a set"
     path = cells[number].path
     return f"{what} {Path(path.parts[:-1]) if what == STRAY or isinstance(what, Misuse) else path}"
 

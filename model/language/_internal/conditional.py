@@ -35,11 +35,12 @@ def only_if(condition: Truth) -> Iterator[None]:
         del draft.guard[guards:], draft._failed_before[guards:], draft.reliances[reliances:]
         draft.require(~condition)
     else:
-        known = known_so_far()
-        draft._faults.failed(lambda: known)  # while the facts still include the condition
+        known = known_so_far() if draft.reliances[reliances:] else {}
+        draft._faults.failed(known_so_far)  # while the facts still include the condition
         del draft._failed_before[guards]
         draft.reliances[reliances:] = [each for each in draft.reliances[reliances:] if not each.is_met(known)]
-        draft.cells[:] = [ex.choose(test, new, old) for new, old in zip(draft.cells, cells, strict=True)]
+        for leaf in draft.assigned:
+            draft.cells[leaf] = ex.choose(test, draft.cells[leaf], cells[leaf])
         draft.guard[guards:] = [
             replace(each, expr=ex.disjunction((ex.negate(test), each.expr)), formula=None)
             for each in draft.guard[guards + 1 :]

@@ -17,10 +17,12 @@ from tidegauge.model.advice import explained
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.aliases import Alias, Followed, Replacement
-from tidegauge.model.language._internal.clashes import MAY_STRAY, Clash
+from tidegauge.model.language._internal.clashes import MAY_STRAY, Clash, Raised
 from tidegauge.model.language._internal.faults import Faults
+from tidegauge.model.language._internal.feasibility import may_be_satisfied
 from tidegauge.model.language._internal.source_location import definition, here, instruction, raised_at
 from tidegauge.model.language._internal.sources import Source
+from tidegauge.model.language._plain.files import want_loaded
 from tidegauge.model.language.domains import Record, Scalar
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.gaps import gap, lowest
@@ -72,7 +74,8 @@ class Draft(Source):
         self.clashes = self._faults.reported
         self._augmented: set[int] = set()  # changed only by `local |= other`, which a property may do to its own draft
         self._in_place: list[SourceLocation | None] = []  # the lines that did so
-        self._doubts: list[Caution] = []
+        self._ambiguities: list[Caution] = []
+        self._raises: list[Clash] = []  # where plain Python would raise
         self._awaited_store: Container[int] = ()  # where the last of them assigns, as in `state.members |= other`
         self._failed_before: list[Expr] = []  # for each condition of the guard: where it no longer counts
         self._replaced: dict[int, list[Replacement]] = {}
@@ -145,7 +148,13 @@ class Draft(Source):
         if self.assigned.keys() - self._augmented or self.guard or self.is_ruled_out:
             return False
         for clash in (each for listed in self.clashes.values() for each in listed if each.is_possible({})):
-            raise ModelError(MAY_STRAY, where=clash._place, instead="Rule that out first")
+            if not isinstance(clash.what, Raised):
+                raise ModelError(MAY_STRAY, where=clash._place, instead="Rule that out first")
+        for clash in self._raises:
+            if isinstance(clash.what, Raised) and may_be_satisfied(clash.occurs):
+                what = f"there may be a state in which this {clash.what}"
+                why = "A property must have a value in every state, reachable or not"
+                raise ModelError(what, where=clash._place, why=why, instead=clash.what.instead)
         return True
 
     def _part(self) -> Source:
@@ -228,10 +237,10 @@ def require(*conditions: Any) -> None:
         drafts[-1].require(as_truth(condition))
 
 
-def doubt(text: str) -> None:
+def note_ambiguity(text: str) -> None:
     """The user's line runs with Python's meaning, which may not be the intended one."""
     if drafts and not drafts[-1].is_symbolic and (place := here()):
-        drafts[-1]._doubts.append(Caution(place, text, is_doubt=True))
+        drafts[-1]._ambiguities.append(Caution(place, text, is_ambiguity=True))
 
 
 def current_draft() -> Draft | None:
@@ -302,6 +311,7 @@ def _want_finished(draft: Draft) -> None:
 @contextmanager
 def located(function: Function) -> Iterator[None]:
     """Turn whatever goes wrong in a protocol's function into one sentence with its line."""
+    want_loaded(function)
     try:
         yield
     except (Impossible, KeyboardInterrupt):

@@ -9,7 +9,7 @@ from types import FunctionType, MethodType
 from typing import Any, TypeVar, cast
 
 from tidegauge.model.errors import ModelError
-from tidegauge.model.language._internal.draft import doubt, drafts
+from tidegauge.model.language._internal.draft import drafts, note_ambiguity
 from tidegauge.model.language._internal.source_location import here, is_the_authors
 from tidegauge.model.language.scalars import Nothing, Scalarlike
 
@@ -26,17 +26,17 @@ class _Bound(partial[Any]):
         if drafts and isinstance(other, int | float | Scalarlike | Nothing | StrictMethods):
             self._refuse()
         is_same = self.func == (other.func if isinstance(other, _Bound) else other)
-        if not is_same and (not callable(other) or type(self) is type(other) is _Bound):
-            self._doubt("compared")
+        if not is_same and (not callable(other) or {type(self), type(other)} == {_Bound}):
+            self._warn("compared")
         return is_same
 
     def __bool__(self) -> bool:
-        self._doubt("tested")
+        self._warn("tested")
         return True
 
-    def _doubt(self, use: str) -> None:
+    def _warn(self, use: str) -> None:
         if is_the_authors(sys._getframe(2).f_code.co_filename):
-            doubt(
+            note_ambiguity(
                 f"{self!r} is {use} without being called. Write {self.__name__}(...), or, to ask about the function "
                 "itself, use `is` or callable()."
             )

@@ -12,9 +12,10 @@ from contextlib import contextmanager
 from functools import cache
 from types import FrameType
 from typing import Final, Literal, TypeAlias
+from zlib import crc32
 
 from tidegauge.model.errors import SourceLocation
-from tidegauge.model.language._internal.source_location import is_the_authors
+from tidegauge.model.language._internal.source_location import LANGUAGE, is_the_authors
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import Expr
 
@@ -24,6 +25,7 @@ Margins: TypeAlias = dict[Site, tuple[int, int]]
 #: Margins are kept by the name of a property, and under this one for all actions.
 ACTIONS: Final = ""
 
+_PLAIN: Final = f"{LANGUAGE}_plain"
 _recording: list[tuple[Margins, FrameType]] = []
 _is_outside = cache(is_the_authors)
 _is_users = cache(lambda file: is_the_authors(file) and not SourceLocation(file, 0).is_ours)
@@ -51,11 +53,14 @@ def compared(left: Expr, how: Literal["<", "==", "<>"], right: Expr, operand: in
 
 def _calls(outermost: FrameType) -> tuple[tuple[str, int, int], ...]:
     """None if the comparison is in the shipped model."""
-    calls = []
+    calls, within = [], b""
     frame: FrameType | None = sys._getframe(3)
     while frame and frame is not outermost:
         if _is_users(file := frame.f_code.co_filename):
-            calls.append((file, frame.f_lineno, frame.f_lasti))
+            # The table tells the lambdas of one line apart.
+            calls.append((file, frame.f_lineno, crc32(frame.f_code.co_linetable + within, frame.f_lasti)))
+        elif not calls and file.startswith(_PLAIN):  # one operation of plain Python may compare several times
+            within += b"%d," % frame.f_lineno
         elif not calls and _is_outside(file):
             break
         frame = frame.f_back

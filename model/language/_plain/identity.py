@@ -11,7 +11,7 @@ from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.composites import Composite
-from tidegauge.model.language._internal.draft import doubt, symbolic_draft
+from tidegauge.model.language._internal.draft import note_ambiguity, symbolic_draft
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.domains import Option
 from tidegauge.model.language.scalars import Number, Scalarlike, none
@@ -43,9 +43,9 @@ def _check(one: Any, other: Any, has_default: bool = False) -> None:
         if _may_equal(value, none if mark is None else mark):
             if not (has_default and mark is None):
                 raise ModelError("`is` compares Python objects, not symbolic values", where=here(), instead=_INSTEAD)
-            doubt(_NEVER_NONE)
+            note_ambiguity(_NEVER_NONE)
         elif isinstance(value, Number) and value.expr.low < 0 and (mark is none or (mark is None and not has_default)):
-            doubt(_NEVER_NONE)  # it may have been computed from an option
+            note_ambiguity(_NEVER_NONE)  # it may have been computed from an option
 
 
 def _may_equal(value: Any, mark: Any) -> bool:

@@ -15,6 +15,7 @@ from tidegauge.model.language._internal.draft import Impossible, being_staged, l
 from tidegauge.model.language._internal.message_values import network_actions
 from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language._internal.subsets import Subsets
+from tidegauge.model.language._plain.files import is_rewritten
 from tidegauge.model.language._symbolic import messages as messages  # it registers its values
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.containers import RecordValue
@@ -23,7 +24,7 @@ from tidegauge.model.language._symbolic.gaps import Gaps
 from tidegauge.model.language._symbolic.loops import listed
 from tidegauge.model.language._symbolic.scalars import PYTHON, Refused, every, member, term_of, want_plain_none, wrap
 from tidegauge.model.language._symbolic.terms import Op, Term
-from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Sequence, Set
+from tidegauge.model.language.domains import Domain, Map, Option, Record, Scalar, Sequence, Set
 from tidegauge.model.language.marks import ActionFunction, Function, PredicateFunction
 from tidegauge.model.language.parts import Parameter
 from tidegauge.model.language.signature import compares_states, mechanisms_for, parameters_of
@@ -102,7 +103,8 @@ class Form:
         while not (found := self._run(function, draft, after)):
             draft = Draft(self._state(Op.STATE), self.mechanisms, draft.unrolled)
         source = inspect.getdoc(function) or "", definition(function)
-        return Predicate(marked.name, *source, found[0], self._is_defined(found[0]), draft.largest)
+        checks = [each.holds for each in draft.checks if is_rewritten(function)]
+        return Predicate(marked.name, *source, found[0], t.both(self._is_defined(found[0]), *checks), draft.largest)
 
     def hints(self) -> list[tuple[list[Term], Term]]:
         """Conditions on a step, written `(before, after, parameter, …)`, each with the variables of its parameters."""
@@ -147,7 +149,7 @@ class Form:
                     draft.ranges[argument] = every(each.domain)
                 if isinstance(each.domain, Subsets) or listed(draft.ranges[argument]) is not None:
                     draft.sites[argument] = each.name
-            if not self._run(function, draft, [wrap(each) for each in arguments]):
+            if not self._run(function, draft, [*map(_argument, parameters, arguments)]):
                 return None
             values = {name: t.field(draft.state, name) for name in self.variables}
             updates = {name: new for name, new in values.items() if (new.op, new.value) != (Op.STATE, name)}
@@ -186,6 +188,10 @@ class Form:
             raise draft.refusal
         draft.unrolled |= more
         return None
+
+
+def _argument(parameter: Parameter, term: Term) -> Any:
+    return wrap(term, parameter.domain if isinstance(parameter.domain, Option) else None)
 
 
 def _lowest_state(_state: object) -> None:

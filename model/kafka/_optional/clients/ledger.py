@@ -146,14 +146,14 @@ def install(model: Model) -> None:
         model.add(record_acknowledged, record_visible)
     if features.acknowledges == "with-commit":
         return
-    if model.rule("producer.committed") not in (see, see_and_acknowledge):
+    if model._rule("producer.committed") not in (see, see_and_acknowledge):
         raise UsageError(
             f"acknowledges={features.acknowledges} would replace the `committed` function of the custom acks rule",
             key="acknowledges",
             instead="Set acknowledges=with-commit, or write committed=see in the rule",
         )
     model.replica_variables(waiting=(Map(model.record, Option(slot)), "Offsets that producers wait for."))
-    model.override("producer.committed", see)
+    model._override("producer.committed", see)
     model.on("produce", delay_response)
     model.on("forget", wait_no_more)
     model.replace("advance_high_watermark", model.get("advance_high_watermark"), acknowledge_by_offset)

@@ -322,12 +322,12 @@ def install(model: Model) -> None:
         compacted=(Map(slot, Range(INTACT, GAP)), "At each offset: 0 a record, 1 an empty batch, 2 a gap."),
         cleaned=(model.offset, "The cleaner has compacted the log below this offset."),
     )
-    model.provide(keys=keys, write_one=model._as_part("write"), is_retained=model.rule("is_stored"))
+    model.provide(keys=keys, write_one=model._as_part("write"), is_retained=model._rule("is_stored"))
     model.provide(_record_fetch=name_of(record_fetch(model)))
     model.provide(serve_fetch=serve_if_matching if model.features.truncates == "on-fetch" else serve_after_asking)
     model.provide(**{each.name: model.chosen(each) for each in _RULES})
     model.wrap("is_stored", unless_compacted)
-    model.override("_may_lack", _may_lack)
+    model._override("_may_lack", _may_lack)
     if model.features.retention != "none":
         model.variables(expired_records=(Set(model.record), "History: the deleted records that retention removed."))
         model.add(*structural(_expired_records_are_deleted))

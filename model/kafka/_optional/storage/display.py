@@ -18,7 +18,7 @@ from tidegauge.model.language.show import Snapshot
 
 def redraw(model: Model, change: Callable[[Snapshot, Snapshot, Lane], Lane], *variables: str) -> None:
     """Pass each replica's lane through `change(state, replica, lane)`, which takes over drawing `variables`."""
-    usual, drawn = model.rule("lanes"), {name.replace("_", " ") for name in variables}
+    usual, drawn = model._rule("lanes"), {name.replace("_", " ") for name in variables}
 
     def lanes(state: Snapshot) -> tuple[Lane, ...]:
         bare = (
@@ -28,7 +28,7 @@ def redraw(model: Model, change: Callable[[Snapshot, Snapshot, Lane], Lane], *va
             change(state, state.replicas[lane.name], lane) if lane.name in state.replicas else lane for lane in bare
         )
 
-    model.override("lanes", lanes)
+    model._override("lanes", lanes)
 
 
 _ABSENT: Final = {"del": "deleted", "tier": "in remote storage only", "gap": "compacted", "empty": "an empty batch"}

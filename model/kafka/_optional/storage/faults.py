@@ -119,7 +119,9 @@ def install(model: Model) -> None:
         case "segment-hole":
             model.add(lose_power_after_roll)
         case "lagging-epoch-file":
-            model.replica_variables(epoch_file=(Map(model.epoch, Option(model.offset)), "The epoch cache on disk."))
+            model.replica_variables(
+                epoch_file=(Map(model.epoch, Option(model.offset), _is_sparse=True), "The epoch cache on disk.")
+            )
             model.on("start", start_on_disk)
             model.on("append", write_new_entry)
             model.on("become_leader", write_epoch_file)

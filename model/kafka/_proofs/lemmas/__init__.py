@@ -73,7 +73,7 @@ def install(model: Model) -> None:
         model.add(NameOnly(led_if_possible.function, Role.LEMMA))
     if not features.uses_epoch_caches:  # the published models lack the variables that the argument is about
         return
-    model.provide(rules=rules_of(features, model.bounds, model.rule("truncation_policy"), model.initial))
+    model.provide(rules=rules_of(features, model.bounds, model._rule("truncation_policy"), model.initial))
     if features.controller == "kraft":
         model.add(structure.leader_is_unfenced)
     steps = [epochs, logs, *([empty_epochs] if features.empty_epoch == "kept" else []), fetches, elections]
@@ -85,7 +85,7 @@ def install(model: Model) -> None:
             model.deferred.append(lambda: known_commits.add_for_policy(model))
     for step in steps:
         model.add(*(each for each in vars(step).values() if isinstance(each, PredicateFunction)))
-    if model.rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
+    if model._rule("rules").durable and features.has_eligible_replicas and "Durability" in model._on_request:
         model._on_request["Durability"].append(keepers.some_replica_keeps_each_commit)
         if features.has_last_leader and features.reassignment != "none":
             model._on_request["Durability"].append(keepers.leader_or_last_leader)

@@ -92,7 +92,7 @@ def spare(model: Model) -> list[PredicateFunction]:
 def add_for_policy(model: Model) -> None:
     """The lemma slows a proof for all sizes by half, so a policy gets it only if it reads the high watermark although
     the leader has answered. A wrong guess costs time or a proof, since no lemma is trusted."""
-    policy, reads = model.rule("truncation_policy"), []
+    policy, reads = model._rule("truncation_policy"), []
 
     def probe(state: Any) -> bool:
         answer = EpochEnd(state.epoch, state.offset)

@@ -1,0 +1,146 @@
+"""A truncation policy in plain Python. Its epoch caches are dicts, and it is compared with CPython on loading."""
+
+from __future__ import annotations
+
+import inspect
+import random
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from copy import copy
+from dataclasses import replace
+from functools import wraps
+from typing import Any, Final
+
+from tidegauge.model.errors import ModelError, reason_of
+from tidegauge.model.kafka import epoch_cache
+from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochEnd
+from tidegauge.model.kafka.truncation.policy import Cut
+from tidegauge.model.language import Map, MapValue, Number, Option, Range, Truth, evaluate
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.clashes import NO_CELL
+from tidegauge.model.language._internal.draft import Draft, Impossible, being_staged, drafts, located
+from tidegauge.model.language._internal.sources import Computed
+from tidegauge.model.language._plain.files import VALUE_CLASSES
+from tidegauge.model.language._plain.paths import effects
+from tidegauge.model.language.domains import INT
+from tidegauge.model.language.marks import Function
+from tidegauge.model.language.scalars import number
+from tidegauge.model.user_code import definition, line_in
+
+_SAMPLES: Final = 100
+_EPOCHS: Final = 5
+_LOG_SIZE: Final = 6
+
+VALUE_CLASSES.update((Cut, EpochEnd))
+
+
+def _cache(starts: list[ex.Expr]) -> MapValue:
+    offsets = Range(0, max(0, *(each.high for each in starts)))
+    return MapValue(Map(Range(0, len(starts) - 1), Option(offsets)), Computed(tuple(starts)), 0)
+
+
+def _evaluated(value: Any, state: tuple[int, ...] = ()) -> Any:
+    if isinstance(value, Cut | EpochEnd):
+        return type(value)(*(_evaluated(getattr(value, each), state) for each in value.__match_args__))
+    if isinstance(value, MapValue):
+        return {epoch: start for epoch in value._domain.key.codes() if (start := _evaluated(value[epoch], state)) >= 0}
+    if isinstance(value, Number | Truth):
+        return (bool if isinstance(value, Truth) else int)(evaluate(value.expr, state))
+    return value
+
+
+def _also_on_dicts(function: Function) -> Function:
+    """A function of the model that takes an epoch cache, for ordinary values too."""
+
+    def converted(value: Any) -> Any:
+        if not isinstance(value, Mapping):
+            return value
+        return _cache([ex.constant(value.get(each, UNDEFINED)) for each in range(max(value, default=0) + 1)])
+
+    @wraps(function)
+    def apply(*given: Any, **named: Any) -> Any:
+        result = function(*map(converted, given), **{name: converted(each) for name, each in named.items()})
+        return result if drafts else _evaluated(result)
+
+    return apply
+
+
+end_offset_for: Callable[..., Any] = _also_on_dicts(epoch_cache.end_offset_for)
+latest: Callable[..., Any] = _also_on_dicts(epoch_cache.latest)
+
+
+def for_the_model(function: Function) -> Function:
+    """Gives it the cache as a dict, and numbers that are never None."""
+
+    @wraps(function)
+    def apply(cache: MapValue, *given: Any) -> Any:
+        if not drafts:  # `disk` gives it constants
+            with being_staged(draft := Draft([])):
+                result = apply(cache, *given)
+            for clash in draft.clashes.get(NO_CELL, ()):
+                raise ModelError(f"the truncation policy {clash.what}", where=clash._place)
+            return result
+        cache, before = copy(cache), effects()
+        cache._domain = replace(cache._domain, _is_sparse=True)
+        raises = getattr(drafts[-1], "_raises", [])
+        known = len(raises)
+        with suppress(Impossible):
+            result = function(cache, *(each + 0 if isinstance(each, Number) else each for each in given))
+            del raises[known:]  # a step reports them, so a property that calls the policy need not
+            if effects() == before:
+                return result
+        raise ModelError("a truncation policy cannot call require", where=definition(function), instead="Write `if`")
+
+    return apply
+
+
+def compare_with_python(name: str, function: Function) -> None:
+    """Raises `ModelError` unless staging gives what CPython does, on seeded inputs."""
+    cache = _cache([ex.read(each, INT, UNDEFINED, _LOG_SIZE) for each in range(_EPOCHS)])
+    ranges = (0, _LOG_SIZE), (0, _LOG_SIZE), (UNDEFINED, _EPOCHS - 1), (UNDEFINED, _LOG_SIZE)
+    log_end, mark, epoch, end = (number(ex.read(at, INT, *each)) for at, each in enumerate(ranges, start=_EPOCHS))
+    given = cache, *{"asked": (), "answer": (log_end, epoch), "cut": (log_end, mark, EpochEnd(epoch, end))}[name]
+    draft = Draft([])
+    with located(function), being_staged(draft):
+        staged = for_the_model(function)(*given)
+    if not isinstance(staged, Cut | EpochEnd | Number | int):
+        return  # the model says what to return
+    fails = ex.disjunction(each.occurs for clashes in draft.clashes.values() for each in clashes)
+    with _as_in_a_test(function.__globals__):
+        for state in (each for each in _samples() if not evaluate(fails, each)):
+            arguments, ours, where = [_evaluated(each, state) for each in given], _evaluated(staged, state), None
+            try:
+                theirs = _evaluated(function(*arguments))
+            except Exception as error:  # noqa: BLE001  # whatever the policy raises
+                theirs = f"{type(error).__name__} ({reason_of(error)})"
+                where = line_in(function.__code__.co_filename, error.__traceback__)
+            if ours != theirs:
+                raise ModelError(
+                    f"{name}({', '.join(map(repr, arguments))}) gives {theirs} in Python, but {ours} in the model",
+                    where=where or definition(function),
+                    instead="Use only Python and tidegauge.model.plain. If you do, please report this as a bug",
+                )
+
+
+def _samples() -> Iterator[tuple[int, ...]]:
+    rng = random.Random(0)
+    for _ in range(_SAMPLES):
+        log_end, share = rng.randint(0, _LOG_SIZE), rng.random()
+        starts = sorted(rng.randint(0, log_end) for _ in range(_EPOCHS))
+        cache = [each if rng.random() < share else UNDEFINED for each in starts]
+        yield *cache, log_end, rng.randint(0, log_end), rng.randrange(-1, _EPOCHS), rng.randint(-1, _LOG_SIZE)
+
+
+@contextmanager
+def _as_in_a_test(names: dict[str, Any]) -> Iterator[None]:
+    """Nothing is being staged, and what the file has imported from the Kafka model takes dicts."""
+    saved, outer = dict(names), drafts[:]
+    for name, each in saved.items():
+        if inspect.isfunction(each) and each.__module__.startswith("tidegauge.model.kafka."):
+            names[name] = _also_on_dicts(each)
+    drafts.clear()
+    try:
+        yield
+    finally:
+        names.update(saved)
+        drafts[:] = outer

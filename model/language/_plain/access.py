@@ -1,0 +1,287 @@
+"""Attributes and subscripts. Only the state can be changed through them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Any, Final, NoReturn
+
+from tidegauge.model.language._internal.composites import Composite
+from tidegauge.model.language._internal.containers import MapValue, RecordValue, SequenceValue, copy_of
+from tidegauge.model.language._internal.draft import drafts
+from tidegauge.model.language._internal.sets import SetValue
+from tidegauge.model.language._internal.sizeless import is_symbolic
+from tidegauge.model.language._plain.files import VALUE_CLASSES
+from tidegauge.model.language._plain.functions import first_item
+from tidegauge.model.language._plain.items import Item, Items, backwards, entries_of, items_of, source_of
+from tidegauge.model.language._plain.operators import binary, contains, equal
+from tidegauge.model.language._plain.paths import (
+    both,
+    decided,
+    either,
+    fail_if,
+    is_possible,
+    negated,
+    refuse,
+    state_now,
+    under,
+)
+from tidegauge.model.language._plain.values import (
+    Either,
+    Opaque,
+    as_it_is,
+    choose,
+    concrete,
+    for_the_state,
+    in_each_case,
+    is_concrete,
+    is_none,
+    is_reference,
+    merged,
+    present,
+    split,
+)
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.scalars import term_of, wrap
+from tidegauge.model.language.domains import INT, Option
+from tidegauge.model.language.quantifiers import maximum
+from tidegauge.model.language.scalars import Choice, Member, Scalarlike, none
+
+_NO_KEY: Final = "uses a key that is not there", "Test it with `in` first, or write .get(key, default)"
+_NO_INDEX: Final = "uses an index that is out of range", "Compare it with len(...) first"
+_UNSUPPORTED: Final = {
+    "last": "Write items[-1]",
+    "update": "Write |=",
+    "mapped": "Assign to the entries in a `for` statement",
+    "is_none": "Write `is None`, or `not in` for a key",
+    "is_some": "Write `is not None`, or `in` for a key",
+}
+
+
+class Method(partial[Any]):
+    """It takes the values of plain code as they are."""
+
+
+def refuse_change() -> NoReturn:
+    what = "this changes a value that is no part of the state"
+    refuse(what, "Build it with a comprehension, or assign a new value: items = items + [x], members = members | {x}")
+
+
+# Reading
+
+
+def field(owner: Any, name: str) -> Any:
+    return getattr(owner, name) if isinstance(owner, RecordValue) else _field(present(owner), name)
+
+
+@in_each_case
+def _field(owner: Any, name: str) -> Any:
+    for kind, methods in _METHODS.items():
+        if isinstance(owner, kind) and name in methods:
+            return Method(methods[name], owner)
+    if name in _UNSUPPORTED and isinstance(owner, Scalarlike | Composite) and not isinstance(owner, RecordValue):
+        refuse(f".{name} is not supported in plain Python", _UNSUPPORTED[name])
+    if isinstance(owner, Opaque):
+        owner._refuse()
+    value = getattr(owner, name)
+    return value + 0 if isinstance(value, Choice) and type(owner) in VALUE_CLASSES else value
+
+
+def entry(owner: Any, key: Any) -> Any:
+    return _entry(present(owner), key)
+
+
+@in_each_case
+def _entry(owner: Any, key: Any) -> Any:
+    if isinstance(key, slice):
+        return _slice(owner, key)
+    if isinstance(owner, MapValue):
+        if not owner._domain._is_sparse:
+            return owner[_key(owner, key)]
+        fail_if(negated(contains(key, owner)), *_NO_KEY)
+        found = owner.get(present(key), none)
+        return found + 0 if owner._domain.value.sort == INT else found  # type: ignore[union-attr]  # an option
+    if isinstance(owner, SequenceValue):
+        return owner[_index(owner, key)]
+    if isinstance(owner, Items):
+        if owner.kind != "list" or type(key) is not int or key not in (0, -1):
+            owner._refuse()
+        return first_item(backwards(items_of(owner)) if key else items_of(owner))
+    if hasattr(type(owner), "__missing__"):
+        refuse_change()
+    if is_concrete(key) or not isinstance(owner, dict | list | tuple):
+        return owner[concrete(key)]
+    keys = owner if isinstance(owner, dict) else range(-len(owner), len(owner))
+    return first_item([Item(owner[each], decided(equal(key, each))) for each in keys])
+
+
+def _key(table: MapValue, key: Any) -> Any:
+    keys = table._domain.key
+    if isinstance(keys, Option):
+        return for_the_state(key)
+    key = present(key)
+    fail_if(either(key < keys.low, key > keys.high) if keys.sort == INT else is_none(key), *_NO_KEY)
+    return key
+
+
+def _index(items: SequenceValue[Any], index: Any) -> Any:
+    index = binary("Add", index, 0)
+    if is_possible(index < 0):
+        index = merged(index < 0, index + items.length, index)
+        fail_if(index < 0, *_NO_INDEX)
+    fail_if(negated(index < items.length), *_NO_INDEX)
+    return index
+
+
+def _limit(items: SequenceValue[Any], limit: Any, default: Any) -> Any:
+    """A limit of a slice, as a count from the start."""
+    missing, number = split(limit)
+    number = binary("Add", merged(missing, default, number), 0)
+    return merged(number < 0, maximum(number + items.length, 0), number) if is_possible(number < 0) else number
+
+
+def _slice(owner: Any, limits: slice) -> Any:
+    if not isinstance(owner, SequenceValue | Items):
+        return owner[slice(*concrete((limits.start, limits.stop, limits.step)))]
+    if isinstance(owner, Items) or limits.step is not None:
+        refuse("this slice is not supported on values of the state", "Write reversed(...), or a comprehension")
+    made = copy_of(owner)
+    for op, limit, default in ((t.Op.TAKE, limits.stop, owner.length), (t.Op.DROP, limits.start, 0)):
+        if limit is not None:
+            count = _limit(owner, limit, default)
+            cut = made.take if op is t.Op.TAKE else made.drop
+            made = wrap(made._changed(op, term_of(count))) if is_symbolic(made) else cut(count)
+    return made
+
+
+# Changing
+
+
+class Target:
+    """`owner.name = value` runs as `Target(owner, True)["name"] = value`."""
+
+    def __init__(self, owner: Any, is_field: bool) -> None:
+        self.owner, self.is_field = present(owner), is_field
+
+    def __setitem__(self, key: Any, value: Any) -> None:
+        _store(self.owner, self.is_field, key, as_it_is(value))
+
+    def __delitem__(self, key: Any) -> None:
+        _delete(self.owner, key)
+
+
+def _changed(owner: Any) -> Any:
+    if not is_reference(owner):
+        refuse_change()
+    drafts[-1].allow_overwriting()
+    return owner
+
+
+@in_each_case
+def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
+    if isinstance(value, Either) and not isinstance(value.otherwise, Scalarlike | int):
+        choose(value.test, *(partial(_store, owner, is_field, key, each) for each in (None, value.otherwise)))
+    elif is_field:
+        setattr(_changed(owner), key, for_the_state(value))
+    elif isinstance(_changed(owner), MapValue):
+        if owner._domain._is_sparse:
+            fail_if(is_none(value), "stores None in a Dict", "Remove the key with del or pop")
+        owner[_key(owner, key)] = for_the_state(value)
+    else:
+        owner[key] = value  # which says why it cannot
+
+
+@in_each_case
+def _delete(owner: Any, key: Any) -> None:
+    if not isinstance(_changed(owner), SequenceValue):
+        _pop(owner, key)
+    elif not isinstance(key, slice):
+        _pop_element(owner, key)
+    elif key.stop is key.step is None:
+        owner.truncate(_limit(owner, key.start, 0))
+    else:
+        refuse("only the end of a sequence can be deleted", "Assign the slice that remains")
+
+
+def augmented(name: str, old: Any, operand: Any) -> Any:
+    return _augmented(name, present(old), as_it_is(present(operand)))
+
+
+@in_each_case
+def _augmented(name: str, old: Any, operand: Any) -> Any:
+    if isinstance(old, Scalarlike | int | str | tuple):
+        return binary(name, old, operand)
+    if not isinstance(_changed(old), SetValue):
+        refuse("this operator cannot change a sequence or a map", "Use append, or assign to an entry")
+    new = binary(name, old, operand)
+    old._become(new) if is_symbolic(old) else old._assign(old._domain, 0, new)
+    return old
+
+
+def update(target: Target, key: Any, name: str, operand: Callable[[], Any]) -> None:
+    old = field(target.owner, key) if target.is_field else entry(target.owner, key)
+    before = state_now()
+    value = operand()
+    if state_now() != before:
+        refuse("the right side of this assignment changes the state", "Assign it to a local name first")
+    new = as_it_is(augmented(name, old, value))
+    if not isinstance(new, SetValue):  # which has changed in place
+        target[key] = new
+
+
+# Methods
+
+
+def _get(table: Any, key: Any, default: Any = None, /) -> Any:
+    return choose(contains(key, table), lambda: entry(table, key), lambda: default)
+
+
+def _pop(table: Any, key: Any, /, *default: Any) -> Any:
+    if not (isinstance(table, MapValue) and table._domain._is_sparse):
+        refuse("only a Dict or a sequence can lose an entry", "Assign None, or another value")
+    value = _get(table, key, *default) if default else entry(table, key)
+    keys = table._domain.key
+    missing, key = split(key)
+    if key is not None:
+        is_inside = both(key >= keys.low, key <= keys.high) if keys.sort == INT else negated(is_none(key))
+        under(both(negated(missing), is_inside), lambda: _changed(table).__setitem__(key, none))
+    return value
+
+
+def _pop_element(items: SequenceValue[Any], index: Any = -1, /) -> Any:
+    position = _index(items, index)
+    return _changed(items).pop(-1 if type(index) is int and index == -1 else position)
+
+
+def _discard(members: SetValue, item: Any, /) -> None:
+    if isinstance(item, Member) and decided(is_none(item)) is not True:
+        _changed(members).remove(item)
+    else:
+        under(contains(item, members), lambda: _changed(members).remove(for_the_state(item)))
+
+
+def _remove(members: SetValue, item: Any, /) -> None:
+    fail_if(negated(contains(item, members)), "removes a member that is not there", "Write discard")
+    _discard(members, item)
+
+
+def _view(pick: Callable[[Any, Any], Any]) -> Callable[[Any], Items]:
+    def view(table: Any) -> Items:
+        if isinstance(table, dict):
+            return Items("view", source_of([pick(*each) for each in table.items()]))
+        return Items("view", partial(entries_of, table, pick))
+
+    return view
+
+
+_METHODS: Final[dict[Any, dict[str, Callable[..., Any]]]] = {
+    MapValue | dict: {
+        "keys": _view(lambda key, _: key),
+        "values": _view(lambda _, value: value),
+        "items": _view(lambda key, value: (key, value)),
+        "get": _get,
+    },
+    MapValue: {"pop": _pop, "copy": copy_of},
+    SequenceValue: {"pop": _pop_element, "copy": copy_of},
+    SetValue: {"discard": _discard, "remove": _remove, "copy": copy_of},
+}

@@ -1,0 +1,20 @@
+"""Compiles a user's file of either dialect."""
+
+import ast
+from types import CodeType
+from typing import Any
+
+from tidegauge.model.language._plain import identity
+from tidegauge.model.language._plain.files import RUNTIME, is_plain
+
+
+def compiled(tree: ast.Module, file: str, namespace: dict[str, Any]) -> CodeType:
+    """What the code needs is added to the namespace."""
+    if is_plain(tree):
+        from tidegauge.model.language._plain import rewriting, runtime
+
+        tree, namespace[RUNTIME] = rewriting.rewritten(tree), runtime
+    else:
+        tree = identity.with_checked_identity(tree)
+        namespace.update(identity.NAMES)
+    return compile(tree, file, "exec", dont_inherit=True)

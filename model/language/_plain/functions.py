@@ -1,0 +1,233 @@
+"""Python's built-in functions, on items that depend on the state."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from itertools import pairwise
+from typing import Any, Final
+
+from tidegauge.model.language._internal.containers import SequenceValue, copy_of
+from tidegauge.model.language._internal.draft import symbolic_draft
+from tidegauge.model.language._internal.sets import SetValue, empty_set, full_set
+from tidegauge.model.language._internal.sizeless import is_symbolic
+from tidegauge.model.language._plain.items import (
+    MISSING,
+    USE_A_LIST,
+    Item,
+    Items,
+    as_list,
+    backwards,
+    each_of,
+    first_of,
+    fixed,
+    has_any,
+    is_fixed,
+    is_generator,
+    items_of,
+    mapped,
+    quantify,
+    source_of,
+    variables,
+)
+from tidegauge.model.language._plain.operators import binary, truth
+from tidegauge.model.language._plain.paths import both, fail_if, negated, refuse
+from tidegauge.model.language._plain.values import (
+    as_number,
+    concrete,
+    is_concrete,
+    merged,
+    present,
+    split,
+)
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.scalars import COMPUTED, term_of, wrap
+from tidegauge.model.language.domains import Scalar, Set
+from tidegauge.model.language.quantifiers import all_of, maximum, minimum
+from tidegauge.model.language.scalars import Member, Number, Truth, lift
+
+KEEP_THE_BEST: Final = "Compare the items in a `for` statement, and keep the best"
+
+
+def list_of(values: Any = (), /) -> Any:
+    return copy_of(values) if isinstance(values, SequenceValue) else as_list(items_of(values))
+
+
+def set_of(values: Any = (), /) -> Any:
+    if isinstance(values, SetValue | Scalar):
+        return copy_of(values) if isinstance(values, SetValue) else full_set(values)
+    items = items_of(values)
+    if not items or not all(isinstance(each.value, Member) for each in items):
+        if not is_fixed(items):
+            refuse("a computed set can only hold members of an Enum or a Scalarset", "Write a list, with [ ]")
+        return {concrete(each.value) for each in items}
+    some = items[0].value
+    made = empty = empty_set(some._term.domain if is_symbolic(some) else some.domain.without_none)
+    for value, there, loops, *_ in items:
+        if not loops:
+            part = merged(there, empty.including(value), empty)
+        elif [each.variable for each in loops] == [term_of(value)]:
+            part = wrap(loops[0].closed(t.Op.FILTER, empty._domain, term_of(there, t.BOOLEAN)))
+        else:
+            refuse("this set has no symbolic form", "Write {x for x in domain if condition}")
+        made = part if made is empty else made | part
+    return made
+
+
+def _quantify(values: Any, /, *, is_all: bool) -> Any:
+    return quantify([each._replace(value=truth(each.value)) for each in items_of(values)], is_all=is_all)
+
+
+def _length(value: Any, /) -> Any:
+    if isinstance(value, SetValue | SequenceValue):
+        return value.size if isinstance(value, SetValue) else value.length
+    if isinstance(value, Items) and value.is_iterator:
+        refuse("an iterator has no length", USE_A_LIST)
+    return _total([each._replace(value=1) for each in items_of(value)])
+
+
+def _total(items: list[Item], total: Any = 0) -> Any:
+    for value, there, loops, *_ in mapped(items, present):
+        if not loops:
+            part = merged(there, as_number(value), 0)
+        elif len(loops) == 1 and (isinstance(value, Truth | bool) or (type(value) is int and value == 1)):
+            counts = term_of(both(there, truth(value)), t.BOOLEAN)
+            members = loops[0].closed(t.Op.FILTER, Set(loops[0].over.domain.element), counts)
+            part = wrap(t.node(t.Op.SIZE, t.INTEGER, members), COMPUTED)
+        else:
+            refuse("this sum has no symbolic form", "Count with one `for` clause: sum(1 for x in items if condition)")
+        total = binary("Add", total, part)
+    return total
+
+
+def first_item(items: list[Item], default: Any = MISSING) -> Any:
+    if default is MISSING:
+        instead = "Test for that first, or give a default, as in max(items, default=0)"
+        if not items:
+            refuse("this needs an item, and there is none", instead)
+        fail_if(negated(has_any(items)), "needs an item where there is none", instead)
+    return first_of(items, default)
+
+
+def _next(values: Any, default: Any = MISSING, /) -> Any:
+    if not (isinstance(values, Items) and values.is_iterator):
+        refuse("next() needs an iterator", "Write next(x for x in items)")
+    return first_item(items_of(values), default)
+
+
+def _ascends(items: list[Item]) -> bool:
+    """Whether they are keys in their order, or tuples that begin with such keys."""
+    keys = [each.value[0] if isinstance(each.value, tuple) and each.value else each.value for each in items]
+    if not all(isinstance(each, Number | int) and split(each)[0] is False for each in keys):
+        return False
+    if any(each.loops for each in items):
+        is_variable = is_symbolic(keys[0]) and [each.variable for each in items[0].loops] == [term_of(keys[0])]
+        return is_variable and len(items) == 1 and not items[0].is_reversed
+    if not all(map(_is_constant, keys)):
+        return False
+    return all(one < other for one, other in pairwise(map(int, keys)))
+
+
+def _is_constant(number: Any) -> bool:
+    return isinstance(number, int) or (
+        number._term.op is t.Op.CONSTANT if is_symbolic(number) else number.expr.is_constant
+    )
+
+
+def _extreme(is_max: bool, /, *values: Any, default: Any = MISSING) -> Any:
+    items = items_of(values[0] if len(values) == 1 else values)
+    if not values[1:] and _ascends(items):
+        return first_item(backwards(items) if is_max else items, default)
+    items, numbers = mapped(items, present), []
+    some = first_item(items) if default is MISSING else first_of(items)
+    for value, there, loops, *_ in items:
+        if not isinstance(value, Number) and type(value) is not int:
+            refuse("min() and max() take only numbers here", KEEP_THE_BEST)
+        numbers.append(merged(there, value, some))
+        for loop in reversed(loops):
+            numbers[-1] = wrap(loop.closed(t.Op.LARGEST if is_max else t.Op.SMALLEST, t.INTEGER, term_of(numbers[-1])))
+    best = (maximum if is_max else minimum)(*(numbers if values[1:] else [numbers]))
+    return best if default is MISSING else merged(has_any(items), best, default)
+
+
+def _sorted(values: Any, /, *, reverse: Any = False) -> Any:
+    if not _ascends(items := items_of(values)):
+        refuse(
+            "sorted() takes only the keys or items of a map, or a set of numbers", "Use min or max, or count with sum"
+        )
+    return as_list(backwards(items) if concrete(reverse) else items)
+
+
+def _range(*given: Any) -> Any:
+    limits = [binary("Add", each, 0) for each in given]
+    if all(map(_is_constant, limits)):
+        return range(*limits)
+    start, stop, step = (0, *limits, 1) if len(limits) == 1 else (*limits, 1)[:3]
+    if (step := concrete(step)) not in (1, -1):
+        refuse("a range that depends on the state has the step 1 or -1", "Skip the other numbers with `if`")
+    low, end = (start, stop) if step == 1 else (stop + 1, start + 1)
+
+    def make(_: object) -> list[Item]:
+        if symbolic_draft():  # never empty, as LARGEST needs
+            over = t.node(t.Op.RANGE, _NUMBERS, term_of(low), term_of(maximum(end, low + 1)))
+            items = each_of(variables(over, None), lambda each: each < end)
+        else:
+            possible = range(lift(low, t.INTEGER).low, lift(end, t.INTEGER).high)
+            items = each_of(items_of(possible), lambda each: both(low <= each, each < end))
+        return items if step == 1 else backwards(items)
+
+    return Items("view", make)
+
+
+def _iterator(values: Any, change: Callable[[list[Item]], list[Item]]) -> Items:
+    source = source_of(values)
+    return Items("generator" if is_generator(values) else "iterator", lambda site: change(source(site)))
+
+
+def _enumerate(values: Any, /, start: Any = 0) -> Items:
+    def numbered(items: list[Item]) -> list[Item]:
+        found, number = [], start
+        for each in items:
+            if each.loops and not isinstance(values, SequenceValue):
+                refuse("this enumerate() has no symbolic form", "Loop over the keys")
+            at = binary("Add", number, wrap(each.loops[0].variable) if each.loops else 0)
+            found.append(each._replace(value=(at, each.value)))
+            number = binary("Add", number, isinstance(values, SequenceValue) or each.is_there)
+        return found
+
+    return _iterator(values, numbered)
+
+
+def _zip(*logs: Any, strict: Any = False) -> Items:
+    if concrete(strict) or not all(isinstance(each, SequenceValue) for each in logs):
+        refuse("zip() takes only sequences of the state, without strict", "Loop over range(len(...))")
+
+    def has(at: Any) -> Any:
+        return all_of([at < each.length for each in logs])
+
+    return _iterator(logs[0].offsets, partial(each_of, has=has, get=lambda at: tuple(each[at] for each in logs)))
+
+
+_NUMBERS: Final = Set(t.INTEGER)
+BUILT_IN: Final[dict[Any, Callable[..., Any]]] = {
+    abs: lambda value: abs(binary("Add", value, 0)),
+    all: partial(_quantify, is_all=True),
+    any: partial(_quantify, is_all=False),
+    bool: lambda value=False: truth(value),
+    enumerate: _enumerate,
+    frozenset: set_of,
+    int: lambda value=0: int(value) if is_concrete(value) else binary("Add", value, 0),
+    iter: lambda values: _iterator(values, list),
+    len: _length,
+    list: list_of,
+    max: partial(_extreme, True),
+    min: partial(_extreme, False),
+    next: _next,
+    range: _range,
+    reversed: lambda values: _iterator(values, backwards),
+    set: set_of,
+    sorted: _sorted,
+    sum: lambda values, start=0: _total(items_of(values), start),
+    tuple: lambda values=(): tuple(fixed(values)),
+    zip: _zip,
+}

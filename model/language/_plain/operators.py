@@ -1,0 +1,234 @@
+"""Python's operators."""
+
+from __future__ import annotations
+
+import operator
+from collections.abc import Callable, Collection
+from functools import partial
+from typing import Any, Final
+
+from tidegauge.model.language._internal.composites import Composite
+from tidegauge.model.language._internal.containers import MapValue, RecordValue, SequenceValue
+from tidegauge.model.language._internal.draft import note_choice, symbolic_draft
+from tidegauge.model.language._internal.message_values import KindValue
+from tidegauge.model.language._internal.sets import SetValue, empty_set
+from tidegauge.model.language._plain.identity import RELATIONS
+from tidegauge.model.language._plain.items import Item, Items, as_list, expanded, has_any, items_of, mapped, quantify
+from tidegauge.model.language._plain.paths import DISABLED, both, decided, either, fail_if, negated, refuse, under
+from tidegauge.model.language._plain.values import (
+    STAGED,
+    Either,
+    as_it_is,
+    as_number,
+    choose,
+    concrete,
+    for_the_state,
+    in_each_case,
+    is_concrete,
+    is_none,
+    is_number,
+    merged,
+    parts_of,
+    present,
+    split,
+)
+from tidegauge.model.language.quantifiers import all_of
+from tidegauge.model.language.scalars import Member, Number, Scalarlike, Truth, none
+
+_OPERATORS: Final[dict[str, Callable[..., Any]]] = {
+    "Add": operator.add,
+    "Sub": operator.sub,
+    "Mult": operator.mul,
+    "MatMult": operator.matmul,
+    "Div": operator.truediv,
+    "FloorDiv": operator.floordiv,
+    "Mod": operator.mod,
+    "Pow": operator.pow,
+    "BitAnd": operator.and_,
+    "BitOr": operator.or_,
+    "BitXor": operator.xor,
+    "LShift": operator.lshift,
+    "RShift": operator.rshift,
+}
+
+
+@in_each_case
+def truth(value: Any) -> Any:
+    if isinstance(value, Truth | bool):
+        return value
+    if isinstance(value, Either):
+        return both(negated(value.test), truth(value.otherwise))
+    if isinstance(value, Scalarlike):
+        return both(negated(is_none(value)), not isinstance(value, Number) or value + 0 != 0)
+    if isinstance(value, SetValue | SequenceValue):
+        return negated(value.is_empty)
+    if callable(value) or isinstance(value, KindValue) or (isinstance(value, Items) and value.is_iterator):
+        refuse("this is always true", "Call a function, give items to any(...), or write `is not None`")
+    if isinstance(value, MapValue | Items):
+        return has_any(items_of(value))
+    return isinstance(value, RecordValue) or (value is not none and bool(value))
+
+
+def decision(value: Any) -> Any:
+    """The condition of an `if`, which coverage reports on."""
+    test = decided(truth(value))
+    if isinstance(test, Truth) and not symbolic_draft():
+        note_choice(test.expr, 0)
+    return test
+
+
+def only(test: Any, rest: Callable[[], Any]) -> Items:
+    """The `if` of a comprehension."""
+    found = expanded([Item(None, decided(truth(test)))], lambda _: items_of(rest()))
+    return Items("view", lambda _: found)
+
+
+def check(value: Any) -> None:
+    fail_if(negated(truth(value)), "fails an assertion", "Correct the assertion, or handle the case with `if`")
+
+
+def junction(is_and: bool, left: Any, *rest: Callable[[], Any]) -> Any:
+    for operand in rest:
+        test = truth(left)
+        right = under(test if is_and else negated(test), operand)
+        if right is DISABLED:
+            break
+        if isinstance(left, Truth | bool) and isinstance(right, Truth | bool):
+            left = both(left, right) if is_and else either(left, right)
+        else:
+            left = merged(test, right, left) if is_and else merged(test, split(left)[1], right)
+    return left
+
+
+def unary(name: str, value: Any) -> Any:
+    if name == "Not":
+        return negated(truth(value))
+    if name == "Invert":
+        refuse("~ does not negate a condition in Python", "Write `not`")
+    return binary("Sub" if name == "USub" else "Add", 0, value)
+
+
+def binary(name: str, left: Any, right: Any) -> Any:
+    return _binary(name, as_it_is(present(left)), as_it_is(present(right)))
+
+
+@in_each_case
+def _binary(name: str, left: Any, right: Any) -> Any:
+    apply, pair = _OPERATORS[name], (left, right)
+    if is_number(left) and is_number(right):
+        return apply(*pair) if name.startswith("Bit") else apply(*map(as_number, pair))
+    if isinstance(left, SetValue) or isinstance(right, SetValue):
+        left = left if isinstance(left, SetValue) else empty_set(right._domain.element) | left
+        return (left | right) - (left & right) if name == "BitXor" else apply(left, right)
+    if name == "Add" and all(isinstance(each, tuple) for each in pair):
+        return left + right
+    if name == "Add" and all(isinstance(each, list | SequenceValue) or _is_list(each) for each in pair):
+        return as_list(items_of(left) + items_of(right))
+    return apply(*map(concrete, pair))
+
+
+def _is_list(value: object) -> bool:
+    return isinstance(value, Items) and value.kind == "list"
+
+
+# Comparisons
+
+
+def compare(left: Any, name: str, operand: Callable[[], Any], *rest: Any) -> Any:
+    right = operand()
+    if name in _POSITIVE:
+        holds = negated(_TESTS[_POSITIVE[name]](left, right))
+    else:
+        holds = _TESTS[name](left, right) if name in _TESTS else ordered(name, left, right)
+    return junction(True, holds, partial(compare, right, *rest)) if rest else holds
+
+
+@in_each_case
+def equal(left: Any, right: Any) -> Any:
+    if _is_stored_alike(left, right) or _is_stored_alike(right, left):
+        return left == right
+    (lacks_left, one), (lacks_right, other) = split(left), split(right)
+    if one is None or other is None:
+        return is_none(right if one is None else left)
+    if lacks_left is False and lacks_right is False:
+        return _equal_values(one, other)
+    are_equal = both(negated(either(lacks_left, lacks_right)), equal(one, other))
+    return either(both(is_none(left), is_none(right)), are_equal)
+
+
+def _is_stored_alike(one: Any, other: Any) -> bool:
+    """Whether the codes of two numbers tell if they are equal, even if one is None."""
+    if type(one) is not Number or type(other) not in (Number, int):
+        return False
+    is_above_none = (other if isinstance(other, int) else other.expr.low) > one.domain.low
+    return (
+        is_above_none
+        if split(other)[1] is other and split(one)[1] is not one
+        else one.domain == getattr(other, "domain", None)
+    )
+
+
+def _equal_values(left: Any, right: Any) -> Any:
+    pair = left, right
+    if is_number(left) and is_number(right) and not all(isinstance(each, Truth | bool) for each in pair):
+        return as_number(left) == as_number(right)
+    if any(isinstance(each, Composite) for each in pair):
+        if any(isinstance(each, tuple) for each in pair):
+            refuse("a tuple never equals a list", "Write it with [ ]")
+        return for_the_state(left) == for_the_state(right)
+    ours, theirs = map(parts_of, pair)
+    if ours is None or theirs is None or is_concrete(pair):
+        return left == right
+    if type(left) is not type(right) and not all(isinstance(each, tuple) for each in pair):
+        return False
+    if isinstance(left, dict):
+        return left.keys() == right.keys() and all_of([equal(left[key], right[key]) for key in left])
+    return len(ours) == len(theirs) and all_of([*map(equal, ours, theirs)])
+
+
+def ordered(name: str, left: Any, right: Any) -> Any:
+    return _ordered(name, present(left), present(right))
+
+
+@in_each_case
+def _ordered(name: str, left: Any, right: Any) -> Any:
+    if isinstance(left, tuple) and isinstance(right, tuple):
+        if not left or not right:
+            return RELATIONS[name](len(left), len(right))
+        heads, tails = (left[0], right[0]), (left[1:], right[1:])
+        return choose(equal(*heads), partial(_ordered, name, *tails), partial(ordered, name, *heads))
+    if isinstance(left, STAGED) or isinstance(right, STAGED):
+        return RELATIONS[name](as_number(left), as_number(right))
+    return RELATIONS[name](concrete(left), concrete(right))
+
+
+@in_each_case
+def _identical(left: Any, right: Any) -> Any:
+    for value, mark in ((left, right), (right, left)):
+        if mark is None or mark is none:
+            return is_none(value)
+        if isinstance(mark, bool) and isinstance(value, Truth | bool):
+            return value == mark
+    if any(isinstance(each, (*STAGED, int, str)) or parts_of(each) is not None for each in (left, right)):
+        refuse("`is` compares Python objects, not values of the state", "Write ==, or compare with None")
+    return left is right
+
+
+def contains(item: Any, items: Any) -> Any:
+    return _contains(item, as_it_is(present(items)))
+
+
+@in_each_case
+def _contains(item: Any, items: Any) -> Any:
+    if isinstance(items, str) or (is_concrete(items) and is_concrete(item) and isinstance(items, Collection)):
+        return concrete(item) in items
+    if isinstance(items, SetValue) and isinstance(item, Member | str) and decided(is_none(item)) is not True:
+        return items.has(item)
+    if isinstance(items, MapValue) and items._domain._is_sparse and isinstance(item, Number):
+        missing, key = split(item)
+        return both(negated(missing), items.get(key, none) != none)
+    return quantify(mapped(items_of(items), partial(equal, item)), is_all=False)
+
+
+_TESTS: Final[dict[str, Callable[[Any, Any], Any]]] = {"Eq": equal, "Is": _identical, "In": contains}
+_POSITIVE: Final = {"NotEq": "Eq", "IsNot": "Is", "NotIn": "In"}

@@ -1,0 +1,21 @@
+"""What rewritten code calls."""
+
+# ruff: noqa: F401  # `rewriting` names them
+
+from typing import NoReturn
+
+from tidegauge.model.language._internal.draft import drafts
+from tidegauge.model.language._plain.access import Target, augmented, entry, field, update
+from tidegauge.model.language._plain.calls import call
+from tidegauge.model.language._plain.flow import Flow
+from tidegauge.model.language._plain.functions import list_of, set_of
+from tidegauge.model.language._plain.items import fixed, generator
+from tidegauge.model.language._plain.operators import binary, check, compare, decision, junction, only, unary
+from tidegauge.model.language._plain.paths import refuse
+from tidegauge.model.language._plain.values import choose, concrete
+
+Slice = slice
+
+
+def unsupported(what: str, instead: str) -> NoReturn:
+    refuse(f"{what} is not supported in a function of the state", instead)

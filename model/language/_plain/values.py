@@ -1,0 +1,279 @@
+"""Values that depend on the path taken, and `None`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from functools import wraps
+from typing import Any, Final, NoReturn
+
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.composites import Composite
+from tidegauge.model.language._internal.containers import copy_of
+from tidegauge.model.language._internal.draft import Draft, drafts, symbolic_draft
+from tidegauge.model.language._internal.message_values import KindValue, MessageValue
+from tidegauge.model.language._internal.sets import SetValue
+from tidegauge.model.language._internal.sizeless import is_same, is_symbolic
+from tidegauge.model.language._plain.files import VALUE_CLASSES
+from tidegauge.model.language._plain.paths import (
+    DISABLED,
+    both,
+    decided,
+    demand,
+    either,
+    fail_if,
+    negated,
+    refuse,
+    under,
+)
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language.domains import INT, Option
+from tidegauge.model.language.quantifiers import where
+from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
+
+_TEST_IT: Final = "Test it first, as in `x is not None and x > 0`"
+
+
+class Opaque:
+    """Python itself must not look at it."""
+
+    __hash__: Any = None
+
+    def _refuse(self, *_: object) -> NoReturn:
+        refuse("this operation needs a value that does not depend on the state", "Do it in each branch of an `if`")
+
+    __bool__: Any = _refuse
+    __eq__: Any = _refuse
+
+
+class Either(Opaque):
+    """One of two values that have no common form. If it may be None, `then` is None and `otherwise` is not."""
+
+    def __init__(self, test: Any, then: Any, otherwise: Any) -> None:
+        self.test, self.then, self.otherwise = test, then, otherwise
+
+    def __iter__(self) -> Iterator[Any]:
+        value = present(self)
+        return iter(value) if isinstance(value, tuple | list) else self._refuse()
+
+
+STAGED: Final = (Scalarlike, Composite, Opaque, KindValue, MessageValue)
+
+
+def choose(test: Any, then: Callable[[], Any], otherwise: Callable[[], Any]) -> Any:
+    one, other = under(test, then), under(negated(test), otherwise)
+    if one is other is DISABLED:
+        demand(False)
+    return other if one is DISABLED else one if other is DISABLED else merged(test, one, other)
+
+
+def in_each_case(function: Callable[..., Any]) -> Callable[..., Any]:
+    """The function is never given an `Either`, except for one that says whether a value is None."""
+
+    @wraps(function)
+    def apply(*given: Any) -> Any:
+        at = next((at for at, each in enumerate(given) if isinstance(each, Either) and each.then is not None), None)
+        if at is None:
+            return function(*given)
+        before, (value, *after) = given[:at], given[at:]
+        return choose(
+            value.test, lambda: apply(*before, value.then, *after), lambda: apply(*before, value.otherwise, *after)
+        )
+
+    return apply
+
+
+# None
+
+
+def _is_option(value: Any) -> bool:
+    """A number is optional only if it was declared so. The language's functions use none for -1."""
+    if not is_symbolic(value):
+        return isinstance(value.domain, Option) and not isinstance(value, Choice)
+    domain = value._origin
+    if domain is None and value._term.op in (t.Op.VARIABLE, t.Op.ELEMENT):
+        domain = symbolic_draft().declared(value._term)
+    return isinstance(domain, Option) or (domain is None and isinstance(value, Member))
+
+
+def split(value: Any) -> tuple[Any, Any]:
+    """Where a value is None, and what it is elsewhere. A member keeps its own none."""
+    if value is None or value is none:
+        return True, None
+    if isinstance(value, Either) and value.then is None:
+        return value.test, value.otherwise
+    if isinstance(value, Number) and _is_option(value):
+        return decided(value == none), value + 0
+    return False, value
+
+
+@in_each_case
+def is_none(value: Any) -> Any:
+    if isinstance(value, Choice):
+        refuse("this number does not tell None from -1", "Compare it with UNDEFINED, or compute it with `if`")
+    if isinstance(value, Scalarlike):
+        return _is_option(value) and value == none
+    missing, rest = split(value)
+    return either(missing, is_none(rest)) if isinstance(value, Either) else missing
+
+
+def present(value: Any) -> Any:
+    """The value, for an operation that None does not have."""
+    missing, rest = split(value)
+    if rest is None:
+        refuse("this uses None as a value", _TEST_IT)
+    fail_if(missing, "uses None as a value", _TEST_IT)
+    return rest
+
+
+def as_number(value: Any) -> Any:
+    if isinstance(value, Truth):
+        return merged(value, 1, 0)
+    return int(value) if isinstance(value, bool) else value
+
+
+def is_number(value: object) -> bool:
+    return isinstance(value, Number | Truth | int)
+
+
+# Merging
+
+
+def parts_of(value: Any) -> list[Any] | None:
+    """Of a tuple, a list, a dict or a dataclass such as `Cut`."""
+    if isinstance(value, tuple) or type(value) in (list, dict):
+        return list(value.values() if isinstance(value, dict) else value)
+    return [getattr(value, each) for each in value.__match_args__] if type(value) in VALUE_CLASSES else None
+
+
+def with_parts(like: Any, parts: list[Any]) -> Any:
+    if isinstance(like, dict):
+        return dict(zip(like, parts, strict=True))
+    return type(like)(parts) if type(like) in (tuple, list) else type(like)(*parts)
+
+
+def is_reference(value: Any) -> bool:
+    """Whether it is a container of the state, which may still change."""
+    if not isinstance(value, Composite):
+        return False
+    held: Any = value
+    if is_symbolic(value):
+        return not isinstance(held._held, t.Term)
+    return isinstance(value._source, Draft) or bool(value._source._addresses(value._base))
+
+
+def merged(test: Any, one: Any, other: Any) -> Any:
+    """`one if test else other`."""
+    test, pair = decided(test), (one, other)
+    if one is other or isinstance(test, bool):
+        return other if test is False else one
+    if type(one) is type(other) and type(one) in (int, str) and one == other:
+        return one
+    if all(isinstance(each, Truth | bool) for each in pair):
+        return _merged_conditions(test, one, other)
+    if any(isinstance(each, Member) for each in pair) and any(each is None for each in pair):
+        return _where(test, *(none if each is None else each for each in pair))
+    (lacks_one, one), (lacks_other, other) = split(one), split(other)
+    rest = other if one is None else one if other is None else _merged_values(test, one, other)
+    missing = decided(merged(test, lacks_one, lacks_other))
+    return rest if missing is False else None if missing is True else Either(missing, None, rest)
+
+
+def _merged_conditions(test: Any, one: Any, other: Any) -> Any:
+    """Unlike `where`, a junction keeps its parts for reports."""
+    one, other = (
+        known if type(each) is type(test) and is_same(test, each) else each
+        for each, known in ((one, True), (other, False))
+    )
+    if isinstance(other, bool):
+        test, one, other = negated(test), other, one
+    if not isinstance(one, bool):
+        return _where(test, one, other)
+    if one is other:
+        return one
+    return either(test, other) if one else both(negated(test), other)
+
+
+def _merged_values(test: Any, one: Any, other: Any) -> Any:
+    pair = one, other
+    if all(isinstance(each, Truth | bool) for each in pair):
+        return merged(test, one, other)
+    if all(is_number(each) and not isinstance(each, Truth | bool) for each in pair):
+        return _merged_numbers(test, one, other)
+    if type(one) is type(other) and (ours := parts_of(one)) is not None:
+        theirs = parts_of(other) or []
+        if [*one] == [*other] if isinstance(one, dict) else len(ours) == len(theirs):
+            return with_parts(one, [merged(test, *each) for each in zip(ours, theirs, strict=True)])
+    if _have_one_domain(one, other) or _have_one_domain(other, one):
+        with suppress(ModelError):  # a name or a number that the domain lacks
+            return _where(test, one, other)
+    return Either(test, one, other)
+
+
+def _have_one_domain(one: Any, other: Any) -> bool:
+    if isinstance(one, Member):
+        return isinstance(other, Member | str)
+    if not isinstance(one, Composite) or is_reference(one) or is_reference(other):
+        return False
+    if not isinstance(other, Composite):
+        return isinstance(one, SetValue) and isinstance(other, set | frozenset)
+    is_named = all(isinstance(each, SetValue) and each._domain.element.sort != INT for each in (one, other))
+    return one._domain is other._domain or (is_named and one._domain == other._domain)
+
+
+def _merged_numbers(test: Any, one: Any, other: Any) -> Any:
+    for holds, constant, value in ((test, one, other), (negated(test), other, one)):
+        is_default = isinstance(constant, int) and type(value) is Number and not is_symbolic(test)
+        if is_default and holds.expr is ex.equal(value.expr, ex.constant(constant)):
+            return value  # `-1 if x is None else x`
+    made = _where(test, one, other)
+    return made + 0 if is_symbolic(made) else made
+
+
+def _where(test: Any, one: Any, other: Any) -> Any:
+    """Coverage lists the user's `if`, and not each value that it chooses."""
+    choices = getattr(drafts[-1], "choices", [])
+    known = len(choices)
+    made = where(test, one, other)
+    del choices[known:]
+    return made
+
+
+def as_it_is(value: Any) -> Any:
+    """For a use that only reads: a choice between containers becomes one, where their copies can be merged."""
+    if not isinstance(value, Either):
+        return value
+    return merged(value.test, *(copy_of(as_it_is(each)) for each in (value.then, value.otherwise)))
+
+
+def for_the_state(value: Any) -> Any:
+    """With the language's none in place of None."""
+    if value is None:
+        return none
+    if isinstance(value := as_it_is(value), Either) and value.then is None:
+        if not isinstance(value.otherwise, Number | Member | int) or isinstance(value.otherwise, bool):
+            return for_the_state(present(value))
+        is_symbolic_number = symbolic_draft() and is_number(value.otherwise)
+        return _where(value.test, -1 if is_symbolic_number else none, value.otherwise)
+    if isinstance(value, Opaque):
+        value._refuse()
+    parts = parts_of(value)
+    return value if parts is None else with_parts(value, [*map(for_the_state, parts)])
+
+
+def is_concrete(value: Any) -> bool:
+    return not isinstance(value, STAGED) and all(map(is_concrete, parts_of(value) or ()))
+
+
+def concrete(value: Any) -> Any:
+    """The Python value of a parameter, for an operation that has no symbolic form. A member is its name."""
+    if isinstance(value, Scalarlike):
+        given: Any = value
+        node, domain = (given._term, given._term.domain) if is_symbolic(value) else (value.expr, value.domain)
+        if node.op in (t.Op.CONSTANT, ex.Op.CONSTANT):
+            return None if decided(is_none(value)) else domain.to_json(node.value)
+    if isinstance(value, STAGED):
+        instead = "Write it with comparisons, `if` and comprehensions; docs/language.md lists what works on the state"
+        refuse("this operation needs a value that does not depend on the state", instead)
+    return value if is_concrete(value) else with_parts(value, [*map(concrete, parts_of(value) or ())])

@@ -1,0 +1,77 @@
+"""A policy, mechanism or protocol that imports from this module is plain Python (docs/language.md).
+
+    from tidegauge.model.plain import UNDEFINED, Cut
+
+    def cut(own_cache, log_end, high_watermark, answer):
+        if answer.end_offset == UNDEFINED:
+            return Cut(high_watermark, finished=True)
+        return Cut(min(answer.end_offset, log_end), finished=True)
+
+A test can call such a policy with ordinary values. An epoch cache is a dict from epochs to start offsets:
+
+    >>> end_offset_for({0: 0, 2: 5}, 7, 1)
+    EpochEnd(epoch=0, end_offset=5)
+"""
+
+from tidegauge.model.kafka import UNDEFINED, Cut, Epoch, EpochEnd, Feature, Offset, Replica, truncate_log
+from tidegauge.model.kafka._extension.plain_policy import end_offset_for, latest
+from tidegauge.model.language import (
+    Bool,
+    Enum,
+    Map,
+    Option,
+    Protocol,
+    Range,
+    Record,
+    Scalarset,
+    Sequence,
+    Set,
+    action,
+    copy_of,
+    invariant,
+    lemma,
+    protocol,
+    reachable,
+    record,
+    require,
+    reset,
+)
+from tidegauge.model.language.domains import Scalar as _Scalar
+
+__all__ = [
+    "UNDEFINED",
+    "Bool",
+    "Cut",
+    "Dict",
+    "Enum",
+    "Epoch",
+    "EpochEnd",
+    "Feature",
+    "Map",
+    "Offset",
+    "Option",
+    "Protocol",
+    "Range",
+    "Record",
+    "Replica",
+    "Scalarset",
+    "Sequence",
+    "Set",
+    "action",
+    "copy_of",
+    "end_offset_for",
+    "invariant",
+    "latest",
+    "lemma",
+    "protocol",
+    "reachable",
+    "record",
+    "require",
+    "reset",
+    "truncate_log",
+]
+
+
+def Dict(key: _Scalar, value: _Scalar) -> Map:  # noqa: N802  # a domain, like the others
+    """A dict that may lack keys, and lists them in ascending order. It is stored as `Map(key, Option(value))`."""
+    return Map(key, Option(value), _is_sparse=True)
