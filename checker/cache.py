@@ -23,6 +23,11 @@ from tidegauge.checker.files import replace_file
 
 DIRECTORY_VARIABLE = "TIDEGAUGE_CACHE_DIR"
 
+_MOST_BYTES = 2**30
+#: The size is measured after about this many written bytes. Keys decide when, so that processes share no counter.
+_BETWEEN_TRIMS = 2**24
+_BLOCK = 4096  # the least that a file takes
+_KEY = re.compile(r"[0-9a-f]{64}(-[\w-]+)?")
 _PACKAGES = ("site-packages", "dist-packages")
 _RECORD = ".dist-info"
 _DIGEST_BYTES = hashlib.sha256().digest_size
@@ -49,10 +54,25 @@ class Cache:
     def store(self, kind: str, key: str, content: bytes) -> None:
         """Keep `content` under `key` if that is possible."""
         path = self._path(kind, key)
-        if path is not None:
+        if path and self.directory:
             with contextlib.suppress(OSError):
                 path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 replace_file(path, hashlib.sha256(content).digest() + content, private=True)
+                if int(key_of(key), 16) % _BETWEEN_TRIMS < max(len(content), _BLOCK):
+                    self._trim(self.directory)
+
+    def _trim(self, directory: Path) -> None:
+        """Delete the least recently used entries beyond the limit. Only what `store` wrote begins with its own digest,
+        so downloads and other people's files stay."""
+        entries, total = [], 0
+        for path in directory.glob("*/*"):
+            with contextlib.suppress(OSError):  # another process may be trimming too
+                if _KEY.fullmatch(path.name) and not (path.is_symlink() or path.parent.is_symlink()):
+                    status = path.stat()
+                    entries.append((max(status.st_atime, status.st_mtime), max(status.st_size, _BLOCK), path))
+        for _, size, path in sorted(entries, reverse=True):
+            if (total := total + size) > _MOST_BYTES and self.load(path.parent.name, path.name) is not None:
+                path.unlink(missing_ok=True)
 
     def _path(self, kind: str, key: str) -> Path | None:
         return None if self.directory is None else self.directory / kind / key
@@ -128,11 +148,18 @@ def imported_sources(module: str) -> dict[str, str]:
         name = waiting.pop()
         if name not in found and (name == module or not name.startswith("tidegauge.compat")):  # it only helps to stage
             found[name] = _file_of(name).read_text(encoding="utf-8")
-            for origin, names in _IMPORT.findall(found[name]):
-                parts = [f"{origin}.{each.split()[0]}" for each in names.strip("()").split(",") if each.strip()]
-                is_package = _file_of(origin).name == "__init__.py"
-                waiting += [part if is_package and _file_of(part).is_file() else origin for part in parts]
+            waiting += _imports_in(found[name])
     return found
+
+
+@cache
+def _imports_in(text: str) -> list[str]:
+    imports = []
+    for origin, names in _IMPORT.findall(text):
+        parts = [f"{origin}.{each.split()[0]}" for each in names.strip("()").split(",") if each.strip()]
+        is_package = _file_of(origin).name == "__init__.py"
+        imports += [part if is_package and _file_of(part).is_file() else origin for part in parts]
+    return imports
 
 
 @cache

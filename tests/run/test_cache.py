@@ -129,3 +129,22 @@ def test_a_code_hash_covers_every_import_and_not_the_reports() -> None:
         needed = {each.target for each in imports() if each.importer in covered and each.target in modules()}
         assert all(name.startswith("tidegauge.compat") for name in needed - covered)
         assert not [name for name in covered if ".report." in name]
+
+
+def test_beyond_the_limit_the_oldest_entries_go_and_nothing_else(tmp_path, monkeypatch):
+    kept, keys = Cache(tmp_path / "cache"), [key_of(str(number)) for number in range(6)]
+    for age, key in enumerate(keys[1:], start=1):
+        kept.store("kind", key, b"proved")
+        os.utime(tmp_path / "cache/kind" / key, (100 - age,) * 2)
+    Cache(tmp_path).store("outside", keys[0], b"proved")
+    (tmp_path / "cache/link").symlink_to(tmp_path / "outside")
+    others = [tmp_path / "cache/kind" / name for name in ("kafka.jar", key_of("a download"))]
+    for path in others:
+        path.write_bytes(bytes(100_000))
+    for path in (others := [*others, tmp_path / "outside" / keys[0]]):
+        os.utime(path, (1, 1))
+    monkeypatch.setattr("tidegauge.checker.cache._MOST_BYTES", 3 * 4096)
+    monkeypatch.setattr("tidegauge.checker.cache._BETWEEN_TRIMS", 1)
+    kept.store("kind", keys[0], b"proved")
+    assert [key for key in keys if kept.load("kind", key)] == keys[:3]
+    assert all(path.exists() for path in others)
