@@ -73,4 +73,4 @@ def certified(text, symbolic=None, **options):
     spec = file.with_suffix(".toml")
     spec.write_text(f'title = "t"\nprotocol = "{file}:tiny"\ninvariants = {names}\n', encoding="utf-8")
     with mock.patch.object(all_sizes, "symbolic_form", return_value=(form, {"log_size": 1})):
-        return all_sizes.certify_all_sizes(load_spec(spec), Options(**options), diagnose=False)
+        return all_sizes.certify_all_sizes(load_spec(spec), Options(**{"cache": False} | options), diagnose=False)

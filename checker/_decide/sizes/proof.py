@@ -115,7 +115,7 @@ def attempt_at(spec: Spec, lifted: Collection[str], options: Options, clock: Clo
     """Audited, and proved at the spec's own bounds."""
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
         form, unknown = symbolic_form(spec, {*spec.all_bounds()} - {*lifted})
-        finite = Finite(System(form), spec.full_protocol(), spec.all_bounds())
+        finite = Finite(System(form, options.kept()), spec.full_protocol(), spec.all_bounds())
         attempt = Attempt(finite, tuple(unknown), spec.invariants, options, clock, context)
     with clock.phase("comparing stagings"):
         above = Audit(finite.system, partial(staged_above, spec, lifted), min(SMALL[name] for name in lifted))

@@ -128,11 +128,16 @@ class Finite(Circuits):
         super().__init__(system.before, protocol.cells, sizes)
         self.system, self.protocol = system, protocol
         self._numbers = tuple(map(f.constant, range(-2, 2 * max(sizes.values()) + 2)))
+        cells = [(str(each.path), each.domain.low, each.domain.high) for each in protocol.cells]
+        self._state = system.stored.key(dict(sizes), cells, system.before, system.in_domains(system.before))
 
     def audit_claim(self, name: str, place: SourceLocation | None, ours: Formula, theirs: Expr) -> None:
+        if (key := self.system.stored.key(self._state, ours, theirs)) in self.system.stored:
+            return
         with self.solver() as solver:
             if solver.prove_each(self._circuit.iff(self(ours), self.now.holds(theirs))) != Proved():
                 raise _differs(name, place)
+        self.system.stored.add(key)
 
     def audit(self, without: Collection[str] = ()) -> None:
         """Raise `ModelError` unless the initial states are the same, and so is each step in every state in which ours
@@ -146,14 +151,22 @@ class Finite(Circuits):
         theirs = {(step.action, step.arguments): step for step in self.protocol.steps if step.action not in without}
         wanted = (step for step in self.system.steps if step.action.name not in without)
         for name, steps in groupby(wanted, lambda step: step.action.name):
-            with self.solver() as solver:
-                for arguments, each in chain.from_iterable(map(self._instances, steps)):
-                    if not self._agrees(solver, each, theirs.pop((name, arguments), None)):
-                        raise _differs(f"the action {name}", each.action.place)
+            instances = chain.from_iterable(map(self._instances, steps))
+            self._audit_action([(each, theirs.pop((name, arguments), None)) for arguments, each in instances])
         with self.solver() as solver:
             for other in theirs.values():
                 if solver.prove(-self.now.holds(other.enabled)) != Proved():
                     raise _differs(f"the action {other.action}", None)
+
+    def _audit_action(self, pairs: Sequence[tuple[Step, Any]]) -> None:
+        ordinary = [each and [each.enabled, {one.cell: one.value for one in each.updates}] for _, each in pairs]
+        key = self.system.stored.key(self._state, [each.meaning for each, _ in pairs], ordinary)
+        if key not in self.system.stored:
+            with self.solver() as solver:
+                for each, other in pairs:
+                    if not self._agrees(solver, each, other):
+                        raise _differs(f"the action {each.action.name}", each.action.place)
+            self.system.stored.add(key)
 
     def _agrees(self, solver: SatSolver, ours: Step, theirs: Any) -> bool:
         make, guard = self._circuit, self(ours.guard)

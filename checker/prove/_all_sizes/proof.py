@@ -5,6 +5,7 @@ from __future__ import annotations
 import pickle
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 from math import ceil
 from typing import Final, NamedTuple
 
@@ -178,10 +179,28 @@ class Induction:
     def failures(self, observer: Observer, first: str = "", workers: int = 1) -> Iterator[Failure]:
         """Nothing if the claims hold initially and every step preserves them. The step of that name comes `first`.
 
-        A step is proved after all earlier ones, or in its batch. Several `workers` try the batches first and one tries
-        them last, so their number does not change the result."""
+        Stored steps are skipped only if all others are proved, so failures are those of a run without a cache."""
         starts = self._prover.symmetry.representatives([each.closed() for each in self._system.starts])
         steps = sorted([*starts, *self.steps], key=lambda each: str(each) != first)
+        stored, setting = self._system.stored, self._setting
+        method = setting.seed, bool(setting.scalarsets)
+        given = stored.key(self._system.before, setting.in_domains, [*self._claims.values()], method)
+        keys = {step: stored.key(given, step in starts, step.meaning) for step in steps}
+        new = [step for step in steps if self._on_refuted or keys[step] not in stored]
+        attempt, failure = partial(self._failures, starts=starts, observer=observer, workers=workers), None
+        if new and (
+            new == steps or any(attempt(_Prover(setting, Circuits(*setting.small), Context(setting.seed)), new))
+        ):
+            for failure in attempt(self._prover, steps):
+                yield failure
+        for step in () if failure else new:
+            stored.add(keys[step])
+
+    def _failures(
+        self, prover: _Prover, steps: Sequence[Step], starts: Sequence[Step], observer: Observer, workers: int
+    ) -> Iterator[Failure]:
+        """A step is proved after all earlier ones, or in its batch. Several `workers` try the batches first and one
+        tries them last, so their number does not change the result."""
         tasks, size = [self._task(step, step in starts) for step in steps], ceil(len(steps) / _BATCHES)
         batches = [tasks[at : at + size] for at in range(0, len(tasks), size)]
         is_shared = min(workers, len(batches)) > 1 and not self._on_refuted and _can_send(self._setting.small[1])
@@ -192,7 +211,7 @@ class Induction:
             if observer.interrupted():
                 raise KeyboardInterrupt
             number, place = divmod(done, size)
-            for failure in self._prover.failures(task):
+            for failure in prover.failures(task):
                 if number not in leading:
                     leading[number] = _leading(self._setting, batches[number], self._on_refuted)
                 if place < leading[number]:

@@ -8,10 +8,12 @@ from dataclasses import dataclass
 from itertools import product
 from typing import Any, Final
 
+from tidegauge.checker.cache import NO_CACHE, Cache
 from tidegauge.checker.prove._all_sizes import formulas as f
 from tidegauge.checker.prove._all_sizes import lowering
 from tidegauge.checker.prove._all_sizes.formulas import Cell, Formula
 from tidegauge.checker.prove._all_sizes.lowering import HOLE, LENGTH, Key, Lowering, Tree, bound_on, keys_of, limits
+from tidegauge.checker.prove._all_sizes.stored import Stored
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._internal.messages import Messages
 from tidegauge.model.language._symbolic import Action, Case, Form, Op, Predicate
@@ -40,6 +42,10 @@ class Step:
         shown = (f"{each.name}={each.domain.show(code) if isinstance(code, int) else 'any'}" for each, code in pairs)
         return f"{self.action.name}({', '.join(shown)})"
 
+    @property
+    def meaning(self) -> list[Tree]:
+        return [self.guard, self.is_safe, self.after, self.has_no_error]
+
     def given(self, values: Mapping[Formula, Formula]) -> Step:
         """With values for its variables."""
         parts = {"guard": self.guard, "is_safe": self.is_safe, "after": self.after, "has_no_error": self.has_no_error}
@@ -67,8 +73,8 @@ def _located(place: SourceLocation | None) -> Iterator[None]:
 class System:
     """Raises `ModelError` for what has no symbolic form, or no formula."""
 
-    def __init__(self, form: Form) -> None:
-        self.form, self.record = form, Record(**form.variables)
+    def __init__(self, form: Form, cache: Cache = NO_CACHE) -> None:
+        self.form, self.record, self.stored = form, Record(**form.variables), Stored(cache)
         self.before = _unknown(self.record, ())
         self._now = Lowering(self.before)
         self._variables: dict[tuple[str, int], Formula] = {}

@@ -1,0 +1,128 @@
+"""After an edit, a proof for all sizes skips only the obligations that it has not changed."""
+
+import pytest
+from sized_protocols import staged
+
+from tidegauge.checker.cache import NO_CACHE, Cache
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.prove._all_sizes import proof, stored
+from tidegauge.checker.prove._all_sizes.finite import Finite
+from tidegauge.checker.prove._all_sizes.solver import Context
+from tidegauge.checker.prove._all_sizes.system import System
+from tidegauge.model.errors import ModelError
+
+X = "var x y: Bool()\nvar n: Slot\n"
+SAFE = X + "invariant safe: ~s.x\n"
+TWO = SAFE + "action flip: s.y = ~s.y\naction rest: size == 5 -> s.n = 0\n"
+
+
+def failures(text, cache, symmetry=True, **context):
+    system = System(staged(text), cache)
+    claims = list(map(system.form.predicate, system.form.functions))
+    finite = Finite(system, staged(text, 3), {"log_size": 3})
+    return list(proof.Induction(finite, Context(**context), claims, symmetry).failures(SILENT))
+
+
+@pytest.fixture
+def asked(monkeypatch):
+    steps, ask = [], proof._Prover.failures
+    monkeypatch.setattr(proof._Prover, "failures", lambda self, task: steps.append(task.step) or ask(self, task))
+    return steps
+
+
+#: A text, with what makes it right and what makes it wrong.
+EDITS = {
+    "guard": (SAFE + "action a: size == 5, s.{} -> s.x = True", "x", "y"),
+    "update": (SAFE + "action a: size == 5 -> s.x = {}", "False", "True"),
+    "operation": (SAFE + "action a: s.n {} size -> s.x = True", "==", "<"),
+    "claim": (X + "action a: size == 5 -> s.x = True\ninvariant safe: ~s.{}", "y", "x"),
+    "hypothesis": (SAFE + "action a: s.x = s.y\n{}", "lemma off: ~s.y", ""),
+    "domain": (SAFE + "var k: Range(0, {})\naction a: s.k == 2 -> s.x = True", "1", "2"),
+    "error": (SAFE + "var q: Sequence(Bool(), size)\naction a: size == 5 -> {}s.q = []", "", "s.q.pop(0); "),
+}
+
+
+@pytest.mark.parametrize("name", EDITS)
+def test_an_edit_that_breaks_the_proof(name, tmp_path):
+    text, right, wrong = EDITS[name]
+    assert failures(text.format(right), Cache(tmp_path)) == []
+    for _ in range(2):
+        assert failures(text.format(wrong), Cache(tmp_path)) == failures(text.format(wrong), NO_CACHE) != []
+
+
+def test_a_step_does_not_stand_for_a_start():
+    """The step may assume the claim. Here both have the same formulas."""
+    text = "var x: Bool()\ninvariant safe: implies(size == 5, False)\naction a: s.x = False"
+    keys = []
+
+    class Watched(Cache):
+        def load(self, _kind, key):
+            keys.append(key)
+
+    assert failures(text, Watched("unused"))
+    assert len(set(keys)) == 2
+
+
+def test_only_the_edited_step_is_proved_again(tmp_path, asked):
+    failures(TWO, Cache(tmp_path))
+    asked.clear()
+    assert failures(TWO, Cache(tmp_path)) == failures(TWO.replace("5", "6"), Cache(tmp_path)) == []
+    assert asked == ["rest()"]
+
+
+def test_a_step_that_needs_the_skipped_questions_is_still_proved(tmp_path, monkeypatch):
+    def moody(prover, task):
+        prover.asked = getattr(prover, "asked", 0) + 1
+        return iter([proof.Failure("Safe", task.step)] * (task.step == "rest()" and prover.asked != 3))
+
+    monkeypatch.setattr(proof._Prover, "failures", moody)
+    assert failures(TWO, Cache(tmp_path)) == failures(TWO.replace("5", "6"), Cache(tmp_path)) == []
+
+
+@pytest.mark.parametrize("change", ["code_hash", "version_of", "seed", "symmetry", "on_refuted"])
+def test_another_prover_starts_afresh(change, tmp_path, asked, monkeypatch):
+    text, settings = TWO + "var m: Set(Node)", {"seed": 1, "symmetry": False, "on_refuted": len}
+    failures(text, Cache(tmp_path))
+    if change not in settings:
+        monkeypatch.setattr(stored, change, lambda _: "other")
+    failures(text, Cache(tmp_path), **{name: value for name, value in settings.items() if name == change})
+    assert len(asked) == 6
+
+
+def audit(ours, theirs, cache, size=3):
+    system, ordinary = System(staged(ours), cache), staged(theirs, size)
+    finite = Finite(system, ordinary, {"log_size": size})
+    finite.audit()
+    for one, other in zip(system.form.functions, ordinary.invariants, strict=True):
+        finite.audit_claim(other.name, None, system.holds(system.form.predicate(one)), other.expr)
+
+
+DIFFERENCES = {
+    "guard": "action a: s.{} -> s.n = 0",
+    "value": "action a: s.x = ~s.{}",
+    "cell": "action a: s.{} = True",
+    "claim": "action a: s.n = 0\ninvariant safe: ~s.{}",
+}
+
+
+@pytest.mark.parametrize("name", DIFFERENCES)
+def test_an_edit_to_either_staging_is_audited(name, tmp_path):
+    old, new = (X + DIFFERENCES[name].format(each) for each in "xy")
+    audit(old, old, Cache(tmp_path))
+    for pair in [(old, new), (new, old)] * 2:
+        with pytest.raises(ModelError, match="mean the same"):
+            audit(*pair, Cache(tmp_path))
+
+
+def test_an_audit_is_for_one_size(tmp_path):
+    texts = [f"var x: Bool()\naction a: s.x = {each}" for each in ("all_of(size < 4)", "True")]
+    audit(*texts, Cache(tmp_path))
+    with pytest.raises(ModelError, match="mean the same"):
+        audit(*texts, Cache(tmp_path), size=4)
+
+
+def test_an_audit_is_for_one_order_of_cells(tmp_path):
+    ours = "var x y: Bool()\naction a: s.x = True"
+    audit(ours, ours, Cache(tmp_path))
+    with pytest.raises(ModelError, match="mean the same"):
+        audit(ours, "var y x: Bool()\naction a: s.y = True", Cache(tmp_path))
