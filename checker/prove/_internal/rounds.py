@@ -35,7 +35,7 @@ def certificates(
     protocol: Protocol, goals: Sequence[Predicate], options: Options, clock: Clock
 ) -> Iterator[InductionCertificate]:
     """Ever stronger certificates. The lemmas come first, as they usually imply the goals; if they do not, whatever is
-    left is tried together with all the protocol's invariants."""
+    left is tried alone, and then together with all the protocol's invariants."""
     prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer)
     with clock.phase("proving lemmas"):
         lemmas = prove(protocol.lemmas)
@@ -44,7 +44,12 @@ def certificates(
     if not first.in_domains or any(goal.name not in first.names for goal in goals):
         candidates = {each.name: each for each in (*protocol.lemmas, *goals, *protocol.invariants)}
         with clock.phase("proving invariants"):
-            second = prove([each for name, each in candidates.items() if name not in first.names], given=first)
+            left = [each for name, each in candidates.items() if name not in first.names]
+            # Few steps touch one goal, and each other invariant that is false costs a round.
+            few = [each for each in goals if each.name not in first.names] if not first.dropped else left
+            second = prove(few, given=first)
+            if len(few) < len(left) and (second.dropped or not second.in_domains):
+                second = prove(left, given=first)
         yield second
 
 
