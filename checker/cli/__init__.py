@@ -19,6 +19,7 @@ INTERRUPTED: Final = 3
 def main() -> NoReturn:
     """Run the command in `sys.argv` and end the process with its exit code."""
     gc.set_threshold(WORTH_COLLECTING)
+    os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")  # numpy and scipy would each start threads that only spin
     try:
         from tidegauge.checker.cli.application import run
 

@@ -338,7 +338,7 @@ class Record:
 
     def __eq__(self, other: object) -> bool:
         """The order of the fields counts, since it is the order of the cells; the form does not."""
-        return isinstance(other, Record) and tuple(self.fields.items()) == tuple(other.fields.items())
+        return self is other or (isinstance(other, Record) and [*self.fields.items()] == [*other.fields.items()])
 
     def __hash__(self) -> int:
         return self._hash

@@ -25,7 +25,7 @@ from tidegauge.checker.spec.protocol_source import (
     vocabulary_of,
 )
 from tidegauge.checker.spec.table import Table, blaming, shown
-from tidegauge.model._internal.seen import files_read, warn
+from tidegauge.model._internal.seen import READ, files_read, warn
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
 from tidegauge.model.kafka._assembly.features import HIDEABLE, MESSAGES, Inherited
@@ -33,7 +33,7 @@ from tidegauge.model.kafka._assembly.initial import want_possible
 from tidegauge.model.kafka._extension.assembly import name_of
 from tidegauge.model.kafka._extension.features import is_user_rule, user_file
 from tidegauge.model.kafka._extension.loader import rephrase
-from tidegauge.model.kafka._staging.build import fitting
+from tidegauge.model.kafka._staging.build import MOST_KEPT, fitting
 from tidegauge.model.kafka._staging.fallback import MERGED, Fallback, as_in_0_4, optional_messages, ruled_out
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.kafka.variant import named_variant
@@ -146,6 +146,7 @@ class KafkaSource:
             with files_read() as files, as_in_0_4(self._as_in_0_4):
                 staged = fitting(*arguments, keep=self._stated)
             kept[:] = [(staged, files)]
+        READ.get(set()).update(kept[0][1])
         warn(kept[0][0]._cautions)
         return kept[0][0]
 
@@ -273,7 +274,7 @@ class KafkaSource:
         return rephrase(fault, self.variant.truncation)
 
 
-@lru_cache(maxsize=2)
+@lru_cache(maxsize=MOST_KEPT)
 def _kept(*_source: object) -> list[tuple[Protocol, set[tuple[Path, bytes]]]]:
     """The place for a source's last staged protocol, with the files that staging read: code may load others."""
     return []

@@ -32,6 +32,7 @@ from tidegauge.model.kafka._extension.wiring import Wiring
 from tidegauge.model.kafka._proofs.assumption import assumption
 from tidegauge.model.kafka._protocol.invariants import STRONGER
 from tidegauge.model.kafka._protocol.liveness import EXEMPT
+from tidegauge.model.kafka._staging.build import excerpt
 from tidegauge.model.kafka._staging.custom_mechanism import load_mechanisms
 from tidegauge.model.kafka._staging.fallback import MERGED, Misfit, extensions_of, fallback_text, first_fitting
 from tidegauge.model.kafka.protocol import assemble
@@ -41,6 +42,7 @@ from tidegauge.model.kafka.variant import Variant, named_variant
 
 if TYPE_CHECKING:
     from tidegauge.model.language._symbolic import Form
+    from tidegauge.model.language.protocol import Protocol
 
 _SUFFIX: Final = "-messages"
 _STEPS: Final = {
@@ -196,6 +198,11 @@ class KafkaTraits(CustomTraits):
             for choice in (each for each in feature.choices if each != mine.chosen[feature.name]):
                 with suppress(UsageError):
                     yield OtherRules(f"{feature.name}={choice}", self.source.with_features({feature.name: choice}))
+
+    def excerpt(self, invariant: str, steps: Collection[str], /) -> Protocol | None:
+        source = self.source
+        is_plain = not (source.code or source.initial or source._as_in_0_4)
+        return excerpt(source.variant, source.size, [invariant], steps) if is_plain else None
 
     def vocabulary_with(self, requested: tuple[str, ...]) -> Vocabulary:
         if self.source.mechanisms.paths:

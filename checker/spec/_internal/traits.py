@@ -96,6 +96,10 @@ class Traits:
 
     # Staging
 
+    def excerpt(self, _invariant: str, _steps: Collection[str], /) -> Protocol | None:
+        """The protocol with only these, if the rest cannot matter to them."""
+        return None
+
     def vocabulary_with(self, requested: tuple[str, ...]) -> Vocabulary:
         """With invariants that are staged only on request."""
         return vocabulary_of(self.source.protocol()._including(requested))

@@ -13,7 +13,7 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.traits import OtherRules
 from tidegauge.checker.spec.wording import rules_of
 from tidegauge.checker.trace._internal.last_step import holds_on_arrival
-from tidegauge.checker.trace._internal.other_rules import Replay, at_bounds_of, is_custom
+from tidegauge.checker.trace._internal.other_rules import Replay, at_bounds_of, beside, is_custom
 from tidegauge.checker.trace.trace import Trace
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import TidegaugeError
@@ -50,7 +50,7 @@ def departures_of(trace: Trace, spec: Spec) -> list[Departure]:
                 continue
             with suppress(TidegaugeError):
                 other = replace(own, protocol_source=rules.source, invariants=(trace.predicate.name,))
-                replay = Replay(trace, other.full_protocol())
+                replay = beside(trace, other)
                 # Rules that lack a variable of the invariant were not made to keep it.
                 is_about_it = replay.shared.keys() >= set(cells_read(trace.predicate.expr))
                 if is_about_it and not replay.violates_too() and (found := _decisive(rules, replay)):

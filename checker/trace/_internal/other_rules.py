@@ -11,9 +11,10 @@ from dataclasses import replace
 from pathlib import Path
 
 from tidegauge.checker.spec import Spec, load_spec
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.trace.trace import Trace, replay
 from tidegauge.model.errors import TidegaugeError
-from tidegauge.model.language.evaluate import apply, enabled, successors
+from tidegauge.model.language.evaluate import apply, enabled, step_text, successors
 from tidegauge.model.language.protocol import Protocol, State, Step
 
 
@@ -67,6 +68,14 @@ def is_custom(protocol: Protocol, step: Step) -> bool:
     return place is None or not place.is_ours
 
 
+def beside(trace: Trace, other: Spec) -> Replay:
+    """Stages only the trace's steps, unless any step may stand in for a custom one."""
+    own, part = trace.protocol, None
+    if not (other.code or other.queries or other.unbounded or any(is_custom(own, step) for step in trace.steps)):
+        part = traits_of(other.protocol_source).excerpt(trace.predicate.name, {step_text(own, s) for s in trace.steps})
+    return Replay(trace, part if part and part.invariants else other.full_protocol())
+
+
 def also_in_base(trace: Trace | None, spec: Spec) -> str | None:
     """The name of the spec's base, if that has the same counterexample at the same bounds. After `--set`, the spec as
     written must have it too: otherwise the option has undone a fix."""
@@ -74,7 +83,7 @@ def also_in_base(trace: Trace | None, spec: Spec) -> str | None:
         with suppress(TidegaugeError):
             files = spec.document.files[0 if spec.changed_features else 1 : 2]
             others = (at_bounds_of(trace, spec, file) for file in files)
-            if all(each and Replay(trace, each.full_protocol()).violates_too() for each in others):
+            if all(each and beside(trace, each).violates_too() for each in others):
                 return spec.document.base
     return None
 

@@ -36,6 +36,7 @@ from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language import Protocol, protocol
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
+from tidegauge.model.language.domains import Domain
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
 from tidegauge.model.language.protocol import Predicate
 from tidegauge.model.language.reductions import Reduction
@@ -43,7 +44,8 @@ from tidegauge.model.language.staging import adding
 
 #: Staged protocols that are kept in case they are asked for again: half a megabyte each at usual bounds, more at the
 #: largest.
-MOST_KEPT: Final = 8
+MOST_KEPT: Final = 12
+_SHOWN_AS: Final[dict[tuple[Domain, str], str]] = {(RESPONSE, "pending"): "none"}  # no response is in flight
 
 
 def fitting(
@@ -149,7 +151,7 @@ def _protocol_of(model: Model) -> Protocol:
         actions=tuple(with_lookup(each, staged, model.rules) for each in actions),
         _records=records,
         _in_flight=partial(in_flight, custom=model._custom_variables),
-        _shown_as={(RESPONSE, "pending"): "none"},  # no response is in flight
+        _shown_as=_SHOWN_AS,
         _shortcuts=shortcuts,
         _spare_lemmas=partial(_lemmas_alone, staged, spare(model), model.rules),
         _on_request={
@@ -173,7 +175,7 @@ def excerpt(variant: Variant, bounds: Bounds, invariants: Collection[str], steps
     for finish in model.deferred:
         finish()
     known = chain(marked(model, Role.INVARIANT), *model._on_request.values())
-    return protocol(
+    staged = protocol(
         "kafka",
         variables=model.state(),
         domains=model.domains,
@@ -183,6 +185,8 @@ def excerpt(variant: Variant, bounds: Bounds, invariants: Collection[str], steps
         mechanisms=model.rules,
         _only=steps,
     )
+    actions = tuple(with_lookup(each, staged, model.rules) for each in staged.actions)
+    return replace(staged, actions=actions, _shown_as=_SHOWN_AS)
 
 
 def _staged(variant: Variant, bounds: Bounds, initial: Initial | None) -> Protocol:

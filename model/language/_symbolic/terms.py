@@ -13,6 +13,8 @@ from tidegauge.model.language.domains import INT, Bool, Domain, Map, Range, Reco
 class Op(enum.Enum):
     """Each comment gives the `args`, then the `value`."""
 
+    __hash__ = object.__hash__  # an enum's own is written in Python
+
     CONSTANT = enum.auto()  # ; a code of the domain. None is -1, among numbers too
     BOUND = enum.auto()  # ; a `Bound`
     VARIABLE = enum.auto()  # ; a `Name`. A parameter of an action, or the variable of a binder
