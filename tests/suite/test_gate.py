@@ -162,9 +162,9 @@ class TestEveryOutcomeInEveryFormat:
 
     def test_markdown(self, name: str, judged: Judgement, repository: Repository) -> None:
         text = markdown(judged.alone(name), repository)
-        assert text.startswith("## tidegauge gate\n\n1 spec: 1 ")
+        assert text.startswith("## FAILED: 1 of 1 spec" if CASES[name].code else "## PASSED: 1 spec")
         assert re.findall(r"^- \*\*(.*?)\*\*: ", text, re.MULTILINE) == [kind for kind, _, _ in CASES[name].surprises]
-        assert (f"| ✅ | `specs/{name}` | passed |" in text) is (CASES[name].code == 0)
+        assert (f"| ✅ passed | `specs/{name}` |" in text) is (CASES[name].code == 0)
 
 
 # All of them together
@@ -226,7 +226,7 @@ def test_a_story_in_every_format(judged: Judgement, repository: Repository) -> N
         for part in ("specs/unexpectedly-violated.toml:13:", "WeakIsr", "8 steps", "holds")
     )
     assert "Why WeakIsr fails here" in message
-    assert "Why WeakIsr fails here" in markdown(alone, repository)
+    assert "WeakIsr fails" in markdown(alone, repository)
     assert "WeakIsr fails" in text_of(gate_report(alone, {}, repository, 80))
     (spec,) = gate_document(alone, {}, repository)["specs"]
     assert [found["steps"][-1] for found in spec["findings"] if found["steps"]] == [last]
@@ -365,7 +365,7 @@ def test_a_summary_that_is_too_long_loses_its_stories(
     judged: Judgement, repository: Repository, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     alone = judged.alone("unexpectedly-violated")
-    assert "<details>" in markdown(alone, repository)
+    assert "<details" in markdown(alone, repository)
     monkeypatch.setattr("tidegauge.checker.report.markdown.MOST_BYTES", 1_000)
-    assert "<details>" not in markdown(alone, repository)
+    assert "<details" not in markdown(alone, repository)
     assert "unexpectedly violated" in markdown(alone, repository)

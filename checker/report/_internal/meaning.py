@@ -4,11 +4,23 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from tidegauge.checker.outcome import PROOF, InvariantOutcome
+from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.meaning import assumption_of, scope_text, skipped
+from tidegauge.checker.spec.wording import bounds_text
 from tidegauge.checker.suite._internal.judgement import SpecResult
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.text import listed
 from tidegauge.checker.verdict import Verdict
+
+
+def holds_text(spec: Spec, found: InvariantOutcome) -> str:
+    """A good verdict with its scope: `holds, proved for all sizes (3 replicas, min insync 2)`."""
+    bounds = bounds_text(spec)
+    scope = scope_text(found._bounds) or (f"within bounds ({bounds})" if bounds else "in every reachable state")
+    verdict = found.unexercised.text if found.unexercised else "holds"
+    how = ", proved" if found.method == PROOF else ", checked" * bool(found.unexercised)
+    return f"{verdict}{how} {scope}{found.remark and f'; {found.remark}'}"
 
 
 def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
@@ -22,7 +34,7 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
             bounded += [
                 f"In {each.spec.name}, {found.name} is checked only {scope_text(found._bounds)}."
                 for found in each.outcome.invariants
-                if found.name in holding and found.is_about_runs and found._bounds
+                if found.name in holding and found.is_about_runs and found._bounds and isinstance(each, Row)
             ]
             for found in (found for found in each.outcome.invariants if found._provisos):
                 provisos.setdefault(" ".join(found._provisos), []).append(each.spec.name)

@@ -9,13 +9,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import dropwhile
 from typing import Final
 
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.trace._internal.blockage import point_of_no_return
 from tidegauge.checker.trace._internal.departure import Departure, departures_of
+from tidegauge.checker.trace._internal.own_lines import own_lines
 from tidegauge.checker.trace._internal.reason import deciding, descend, unit_of, unmet_requirement
 from tidegauge.checker.trace.trace import Trace
 from tidegauge.model.errors import ModelError, TidegaugeError
@@ -74,10 +75,15 @@ class Cause:
     values: tuple[Involved, ...]
     lemmas: tuple[BrokenLemma, ...] = ()
     is_in_words: bool = False  # the fault is clear without the values
+    line: str = ""  # the user's, as `policy.py:7`
 
     @property
     def heading(self) -> str:
         return f"Cause: step {self.step} {'breaks the safety argument' if self.lemmas else self.fault}"
+
+    @property
+    def summary(self) -> str:
+        return self.heading.removeprefix("Cause: ") + (self.line and f" ({self.line})")
 
     @property
     def mark(self) -> str:
@@ -103,13 +109,23 @@ def cause_of(trace: Trace) -> Cause | None:
         return edit
     found = departures_of(trace, trace._spec) if trace._spec else []
     if not found:
-        return _by_lemmas(trace)
+        return (hint := _by_lemmas(trace)) and _with_line(hint, trace, None)
     if found[0].rules.rule or not found[0].blocked or (len(found) == 1 and _mistake(trace, found[0])[0]):
-        return _by_rules(trace, found[0], is_sure=True)
+        return _with_line(_by_rules(trace, found[0], is_sure=True), trace, found[0])
     # The harm may be done by the step that differs or by the one that it enables, so the lemmas decide if they can.
     hint = _by_lemmas(trace)
     agreed = next((each for each in found if hint and each.number == hint.step), None)
-    return _by_rules(trace, agreed or found[0], is_sure=agreed is not None)
+    return _with_line(_by_rules(trace, agreed or found[0], is_sure=agreed is not None), trace, agreed or found[0])
+
+
+def _with_line(cause: Cause, trace: Trace, found: Departure | None) -> Cause:
+    """Where a user's code extends Kafka, its line replaces that of Kafka's guard. A known bug is not the user's."""
+    spec, number = trace._spec, found.number if found else cause.step
+    if spec and spec.code and traits_of(spec.protocol_source).is_shipped and not (found and found.rules.rule):
+        for line, text in own_lines(trace, number, found):
+            rest = (each for each in cause.sentences if not (" returns " in text and "The failing guard" in each))
+            return replace(cause, line=line, sentences=(f"In step {number}: " * (number != cause.step) + text, *rest))
+    return cause
 
 
 def _by_edits(trace: Trace) -> Cause | None:

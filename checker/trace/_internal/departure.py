@@ -75,6 +75,8 @@ def _candidates(trace: Trace, spec: Spec) -> Iterator[OtherRules]:
                 fixes = [each for each in fixes if each.name in inherited]
                 yield OtherRules(f"{base.name} as written" if base.name == spec.name else base.name, source)
     yield from (*fixes, *traits.other_choices())
+    if plain := traits.without_code(spec.document):
+        yield OtherRules("Kafka", plain)
     yield from _inherited(spec)
 
 

@@ -9,6 +9,7 @@ from itertools import islice
 from tidegauge.checker.trace import Trace
 from tidegauge.checker.trace._internal.cause import Cause, cause_of
 from tidegauge.checker.trace._internal.diagram import Diagram, diagram_of
+from tidegauge.checker.trace._internal.own_lines import Calls
 from tidegauge.checker.trace._internal.reason import Reason
 from tidegauge.checker.trace._internal.record_history import RecordHistory, history_in, identity, record_history
 from tidegauge.checker.trace.story import heading
@@ -181,7 +182,9 @@ def _futile(trace: Trace) -> Iterator[str]:
     protocol, last = trace.protocol, trace.states[-1]
     for step, after in successors(protocol, last) if trace.loop == len(trace.steps) else ():
         if after == last and protocol.action_named[step.action].fairness:
-            yield f"Changes nothing: {sentence(protocol, step, last, after)}"
+            calls = Calls(protocol, step, last, trace._spec.code).custom if trace._spec and trace._spec.code else ()
+            own = dict.fromkeys(f"{name} ({line}) returns {value}." for name, line, value, _ in calls if value)
+            yield " ".join((f"Changes nothing: {sentence(protocol, step, last, after)}", *own))
 
 
 def timeline_of_stored(stored: StoredTrace) -> Timeline:

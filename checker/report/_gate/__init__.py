@@ -1,0 +1,1 @@
+"""The content of the gate's reports, and its page."""

@@ -1,0 +1,108 @@
+"""What the terminal, the Markdown summary and the page all say about a gate."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from tidegauge.checker.report._internal.labels import is_warning, label_of
+from tidegauge.checker.report._internal.meaning import holds_text, meaning_notes
+from tidegauge.checker.report.findings import Repository, place_in_spec, shown_place, status, status_label, time_text
+from tidegauge.checker.spec._internal.meaning import gloss
+from tidegauge.checker.spec.shipped import shipped_name
+from tidegauge.checker.suite._internal.judgement import PRECEDENCE, Finding, Gate, Kind, SpecResult
+from tidegauge.checker.text import Line, agreeing, count_text, listed, steps_text
+from tidegauge.checker.trace import Trace
+from tidegauge.checker.trace._internal.cause import cause_of
+from tidegauge.checker.trace.story import same_story
+from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model.errors import ExitCode, SourceLocation
+
+_AT_A_VIOLATION: Final = (Stopped.REFUTED, Stopped.FAIL_FAST)
+
+
+class Item(NamedTuple):
+    label: str
+    finding: Finding
+    place: str
+    is_warning: bool
+
+
+class Entry:
+    """One spec. `folded` has the findings that are inconclusive only because a property is violated."""
+
+    def __init__(self, judged: SpecResult, repository: Repository) -> None:
+        self.judged, self.name, self.time = judged, judged.name, time_text(judged)
+        self.status = status_label(status(judged))
+        found = sorted((*judged.surprises, *judged.notices), key=lambda each: is_warning(judged, each))
+        self.folded = [each for each in found if _follows_from_violation(judged, each)]
+        self.items = [_item(judged, each, repository) for each in found if each not in self.folded]
+        traces = sorted(judged.counterexamples.values(), key=lambda each: len(each.steps))
+        self._all = [replace(each, _spec=judged.spec) for each in traces]
+        self.traces = [one for at, one in enumerate(self._all) if not any(same_story(one, e) for e in traces[:at])]
+
+    @property
+    def undecided(self) -> str:
+        names = [each.name for each in self.folded if each.name in self.judged.predicates]
+        return f"Not decided, since the check stopped at the counterexample: {listed(names)}." if names else ""
+
+    def lines(self, trace: Trace, width: int) -> Iterator[Line]:
+        from tidegauge.checker.report._one_screen.counterexample import counterexample_lines
+
+        assert self.judged.spec is not None
+        return counterexample_lines(self.judged.spec, [each for each in self._all if same_story(each, trace)], width)
+
+    @property
+    def sentence(self) -> str:
+        spec, outcome = self.judged.spec, self.judged.outcome
+        violated = [each.name for each in self.judged.surprises if each.kind is Kind.VIOLATED]
+        if spec and (trace := next((each for each in self._all if each.predicate.name in violated), None)):
+            meaning, cause = gloss(spec, trace.predicate), cause_of(trace)
+            what = f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
+            return f"{what}: {cause.summary}." if cause else f"{what}."
+        if self.judged.surprises or not (spec and outcome):
+            return "".join(f"{each.finding.sentence.split('. ')[0].rstrip('.')}." for each in self.items[:1])
+        names: dict[str, list[str]] = {}
+        for each in outcome.invariants:
+            expected = f"violated, as expected ({steps_text(each.steps or 0)})"
+            text = holds_text(spec, each) if each.verdict is Verdict.HOLDS else expected
+            names.setdefault(text, []).append(each.name)
+        parts = [f"{listed(some)}: " * (len(names) > 1) + text for text, some in names.items()]
+        return "; ".join([*parts, *(each.fact for each in self.judged.findings if each.name == "proof")]) + "."
+
+
+def _follows_from_violation(judged: SpecResult, finding: Finding) -> bool:
+    stopped = judged.outcome.explored.stopped if judged.outcome and judged.counterexamples else None
+    return finding.is_inconclusive and any(stopped is each and each.text in finding.fact for each in _AT_A_VIOLATION)
+
+
+def _item(judged: SpecResult, finding: Finding, repository: Repository) -> Item:
+    place = place_in_spec(judged, finding)
+    if shipped_name(Path(place.file)) and not shipped_name(Path(judged.file)):  # the user cannot edit that
+        place = SourceLocation(judged.file, 0)
+    return Item(label_of(judged, finding), finding, shown_place(place, repository), is_warning(judged, finding))
+
+
+def entries(gate: Gate, repository: Repository) -> list[Entry]:
+    """The worst first."""
+    order = (*PRECEDENCE, ExitCode.PASSED)
+    return [Entry(each, repository) for each in sorted(gate.specs, key=lambda each: order.index(each.exit_code))]
+
+
+def heading(gate: Gate) -> str:
+    failed, specs = sum(bool(each.exit_code) for each in gate.specs), count_text(len(gate.specs), "specs")
+    how = f" {agreeing(failed, 'are')} inconclusive" * (gate.exit_code is ExitCode.INCONCLUSIVE)
+    return f"FAILED: {failed} of {specs}{how}" if failed else f"PASSED: {specs}"
+
+
+def notes(gate: Gate) -> Iterator[str]:
+    """What was left out, and what qualifies the good verdicts."""
+    yield from (f"Skipped (hidden or not a spec): {file}" for file in gate.skipped)
+    passed = [each.outcome for each in gate.specs if each.outcome and not each.surprises]
+    if missing := [found.unexercised for outcome in passed for found in outcome.invariants if found.unexercised]:
+        bounds = " or ".join(dict.fromkeys(each.bound for each in missing if each.bound))
+        hold = f"{count_text(len(missing), 'invariants')} {agreeing(len(missing), 'hold')}"
+        yield f"{hold}, not exercised at these bounds{bounds and f' (raise {bounds})'}. --strict fails on that."
+    yield from (*meaning_notes(gate.specs), *gate.remarks)

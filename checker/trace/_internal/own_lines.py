@@ -1,0 +1,100 @@
+"""The user's lines that take part in one step, and what they do there. The step is staged again to watch its calls."""
+
+from __future__ import annotations
+
+import sys
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+from dataclasses import fields, is_dataclass, replace
+from functools import cache
+from pathlib import Path
+from traceback import walk_stack
+from types import FrameType
+from typing import Any
+
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.trace._internal.departure import Departure
+from tidegauge.checker.trace._internal.reason import unit_of
+from tidegauge.checker.trace.trace import Trace
+from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.language import SetValue
+from tidegauge.model.language._internal.source_location import is_language
+from tidegauge.model.language._internal.updates import step_of
+from tidegauge.model.language.evaluate import Memo, evaluate, step_text
+from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.scalars import Scalarlike, Truth
+from tidegauge.model.language.show import show_state
+
+
+def own_lines(trace: Trace, number: int, found: Departure | None = None) -> Iterator[tuple[str, str]]:
+    """Each line with a sentence, the likeliest to be wrong first: a rule that returns something else than the other
+    rules, an assignment, a custom action, and last any function that the step runs."""
+    protocol, step, (before, after) = trace.protocol, trace.steps[number - 1], trace.states[number - 1 : number + 1]
+    own = Calls(protocol, step, before, trace._spec.code if trace._spec else ())
+    theirs = Calls(found.replay.other, found.step, found.before, ()).results if found and found.step else {}
+    other = f"with {found.rules.name}, it" if found and found.rules.source.code else "Kafka's rule"
+    ran = []
+    for name, line, value, sites in own.custom:
+        same = (theirs[at][n] for at, n in sites if n < len(theirs.get(at, ())) and value in own.results[at][n : n + 1])
+        if value and (usual := next(same, "")):
+            yield from [(line, f"{name} ({line}) returns {value}; {other} returns {usual}.")] * (usual != value)
+        else:
+            ran.append((line, f"{name} ({line}) returns {value}." if value else f"The step runs {name} ({line})."))
+    right = found.replay.as_own(found.after or found.before, after) if found else before
+    shown = dict(show_state(protocol, after))
+    for each in step.updates:
+        if each.place and not each.place.is_ours and after[each.cell] != right[each.cell]:
+            path = unit_of(str(protocol.cells[each.cell].path), shown)
+            yield each.place.portable, f"{each.place.portable} sets {path} to {shown[path]}."
+    if (place := protocol.action_named[step.action].place) and not place.is_ours:
+        yield place.portable, f"The step is {step.action} ({place.portable})."
+    yield from reversed(ran)
+
+
+class Calls:
+    """`results` has the values that each call site received. `custom` has each call of a function in the `files` from
+    outside them: its name, line and result, and the sites that were waiting for it, the innermost first."""
+
+    def __init__(self, protocol: Protocol, step: Step, state: State, files: Collection[Path]) -> None:
+        self.results: dict[object, list[str]] = defaultdict(list)
+        self.custom: list[tuple[str, str, str, list[tuple[object, int]]]] = []
+        self._state, self._memo = state, Memo()
+        self._is_users = cache(lambda file: Path(file).resolve() in {each.resolve() for each in files})
+        stager: Any = protocol._stagers.get(step.action)
+        observer: Any = sys.getprofile()
+        with suppress(TidegaugeError), prints_aside():
+            sys.setprofile(self._observe)
+            try:
+                if stager:
+                    stager.func(replace(stager.args[0], only={step_text(protocol, step)}), *stager.args[1:])
+            finally:
+                sys.setprofile(observer if callable(observer) else None)
+
+    def _observe(self, frame: FrameType, event: str, result: object) -> None:
+        code, caller = frame.f_code, frame.f_back
+        if code is step_of.__code__:  # a second run may follow, on values that no state has
+            sys.setprofile(None)
+        if event != "return" or not caller or is_language(code.co_filename) or is_language(caller.f_code.co_filename):
+            return
+        value = self._shown(result)
+        if self._is_users(code.co_filename):
+            sites = [(each.f_code, each.f_lineno) for each, _ in walk_stack(caller)]
+            if not any(self._is_users(each.co_filename) for each, _ in sites):
+                line = SourceLocation(code.co_filename, frame.f_lineno if value else code.co_firstlineno).portable
+                self.custom.append((code.co_name, line, value, [(at, len(self.results[at])) for at in sites]))
+        self.results[caller.f_code, caller.f_lineno].append(value)
+
+    def _shown(self, value: Any) -> str:
+        """Its value in the state; empty if it has none."""
+        if isinstance(value, Scalarlike):
+            code = evaluate(value.expr, self._state, self._memo)
+            return str(bool(code)) if isinstance(value, Truth) else value.domain.show(code)
+        if isinstance(value, SetValue):
+            members = (each for each in value.members() if evaluate(value.has(each).expr, self._state, self._memo))
+            return f"{{{', '.join(map(self._shown, members))}}}"
+        if is_dataclass(value) and not isinstance(value, type):
+            parts = {each.name: getattr(value, each.name) for each in fields(value)}
+            if all(isinstance(each, Scalarlike | int) for each in parts.values()):
+                return f"{type(value).__name__}({', '.join(f'{k}={self._shown(v)}' for k, v in parts.items())})"
+        return str(value) if isinstance(value, int) else ""
