@@ -28,7 +28,8 @@ from tidegauge.checker.search import Prepared, confirmed
 from tidegauge.checker.simulate._internal.walks import without_idle
 from tidegauge.checker.trace import Trace, replay
 from tidegauge.checker.verdict import Stopped
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, ModelFault
+from tidegauge.model.language.evaluate import apply, enabled, evaluate
 from tidegauge.model.language.protocol import Protocol, State, Step
 
 SEARCHING: Final = "searching deeper"
@@ -38,6 +39,7 @@ _SMALL_ATTEMPT: Final = 2_000
 #: The states that one search for a simpler trace may expand, and all such searches together.
 _RETRY: Final = 25_000
 _ALL_RETRIES: Final = 100_000
+_STRIDE: Final = 4  # steps between the states from which another ending is sought
 
 
 class Width:
@@ -83,6 +85,8 @@ class Width:
         with suppress(KeyboardInterrupt), self._clock.phase("shrinking"):  # a limit costs only brevity
             for each in self._simpler(trace):
                 best = each
+            for each in self._other_endings(best):
+                best = each
         return best
 
     @cached_property
@@ -125,6 +129,17 @@ class Width:
             if found and _size(found := self._tightened(found)) < _size(trace):
                 yield (trace := found)
 
+    def _other_endings(self, trace: Trace) -> Iterator[Trace]:
+        """Searches again from ever earlier states of the trace, with every action, until that gains nothing."""
+        left, length = _ALL_RETRIES, None
+        while length != len(trace.steps):
+            kept = length = len(trace.steps)
+            yield (trace := _without_detours(trace))
+            while (kept := min(kept, len(trace.steps)) - _STRIDE) > 0 and left > 0:
+                expanded, found = self._again(trace, self._plan, kept)
+                left -= expanded
+                yield (trace := min(trace, _without_detours(found) if found else trace, key=_size))
+
     def _tightened(self, trace: Trace) -> Trace:
         """Without idle steps, and then by a breadth-first search among the others."""
         trace = confirmed(replay(trace.protocol, trace.predicate, trace.states[0], without_idle(trace, trace.steps)))
@@ -132,17 +147,35 @@ class Width:
         plan = replace(self._plan, program=Program(packing, ()), steps=trace.steps, split=_bits(packing))
         return min(trace, self._again(trace, plan)[1] or trace, key=_size)
 
-    def _again(self, trace: Trace, plan: Plan) -> tuple[int, Trace | None]:
-        """The states expanded, and another trace with the same start and target."""
+    def _again(self, trace: Trace, plan: Plan, kept: int = 0) -> tuple[int, Trace | None]:
+        """The states expanded, and another trace with the same start, target and first `kept` steps."""
         number = self._numbers[trace.predicate.name]
-        plan = replace(plan, initial=trace.states[:1], depth=len(trace.steps), wanted=1 << number)
+        plan = replace(plan, initial=[trace.states[kept]], depth=len(trace.steps) - kept, wanted=1 << number)
         attempt = Attempt(self._prepared, kernels(self._options.kept()), plan)
         for _ in attempt.batches():
             self._check_limits()
             if attempt.met or attempt.expanded >= _RETRY:
                 break
-        path = attempt.met.get(number)
+        path = (trace.states[0], [*trace.steps[:kept], *met[1]]) if (met := attempt.met.get(number)) else None
         return attempt.expanded, confirmed(replay(trace.protocol, trace.predicate, *path)) if path else None
+
+
+def _without_detours(trace: Trace) -> Trace:
+    """Leaves out each step together with the later ones that it enables, such as a fencing and its end."""
+    protocol, steps = trace.protocol, list(trace.steps)
+    for at in reversed(range(len(steps))):
+        state, rest = trace.states[at], []
+        with suppress(ModelFault):
+            for step in steps[at + 1 :]:
+                if enabled(step, state):
+                    state = apply(protocol, step, state)
+                    rest.append(step)
+                    if bool(evaluate(trace.predicate.expr, state)) is trace.is_of_witness:
+                        steps[at:] = rest
+                        break
+    return min(
+        trace, confirmed(replay(protocol, trace.predicate, trace.states[0], without_idle(trace, steps))), key=_size
+    )
 
 
 def _restarting(prepared: Prepared, kept: Cache, plan: Plan) -> Iterator[tuple[Attempt, int]]:

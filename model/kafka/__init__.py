@@ -6,10 +6,12 @@
 
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._extension.features import Feature
+from tidegauge.model.kafka._proofs.reductions import RecordId
 from tidegauge.model.kafka._protocol.calls import send_alter_partition, withdraw_alter_partition, write_record
 from tidegauge.model.kafka._protocol.follower import truncate_log
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial, InitialReplica
+from tidegauge.model.kafka.core.rules import EpochCache, Positions, Producer
 from tidegauge.model.kafka.core.state import Epoch, Offset, Replica
 from tidegauge.model.kafka.epoch_cache import UNDEFINED, EpochEnd, end_offset_for, latest
 from tidegauge.model.kafka.hooks import fire
@@ -23,12 +25,16 @@ __all__ = [
     "Bounds",
     "Cut",
     "Epoch",
+    "EpochCache",
     "EpochEnd",
     "Feature",
     "Initial",
     "InitialReplica",
     "Model",
     "Offset",
+    "Positions",
+    "Producer",
+    "RecordId",
     "Replica",
     "Variant",
     "either_cut",
