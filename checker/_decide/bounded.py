@@ -5,6 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from tidegauge.checker._decide.checklist import Stages, announced
+from tidegauge.checker._decide.deep import witnesses
+from tidegauge.checker._decide.induction import induction
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.known_runs import listed_runs
 from tidegauge.checker._decide.outcomes import cut_short, outcome_of, replayed_outcome
@@ -64,7 +67,13 @@ def answered(inquiry: Inquiry, command: Command) -> Outcome:
     options = replace(_for_progress(protocol, options), method=method)
     inquiry = replace(inquiry, options=options, tests_vacuity=command.tests_vacuity, judges_idle=command.judges_idle)
     inquiry.needs_shortest = method == AUTO and command.compares_lengths
-    inquiry.pursue({SEARCH: [full_search], AUTO: command.auto, QUICK: command.quick}[method])
+    plan = {SEARCH: [full_search], AUTO: command.auto, QUICK: command.quick}[method]
+    stages: Stages = {
+        plan[0]: ("No short counterexample", lambda: not inquiry.refuted),
+        induction: ("Proof within bounds, or a deep counterexample", lambda: not inquiry.undecided),
+        witnesses: ("Search for whatever is still open", lambda: True),
+    }
+    inquiry.pursue(plan if method == SEARCH else announced(plan, inquiry.clock.observer, stages))
     if method == SEARCH and inquiry.limit and not isinstance(inquiry.limit, LimitReached):
         raise inquiry.limit  # Ctrl-C before there was anything to report
     return outcome_of(inquiry, method)

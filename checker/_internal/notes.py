@@ -20,6 +20,11 @@ def tell_so_far(observer: object, message: str) -> None:
     getattr(observer, "_so_far", lambda _: None)(message)
 
 
+def tell_plan(observer: object, checklist: str) -> None:
+    """A line for each stage. The one that is running starts with an ellipsis."""
+    getattr(observer, "_planned", lambda _: None)(checklist)
+
+
 @dataclass(frozen=True, slots=True)
 class Note:
     """A `value` that reaches `done` ahead of the piece's result."""

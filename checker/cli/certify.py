@@ -24,9 +24,17 @@ from tidegauge.model.errors import ExitCode
 @search_options("max_states", "time_limit", "memory_limit", "symmetry", "cache", "workers")
 @click.option("--all-sizes", is_flag=True, help="Prove for any number of epochs, records and crashes.")
 @click.option("--lemmas", is_flag=True, help="List every written lemma with its statement.")
+@click.option("--verbose", is_flag=True, help="Also print timings, and what a proof consists of.")
 @document_options
 def command(
-    spec: str, model: ModelChoice, options: Options, all_sizes: bool, lemmas: bool, json_file: str | None, quiet: bool
+    spec: str,
+    model: ModelChoice,
+    options: Options,
+    all_sizes: bool,
+    lemmas: bool,
+    json_file: str | None,
+    quiet: bool,
+    verbose: bool = False,
 ) -> ExitCode:
     """Prove the invariants of SPEC by induction, at bounds that no search can reach.
 
@@ -46,5 +54,10 @@ def command(
     require_writable(None, json_file)
     with live_progress(quiet) as observer:
         found = certify(subject, options, observer)
-    emit(lambda width: certify_report(found, width, lemmas), certification_document(found), json_file, quiet)
+    emit(
+        lambda width: certify_report(found, width, lemmas, _short=not verbose),
+        certification_document(found),
+        json_file,
+        quiet,
+    )
     return found.exit_code

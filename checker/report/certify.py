@@ -36,12 +36,14 @@ from tidegauge.checker.trace.story import tell_briefly
 CERTIFICATION: Final = "tidegauge/certification/1"
 
 
-def certify_report(found: Certification, width: int, every_lemma: bool = False) -> Iterator[Line]:
+def certify_report(
+    found: Certification, width: int, every_lemma: bool = False, *, _short: bool = False
+) -> Iterator[Line]:
     yield from wrapped(_headline(found), width, Style.GOOD if found.is_proved else Style.WARNING)
     for name, steps in _expected_violations(found).items():
         yield from wrapped(f"This is expected: the spec records a {steps}-step counterexample to {name}.", width)
     yield BLANK
-    yield from _summary(found, width)
+    yield from _summary(found, width, _short)
     yield BLANK
     yield from _table(found.invariants, width)
     for name, text in skipped(found.spec, (each.name for each in found.invariants if each.is_proved)).items():
@@ -95,16 +97,16 @@ def _headline(found: Certification) -> str:
     return f"NOT PROVED: {found.spec.name}. No inductive proof {what} was found{sizes}{stopped}."
 
 
-def _summary(found: Certification, width: int) -> Iterator[Line]:
-    spec, search = found.spec, found.search
-    yield from labelled("rules", spec.title, width)
+def _summary(found: Certification, width: int, short: bool) -> Iterator[Line]:
+    spec, search, is_brief = found.spec, found.search, short and found.is_proved
+    yield from labelled("rules", "" if is_brief else spec.title, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
     yield from labelled("merges", merges_text(spec), width)
-    yield from labelled("assumes", assumption_of(spec), width)
+    yield from labelled("assumes", "" if found.is_proved else assumption_of(spec), width)
     yield from labelled("bounds", sizes_text(spec, found.any_size), width)
     yield from labelled("warning", " ".join(found._warnings), width, Style.WARNING)
     yield from labelled("custom code", found._design.intended, width)
-    if found.steps:
+    if found.steps and not is_brief:
         proved = sum(each.is_proved for each in found.lemmas)
         written = (
             f"{proved} of {len(found.lemmas)} proved" if found.lemmas else "none written" if found._learned else "none"
@@ -125,7 +127,7 @@ def _summary(found: Certification, width: int) -> Iterator[Line]:
         result = f"model error: {search.fault}" if search.fault else extent
         yield from labelled("searched", "; ".join(filter(None, (bounds_text(search.spec), result))), width)
     phases = ", ".join(f"{name} {seconds_text(spent)}" for name, spent in found.phases.items())
-    yield from labelled("time", f"{seconds_text(sum(found.phases.values()))} ({phases})", width)
+    yield from labelled("time", "" if short else f"{seconds_text(sum(found.phases.values()))} ({phases})", width)
 
 
 def _table(claims: Sequence[Claim], width: int) -> Iterator[Line]:

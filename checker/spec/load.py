@@ -285,6 +285,7 @@ def spec_for_trace(document: Mapping[str, Any], known: Known = NOTHING_KNOWN) ->
         notes = notes if spec.all_features() == blank.all_features() else ""  # they describe its own rules
         notes = OLDER_RULES if _is_older(blank, spec, document) else notes
         blank = replace(blank, title=_title(spec, document), source=spec.source, notes=notes)
+        blank = replace(blank, title=f"A variant of {name}", source="") if source.code and not spec.code else blank
     vocabulary = blank.vocabulary()
     own = [name for name in (*vocabulary._on_request, NO_DEADLOCK) if name == document.get("invariant")]
     return blank.changed(invariants=(*vocabulary.invariants, *own, *vocabulary.progress))

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._decide.bounded import at_own_bounds, needing_search
+from tidegauge.checker._decide.checklist import Stages, announced
 from tidegauge.checker._decide.outcomes import outcome_of
 from tidegauge.checker._decide.plans import FIRST_LOOK, Command
 from tidegauge.checker._decide.sizes.growth import (
@@ -52,10 +53,20 @@ def at_chosen_bounds(spec: Spec, options: Options, clock: Clock, command: Comman
         return _live(question.pursue([liveness])) if is_free else at_own_bounds(spec, options, clock, command)
     is_plain = not (spec.queries or options.method or needing_search(options))
     if is_plain and spec.method == SIZELESS:
-        return _outcome(question.pursue(ALL_SIZES))
+        return _outcome(question.pursue(announced(ALL_SIZES, clock.observer, _stages(question))))
     if is_plain and spec._is_unsized and (question.pursue(LONGER_LOGS).is_refuted or question.limit):
         return _outcome(question)
     return _bounded(question, is_plain and command.may_stop_early and not (spec.unbounded or spec._is_unsized))
+
+
+def _stages(question: Question) -> Stages:
+    live = f"{listed(question.progress)} at small bounds", lambda: _live(question).verdict is Verdict.HOLDS
+    return {
+        first_search: ("No short counterexample", lambda: not question.is_refuted),
+        **({liveness: live} if question.progress else {}),
+        small_induction: ("Proof at small bounds", lambda: question.small and not question.small.unproved),
+        all_sizes_induction: ("Proof for all sizes, or a deep counterexample", lambda: not question.is_open),
+    }
 
 
 def _live(question: Question) -> Outcome:

@@ -8,7 +8,8 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from tidegauge.checker.report._internal.labels import is_warning, label_of
-from tidegauge.checker.report._internal.meaning import holds_text, meaning_notes
+from tidegauge.checker.report._internal.meaning import meaning_notes
+from tidegauge.checker.report._one_screen.verdicts import holds_text
 from tidegauge.checker.report.findings import Repository, place_in_spec, shown_place, status, status_label, time_text
 from tidegauge.checker.spec._internal.meaning import gloss
 from tidegauge.checker.spec.shipped import shipped_name

@@ -4,23 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from tidegauge.checker.outcome import PROOF, InvariantOutcome
-from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.meaning import assumption_of, scope_text, skipped
-from tidegauge.checker.spec.wording import bounds_text
 from tidegauge.checker.suite._internal.judgement import SpecResult
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.text import listed
 from tidegauge.checker.verdict import Verdict
-
-
-def holds_text(spec: Spec, found: InvariantOutcome) -> str:
-    """A good verdict with its scope: `holds, proved for all sizes (3 replicas, min insync 2)`."""
-    bounds = bounds_text(spec)
-    scope = scope_text(found._bounds) or (f"within bounds ({bounds})" if bounds else "in every reachable state")
-    verdict = found.unexercised.text if found.unexercised else "holds"
-    how = ", proved" if found.method == PROOF else ", checked" * bool(found.unexercised)
-    return f"{verdict}{how} {scope}{found.remark and f'; {found.remark}'}"
 
 
 def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:

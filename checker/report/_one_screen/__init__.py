@@ -1,1 +1,1 @@
-"""The short form of a counterexample, which `check` prints by default."""
+"""The short form of a result, which `check` prints by default."""

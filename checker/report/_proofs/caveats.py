@@ -9,8 +9,8 @@ from tidegauge.checker.spec.wording import bounds_text
 from tidegauge.checker.text import agreeing, count_text, listed
 
 
-def learned_text(lemmas: int, spec: Spec) -> str:
-    bounds = f", for {text} only" if (text := bounds_text(spec)) else ""
+def learned_text(lemmas: int, spec: Spec | None) -> str:
+    bounds = f", for {text} only" if spec and (text := bounds_text(spec)) else ""
     return f"The proof uses {count_text(lemmas, 'learned lemmas')}{bounds}." if lemmas else ""
 
 

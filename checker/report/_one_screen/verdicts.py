@@ -1,0 +1,34 @@
+"""The properties that hold, each with its scope."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome, surprise
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import scope_text, skipped
+from tidegauge.checker.spec.wording import bounds_text
+from tidegauge.checker.text import Line, Style, one_line, wrap, wrapped
+
+
+def holds_text(spec: Spec, found: InvariantOutcome) -> str:
+    """A good verdict with its scope: `holds, proved for all sizes (3 replicas, min insync 2)`."""
+    bounds = bounds_text(spec)
+    scope = scope_text(found._bounds) or (f"within bounds ({bounds})" if bounds else "in every reachable state")
+    verdict = found.unexercised.text if found.unexercised else "holds"
+    how = ", proved" if found.method == PROOF else ", checked" * bool(found.unexercised)
+    return f"{verdict}{how} {scope}{found.remark and f'; {found.remark}'}"
+
+
+def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
+    names = [each.name for each in outcome.invariants]
+    skips, previous = skipped(spec, names), ""
+    for found in outcome.invariants:
+        text, style = holds_text(spec, found), Style.WARNING if found.unexercised else Style.GOOD
+        scope = "".join(re.findall(r"within bounds \(.*?\)", text)[:1])
+        text, previous = text.replace(previous, "within the same bounds") if previous else text, scope
+        first, *rest = wrap(f"{one_line(found.name):{min(32, max(map(len, names)))}}  {text}", width - 2)
+        yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
+        for note in (skips.get(found.name, ""), surprise(spec, found) and f"the spec expects: {surprise(spec, found)}"):
+            yield from wrapped(note, width, Style.WARNING, "    ")
