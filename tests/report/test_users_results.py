@@ -1,0 +1,178 @@
+"""What a user reads about their own code: the gate's reports, the line at fault, a proof, and the wait for it."""
+
+import html
+import re
+import shutil
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import elsewhere, tidegauge
+from source_tree import ROOT
+
+from tidegauge.checker._decide.checklist import announced
+from tidegauge.checker._decide.replayer import Replayer
+from tidegauge.checker._width.search import Width
+from tidegauge.checker.cli.emit import TraceFolder
+from tidegauge.checker.observer import SILENT, Forecast, Observer, Progress
+from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.outcome import unfinished
+from tidegauge.checker.report._gate.content import Entry, entries, heading
+from tidegauge.checker.report._gate.page import gate_pages
+from tidegauge.checker.report.console import ProgressLine
+from tidegauge.checker.report.findings import Repository
+from tidegauge.checker.search import compiled
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec.search import find_specs
+from tidegauge.checker.suite._internal.judgement import About, Finding, Gate, Kind, SpecResult
+from tidegauge.checker.suite.gate import load_all, run_gate
+from tidegauge.checker.trace._internal.cause import cause_of
+from tidegauge.checker.verdict import Stopped
+
+HERE = Repository("/")
+EARLY_COMMIT = (
+    "write(leader=A)",
+    "fetch_record_if_matching(follower=B, leader=A)",
+    "fetch_nothing_if_matching(follower=B, leader=A)",
+    "advance_high_watermark(leader=A)",
+    "elect_preferred(replica=C)",
+    "become_leader(leader=C, epoch=1)",
+)
+
+
+@pytest.fixture(autouse=True)
+def _elsewhere(tmp_path, tmp_path_factory, monkeypatch):
+    elsewhere(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
+    monkeypatch.setenv("COLUMNS", "80")
+    shutil.copytree(ROOT / "tests/data/reports", tmp_path, dirs_exist_ok=True)
+
+
+def replayed(file, run):
+    spec = load_spec(file)
+    protocol = spec.protocol()
+    return replace(next(Replayer(protocol).traces([tuple(run)], protocol.invariants[:1])), _spec=spec)
+
+
+def result(name, *kinds, text="text"):
+    return SpecResult(name, "x.toml", tuple(Finding(About.SPEC, "spec", kind, text) for kind in kinds))
+
+
+def test_failures_come_first_and_only_a_clear_pass_is_called_one():
+    specs = result("a", Kind.PASSED), result("b", Kind.INCONCLUSIVE), result("c", Kind.INCONCLUSIVE, Kind.COUNTS)
+    found = entries(Gate(specs), HERE)
+    assert [each.name for each in found] == ["c", "b", "a"]
+    assert found[0].items[0].finding.kind is Kind.COUNTS
+    assert [heading(Gate(specs[:count]))[:9] for count in (1, 2, 3)] == ["PASSED: 1", "FAILED: 1", "FAILED: 2"]
+
+
+def test_only_what_the_counterexample_leaves_open_is_folded():
+    follows, other = (Finding(About.SPEC, "x", Kind.INCONCLUSIVE, text) for text in (Stopped.REFUTED.text, "other"))
+    judged = SpecResult("a", "a.toml", (follows, other), outcome=unfinished((), Stopped.REFUTED))
+    assert Entry(judged, HERE).folded == []  # nothing else would explain the failure
+    judged = replace(judged, counterexamples={"Durability": replayed("design.toml", EARLY_COMMIT)})
+    assert Entry(judged, HERE).folded == [follows]
+
+
+def test_a_users_text_is_no_markup_on_the_page():
+    page = gate_pages(Gate((result("<i>", Kind.COUNTS, text="<i>"),), ("<i>",), ("<i>",)), HERE)["index.html"]
+    assert "<i>" not in page
+    assert "&lt;i&gt;" in page
+
+
+@pytest.mark.slow
+def test_every_report_of_a_failed_gate_has_the_verdict_the_cause_and_the_line():
+    assert tidegauge("new", "mine").code == 0
+    shutil.copy("policy.py", "mine")
+    ended = tidegauge("gate", "mine/mine.toml", "--strict", "--report", "report", "--summary", "summary.md")
+    page = Path("report/index.html").read_text()
+    words = html.unescape(re.sub("<[^>]*>", " ", page.partition("</head>")[2]))
+    for report in (ended.out, Path("summary.md").read_text().lstrip("#"), words):
+        text = " ".join(report.split())
+        assert text.startswith("FAILED: 1 of 1 spec")
+        assert text.index("Durability") < text.index("policy.py:7") < text.index("Agreement")
+        assert re.search(r"Cut\(offset=0, finished=True\).*Cut\(offset=1, finished=True\)", text)
+        assert not re.search("inconclusive|shortest|policy-kip-279.toml", text)
+    assert "policy.py:7" in page[page.index("<svg") : page.index("</svg>")]
+    (link,) = re.findall(r'<a href="(.*?)"', page)
+    assert "policy.py:7" in Path("report", link).read_text()
+
+
+def test_the_cause_is_the_rule_that_differs_and_not_one_that_agrees():
+    harmless = '    model.wrap("commitment.allowed", lambda usual: lambda *given: usual(*given))\n'
+    Path("quorum.py").write_text(Path("quorum.py").read_text() + harmless)
+    cause = cause_of(replayed("design.toml", EARLY_COMMIT))
+    assert (cause.step, cause.line) == (4, "quorum.py:9")
+    assert re.findall("{.*?}", " ".join(cause.sentences)) == ["{A, B}", "{A, B, C}"]
+
+
+@pytest.mark.slow
+def test_a_deep_trace_loses_its_idle_steps_and_keeps_its_cause():
+    long, clock = replayed("bug.toml", Path("long-run.txt").read_text().splitlines()), DEFAULTS.clock(SILENT)
+    short = Width(compiled(long.protocol, None, DEFAULTS, clock), DEFAULTS, clock).shrunk(long)
+    assert len(short.steps) <= 28 < len(long.steps)
+    assert short.is_counterexample
+    assert cause_of(replace(short, _spec=long._spec)).line == "mechanism.py:16"
+
+
+@pytest.mark.slow
+def test_a_policy_that_never_finishes_is_named():
+    ended = tidegauge("check", "--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
+    assert re.search(r"asks_forever.py:\d+\) returns Cut\(offset=\d, finished=False", " ".join(ended.out.split()))
+
+
+def test_only_the_same_rules_inherit_the_title_and_the_source():
+    base = load_spec("releases/kafka-4.4-fixed")
+    Path("same.toml").write_text(f'extends = "{base.name}"\n[bounds]\nepochs = 2\n')
+    same = load_spec("same.toml")
+    assert (same.title, same.source) == (base.title, base.source)
+    for design in (load_spec("design.toml"), same.changed(features={"truncation": "policy.py"})):
+        assert design.title not in ("", base.title)
+        assert not design.source
+
+
+def test_specs_of_the_same_name_keep_their_traces():
+    def stored(folder):
+        Path(folder).mkdir(exist_ok=True)
+        Path(folder, "x.toml").write_text('extends = "published/kip-320"')
+        return TraceFolder().add_texts(load_spec(Path(folder, "x.toml")), {"P": folder}, Path("out"))["P"]
+
+    paths = [stored("a"), stored("b")]
+    assert Path("out/x-P.json").read_text() == "b"  # where released scripts look
+    paths += [stored("."), stored("c")]
+    assert [path.read_text() for path in paths] == ["a", "b", ".", "c"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["check", "certify"])
+def test_a_proof_is_short_and_states_its_assumption_once(command):
+    short, long = (tidegauge(command, "strong/policy-kip-279", *more).out for more in ((), ("--verbose",)))
+    assert len(short.splitlines()) <= 15
+    assert max(map(len, short.splitlines())) <= 80
+    assert short.count("rejoined") == short.count("merges") == 1
+    assert command == "certify" or re.search("Durability +holds, proved .*3 replicas", short)
+    assert ("staging" in short, "staging" in long) == (False, True)
+
+
+def test_the_checklist_ticks_only_what_succeeded_and_predicts_nothing():
+    shown = ProgressLine()
+    stages = {"a": ("first", lambda: True), "c": ("second", lambda: False), "d": ("third", lambda: True)}
+    shown.progress(Progress(7, 1_000, 4_000, 300, 9.0, 2**20, 0.1, Forecast((9, 9), (1, 1), (9, 9), fits=True)))
+    marks = {each: "".join(line[0] for line in shown.parts[1:]) for each in announced("abcd", shown, stages)}
+    assert marks == {"a": "…··", "b": "…··", "c": "✓…·", "d": "✓✗…"}
+
+
+def test_the_clock_runs_across_phases(monkeypatch):
+    monkeypatch.setattr("time.monotonic", lambda: 100.0)
+    shown = ProgressLine()
+    monkeypatch.setattr("time.monotonic", lambda: 131.0)
+    shown.phase("staging")
+    assert shown.parts == ("staging, 31.0 s",)
+
+
+@pytest.mark.slow
+def test_the_gate_shows_the_plan_of_a_spec_while_it_runs():
+    observer, plans = Observer(), []
+    observer._planned = plans.append
+    assert not run_gate(load_all(find_specs(["strong/policy-kip-279"]).specs), DEFAULTS, observer).exit_code
+    assert any(each.startswith("strong/policy-kip-279") and "✓" in each for each in plans)
+    assert plans[-1] == ""
