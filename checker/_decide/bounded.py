@@ -73,7 +73,7 @@ def answered(inquiry: Inquiry, command: Command) -> Outcome:
         induction: ("Proof within bounds, or a deep counterexample", lambda: not inquiry.undecided),
         witnesses: ("Search for whatever is still open", lambda: True),
     }
-    inquiry.pursue(plan if method == SEARCH else announced(plan, inquiry.clock.observer, stages))
+    inquiry.pursue(plan if method == SEARCH else announced(plan, inquiry.clock.observer, stages, command.later))
     if method == SEARCH and inquiry.limit and not isinstance(inquiry.limit, LimitReached):
         raise inquiry.limit  # Ctrl-C before there was anything to report
     return outcome_of(inquiry, method)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._decide.bounded import at_own_bounds
@@ -28,7 +29,8 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
         rest = without_recovery(spec, options, clock)
     except KeyboardInterrupt as interruption:
         return cut_short(spec.invariants, interruption, clock)
-    return with_recovery(spec, _by_its_method(*rest, clock, command), options, clock, command)
+    outcome = _by_its_method(*rest, clock, replace(command, later=(RECOVERABILITY,)))
+    return with_recovery(spec, outcome, options, clock, command)
 
 
 def _by_its_method(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:

@@ -72,6 +72,7 @@ class Command:
     compares_lengths: bool = False  # then `auto` gives a shortest counterexample or none
     judges_idle: bool = False  # whether `never_enabled` is a claim, and not an excuse
     tests_vacuity: bool = True
+    later: tuple[str, ...] = ()  # for the checklist: the stages that follow the plan
 
 
 CHECK: Final = Command(may_stop_early=True)

@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._decide.bounded import needing_search
+from tidegauge.checker._decide.checklist import announce_last
 from tidegauge.checker._decide.inquiry import Inquiry, Method
 from tidegauge.checker._decide.known_runs import listed_runs
 from tidegauge.checker._decide.plans import CHECK, Command
@@ -56,6 +57,7 @@ def with_recovery(spec: Spec, outcome: Outcome, options: Options, clock: Clock, 
         return _joined(spec, outcome, _OPEN)
     if so_far := [f"{each.name}: {each.verdict.value}." for each in outcome.invariants]:
         tell_so_far(clock.observer, " ".join((*so_far, f"Checking {RECOVERABILITY}.")))
+    announce_last(RECOVERABILITY, outcome, clock.observer)
     is_listed = RECOVERABILITY in spec.expect and spec.expect[RECOVERABILITY]._run and not options.method
     try:
         own = _alone(spec, options, clock)
@@ -90,6 +92,7 @@ def stall_text(found: InvariantOutcome) -> str:
 def with_look(spec: Spec, outcome: Outcome, options: Options, clock: Clock, fails: bool) -> Outcome:
     """With a stuck state as a violation, or else as a warning."""
     is_over = outcome.verdict is Verdict.VIOLATED or any(each.stopped in _ENDS_ALL for each in outcome.reasons)
+    announce_last("No stuck state", outcome, clock.observer)
     if is_over or (found := stall_in(spec, options, clock)) is None:
         return outcome
     if fails:

@@ -234,8 +234,10 @@ def test_a_list(snapshot: SnapshotAssertion) -> None:
 # Progress
 
 
-def test_progress_shows_phase_size_and_speed() -> None:
+def test_progress_shows_phase_size_and_speed(monkeypatch) -> None:
+    monkeypatch.setattr("time.monotonic", lambda: 0.0)
     shown = ProgressLine()
+    monkeypatch.setattr("time.monotonic", lambda: 1.5)
     shown.spec("published/kip-320")
     shown.phase("searching")
     assert shown.parts[0].startswith("published/kip-320: searching, ")

@@ -105,6 +105,13 @@ def test_the_cause_is_the_rule_that_differs_and_not_one_that_agrees():
     assert re.findall("{.*?}", " ".join(cause.sentences)) == ["{A, B}", "{A, B, C}"]
 
 
+def test_in_plain_python_the_line_is_the_return_that_is_taken():
+    shutil.copy("plain_quorum.py", "quorum.py")
+    cause = cause_of(replayed("design.toml", EARLY_COMMIT))
+    assert cause.line == "quorum.py:12"
+    assert re.findall("{.*?}", " ".join(cause.sentences)) == ["{A, B}", "{A, B, C}"]
+
+
 @pytest.mark.slow
 def test_a_deep_trace_loses_its_idle_steps_and_keeps_its_cause():
     long, clock = replayed("bug.toml", Path("long-run.txt").read_text().splitlines()), DEFAULTS.clock(SILENT)

@@ -82,8 +82,8 @@ def test_reports_go_where_they_are_wanted(monkeypatch: pytest.MonkeyPatch, tmp_p
     schema("result").validate(json.loads(Path("o/g.json").read_text(encoding="utf-8")))
     assert summary.read_text(encoding="utf-8") == f"before\n{Path('o/s.md').read_text(encoding='utf-8')}"
     pages = Path("o/pages/index.html").read_text(encoding="utf-8")
-    assert "1 of these is not what the spec expects" in pages
-    assert pages.count("expected: holds") == 1
+    assert "FAILED: 1 of" in pages
+    assert pages.count("<svg") == 1
     assert sorted(path.name for path in Path("tidegauge-out").glob("*unexpectedly*")) == [
         "specs-unexpectedly-violated-WeakIsr.json"
     ]

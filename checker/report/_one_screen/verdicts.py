@@ -30,5 +30,8 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
         text, previous = text.replace(previous, "within the same bounds") if previous else text, scope
         first, *rest = wrap(f"{one_line(found.name):{min(32, max(map(len, names)))}}  {text}", width - 2)
         yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
-        for note in (skips.get(found.name, ""), surprise(spec, found) and f"the spec expects: {surprise(spec, found)}"):
+        for note in (
+            skips.get(found.name, " ".join(found._provisos)),
+            surprise(spec, found) and f"the spec expects: {surprise(spec, found)}",
+        ):
             yield from wrapped(note, width, Style.WARNING, "    ")

@@ -19,8 +19,10 @@ from tidegauge.checker.trace._internal.reason import unit_of
 from tidegauge.checker.trace.trace import Trace
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language import SetValue
+from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.source_location import is_language
 from tidegauge.model.language._internal.updates import step_of
+from tidegauge.model.language._plain.flow import Flow
 from tidegauge.model.language.evaluate import Memo, evaluate, step_text
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.scalars import Scalarlike, Truth
@@ -59,6 +61,7 @@ class Calls:
     def __init__(self, protocol: Protocol, step: Step, state: State, files: Collection[Path]) -> None:
         self.results: dict[object, list[str]] = defaultdict(list)
         self.custom: list[tuple[str, str, str, list[tuple[object, int]]]] = []
+        self._returns: dict[Flow, int] = {}  # plain Python stages every `return`; this is the one that is taken
         self._state, self._memo = state, Memo()
         self._is_users = cache(lambda file: Path(file).resolve() in {each.resolve() for each in files})
         stager: Any = protocol._stagers.get(step.action)
@@ -75,15 +78,22 @@ class Calls:
         code, caller = frame.f_code, frame.f_back
         if code is step_of.__code__:  # a second run may follow, on values that no state has
             sys.setprofile(None)
+        if code is Flow.end.__code__ and caller and frame.f_locals["kind"] == "Return" and self._is_reached():
+            self._returns.setdefault(frame.f_locals["self"], caller.f_lineno)
         if event != "return" or not caller or is_language(code.co_filename) or is_language(caller.f_code.co_filename):
             return
         value = self._shown(result)
-        if self._is_users(code.co_filename):
+        if self._is_users(code.co_filename) and self._is_reached():
             sites = [(each.f_code, each.f_lineno) for each, _ in walk_stack(caller)]
             if not any(self._is_users(each.co_filename) for each, _ in sites):
-                line = SourceLocation(code.co_filename, frame.f_lineno if value else code.co_firstlineno).portable
+                taken = (self._returns.get(each) for each in frame.f_locals.values() if isinstance(each, Flow))
+                number = next(filter(None, taken), frame.f_lineno) if value else code.co_firstlineno
+                line = SourceLocation(code.co_filename, number).portable
                 self.custom.append((code.co_name, line, value, [(at, len(self.results[at])) for at in sites]))
         self.results[caller.f_code, caller.f_lineno].append(value)
+
+    def _is_reached(self) -> bool:
+        return bool(drafts and evaluate(drafts[-1]._scope, self._state, self._memo))
 
     def _shown(self, value: Any) -> str:
         """Its value in the state; empty if it has none."""
