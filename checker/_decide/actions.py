@@ -11,6 +11,7 @@ from typing import Final
 
 from tidegauge.checker._decide.deep import BRIEFLY
 from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.known_runs import stored_actions
 from tidegauge.checker._decide.searches import affordable, if_complete
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._evidence.verdict import Evidence, Exhausted
@@ -77,6 +78,8 @@ def actions(inquiry: Inquiry) -> Iterator[Evidence]:
     # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
     claimed = () if inquiry.allowed_idle or spec.document._is_shipped("never_enabled") else spec.never_enabled
     may_prove = inquiry.needs_proof or {*inquiry.protocol.invariant_names} - inquiry.expected_violated
+    if may_prove and spec.protocol_source.code:
+        yield stored_actions(inquiry)
     names = [*claimed, *(_touched(inquiry, spec) if may_prove else ())]
     with_steps = {step.action for step in protocol.steps}.intersection(names)
     yield Exhausted(inquiry.scope, [survey.disabled(name) for name in names if name not in with_steps])
@@ -104,10 +107,10 @@ def _touched(inquiry: Inquiry, spec: Spec) -> list[str]:
     from tidegauge.checker._show.calls import runs_custom_code
 
     protocol = inquiry.whole
-    names = [each.name for each in protocol.actions if each.name not in spec.never_enabled]
+    names = [each.name for each in protocol.actions if each.name not in {*spec.never_enabled, *inquiry.taken}]
     with inquiry.clock.phase("staging"), prints_aside():
         # A changed variable of Kafka can disable an action that has no custom code.
-        watches_all = RESTRICTS in spec.document.data and bool(design_of(spec).effects)
+        watches_all = names and RESTRICTS in spec.document.data and bool(design_of(spec).effects)
         usual = {each.name for each in protocol.actions if each.possible and watches_all}
         return [name for name in names if name in usual or runs_custom_code(protocol._stagers.get(name))]
 

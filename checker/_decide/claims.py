@@ -60,8 +60,8 @@ def certify_within_bounds(
 
 def certification(found: Certification, inquiry: Inquiry, diagnose: bool) -> Certification:
     """The diagnosis comes between a short attempt and a long one, which it may show to be useless."""
-    if (certificate := inquiry.pursue(plans.CERTIFY).shared(Proof).certificate) is None:
-        return _with_limit(found, inquiry)
+    if (certificate := inquiry.pursue(plans.DIAGNOSE if diagnose else plans.CERTIFY).shared(Proof).certificate) is None:
+        return with_refutations(found, inquiry)
 
     def with_evidence() -> Certification:
         return _with_limit(updated(found, inquiry.whole, certificate, inquiry.evidence), inquiry)

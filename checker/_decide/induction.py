@@ -6,12 +6,15 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from itertools import islice
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._decide.actions import Survey
+from tidegauge.checker._decide.deep import HUGE, before_search
 from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.known_runs import known_runs, stored_runs
+from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker._evidence.verdict import Inductive, Receipt
+from tidegauge.checker._evidence.verdict import Evidence, Inductive, Receipt
 from tidegauge.checker.cache import code_hash, key_of, version_of
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelFault
@@ -20,6 +23,8 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
     from tidegauge.checker.prove.induction import InductionCertificate
+
+_SMALL: Final = 10_000
 
 
 @dataclass
@@ -37,6 +42,17 @@ class Proof:
         for each in certificates(protocol, self.goals, self.inquiry.options, self.inquiry.clock):
             self.certificate = each
             yield Inductive.of(each, protocol, self.inquiry.spec)
+
+    def at_once(self) -> InductionCertificate | None:
+        """The certificate, unless a step breaks a goal or a lemma."""
+        from tidegauge.checker.prove._internal.rounds import Setback, certificates
+        from tidegauge.checker.prove.circuit import TooWide
+
+        inquiry = self.inquiry
+        with suppress(Setback, TooWide):
+            *_, last = certificates(inquiry.whole, self.goals, inquiry.options, inquiry.clock, is_hasty=True)
+            return last if last.in_domains and not last.dropped else None
+        return None
 
     def failed(self) -> InductionCertificate | None:
         """The certificate, made again if the store had only the result. None where induction does not apply."""
@@ -66,6 +82,39 @@ def induction(inquiry: Inquiry, rounds: int | None = None) -> Iterator[Inductive
     yield from _stored_or_proved(inquiry, whole, goals, rounds)
 
 
+def expected_proof(inquiry: Inquiry) -> Iterator[Inductive]:
+    """What a spec expects to hold usually does, and then needs no compiler if stored runs reach its witnesses. A small
+    model is searched sooner, and a huge one has too long a proof to risk."""
+    spec, whole, goals, watched = inquiry.spec, inquiry.whole, inquiry.provable, inquiry.watched
+    is_expected = spec and all(name in spec.expect for name in spec.invariants) and not inquiry.expected_violated
+    is_searched = inquiry.is_shipped or inquiry.sought or watched.progress or not _SMALL <= inquiry.size < HUGE
+    if is_searched or not (is_expected and goals and whole.lemma_sources and _can_move(whole)):
+        return
+    with inquiry.clock.phase("replaying"):
+        if len([*Replayer(watched).traces(stored_runs(), watched.witnesses)]) < len(watched.witnesses):
+            return
+    proof, cache = Proof(inquiry, goals), inquiry.options.kept()
+    if stored := recall(cache, key := key_of(proof.key(whole), "at once"), Receipt):
+        yield stored.proof(inquiry.scope_of(whole), goals)
+    elif certificate := proof.at_once():
+        remember(cache, key, Receipt(certificate, goals))
+        yield Inductive.of(certificate, whole, spec)
+
+
+def proof_or_bug(inquiry: Inquiry) -> Iterator[Evidence]:
+    """In a huge design, a bug is found sooner than what is left of the lemmas once one has failed."""
+    if inquiry.size < HUGE or not (inquiry.spec and inquiry.spec.code and inquiry.is_searchable):
+        return
+    proof = inquiry.shared(Proof)
+    proof.goals = inquiry.protocol.invariants
+    proof.certificate = proof.at_once()
+    if proof.certificate:
+        yield Inductive.of(proof.certificate, inquiry.whole, inquiry.spec)
+    else:
+        yield from known_runs(inquiry)
+        yield from before_search(inquiry)
+
+
 def idle_induction(inquiry: Inquiry) -> Iterator[Inductive]:
     if goals := inquiry.shared(Survey).goals:
         yield from _stored_or_proved(inquiry, inquiry.whole, goals, None)
@@ -75,7 +124,7 @@ def certified(inquiry: Inquiry) -> Iterator[Inductive]:
     """With a certificate that says what became of each lemma. Raises `TooWide`."""
     proof = inquiry.shared(Proof)
     proof.goals = inquiry.protocol.invariants
-    yield from proof.rounds(inquiry.whole)
+    yield from () if proof.certificate else proof.rounds(inquiry.whole)
 
 
 def _stored_or_proved(

@@ -18,6 +18,7 @@ from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.checker.trace import Trace, compact
 from tidegauge.model.errors import SpecError, TraceError
+from tidegauge.model.language.evaluate import Memo, enabled
 
 _MOST_CASTS: Final = 20
 
@@ -69,6 +70,18 @@ def stored_witnesses(inquiry: Inquiry) -> list[Evidence]:
     with inquiry.clock.phase("replaying"):
         traces = Replayer(inquiry.watched).traces(stored_runs(), goals) if (goals := inquiry.unreached) else ()
         return [inquiry.reached(each, QUICK) for each in traces]
+
+
+def stored_actions(inquiry: Inquiry) -> Evidence:
+    """Those that are enabled along the shipped runs, and so need no search."""
+    with inquiry.clock.phase("replaying"):
+        points = [*chain.from_iterable(map(Replayer(inquiry.protocol).follow, stored_runs()))]
+        seen = inquiry.taken.union(each.steps[-1].action for each in points if each.steps)
+        for state in {each.state for each in points}:
+            memo: Memo = {}
+            left = [step for step in inquiry.protocol.steps if step.action not in seen]
+            seen |= {step.action for step in left if enabled(step, state, memo)}
+    return inquiry.ran(seen)
 
 
 @cache

@@ -18,7 +18,7 @@ from tidegauge.checker._decide.deep import (
     width,
     witnesses,
 )
-from tidegauge.checker._decide.induction import certified, idle_induction, induction
+from tidegauge.checker._decide.induction import certified, expected_proof, idle_induction, induction, proof_or_bug
 from tidegauge.checker._decide.inquiry import Method
 from tidegauge.checker._decide.known_runs import known_runs
 from tidegauge.checker._decide.learning import idle_learning, learning, recalled_lemmas
@@ -46,8 +46,9 @@ _IF_UNPROVED: Final = (recalled_lemmas, failed_step, second_search, *SHORT_TURNS
 _IDLE_TURN: Final = partial(idle_learning, work=6_000)
 _IF_UNSEEN: Final = (_IDLE_TURN, actions_after_learning)
 
-AUTO: Final = (short_search, actions, induction, *_IF_UNPROVED, *_IF_UNSEEN, witnesses, remaining_search)
-QUICK: Final = (known_runs, before_search, short_search, before_proof, *AUTO[1:])
+_FROM_PROOF_ON: Final = (actions, induction, *_IF_UNPROVED, *_IF_UNSEEN, witnesses, remaining_search)
+AUTO: Final = (expected_proof, short_search, *_FROM_PROOF_ON)
+QUICK: Final = (known_runs, expected_proof, before_search, short_search, before_proof, *_FROM_PROOF_ON)
 #: At the sizes that `sizes/` chooses: a breadth-first search, the start of a proof, and where induction fails.
 FIRST_LOOK: Final = (first_look,)
 ONE_SIZE: Final = (actions, induction, witnesses, search_if_proved)
@@ -56,6 +57,7 @@ DEEP: Final = (brief_width,)
 PROOF_FIRST: Final = (actions, induction, witnesses, remaining_search)
 
 CERTIFY: Final = (certified, recalled_lemmas, known_runs, short_search, failed_step, *SHORT_TURNS)
+DIAGNOSE: Final = (proof_or_bug, *CERTIFY)
 CERTIFY_FURTHER: Final = (*LONG_TURNS, diagnosis, last_search)
 #: Learned lemmas are for one size, so a proof for all sizes has no use for them.
 REFUTE: Final = (known_runs, short_search, partial(width, states=MOST_SAMPLED), smaller_bounds, last_search)

@@ -8,7 +8,7 @@ a value outside its domain is a model error and has no successor; whether that c
 from __future__ import annotations
 
 import enum
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import InitVar, dataclass, field, replace
 from itertools import zip_longest
 from math import factorial, prod
@@ -105,6 +105,7 @@ def prove_inductive(
     workers: int = 1,
     observer: Observer = SILENT,
     cache: Cache = NO_CACHE,
+    _on_drop: Callable[[], None] | None = None,
 ) -> InductionCertificate:
     """The largest inductive subset, together with what is `given`. `budget` is in conflicts for each question. With
     `symmetry`, one step stands for all that are proved to differ from it in names only. The result does not depend on
@@ -129,7 +130,7 @@ def prove_inductive(
     problem = Problem.of(protocol.cells, steps, known.expr, claims, budget)
     with StepPool(problem, workers, now=now) as pool:
         asked = StepCache(cache, problem, pool) if cache.directory else pool
-        kept, broken, escape = _fixed_point(protocol, steps, known.expr, claims, asked, observer)
+        kept, broken, escape = _fixed_point(protocol, steps, known.expr, claims, asked, observer, _on_drop)
     lost = (each for each in (*dropped, *broken) if each.name != NORMAL_FORM)
     named = {each.name: each for each in candidates}
     return InductionCertificate(
@@ -194,6 +195,7 @@ def _fixed_point(
     claims: Sequence[Predicate],
     pool: StepPool | StepCache,
     observer: Observer,
+    on_drop: Callable[[], None] | None,
 ) -> tuple[list[Predicate], list[Dropped], Dropped | None]:
     """The claims that every step preserves, those dropped on the way, and a step that may leave a domain."""
     order, kept = _spread(steps), tuple(range(len(claims)))
@@ -208,6 +210,8 @@ def _fixed_point(
         if DOMAINS in failures:
             escape = escape or _confirmed(protocol, step, assumed, None, failures[DOMAINS])
         if broken := [index for index in kept if index in failures]:
+            if on_drop:
+                on_drop()
             dropped += [_confirmed(protocol, step, assumed, claims[index], failures[index]) for index in broken]
             kept = tuple(index for index in kept if index not in failures)
             # Every step must be checked again. This one is likely to break more, and those just checked are not.

@@ -7,12 +7,18 @@ from dataclasses import replace
 from typing import Final
 
 from tidegauge.checker._decide.bounded import at_own_bounds
+from tidegauge.checker._decide.plans import Command
 from tidegauge.checker._decide.sizes.question import LIMITS, MOST_RECORDS, Question, resized
+from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._evidence.verdict import Evidence
-from tidegauge.checker.exercise import with_thresholds
+from tidegauge.checker.cache import key_of, source_hash
+from tidegauge.checker.exercise import with_situations, with_thresholds
 from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.options import SEARCH
+from tidegauge.checker.observer import Clock
+from tidegauge.checker.options import SEARCH, Options
+from tidegauge.checker.outcome import Outcome
+from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.verdict import Verdict
 
@@ -34,7 +40,7 @@ def liveness(question: Question) -> Iterator[Evidence]:
     largest, has_threshold = question.largest_number, question.has_threshold
     long_logs = dict.fromkeys(("log_size", "records"), max(_LONG_LOG, min(largest + 2, MOST_RECORDS)))
     for bounds in (long_logs | {"epochs": 2}, *[_BETWEEN] * has_threshold, {}):
-        outcome = at_own_bounds(resized(spec, LIVENESS | bounds, names), options, clock, command)
+        outcome = _stored_or_searched(resized(spec, LIVENESS | bounds, names), options, clock, command)
         if outcome.verdict is not Verdict.HOLDS:
             break
     if has_threshold and outcome.verdict is Verdict.HOLDS:
@@ -44,3 +50,15 @@ def liveness(question: Question) -> Iterator[Evidence]:
     for stopped in (each.stopped for each in outcome.reasons if each.stopped and each.stopped in LIMITS):
         raise LimitReached(stopped)
     yield from ()
+
+
+def _stored_or_searched(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
+    with clock.phase("staging"):
+        content = with_situations(spec.window().protocol()).content_hash
+    asked = content, spec.stated_bounds(), options.max_states, options.depth
+    if stored := recall(options.kept(), key := key_of(source_hash(), repr(asked)), Outcome):
+        return replace(stored, _spec=spec, phases=clock.seconds)
+    outcome = at_own_bounds(spec, options, clock, command)
+    if outcome.verdict is Verdict.HOLDS and outcome._spec is spec:
+        remember(options.kept(), key, replace(outcome.without_traces(), _spec=None))
+    return outcome

@@ -8,12 +8,16 @@ from tidegauge.checker.prove.induction import IN_DOMAINS, Dropped, Reason
 from tidegauge.checker.prove.inductive_step import DOMAINS, Problem, StepPool
 from tidegauge.checker.prove.normal_form import normal_form
 from tidegauge.checker.prove.sat import BUDGET
+from tidegauge.model.language.expr import conjunction
 from tidegauge.model.language.protocol import Predicate, Protocol, Step
 
 
-def first_failure(protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step]) -> Dropped | None:
+def first_failure(
+    protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step], assumed: Sequence[Predicate] = ()
+) -> Dropped | None:
     """All claims are assumed, so the failure is no consequence of another."""
-    problem = Problem.of(protocol.cells, steps, normal_form(protocol.cells), claims, BUDGET)
+    known = conjunction((normal_form(protocol.cells), *(each.expr for each in assumed)))
+    problem = Problem.of(protocol.cells, steps, known, claims, BUDGET)
     with StepPool(problem, 1) as pool:
         for step in steps:
             for index, state in pool.check([step.number], tuple(range(len(claims)))).items():

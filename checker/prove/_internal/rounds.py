@@ -2,18 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import count
 
 from tidegauge.checker.observer import Clock, Observer
 from tidegauge.checker.options import Options
+from tidegauge.checker.prove._internal.first_failure import first_failure
 from tidegauge.checker.prove.answers import Proved
 from tidegauge.checker.prove.induction import InductionCertificate, prove_inductive, with_consequences
 from tidegauge.checker.prove.sat import BUDGET, SatSolver
 from tidegauge.checker.prove.symbolic import arbitrary
-from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.expr import Expr, cells_read
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 
@@ -23,21 +24,31 @@ def prove_as_asked(
     options: Options,
     observer: Observer,
     given: InductionCertificate | None = None,
+    on_drop: Callable[[], None] | None = None,
 ) -> InductionCertificate:
     """`prove_inductive` with the symmetry, workers and cache of the options."""
-    symmetry, workers, cache = options.symmetry != "off", options.workers, options.kept()
-    return prove_inductive(
-        protocol, candidates, given=given, symmetry=symmetry, workers=workers, observer=observer, cache=cache
-    )
+    prove = partial(prove_inductive, symmetry=options.symmetry != "off", workers=options.workers, cache=options.kept())
+    return prove(protocol, candidates, given=given, observer=observer, _on_drop=on_drop)
+
+
+class Setback(Exception):  # not an error: a bug has become likelier than a proof
+    """Ends a hasty proof at the first claim that a step breaks."""
+
+
+def _give_up() -> None:
+    raise Setback
 
 
 def certificates(
-    protocol: Protocol, goals: Sequence[Predicate], options: Options, clock: Clock
+    protocol: Protocol, goals: Sequence[Predicate], options: Options, clock: Clock, is_hasty: bool = False
 ) -> Iterator[InductionCertificate]:
     """Ever stronger certificates. The lemmas come first, as they usually imply the goals; if they do not, whatever is
     left is tried alone, and then together with all the protocol's invariants."""
-    prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer)
+    on_drop = _give_up if is_hasty else None
+    prove = partial(prove_as_asked, protocol, options=options, observer=clock.observer, on_drop=on_drop)
     with clock.phase("proving lemmas"):
+        if is_hasty and _breaks_own_goal(protocol, goals):
+            raise Setback
         lemmas = prove(protocol.lemmas)
         first = with_consequences(protocol, lemmas, goals, _now=lemmas._now)
     yield first
@@ -51,6 +62,14 @@ def certificates(
             if len(few) < len(left) and (second.dropped or not second.in_domains):
                 second = prove(left, given=first)
         yield second
+
+
+def _breaks_own_goal(protocol: Protocol, goals: Sequence[Predicate]) -> bool:
+    """Shipped lemmas say little about a user's invariants. So one step of each action is tried before any lemma."""
+    own = [each for each in goals if not (each.place and each.place.is_ours)]
+    read = {cell for each in own for cell in cells_read(each.expr)}
+    steps = {step.action: step for step in protocol.steps if any(each.cell in read for each in step.updates)}
+    return bool(steps and first_failure(protocol, own, [*steps.values()], assumed=(*protocol.lemmas, *goals)))
 
 
 def confirmed(
