@@ -1,0 +1,66 @@
+"""The cheap question comes first, and none is asked twice. Neither changes a verdict."""
+
+import json
+import shutil
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+from source_tree import ROOT
+from tiny_protocols import source
+
+from tidegauge.checker._decide import deep, induction
+from tidegauge.checker._decide.sizes import liveness
+from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.verdict import Verdict
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+
+def design(limit, lemma):
+    text = f"var n: Range(0, 9)\naction up: s.n < {limit} -> s.n += 1\nlemma low: {lemma}\ninvariant safe: s.n < 5"
+    Path("own.py").write_text(source(text))
+    Path("own.toml").write_text(
+        'title = "t"\nprotocol = "own.py:tiny"\ninvariants = ["Safe"]\nexpect = { Safe = "holds" }'
+    )
+    return "own.toml"
+
+
+#: A right design, one with a false lemma, and wrong ones in which a lemma or only the goal fails.
+DESIGNS = [(3, "s.n < 4"), (3, "s.n < 2"), (7, "s.n < 4"), (7, "s.n < 8")]
+
+
+@pytest.mark.parametrize(("limit", "lemma"), DESIGNS)
+def test_an_expected_proof_comes_before_any_search(limit, lemma, monkeypatch):
+    monkeypatch.setattr(induction, "_SMALL", 0)
+    spec = load_spec(Path(design(limit, lemma)))
+    for cache in (True, True, False):
+        outcome = check(spec, replace(DEFAULTS, method="quick", cache=cache))
+        assert outcome.verdict is (Verdict.HOLDS if limit == 3 else Verdict.VIOLATED)
+    assert ("compiling" in outcome.phases) == ((limit, lemma) != DESIGNS[0])
+
+
+@pytest.mark.parametrize(("limit", "lemma"), DESIGNS)
+def test_certify_turns_to_the_bug_of_a_huge_design_at_the_first_failure(limit, lemma, monkeypatch):
+    usual = tidegauge("certify", design(limit, lemma), "--workers=1")
+    for module in (induction, deep):
+        monkeypatch.setattr(module, "HUGE", 0)
+    ended = tidegauge("certify", "own.toml", "--workers=1", "--json=-")
+    schema("result").validate(document := json.loads(ended.out))
+    assert (ended.code, bool(document["lemmas"])) == (usual.code, limit == 3)
+
+
+@pytest.mark.slow
+def test_liveness_is_searched_once_for_each_policy(monkeypatch):
+    def verdict(name):
+        shutil.copy(ROOT / "tests/data/policies" / name, "policy.py")
+        ended = tidegauge("check", "--policy=policy.py", "--invariant=TruncationEnds", "--workers=1", "--json=-")
+        return ended.code, json.loads(ended.out)["invariants"]
+
+    right = verdict("rewritten.py")
+    assert (right[0], verdict("asks_forever.py")[0]) == (0, 1)
+    monkeypatch.delattr(liveness, "at_own_bounds")
+    assert verdict("rewritten.py") == right
