@@ -110,7 +110,8 @@ docs: $(INSTALLED) ## regenerate the manual's tables and the index of counterexa
 	$(BIN)/python tests/support/doc_tables.py
 
 bench: $(INSTALLED) ## search rates and time to verdict, beside a peer and, with BESIDE=DIR, another checkout
-	$(BIN)/python benchmarks/verdict.py $(if $(BESIDE),--beside "$(BESIDE)")
+	$(BIN)/python benchmarks/everyday.py $(if $(BESIDE),--beside "$(BESIDE)")
+	$(BIN)/python benchmarks/rate.py $(if $(BESIDE),--beside "$(BESIDE)")
 	$(BIN)/python benchmarks/reductions.py
 	$(BIN)/python benchmarks/assess.py
 	$(BIN)/python benchmarks/beside_tlc.py

@@ -1,12 +1,9 @@
 """The search rate on the Kafka model, and CPU time and peak memory from command to verdict.
 
-    python benchmarks/verdict.py [--beside CHECKOUT] [--repeat N] [CASE...]
+    python benchmarks/rate.py [--beside CHECKOUT] [--repeat N] [CASE...]
 
     kafka      the complete search of kafka-4-merged.toml, with symmetry and reductions
     kip-320    the complete search of published/kip-320 at (3,3,3,4), with symmetry
-    overview   tidegauge overview
-    shallow    shallow/shallow.toml, which one step violates: the default method beside --method search --fail-fast
-    edit       the spec of `tidegauge new --mechanism`, as after an edit: only the search loop is cached
 
 Every command is a new process with one worker, and starts with an empty cache. The searches are run again with the
 cache that this leaves. The rate is stored states per CPU second of the last search, with whatever it compiles on its
@@ -19,7 +16,6 @@ import argparse
 import json
 import os
 import resource
-import shutil
 import subprocess
 import sys
 from collections.abc import Iterator, Sequence
@@ -34,14 +30,11 @@ KIP_320 = ("--log-size", "3", "--records", "3", "--epochs", "4", "--no-reduction
 CASES = {
     "kafka": ("check", str(ROOT / "benchmarks/kafka-4-merged.toml"), "--json", "result.json"),
     "kip-320": ("check", str(ROOT / "specs/published/kip-320.toml"), *KIP_320, "--json", "result.json"),
-    "overview": ("overview",),
-    "edit": ("check", "edited/edited.toml"),
-    "shallow": ("check", str(ROOT / "benchmarks/shallow/shallow.toml"), "--no-cache"),
 }
 
 
 class Run(NamedTuple):
-    """CPU seconds, child processes included; the peak of the largest process; and the last search, if one is wanted."""
+    """CPU seconds, child processes included; the peak of the largest process; and the last search."""
 
     seconds: float
     mebibytes: float
@@ -52,13 +45,12 @@ class Run(NamedTuple):
 def command(checkout: Path, folder: Path, words: Sequence[str]) -> Run:
     """Ends the benchmark unless the command gives a verdict."""
     environment = {"PYTHONPATH": str(checkout), "PYTHONDONTWRITEBYTECODE": "", "TIDEGAUGE_CACHE_DIR": f"{folder}/cache"}
-    line = [sys.executable, __file__, "--measure", *words]
+    python = sys.executable if checkout == ROOT else str(checkout / ".venv/bin/python")
+    line = [python, __file__, "--measure", *words]
     ended = subprocess.run(line, cwd=folder, env=os.environ | environment, capture_output=True, text=True, check=False)
     if ended.returncode:
         sys.exit(f"{checkout}: tidegauge {' '.join(words)} failed\n{ended.stdout}{ended.stderr}")
     seconds, mebibytes, searching = map(float, ended.stdout.splitlines()[-1].split())
-    if "--json" not in words:
-        return Run(seconds, mebibytes, 0, 0.0)
     explored = json.loads((folder / "result.json").read_text(encoding="utf-8"))["explored"]
     if not explored["complete"]:
         sys.exit(f"{checkout}: the search of tidegauge {' '.join(words)} is not complete")
@@ -69,26 +61,17 @@ def runs_of(case: str, checkout: Path) -> Iterator[tuple[str, Run]]:
     words = [*CASES[case], "--workers", "1"]
     with TemporaryDirectory(prefix="tidegauge-bench-") as name:
         folder = Path(name)
-        if case == "edit":
-            command(checkout, folder, ["new", "edited", "--mechanism"])
-            command(checkout, folder, words)
-            for kind in (folder / "cache").iterdir():
-                if kind.name != "loop":
-                    shutil.rmtree(kind)
-        yield "cold", command(checkout, folder, words)
-        if case == "shallow":
-            yield "plain", command(checkout, folder, [*words, "--method", "search", "--fail-fast"])
-        if "--json" in words:
-            yield "warm", command(checkout, folder, words)
+        for cache in ("cold", "warm"):
+            yield cache, command(checkout, folder, words)
 
 
 def show(case: str, cache: str, found: Sequence[Sequence[Run]]) -> None:
     ours, *others = (Run._make(map(median, zip(*runs, strict=True))) for runs in found)
     for name, run in zip(("this", "other"), (ours, *others), strict=False):
-        search = f"{run.states:13,.0f} {run.rate:13,.0f}" if run.states else ""
+        search = f"{run.states:13,.0f} {run.rate:13,.0f}"
         print(f"{case:9} {cache:5} {name:8} {run.seconds:7.1f} {run.mebibytes:7,.0f} {search}".rstrip())
     for other in others:
-        search = f"{ours.states / other.states:13.2f} {ours.rate / other.rate:13.2f}" if other.states else ""
+        search = f"{ours.states / other.states:13.2f} {ours.rate / other.rate:13.2f}"
         ratios = f"{ours.seconds / other.seconds:7.2f} {ours.mebibytes / other.mebibytes:7.2f} {search}"
         print(f"{case:9} {cache:5} {'ratio':8} {ratios}".rstrip())
     sys.stdout.flush()
@@ -103,8 +86,8 @@ def main() -> None:
     if unknown := [case for case in arguments.cases if case not in CASES]:
         parser.error(f"unknown case {unknown[0]}; choose from {', '.join(CASES)}")
     checkouts = [ROOT, *([arguments.beside.resolve()] if arguments.beside else [])]
-    if not (checkouts[-1] / "tidegauge/checker").is_dir():  # the installed version would be measured instead
-        parser.error(f"{checkouts[-1]} is not a checkout of tidegauge")
+    if arguments.beside and not (checkouts[-1] / ".venv").is_dir():  # its dependencies may differ
+        parser.error(f"run make install in {checkouts[-1]} first")
     print(f"{'case':9} cache checkout {'CPU s':>7} {'MiB':>7} {'states':>13} {'states/s':>13}", flush=True)
     for case in arguments.cases or CASES:
         found: dict[str, list[list[Run]]] = {}
@@ -113,9 +96,6 @@ def main() -> None:
                 found.setdefault(cache, [[] for _ in checkouts])[number].append(run)
         for cache, runs in found.items():
             show(case, cache, runs)
-        if "plain" in found:
-            default, plain = (median(run.seconds for run in found[each][0]) for each in ("cold", "plain"))
-            print(f"{case:9} the default method takes {default / plain:.2f} times as long as the plain search (aim: 2)")
 
 
 # In the process of a command
@@ -144,7 +124,7 @@ def measure(words: Sequence[str]) -> None:
     code = run(list(words))
     peak = max(usage.ru_maxrss for usage in _usages()) / (2**20 if sys.platform == "darwin" else 2**10)
     print(f"\n{_cpu_seconds()} {peak} {spent['searching']}", flush=True)
-    os._exit(0 if code == 1 else int(code))  # a violation is a verdict too
+    os._exit(int(code))
 
 
 def _usages() -> list[resource.struct_rusage]:

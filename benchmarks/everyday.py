@@ -1,0 +1,158 @@
+"""CPU time and peak memory of everyday commands, beside another installation.
+
+    python benchmarks/everyday.py [--beside CHECKOUT] [SERIES...]
+
+A series starts with an empty cache, and its commands share that cache. Each has one worker, and its result is checked.
+The two installations take turns several times a second, since a shared machine's speed drifts. CHECKOUT needs a .venv.
+The series `recovery`, `again`, `assess` and `readme` run only when named. `readme` has two workers and gives wall time.
+"""
+
+from __future__ import annotations
+
+import argparse
+import os
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from collections import deque
+from collections.abc import Generator, Sequence
+from pathlib import Path
+from statistics import geometric_mean
+from tempfile import TemporaryDirectory
+from typing import NamedTuple
+
+ROOT = Path(__file__).resolve().parents[1]
+_TURN = 0.25
+
+
+class Case(NamedTuple):
+    """The output must match `says`. An `edit` comes first: a file, its old text and its new text."""
+
+    name: str
+    command: str
+    code: int = 0
+    says: str = ""
+    edit: tuple[str, str, str] | None = None
+
+
+class Cost(NamedTuple):
+    """Child processes are included."""
+
+    cpu: float
+    wall: float
+    mebibytes: float
+
+
+def edited(case: Case, file: str, old: str, new: str, steps: int = 0) -> list[Case]:
+    """The case, and the same after an edit. With `steps`, that gives another counterexample."""
+    after = case._replace(name=f"{case.name}-edit", edit=(file, old, new))
+    return [case, after._replace(code=1, says=f"in {steps} steps") if steps else after]
+
+
+PROVED = "Durability holds, proved"
+KIP_101 = Case("kip-101", "check --policy kip-101", 1, "in 12 steps")
+EXPORT = Case("export", "export tidegauge-out/strong-policy-kip-101-Durability.json -o out.svg")
+KIP_279 = Case("kip-279", "check --policy kip-279", 0, PROVED)
+# `check --policy FILE` also looks for a stuck state, which 0.5 did not.
+RIGHT = Case("right", "check right.toml", 0, f"{PROVED}.*TruncationEnds holds")
+GATE = Case("gate", "gate mine --strict")
+MECHANISM = "joins/mechanism.py"
+EVERYDAY = {
+    "tiny": edited(Case("tiny", "check election.toml"), "election.py", "2 * votes", "3 * votes", 4),
+    "kip-101": [KIP_101, EXPORT],
+    "kip-279": [KIP_279],
+    "wrong": edited(
+        Case("wrong", "check --policy wrong.py", 1, "in 12 steps"), "wrong.py", "offset,", "offset + 1,", 10
+    ),
+    "right": edited(RIGHT, "right.py", "own.epoch ==", "own.epoch >="),
+    "gate": [GATE],
+    "joins": edited(Case("joins", "check joins/joins.toml", 1, "in 6 steps"), MECHANISM, "offset ==", "offset >="),
+    "fixed": edited(Case("fixed", "check joins/fixed.toml", 0, PROVED), MECHANISM, "size >= 2", "size >= 3"),
+    "certify": [Case("certify", "certify current/kafka-fixed")],
+    "overview": [Case("overview", "overview", 0, "kip-101 violated, 12 steps.*kip-279 proved")],
+}
+ASSESS = "assess --kafka 4.3 --set replication.factor=3 --set min.insync.replicas=2"
+OWN = [Case("new", "new own"), Case("policy", "check --policy own/policy.py"), Case("gate", "gate own --strict")]
+SERIES = EVERYDAY | {
+    "recovery": [Case("recovery", "check right.toml --invariant Recoverability", 0, "Recoverability holds")],
+    "again": [Case("policy", "check --policy mine/policy.py"), GATE, GATE._replace(name="gate-again")],
+    "assess": [Case("assess", ASSESS), Case("assess-again", ASSESS)],
+    "readme": [KIP_101, EXPORT, KIP_279, *OWN],
+}
+
+
+def turns(python: str, folder: Path, case: Case, workers: int) -> Generator[Cost | None, None, None]:
+    """Runs the command for one turn at a time, and yields its cost after the last."""
+    if case.edit:
+        path, (old, new) = folder / case.edit[0], case.edit[1:]
+        if old not in path.read_text():
+            sys.exit(f"{case.edit[0]} lacks {old!r}")
+        path.write_text(path.read_text().replace(old, new))
+    line = [python, "-m", "tidegauge.checker.cli", *case.command.split()]
+    line += [] if case.name in ("export", "new") else [f"--workers={workers}"]
+    settings = os.environ | {"TIDEGAUGE_CACHE_DIR": f"{folder}/cache", "PYTHONDONTWRITEBYTECODE": "", "PYTHONPATH": ""}
+    with (folder / "output").open("w") as output:
+        process = subprocess.Popen(line, cwd=folder, env=settings, stdout=output, stderr=output, process_group=0)
+    wall, since = 0.0, time.monotonic()
+    try:
+        while not (ended := os.wait4(process.pid, os.WNOHANG))[0]:
+            if (spent := time.monotonic() - since) > _TURN:
+                os.killpg(process.pid, signal.SIGSTOP)
+                yield None
+                os.killpg(process.pid, signal.SIGCONT)
+                wall, since = wall + spent, time.monotonic()
+            time.sleep(0.02)
+    except BaseException:
+        os.killpg(process.pid, signal.SIGKILL)
+        raise
+    process.returncode, usage, text = os.waitstatus_to_exitcode(ended[1]), ended[2], (folder / "output").read_text()
+    if process.returncode != case.code or not re.search(case.says, " ".join(text.split())):
+        sys.exit(f"{' '.join(line)} has another result, with exit code {process.returncode}:\n{text}")
+    peak = usage.ru_maxrss / (2**20 if sys.platform == "darwin" else 2**10)
+    yield Cost(usage.ru_utime + usage.ru_stime, wall + time.monotonic() - since, peak)
+
+
+def costs(runs: Sequence[Generator[Cost | None, None, None]]) -> list[Cost]:
+    waiting, found = deque(runs), {}
+    try:
+        while waiting:
+            if cost := next(run := waiting.popleft()):
+                found[run] = cost
+            else:
+                waiting.append(run)
+    finally:
+        for run in runs:
+            run.close()
+    return [found[run] for run in runs]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("series", nargs="*", metavar="SERIES", help=", ".join(SERIES))
+    parser.add_argument("--beside", type=Path, metavar="CHECKOUT")
+    given = parser.parse_args()
+    pythons = [sys.executable, *([str(given.beside.resolve() / ".venv/bin/python")] if given.beside else [])]
+    for missing in [*{*given.series} - {*SERIES}, *(each for each in pythons if not Path(each).exists())]:
+        parser.error(f"there is no {missing}")
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that no paused process stays behind
+    ratios = []
+    print(f"{'':12}{'MiB':>6}{'seconds':>9}" + f"{'other':>9}{'speed-up':>10}" * bool(given.beside))
+    for name in given.series or EVERYDAY:
+        with TemporaryDirectory(prefix="tidegauge-bench-") as top:
+            folders = [shutil.copytree(ROOT / "tests/data/everyday", Path(top, str(n))) for n in range(len(pythons))]
+            workers = 2 if name == "readme" else 1
+            for case in SERIES[name]:
+                found = costs([turns(*each, case, workers) for each in zip(pythons, folders, strict=True)])
+                ours, *others = (each.cpu if workers == 1 else each.wall for each in found)
+                ratios += [each / ours for each in others if name in EVERYDAY]
+                beside = "".join(f"{each:9.1f}{each / ours:10.2f}" for each in others)
+                print(f"{case.name:12}{found[0].mebibytes:6.0f}{ours:9.1f}{beside}", flush=True)
+    if ratios:
+        print(f"geometric mean: {geometric_mean(ratios):.2f}")
+
+
+if __name__ == "__main__":
+    main()
