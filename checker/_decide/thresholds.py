@@ -29,7 +29,7 @@ def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, 
         return None if larger is None else {site for site, margin in own.items() if larger.get(site, margin) < margin}
 
     # One staging clears most designs. A custom protocol's bounds may include the threshold itself.
-    suspects, found = nearer(*bounds) if traits.is_shipped else None, dict[str, Exercise]()
+    suspects, found = nearer(*bounds) if traits.is_shipped or traits.edits() else None, dict[str, Exercise]()
     for owner, site in own if suspects is None else filter(suspects.__contains__, own):
         # A bound that rises as the partner of another comes first, since it may be enough.
         singly = sorted(bounds, key=lambda name: name not in partners.values())
@@ -47,7 +47,9 @@ def _margins(spec: Spec, bounds: Mapping[str, int]) -> dict[tuple[str, Site], in
     """Of the actions and the selected properties. None if the code does not take these bounds."""
     try:
         with sized_for_proofs():
-            kept = (spec._resized(bounds) if bounds else spec.window()).full_protocol()._margins
+            sized = spec._resized(bounds) if bounds else spec.window()
+            edits = None if spec.user_invariants or spec.queries else traits_of(sized.protocol_source).edits()
+            kept = (edits.as_written() if edits else sized.full_protocol())._margins
     except (ModelError, ModelFault, SpecError, UsageError):
         return None
     owners = (ACTIONS, *spec.invariants)

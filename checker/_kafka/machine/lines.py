@@ -32,6 +32,8 @@ def _statements(body: Sequence[ast.stmt], owner: str = "") -> Iterator[_Statemen
             switches = ((name, each) for name, each in defaults if each and not ast.unparse(each).isdigit())
             yield from (_statement(name.arg, each, [each]) for name, each in switches)
             yield from _statements(node.body)
+        elif isinstance(node, ast.Import | ast.ImportFrom):  # loading a file rewrites them
+            continue
         elif not (isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant)):
             parts = list(ast.iter_child_nodes(node))
             name = owner or str(getattr(node, "name", "") or getattr(next(iter(parts), None), "id", ""))
@@ -77,6 +79,10 @@ class Lines:
     def of_effect(self, step: Step, twin: Step | None, cells: Collection[int]) -> SourceLocation:
         updates = (*step.updates, *(twin.updates if twin else ()))
         return self.behind(step.action, [each.place for each in updates if each.cell in cells])
+
+    def involves_edit(self, file: str, line: int) -> bool:
+        """Whether the function around the line, or anything that it uses, is edited."""
+        return file != self._file or bool(self._used_by({each.owner for each in self._own if line in each.lines}))
 
     def _used_by(self, names: set[str]) -> list[_Statement]:
         while not (found := [each for each in self._edits.values() if each.owner in names]):

@@ -31,6 +31,11 @@ def full_model(bounds: Bounds, on_fetch: bool) -> KafkaSource:
     return replace(kafka_source(Table(document, (), dict(document.data))), size=bounds)
 
 
+@lru_cache(maxsize=4)
+def _original(on_fetch: bool, **bounds: int) -> Protocol:
+    return replication(load_policy(POLICY), fencing=True, on_fetch=on_fetch, **bounds)
+
+
 def variable_of(cell: Cell) -> str:
     """`replicas.log.id`, for any replica and offset."""
     return ".".join(part.name for part in cell.path.parts if isinstance(part, Field))
@@ -62,7 +67,7 @@ class Pair:
     def __init__(self, copy: Protocol, bounds: dict[str, int], place: SourceLocation | None) -> None:
         on_fetch = "fetch_diverging" in copy.action_named and "ask_and_truncate" not in copy.action_named
         self.copy, self.kafka = copy, full_model(Bounds(**bounds), on_fetch)
-        self.original = replication(load_policy(POLICY), fencing=True, on_fetch=on_fetch, **bounds)
+        self.original = _original(on_fetch, **bounds)
         #: The copy's number for each cell of the original.
         self.shared = _shared(self.original, copy, place)
         self.moved = moved(self.original.expressions(), self.original, copy)

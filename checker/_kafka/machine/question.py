@@ -126,6 +126,8 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
 
 def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.Expr]]:
     own, usual = ({each.cell: each.value for each in one.updates} for one in (step, twin))
+    works = (ex.negate(error) for each in step.updates for error, _ in each.errors)  # a check reports model errors
+    both = ex.conjunction((step.enabled, twin.enabled, *works))
     for cell in (pair.copy.cells[at] for at in pair.shared if own.get(at) is not usual.get(at)):
         new, old = own.get(cell.number, cell.read()), usual.get(cell.number, cell.read())
         name, harm = variable_of(cell), ex.TRUE
@@ -141,7 +143,7 @@ def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.
             why, harm = "which stands for a request in flight", old
         else:
             continue
-        states = ex.conjunction((step.enabled, twin.enabled, ex.negate(ex.equal(new, old)), harm))
+        states = ex.conjunction((both, ex.negate(ex.equal(new, old)), harm))
         yield declared_as(cell), f"differ from the original in {declared_as(cell)}, {why}", states
 
 

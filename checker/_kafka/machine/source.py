@@ -5,7 +5,7 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
-from functools import lru_cache
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, Final
 
@@ -13,7 +13,7 @@ from tidegauge.checker._kafka.machine.lines import ORIGINAL, Lines
 from tidegauge.checker._kafka.machine.original import POLICY, Pair, full_model
 from tidegauge.checker._kafka.machine.variant import as_variant
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
-from tidegauge.checker.spec.protocol_source import option_of
+from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError
 from tidegauge.model.kafka import Bounds
@@ -41,7 +41,19 @@ class MachineSource(UserSource):
         return self._parts()[0]
 
     def lines(self) -> Lines:
-        return Lines(self.path, self._syntax())
+        return _lines(UserSource(self.name, self.path, self.function), self._definition())
+
+    @prints_aside()
+    def as_written(self) -> Protocol:
+        full_model(Bounds(**self.size), False)._require_size()
+        needs_policy = _defaults(self._definition()).get("policy") is inspect.Parameter.empty
+        copy = self._called_with({"policy": load_policy(POLICY)} if needs_policy else {})
+        is_users = cache(self.lines().involves_edit)  # the original's own thresholds are not reported
+        margins = {
+            owner: {site: each for site, each in sites.items() if any(is_users(*call[:2]) for call in site[1])}
+            for owner, sites in copy._margins.items()
+        }
+        return replace(copy, _margins=margins)
 
     def protocol(self) -> Protocol:
         pair, variant = self._parts()
@@ -55,16 +67,19 @@ class MachineSource(UserSource):
         return super().with_bounds(changes, owner)
 
     def _parts(self) -> tuple[Pair, Protocol]:
-        full_model(Bounds(**self.size), False)._require_size()
         return _staged(replace(self, is_original=False), self._definition())
 
 
 @lru_cache(maxsize=8)
 def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, Protocol]:
     """An edit of the file gives another `function`."""
-    policy = {"policy": load_policy(POLICY)} if _defaults(function).get("policy") is inspect.Parameter.empty else {}
-    pair = Pair(source._called_with(policy), source.size, definition(function))
+    pair = Pair(source.as_written(), source.size, definition(function))
     return pair, as_variant(pair, definition(function))
+
+
+@lru_cache(maxsize=2)
+def _lines(source: UserSource, _function: Callable[..., Any]) -> Lines:
+    return Lines(source.path, source._syntax())
 
 
 def _defaults(function: Callable[..., Any]) -> dict[str, Any]:

@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
-from tidegauge.checker._kafka.machine.lines import Lines
-from tidegauge.checker._kafka.machine.original import POLICY, Departure, Pair, full_model
+from tidegauge.checker._kafka.machine.original import POLICY, Departure, full_model
 from tidegauge.checker._kafka.machine.question import declared_as, weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.policy import POLICIES
@@ -20,7 +19,8 @@ from tidegauge.checker.text import listed
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
-from tidegauge.model.language.protocol import State, Step
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.show import differences
 
 
@@ -48,7 +48,7 @@ class MachineTraits(Traits):
         return replace(self.source, is_original=True)
 
     def edits(self) -> MachineEdits:
-        return MachineEdits(self.source.pair(), self.source.lines())
+        return MachineEdits(self.source)
 
     def completed(self, document: Document) -> Document:
         """Every property of the file is checked and must hold, and no restriction is declared."""
@@ -57,7 +57,7 @@ class MachineTraits(Traits):
             "title": f"The state machine in {self.source.path.name}",
             "method": QUICK,
             INVARIANTS: [*known.invariants],
-            PROGRESS: [*known.progress],
+            PROGRESS: [RECOVERABILITY, *known.progress],
             "reachable": [*known.witnesses],
             "never_enabled": [name for name in usual.data["never_enabled"] if name in known.actions],
             RESTRICTS: [],
@@ -73,20 +73,23 @@ class MachineTraits(Traits):
 class MachineEdits:
     """`Edits` documents the methods."""
 
-    def __init__(self, pair: Pair, lines: Lines) -> None:
-        self._pair, self._lines = pair, lines
+    def __init__(self, source: MachineSource) -> None:
+        self._source, self._lines = source, source.lines()
+
+    def as_written(self) -> Protocol:
+        return self._source.as_written()
 
     def variables(self) -> Collection[str]:
-        return dict.fromkeys(map(declared_as, self._pair.original.cells))
+        return dict.fromkeys(map(declared_as, self._source.pair().original.cells))
 
     def weakenings(self) -> Iterator[Weakening]:
-        return weakenings(self._pair, self._lines)
+        return weakenings(self._source.pair(), self._lines)
 
     def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
         return self._lines.behind(action, [place])
 
     def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[tuple[int, SourceLocation, str]]:
-        pair = self._pair
+        pair = self._source.pair()
         if steps and tuple(states[0][at] for at in pair.shared) not in pair.original.initial:
             yield 1, self.line("initial", None), "The original does not start in the state before it."
         for number, step in enumerate(steps, start=1):
@@ -102,5 +105,5 @@ class MachineEdits:
         if found.twin is None:
             return place, "The original has no such step."
         usual = tuple(values.get(at, value) for at, value in enumerate(after))
-        changes = differences(self._pair.copy, usual, after)
+        changes = differences(self._source.pair().copy, usual, after)
         return place, f"The original leaves {listed([f'{e.path}={e.before} (here {e.after})' for e in changes])}."

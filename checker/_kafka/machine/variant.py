@@ -14,7 +14,7 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
 from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
-from tidegauge.model.kafka._staging.build import assemble, marked, stage
+from tidegauge.model.kafka._staging.build import assemble, marked
 from tidegauge.model.kafka._staging.whereabouts import whereabouts
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.evaluate import step_text
@@ -36,7 +36,9 @@ def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
     if _VISIBLE in pair.copy.variables:
         raise ModelError(f"{_VISIBLE} is the name of a variable that proofs add", where=place, instead="Rename yours")
     model = assemble(pair.kafka.variant, pair.kafka.size)
-    kafka = stage(model)
+    for finish in model.deferred:
+        finish()
+    kafka = pair.kafka.protocol()
     ours, copy = {WITNESS, *kafka._on_request}, _with_visible(pair.copy, kafka)
     custom = {".".join(variable_of(cell).split(".")[:depth]) for cell in pair.added for depth in (1, 2)}
     custom -= {".".join(variable_of(cell).split(".")[:depth]) for cell in kafka.cells for depth in (1, 2)}

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from typing import NamedTuple, Protocol
+from typing import NamedTuple
+from typing import Protocol as Interface
 
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.expr import Expr
-from tidegauge.model.language.protocol import State, Step
+from tidegauge.model.language.protocol import Protocol, State, Step
 
 
 class Weakening(NamedTuple):
@@ -20,7 +21,10 @@ class Weakening(NamedTuple):
     states: Expr
 
 
-class Edits(Protocol):
+class Edits(Interface):
+    def as_written(self) -> Protocol:
+        """The copy without Kafka's properties and lemmas, which is quicker to stage."""
+
     def variables(self) -> Collection[str]:
         """Those that a weakening can name."""
 

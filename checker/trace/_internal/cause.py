@@ -102,7 +102,8 @@ def cause_of(trace: Trace) -> Cause | None:
     if stall := trace._stall:
         step, is_exact = point_of_no_return(stall, trace.states)
         fault = "is the point of no return" if is_exact else "is at or past the point of no return"
-        return Cause(step, fault, (), (), is_in_words=True) if step else None
+        edits = tuple(f"Step {at} follows the edit at {line}." for line, (at, _) in _edits(trace).items())
+        return Cause(step, fault, edits, (), is_in_words=True) if step else None
     if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
         return None
     if edit := _by_edits(trace):
@@ -128,14 +129,19 @@ def _with_line(cause: Cause, trace: Trace, found: Departure | None) -> Cause:
     return cause
 
 
-def _by_edits(trace: Trace) -> Cause | None:
-    """The first step that departs from the original. That edit may be harmless, so later ones are named too."""
+def _edits(trace: Trace) -> dict[str, tuple[int, str]]:
+    """For each edited line of a machine, the first step in which it shows, and what the original does there."""
     found: dict[str, tuple[int, str]] = {}
     with suppress(TidegaugeError):  # the file may have changed since
         edits = trace._spec and traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits()
         for number, place, usual in edits.causes(trace.steps, trace.states) if edits else ():
             found.setdefault(place.portable, (number, usual))
-    if not found:
+    return found
+
+
+def _by_edits(trace: Trace) -> Cause | None:
+    """The first edit that shows may be harmless, so later ones are named too."""
+    if not (found := _edits(trace)):
         return None
     (line, (number, usual)), *later = found.items()
     others = (f"Step {at} follows the edit at {other}." for other, (at, _) in later)

@@ -1,0 +1,131 @@
+"""An edited copy of the state machine, through the commands."""
+
+import json
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+from machine_edits import (
+    ACKNOWLEDGES,
+    COMMIT_BELOW_MIN_ISR,
+    FLAG,
+    JOIN_AT_LOG_END,
+    SMALL,
+    WRITE_BELOW_MIN_ISR,
+    WRONG,
+    after,
+    new_action,
+    project,
+)
+
+from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker.spec import load_spec
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+FILE = "mine/machine.py"
+SAFETY = ("--invariant=Durability", "--invariant=Agreement")
+
+
+def check(*options):
+    return tidegauge("check", FILE, "--workers=1", *options)
+
+
+def gate(*options):
+    document = json.loads((ended := tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-", *options)).out)
+    schema("result").validate(document)
+    return ended.code
+
+
+@pytest.mark.slow
+def test_the_new_project_passes():
+    assert tidegauge("new", "mine", "--machine").code == 0
+    assert load_spec(FILE).invariants == ("Durability", "Agreement", "Recoverability")
+    assert gate() == 0
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize(("edit", "declared"), [(JOIN_AT_LOG_END, ["propose_expansion"]), (WRITE_BELOW_MIN_ISR, [])])
+def test_a_right_edit_is_proved(edit, declared):
+    project(*edit, spec=f"restricts = {declared}")
+    assert (check().code, gate()) == (0, 0)
+
+
+@pytest.mark.slow
+@pytest.mark.sampled(2)
+@pytest.mark.parametrize("name", WRONG)
+def test_a_wrong_edit_is_the_cause(name):
+    line = project(*WRONG[name])
+    assert (ended := check()).code == 1
+    assert f"edit at machine.py:{line}." in ended.unwrapped
+    assert gate() == 1
+
+
+@pytest.mark.slow
+def test_an_edit_that_stalls_fails():
+    project("own.truncating = not cut.finished", "own.truncating = True", spec=SMALL)
+    assert (check(*SAFETY).code, check().code) == (0, 1)
+
+
+@pytest.mark.slow
+def test_a_restriction_fails_the_gate_without_the_key():
+    project(*JOIN_AT_LOG_END, spec="")
+    assert gate(*SAFETY) == 1
+    assert tidegauge("certify", FILE, *SAFETY).code == 0
+
+
+def test_a_counterexample_needs_no_spec_and_serves_every_command():
+    line = project(*FLAG, *after("state.next_record += 1", "own.flag = True"), *COMMIT_BELOW_MIN_ISR)
+    Path("mine/machine.toml").unlink()
+    assert (ended := check("--replicas=2", "--verbose")).code == 1
+    for text in ("advance_high_watermark(leader=", "appends m0", ".flag=yes", f"machine.py:{line}"):
+        assert text in ended.unwrapped
+    trace = "tidegauge-out/machine-Durability.json"
+    assert tidegauge("explain", trace).code == 2
+    assert f"machine.py:{line}" in tidegauge("explain", trace, "--protocol", FILE).out
+    assert tidegauge("replay", trace, "--spec", FILE).code == 0
+    assert f"machine.py:{line}" in tidegauge("export", trace, "--spec", FILE, "--format=svg", "--output=-").out
+
+
+@pytest.mark.slow
+def test_a_wrong_new_action_is_the_cause():
+    line = project(*new_action("own.log.truncate(0)"), spec=SMALL)
+    assert f"edit at machine.py:{line + 3}." in check().unwrapped
+
+
+@pytest.mark.slow
+def test_the_copys_own_properties_and_bounds_count():
+    own = "    @invariant\n    def few(state):\n        return state.next_record <= most\n\n    actions = ["
+    edits = "    actions = [", own, "agreement]", "agreement, few]", "    epochs: int", "    most=1, epochs: int"
+    project(*edits, spec=SMALL)
+    assert load_spec(FILE).expect["Few"].text == "holds"
+    assert [check("--invariant=Few", f"--set=most={most}").code for most in (1, 2)] == [1, 0]
+
+
+@pytest.mark.parametrize("is_reset", [False, True])
+def test_the_assumption_names_a_variable_that_survives_a_crash(is_reset):
+    project(*FLAG, *after("truncate(own, kept)" if is_reset else ACKNOWLEDGES, "own.flag = False"), spec=SMALL)
+    assert ("replicas.flag" in load_spec(FILE).protocol()._assumes) != is_reset
+
+
+@pytest.mark.parametrize("limit", [1, 5])
+def test_a_threshold_beyond_the_bounds_is_not_exercised(limit):
+    line = project(ACKNOWLEDGES, f"if offset < {limit}: {ACKNOWLEDGES}", spec=SMALL)
+    found = {each._threshold for each in out_of_reach(load_spec(FILE)).values()}
+    assert found == ({f"machine.py:{line}"} if limit == 5 else set())
+
+
+def test_a_renamed_variable_is_one_error():
+    project()
+    Path(FILE).write_text(Path(FILE).read_text(encoding="utf-8").replace("acknowledged", "acked"), encoding="utf-8")
+    assert (ended := check()).code == 2
+    assert "acknowledged" in ended.err
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_a_file_from_windows_is_the_same_machine(encoding):
+    project(spec=SMALL)
+    Path(FILE).write_text(Path(FILE).read_text(encoding="utf-8"), encoding=encoding, newline="\r\n")
+    source = load_spec(FILE).protocol_source
+    assert (source.pair().edited, source.lines()._edits) == (set(), {})

@@ -1,0 +1,162 @@
+"""A copy of the state machine cannot pass by weakening the question."""
+
+import pytest
+from machine_edits import (
+    ACKNOWLEDGES,
+    COMMIT_BELOW_MIN_ISR,
+    COMMITS,
+    FLAG,
+    JOIN_AT_LOG_END,
+    NEXT,
+    SMALL,
+    WRITE_BELOW_MIN_ISR,
+    after,
+    new_action,
+    project,
+)
+
+from tidegauge.checker._kafka.machine.original import Pair
+from tidegauge.checker._kafka.machine.question import weakenings
+from tidegauge.checker._restrictions.design import design_of
+from tidegauge.checker._restrictions.steps import weakened
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import ModelError
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+WRITES = "append(own, state.next_record, own.leader_epoch)"
+CRASHES = "require(state.crashes_left > 0); state.crashes_left -= 1; own.up = False; state.recovering.add(replica)"
+APPENDS = "require(own.leader == replica, not own.log.is_full, state.next_record < records); " + WRITES
+LEADS = "state.requests[epoch].isr = set()"
+
+#: The first name to declare, and the edit.
+WEAKER = {
+    "guard": ("propose_expansion", JOIN_AT_LOG_END),
+    "assumption": ("lose_power", ("len(state.recovering) < min_insync", "len(state.recovering) < 1")),
+    "parameter": ("lose_power", ("kept: Offset", "kept: Range(1, log_size)")),
+    "start": ("start", ("= crashes, losses", "= crashes, 0")),
+    "fault": ("lose_power:replicas.log", ("truncate(own, kept)", "truncate(own, max(kept, own.high_watermark))")),
+    "remembers": ("lose_power:replicas.epoch_start", ('"positions", "epoch_start", ', '"positions", ')),
+    "unacknowledged": ("advance_high_watermark:acknowledged", (ACKNOWLEDGES, "pass")),
+    "commits-two": ("advance_high_watermark:acknowledged", (COMMITS, "own.high_watermark = len(own.log)")),
+    "commits-on-election": ("become_leader:acknowledged", after(LEADS, "own.high_watermark = len(own.log)")),
+    "forgets": ("become_leader:acknowledged", after(LEADS, 'reset(state, "acknowledged")')),
+    "never-recovers": ("controller_alters_isr:recovering", ("if state.replicas[each].up}", "if False}")),
+    "spends-records": ("write:next_record", ("state.next_record += 1", "state.next_record = records")),
+    "same-id": ("write:replicas.log", (WRITES, "append(own, 0, own.leader_epoch)")),
+    "hides-leader": ("become_leader:replicas.leader_epoch", after(LEADS, "own.leader_epoch = 0")),
+    "drops-request": ("write:replicas.proposal", after(WRITES, "own.proposal.stands = False")),
+    "effect-reads-history": ("write:recovering", after(WRITES, "own.isr = own.isr - state.recovering")),
+}
+#: These take several lines.
+HIDDEN = {
+    "beyond-the-original": (
+        "advance_high_watermark:acknowledged",
+        (*COMMIT_BELOW_MIN_ISR, ACKNOWLEDGES, f"if len(own.isr) >= min_insync: {ACKNOWLEDGES}"),
+    ),
+    "commits-nothing": (
+        "advance_high_watermark:acknowledged",
+        (ACKNOWLEDGES, "pass", COMMITS, "own.truncating = not own.truncating"),
+    ),
+    "commits-and-resigns": ("extra:acknowledged", new_action("own.high_watermark = len(own.log); own.leader = None")),
+    "spends-crashes": ("extra:crashes_left", new_action("state.crashes_left = 0")),
+    "spends-losses": ("extra:losses_left", new_action("state.losses_left = 0")),
+    "joins-unrecovered": ("extra:recovering", new_action("state.quorum.isr.add(replica)")),
+    "reuses-id": ("extra:next_record", new_action(APPENDS)),
+    "resets-ids": ("extra:next_record", new_action("state.next_record = 0")),
+    "guard-reads-history": ("extra:recovering", new_action("require(not state.recovering); own.truncating = True")),
+    "crash-reads-ledger": ("extra:acknowledged", new_action(f"require(not state.acknowledged); {CRASHES}")),
+}
+HARMLESS = {
+    "weaker-guard": WRITE_BELOW_MIN_ISR,
+    "new-variable": (*FLAG, *after("truncate(own, kept)", "own.flag = True")),
+    "compares-an-option": (*FLAG, *after(WRITES, "own.flag = own.leader_epoch > 0")),
+    "new-crash": new_action(CRASHES),
+    "new-write": new_action(f"{APPENDS}; state.next_record += 1"),
+    "on-fetch": ("on_fetch: bool = False", "on_fetch: bool = True"),
+    "acknowledges-two": (
+        COMMITS,
+        (
+            f"{COMMITS}{NEXT}if offset == 0 and len(own.log) > 1:{NEXT}"
+            "    own.high_watermark = 2; state.acknowledged[own.log[1].id] = 1"
+        ),
+    ),
+}
+
+
+def design():
+    found = design_of(load_spec("mine/machine.py"))
+    assert not found.failure
+    return found
+
+
+@pytest.mark.parametrize("name", WEAKER)
+def test_a_weakening_is_found_at_its_line(name):
+    declared, edit = WEAKER[name]
+    line = project(*edit, spec=SMALL)
+    assert declared in design().undeclared
+    assert {each.place.line for each in design().differences if each.name == declared and each.place} == {line}
+
+
+@pytest.mark.parametrize("name", HIDDEN)
+def test_steps_that_the_original_lacks_keep_the_history_too(name):
+    project(*HIDDEN[name][1], spec=SMALL)
+    assert design().undeclared == [HIDDEN[name][0]]
+
+
+@pytest.mark.parametrize("name", HARMLESS)
+def test_other_edits_need_no_declaration(name):
+    project(*HARMLESS[name], spec=SMALL)
+    assert design().undeclared == []
+
+
+def test_the_original_obeys_the_rules():
+    project()
+    source = load_spec("mine/machine.py").protocol_source
+    pair = Pair(source.pair().copy, source.size, None)
+    assert not pair.edited
+    pair.edited = set(pair.copy.action_named)
+    assert weakened(pair.copy, weakenings(pair, source.lines())) == []
+
+
+@pytest.mark.parametrize("declared", ["advance_high_watermark", "advance_high_watermark:acknowledged"])
+def test_a_guard_and_the_history_are_declared_apart(declared):
+    project(ACKNOWLEDGES, "require(offset == 0)", spec=f'{SMALL}\nrestricts = ["{declared}"]')
+    assert {*design().undeclared} == {"advance_high_watermark", "advance_high_watermark:acknowledged"} - {declared}
+
+
+def test_the_main_properties_are_ours():
+    line = project("def durability(", "def durability(state):\n        return True\n\n    def unused(", spec=SMALL)
+    spec = load_spec("mine/machine.py")
+    kafka = load_spec("strong/policy-kip-279").changed(bounds=spec.all_bounds()).protocol()
+    assert [each.place for each in spec.protocol().invariants] == [each.place for each in kafka.invariants]
+    assert [each.place.line for each in spec.protocol()._cautions] == [line - 1]
+
+
+def test_an_action_keeps_its_fairness():
+    project("@action\n    def elect_preferred", '@action(fair="weak")\n    def elect_preferred', spec=SMALL)
+    spec = load_spec("mine/machine.py")
+    kafka = load_spec("strong/policy-kip-279").changed(bounds=spec.all_bounds()).protocol()
+    own, usual = (
+        {(s.action, s.arguments, each.action_named[s.action].fairness, s.fair_where.is_constant) for s in each.steps}
+        for each in (spec.protocol(), kafka)
+    )
+    assert own == usual
+
+
+@pytest.mark.parametrize(
+    ("named", "edit"),
+    [
+        ("next_record", ("Range(0, records),", "Range(0, records + 1),")),
+        ("quorum.leader", ('"Replica", replicas', '"Replica", 3')),
+        ("crashes", ("crashes: int = 2", "crashes: int = 1")),
+        ("visible", ('"quorum": ', '"visible": Bool(), "quorum": ')),
+        ("lose_power", ("replica: Replica, kept: Offset", "kept: Offset, replica: Replica")),
+    ],
+    ids=["domain", "replicas", "bound", "reserved", "parameters"],
+)
+def test_what_cannot_be_compared_is_refused(named, edit):
+    project(*edit, spec=SMALL)
+    with pytest.raises(ModelError, match=named) as error:
+        load_spec("mine/machine.py")
+    assert error.value.where.file == "mine/machine.py"

@@ -1,0 +1,46 @@
+"""Edits of the project that `tidegauge new --machine` writes. Each is pairs of old and new text."""
+
+from pathlib import Path
+
+from tidegauge.checker._kafka.new.start import start_machine
+
+JOINS_AT = "max(own.high_watermark, own.epoch_start)"
+ACKNOWLEDGES = "state.acknowledged[own.log[offset].id] = offset"
+COMMITS = "own.high_watermark = offset + 1"
+NEXT = "\n        "
+
+JOIN_AT_LOG_END = (JOINS_AT, "len(own.log)")
+WRITE_BELOW_MIN_ISR = ("len(own.isr) >= min_insync, not own.log.is_full", "not own.log.is_full")
+COMMIT_BELOW_MIN_ISR = ("len(own.isr) >= min_insync, offset <", "offset <")
+WRONG = {
+    "commit-below-min-isr": COMMIT_BELOW_MIN_ISR,
+    "join-at-watermark": (JOINS_AT, "own.high_watermark"),
+    "ignore-joining-replica": ("(own.isr | own.proposal.isr)", "own.isr"),
+    "keep-old-fetches": ("other.positions[replica] = None", "pass"),
+    "no-fencing": ("fencing: bool = True", "fencing: bool = False"),
+}
+FLAG = ("up=Bool(),", "up=Bool(), flag=Bool(),")
+SMALL = "bounds = { replicas = 2, log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"
+
+
+def after(old, new):
+    return old, f"{old}; {new}"
+
+
+def new_action(body):
+    head = f"    @action\n    def extra(state: State, replica: Replica) -> None:{NEXT}own = state.replicas[replica]"
+    return "    actions = [", f"{head}{NEXT}require(own.up); {body}\n\n    actions = [extra,"
+
+
+def project(*edits, spec=None):
+    """Writes `mine/`, and returns the line at which the last edit starts."""
+    start_machine(Path("mine"))
+    file, line = Path("mine/machine.py"), 0
+    text = file.read_text(encoding="utf-8")
+    for old, new in zip(edits[::2], edits[1::2], strict=True):
+        assert text.count(old) == 1, old
+        line, text = text[: text.index(old)].count("\n") + 1, text.replace(old, new)
+    file.write_text(text, encoding="utf-8")
+    if spec is not None:
+        file.with_suffix(".toml").write_text(f'protocol = "machine.py"\n{spec}\n', encoding="utf-8")
+    return line
