@@ -184,7 +184,7 @@ def test_check_with_other_bounds() -> None:
     written(folder="there")
     held = tidegauge("check", "there/my-spec.toml", "--set", "clients=3")
     assert (held.code, held.err) == (0, "")
-    assert "bounds (3 clients, 0 breaks" in held.out
+    assert "bounds (3 clients, 0 breaks" in held.unwrapped
     broken = tidegauge("check", "there/my-spec.toml", *BREAKING)
     assert broken.code == 1
     assert "OneInside is violated in 3 steps" in broken.unwrapped

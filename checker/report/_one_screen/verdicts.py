@@ -16,9 +16,10 @@ def holds_text(spec: Spec, found: InvariantOutcome) -> str:
     """A good verdict with its scope: `holds, proved for all sizes (3 replicas, min insync 2)`."""
     bounds = bounds_text(spec)
     scope = scope_text(found._bounds) or (f"within bounds ({bounds})" if bounds else "in every reachable state")
-    verdict = found.unexercised.text if found.unexercised else "holds"
-    how = ", proved" if found.method == PROOF else ", checked" * bool(found.unexercised)
-    return f"{verdict}{how} {scope}{found.remark and f'; {found.remark}'}"
+    verdict = "holds, proved" if found.method == PROOF else "holds"
+    if found.unexercised:
+        verdict = f"{found.unexercised.text}; {'proved' if found.method == PROOF else 'checked'}"
+    return f"{verdict} {scope}{found.remark and f'; {found.remark}'}"
 
 
 def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
