@@ -70,7 +70,7 @@ def answered(inquiry: Inquiry, command: Command) -> Outcome:
     plan = {SEARCH: [full_search], AUTO: command.auto, QUICK: command.quick}[method]
     stages: Stages = {
         plan[0]: ("No short counterexample", lambda: not inquiry.refuted),
-        induction: ("Proof within bounds, or a deep counterexample", lambda: not inquiry.undecided),
+        induction: ("Proof within bounds, or a deep counterexample", lambda: not inquiry.unproved),
         witnesses: ("Search for whatever is still open", lambda: True),
     }
     inquiry.pursue(plan if method == SEARCH else announced(plan, inquiry.clock.observer, stages, command.later))

@@ -67,10 +67,14 @@ def test_failures_come_first_and_only_a_clear_pass_is_called_one():
 
 def test_only_what_the_counterexample_leaves_open_is_folded():
     follows, other = (Finding(About.SPEC, "x", Kind.INCONCLUSIVE, text) for text in (Stopped.REFUTED.text, "other"))
-    judged = SpecResult("a", "a.toml", (follows, other), outcome=unfinished((), Stopped.REFUTED))
+    judged = SpecResult("a", "a.toml", (follows, other), outcome=unfinished(["Agreement"], Stopped.REFUTED))
     assert Entry(judged, HERE).folded == []  # nothing else would explain the failure
     judged = replace(judged, counterexamples={"Durability": replayed("design.toml", EARLY_COMMIT)})
     assert Entry(judged, HERE).folded == [follows]
+    late = replace(follows, fact=Stopped.TIME_LIMIT.text)
+    assert not Entry(
+        replace(judged, findings=(late,), outcome=unfinished(["Agreement"], Stopped.TIME_LIMIT)), HERE
+    ).folded
 
 
 def test_a_users_text_is_no_markup_on_the_page():

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
@@ -62,7 +63,10 @@ class Entry:
         if spec and (trace := next((each for each in self._all if each.predicate.name in violated), None)):
             meaning, cause = gloss(spec, trace.predicate), cause_of(trace)
             what = f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
-            return f"{what}: {cause.summary}." if cause else f"{what}."
+            if trace._stall:
+                line = re.search(r"(?<= )[^\s/]+\.py:\d+", " ".join(trace.reason().missing))  # ours have a folder
+                return f"{what}{f' ({line[0]})' if line else ''}. {trace.ending}"
+            return f"{what}: {cause.summary}." if cause else f"{what}. {trace.ending}".rstrip()
         if self.judged.surprises or not (spec and outcome):
             return "".join(f"{each.finding.sentence.split('. ')[0].rstrip('.')}." for each in self.items[:1])
         names: dict[str, list[str]] = {}
@@ -75,8 +79,10 @@ class Entry:
 
 
 def _follows_from_violation(judged: SpecResult, finding: Finding) -> bool:
-    stopped = judged.outcome.explored.stopped if judged.outcome and judged.counterexamples else None
-    return finding.is_inconclusive and any(stopped is each and each.text in finding.fact for each in _AT_A_VIOLATION)
+    if not (judged.outcome and judged.counterexamples and (stopped := judged.outcome.explored.stopped)):
+        return False
+    is_over = stopped in _AT_A_VIOLATION or all(each.verdict is Verdict.VIOLATED for each in judged.outcome.invariants)
+    return is_over and finding.is_inconclusive and stopped.text in finding.fact
 
 
 def _item(judged: SpecResult, finding: Finding, repository: Repository) -> Item:
