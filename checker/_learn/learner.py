@@ -109,7 +109,7 @@ class Learner:
         dropped = [each for each in self._certificate.dropped if each.name in claims]
         causes = [each for each in dropped if each.state and evaluate(together, each.state)]
         suspects = {protocol.steps[each.step].action for each in causes if each.step is not None}
-        suspects |= {each.name for each in protocol.actions if not (each.place and each.place.is_ours)}
+        suspects |= {each.name for each in protocol.actions if each._is_new}
         if (yield from proof.repair(suspects)):
             new = [each.clauses() for each in proof.ledger.needed if not each.name]
             yield learned(protocol, new, [[each.expr] for each in self._lost])

@@ -22,7 +22,7 @@ class Preconditions:
     def __init__(self, system: System, samples: Samples) -> None:
         protocol, self._system, self._samples = system.protocol, system, samples
         self._shipped = {each.name: each.expr for each in protocol.lemmas if each.place and each.place.is_ours}
-        self._custom = {each.name for each in protocol.actions if not (each.place and each.place.is_ours)}
+        self._custom = {each.name for each in protocol.actions if each._is_new}
         self._unknown = {cell.read() for cell in protocol.cells}.difference(walk(self._shipped.values()))
         self._steps: dict[Lemma, int] = {}
 

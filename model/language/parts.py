@@ -137,6 +137,12 @@ class Action:
     #: The parameters that were declared as messages. Each has become one parameter for each key field: `m_ballot`.
     _messages: Mapping[str, Kind] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     _is_fault: bool = field(default=False, repr=False, kw_only=True)
+    _is_copied: bool = field(default=False, compare=False, repr=False, kw_only=True)  # from the small state machine
+
+    @property
+    def _is_new(self) -> bool:
+        """Whether the shipped lemmas were written without it in mind."""
+        return not (self._is_copied or (self.place and self.place.is_ours))
 
     def waited_for(self, step: Step) -> tuple[int, ...]:
         """The arguments that distinguish a step of this action, for fairness, from steps that cannot replace it."""

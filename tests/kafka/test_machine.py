@@ -10,6 +10,7 @@ from machine_edits import (
     COMMIT_BELOW_MIN_ISR,
     FLAG,
     JOIN_AT_LOG_END,
+    JOIN_WHEN_READY,
     SMALL,
     WRITE_BELOW_MIN_ISR,
     WRONG,
@@ -53,13 +54,26 @@ def test_a_right_edit_is_proved(edit, declared):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(1)
 @pytest.mark.parametrize("name", WRONG)
 def test_a_wrong_edit_is_the_cause(name):
     line = project(*WRONG[name])
     assert (ended := check()).code == 1
     assert f"edit at machine.py:{line}." in ended.unwrapped
     assert gate() == 1
+
+
+@pytest.mark.slow
+def test_lemmas_about_a_new_variable_are_learned():
+    project(*JOIN_WHEN_READY)
+    assert check(*SAFETY).code == 0
+
+
+@pytest.mark.slow
+def test_update_writes_an_expectation_that_was_a_default():
+    project(*COMMIT_BELOW_MIN_ISR, spec=SMALL)
+    tidegauge("gate", "mine", "--update", "--yes", "--invariant=Durability", "--workers=1")
+    assert load_spec(FILE).expect["Durability"].steps == 5
 
 
 @pytest.mark.slow

@@ -44,3 +44,13 @@ def project(*edits, spec=None):
     if spec is not None:
         file.with_suffix(".toml").write_text(f'protocol = "machine.py"\n{spec}\n', encoding="utf-8")
     return line
+
+
+#: A leader admits followers at its high watermark, once it has noted that this has reached the start of its epoch.
+JOIN_WHEN_READY = (
+    *FLAG,
+    *after("state.requests[epoch].isr = set()", "own.flag = False"),
+    *after("truncate(own, kept)", "own.flag = False"),
+    *(JOINS_AT, "own.high_watermark, own.flag"),
+    *new_action("require(own.leader == replica, own.high_watermark >= own.epoch_start); own.flag = True"),
+)

@@ -118,7 +118,7 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
         twin = pair.twin(step)
         broken = (cast("StepInvariant", each).violation(step) for each in rules.invariants)
         found = [(*said, states) for said, states in zip(RULES.values(), broken, strict=True)]
-        for name, what, states in (*found, *(_changes(pair, step, twin) if twin else ())):
+        for name, what, states in (*(_changes(pair, step, twin) if twin else ()), *found):
             cells = [cell.number for cell in copy.cells if declared_as(cell) == name]
             yield Weakening(step.action, name, what, lines.of_effect(step, twin, cells), states)
         yield from _reads(pair, step, lines)

@@ -109,7 +109,7 @@ def _with_visible(copy: Protocol, kafka: Protocol) -> Protocol:
 def _like(usual: Action, own: Action, pair: Pair) -> Action:
     """With further parameters, fairness is for some choice of them, and the usual sentence would omit them."""
     fair_each = None if own.parameters == usual.parameters else tuple(each.name for each in usual.parameters)
-    own = replace(own, fairness=usual.fairness, fair_each=fair_each)
+    own = replace(own, fairness=usual.fairness, fair_each=fair_each, _is_copied=True)
     if own.describe or own.draws or fair_each:
         return own
     describe, draws = usual.describe, usual.draws
@@ -120,10 +120,13 @@ def _like(usual: Action, own: Action, pair: Pair) -> Action:
 
 def _fair_steps(pair: Pair, copy: Protocol, kafka: Protocol) -> Iterator[Step]:
     usual = {(_short(each.action), each.arguments): each.fair_where for each in kafka.steps}
+    conditional = {action for (action, _), where in usual.items() if where is not ex.TRUE}
     on_copy = moved(usual.values(), kafka, copy)
     for step in copy.steps:
-        twin = pair.twin(step)
-        yield replace(step, fair_where=on_copy(usual[twin.action, twin.arguments])) if twin else step
+        if twin := pair.twin(step):
+            yield replace(step, fair_where=on_copy(usual[twin.action, twin.arguments]))
+        else:  # no condition is known for arguments that the original never takes
+            yield replace(step, fair_where=ex.FALSE) if step.action in conditional else step
 
 
 def _overruled(pair: Pair, ours: set[str]) -> Iterator[Caution]:

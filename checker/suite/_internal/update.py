@@ -97,7 +97,9 @@ def _edit(judged: SpecResult, path: KeyPath, value: Any) -> Iterator[Edit]:
     if judged.spec is None or judged.spec.path is None:
         return
     document = judged.spec.document
-    old = _value(document.data, path)
+    if judged.spec.path.suffix == ".py":  # a machine without a spec
+        return
+    old = _value(document.data, path) if path in document.lines else None  # else it is a default
     place = SourceLocation(str(judged.spec.path), 0) if old is None else document.lines.get(path)
     if place is not None:
         yield Edit(os.path.realpath(place.file), path, old, value, place)
