@@ -59,6 +59,7 @@ HIDDEN = {
         (ACKNOWLEDGES, "pass", COMMITS, "own.truncating = not own.truncating"),
     ),
     "commits-and-resigns": ("extra:acknowledged", new_action("own.high_watermark = len(own.log); own.leader = None")),
+    "forgets": ("extra:acknowledged", new_action('reset(state, "acknowledged")')),
     "spends-crashes": ("extra:crashes_left", new_action("state.crashes_left = 0")),
     "spends-losses": ("extra:losses_left", new_action("state.losses_left = 0")),
     "joins-unrecovered": ("extra:recovering", new_action("state.quorum.isr.add(replica)")),
