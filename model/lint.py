@@ -112,7 +112,7 @@ def _thrown_away(function: _Function) -> Iterator[Slip]:
         if isinstance(node, ast.Expr) and _only_computes(node.value):
             what = "the value of this expression is unused"
             # Any other function may be a handler, whose guard would block a step of Kafka.
-            test = "require(...)" if _mark(function) == "action" else "`with when(...):`"
+            test = "require(...)" if _mark(function) == "action" else "`if` or `with when(...):`"
             yield Slip(node, what, f"Write {test} for a condition, and = to change the state")
 
 

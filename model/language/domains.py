@@ -486,7 +486,7 @@ def slot_domain(element: Domain) -> Domain:
         case Scalarset():
             return Option(element)
         case Map(key, value):
-            return Map(key, slot_domain(value))
+            return Map(key, slot_domain(value), _is_sparse=element._is_sparse)
         case Record(fields=fields):
             return Record(**{name: slot_domain(part) for name, part in fields.items()}).written(element.form)
         case _:

@@ -106,7 +106,7 @@ def _fault(protocol: Protocol, step: Step, update: Update, state: State, memo: M
     assignment = f"{step_text(protocol, step)} {error_text(what, number, protocol.cells)}"
     cell = protocol.cells[update.cell if number == NO_CELL else number]
     message = assignment if what in (REPLACED, STRAY) else f"{assignment}, which ranges over {cell.domain}"
-    instead = "Widen the domain, or make the change only where the value fits, under `with when(condition):`"
+    instead = "Widen the domain, or make the change only where the value fits, under `if` or `with when(...):`"
     if what == REPLACED:
         instead = "Look it up again after the assignment that replaces it"
     if isinstance(what, Misuse):

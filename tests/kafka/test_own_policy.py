@@ -353,7 +353,7 @@ OUTSIDE = {
     "beyond the end": (
         "where(answer.end_offset == UNDEFINED, high_watermark, answer.end_offset)",
         "my_policy.py:4: the truncation policy truncates the log of B at offset 2, beyond its end. It happens after ",
-        "Write minimum(offset, log_end) where that is meant.",
+        "Take the minimum with log_end where that is meant.",
     ),
 }
 

@@ -54,7 +54,7 @@ FORMS = {
     ),
 }
 LOCAL = """a = <N>; b = <N>; a += <N>; k = <K>; o = <O>; f = <B>; a, b = b, <N>; pair = <N>, <N>; own = <R>;
-    members = s.up; q = s.queue; xs = [<$N> for @ in <I> if <$C>]; a, b = pair; assert <C> or <C>"""
+    members = s.up; q = s.queue; xs = [<$N> for @ in <Q> if <$C>]; xs = xs + [<N>]; a, b = pair; assert <C> or <C>"""
 EFFECTS = """s.n = <K>; s.m = <K>; s.out += <N>; s.out = <N>; s.opt = <O>; s.flag = <B>; <R>.n = <K>; own.opt = <O>;
     s.who = <W> if <C> else None; s.role = 'idle' if <C> else 'busy'; members.add(<W>); s.up.discard(s.who);
     s.isr.remove(<W>); members |= <S>; s.up -= <S>; s.marks[<K>] = <B>; s.cache[<K>] = <K>; s.cache.pop(<N>, None);
@@ -82,6 +82,7 @@ class Writer:
             leaves, others = FORMS[found[2]]
             if depth <= 0 or self.rng.random() < 0.3:
                 more = known if found[2] == "N" else [f"({each} > s.n)" for each in known if found[2] in "BC"]
+                more = more or [key for each in known if each[0] + found[2] == "eK" for key in (each, f"(2 - {each})")]
                 return self.pick(leaves, *more * 4)
             return self.filled(self.pick(others), depth - 1, known)
 
@@ -98,8 +99,11 @@ class Writer:
         kind = self.rng.random() if depth else 1
         if kind > 0.55:
             return self.filled(self.pick(LOCAL if self.in_helper or self.rng.random() < 0.6 else EFFECTS), 2, names)
-        if kind < 0.35:
+        if kind < 0.35 or depth > 2:
             text = f"if {self.filled('<C>', 2, names)}:\n{self.block(depth - 1, names)}"
+        elif kind < 0.42:
+            head = f"for e{depth}, t{depth} in {self.pick('s.cache.items(); enumerate(q); list(s.cache.items())')}"
+            text = f"{head}:\n{self.block(depth - 1, [*names, f'e{depth}', f't{depth}'], False)}"
         else:
             head = f"for t{depth} in {self.filled('<I>', 1, names)}"
             text = f"{head}:\n{self.block(depth - 1, [*names, f't{depth}'], self.rng.random() < 0.2)}"

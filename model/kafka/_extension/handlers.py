@@ -101,7 +101,7 @@ def run_handler(handler: Function, *arguments: Any, **rules: object) -> None:
         result = handler(*arguments, **mechanisms_for(handler, draft.mechanisms))
     if result is not None:
         what = f"the result of {handler.__name__} is ignored"
-        instead = "Return nothing. To change the state in some cases only, write `with when(condition):`"
+        instead = "Return nothing. To change the state in some cases only, write `if` or `with when(condition):`"
         raise ModelError(what, where=definition(handler), instead=instead)
     draft.allow_overwriting()
 

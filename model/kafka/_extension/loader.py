@@ -274,7 +274,7 @@ def _cut_outside(fault: ModelFault, replica: str, where: SourceLocation | None) 
     if beyond < 0:
         offset, instead = f"{fault.value}", "Check for UNDEFINED first"
     else:
-        offset, instead = f"{beyond}, beyond its end", "Write minimum(offset, log_end) where that is meant"
+        offset, instead = f"{beyond}, beyond its end", "Take the minimum with log_end where that is meant"
     return ModelFault(
         f"the truncation policy truncates the log of {replica} at offset {offset}",
         assignment=fault.assignment,

@@ -105,7 +105,7 @@ def _want_inside(relied: Reliance, known: Known) -> None:
     raise ModelError(
         f"{relied.what} {verb} {shown_outside(relied.domain, outside)}, which is outside {relied.domain}",
         where=relied.place,
-        instead=relied.instead or f"Put this under `with when(...):`, with the condition that {test}",
+        instead=relied.instead or f"Put this under `if` or `with when(...):`, with the condition that {test}",
     )
 
 

@@ -43,9 +43,9 @@ from tidegauge.model.language._plain.values import (
 )
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import term_of, wrap
-from tidegauge.model.language.domains import INT, Option
+from tidegauge.model.language.domains import INT, Option, Range
 from tidegauge.model.language.quantifiers import maximum
-from tidegauge.model.language.scalars import Choice, Member, Scalarlike, none
+from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, none
 
 _NO_KEY: Final = "uses a key that is not there", "Test it with `in` first, or write .get(key, default)"
 _NO_INDEX: Final = "uses an index that is out of range", "Compare it with len(...) first"
@@ -182,13 +182,22 @@ def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
     if isinstance(value, Either) and not isinstance(value.otherwise, Scalarlike | int):
         choose(value.test, *(partial(_store, owner, is_field, key, each) for each in (None, value.otherwise)))
     elif is_field:
-        setattr(_changed(owner), key, for_the_state(value))
+        setattr(_changed(owner), key, _stored(value, getattr(owner._domain, "fields", {}).get(key)))
     elif isinstance(_changed(owner), MapValue):
         if owner._domain._is_sparse:
             fail_if(is_none(value), "stores None in a Dict", "Remove the key with del or pop")
-        owner[_key(owner, key)] = for_the_state(value)
+        owner[_key(owner, key)] = _stored(value, owner._domain.value)
     else:
         owner[key] = value  # which says why it cannot
+
+
+def _stored(value: Any, domain: object) -> Any:
+    """The language would take None and -1 for each other."""
+    missing, number = split(value)
+    if isinstance(domain, Option) and domain.sort == INT and isinstance(number, Number | int):
+        instead = "Write `None if x == UNDEFINED else x`"
+        fail_if(both(negated(missing), number + 0 == domain.none), f"assigns {domain.none} in place of None", instead)
+    return for_the_state(present(value) if isinstance(domain, Range) else value)
 
 
 @in_each_case

@@ -5,6 +5,7 @@ from __future__ import annotations
 import itertools
 from collections.abc import Iterator
 from functools import cache, partial
+from inspect import isgeneratorfunction
 from types import BuiltinFunctionType, FunctionType, MethodType
 from typing import Any, Final
 
@@ -60,7 +61,8 @@ def _call_python(function: Any, given: tuple[Any, ...], named: dict[str, Any]) -
     if is_rewritten(function):
         entering.append(function)
         try:
-            return function(*given, **named)
+            result = function(*given, **named)
+            return next(result) if isgeneratorfunction(function) else result  # its `yield` is refused
         finally:
             entering.clear()
     if function is require and not named:

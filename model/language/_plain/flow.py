@@ -8,7 +8,6 @@ from functools import partial
 from typing import Any, Final, NamedTuple, TypeAlias
 
 from tidegauge.model.language._internal.draft import symbolic_draft
-from tidegauge.model.language._internal.sizeless import is_same
 from tidegauge.model.language._internal.source_location import raised_at
 from tidegauge.model.language._plain.calls import entering, exported
 from tidegauge.model.language._plain.items import (
@@ -18,6 +17,7 @@ from tidegauge.model.language._plain.items import (
     first_of,
     first_turn,
     has_any,
+    is_as_present,
     is_generator,
     only_loop,
     source_of,
@@ -30,12 +30,13 @@ from tidegauge.model.language._plain.paths import (
     demand,
     effects,
     either,
+    fail_if,
     negated,
     refuse,
     state_now,
     under,
 )
-from tidegauge.model.language._plain.values import merged
+from tidegauge.model.language._plain.values import Either, merged
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import Refused, term_of, wrap
 from tidegauge.model.language._symbolic.turns import run_turns
@@ -75,9 +76,15 @@ class Flow:
         self._has_plain_caller = bool(entering and entering.pop())
         self._cells = dict(zip(names.__code__.co_freevars, names.__closure__ or (), strict=True)) if names else {}
         self._unbound: dict[str, _Unbound] = {}
+        self._is_searching = False
 
     def result(self, value: Any) -> Any:
-        return value if self._has_plain_caller else exported(value)
+        if self._has_plain_caller:
+            return value
+        if isinstance(value, Either) and value.then is None:
+            fail_if(value.test, "gets None from this function", "Let every path return a value")
+            value = value.otherwise
+        return exported(value)
 
     def run(self, steps: Steps) -> Any:
         try:
@@ -99,6 +106,10 @@ class Flow:
             except ValueError:
                 values[name] = self._unbound.get(name, _UNSET)
         return {kind: End(True, values)}
+
+    def returning(self, step: Callable[[], Ends]) -> Callable[[], Ends]:
+        """A step that ends with `return`. The search for the turn that gets there needs no more of it."""
+        return lambda: self.end(_RETURN) if self._is_searching else step()
 
     def _restore(self, values: dict[str, Any]) -> None:
         for name, cell in self._cells.items():
@@ -138,7 +149,8 @@ class Flow:
         def current() -> list[Item]:
             """As in Python, a loop over the values of a map sees their changes."""
             now = items if state_now() == start else source(None)
-            if len(now) != len(items) or not all(map(_is_as_present, now, items)):
+            pairs = zip(now, items, strict=True)  # with a variable, `run_turns` notices a change
+            if len(now) != len(items) or not all(new.loops or is_as_present(new, old) for new, old in pairs):
                 refuse("this loop may change which items it runs over", USE_A_LIST)
             return now
 
@@ -168,7 +180,9 @@ class Flow:
             self._restore(before | dict.fromkeys(assigned, replace(_CARRIED, assigned=(False, None))))
             return turn(key)
 
+        was_searching, self._is_searching = self._is_searching, True
         ends = any_turn(wrap(loop.variable))
+        self._is_searching = was_searching
         if effects() != start:
             replaces = any(each.replaces is not t.FALSE for each in draft.writes[time:])  # unnoticed by references
             is_simple = [*ends] == [_NEXT] and not (replaces or item.is_reversed) and loop.over.args[0] is t.ZERO
@@ -184,13 +198,6 @@ class Flow:
         earlier = item._replace(is_there=is_earlier, is_reversed=not item.is_reversed)
         self._restore(before | {name: _last_assigned(earlier, after[name], before[name]) for name in assigned})
         return self.branch(is_left, [lambda: {kind: end for kind, end in turn(last).items() if kind != _NEXT}], [])
-
-
-def _is_as_present(now: Item, before: Item) -> bool:
-    pair = now.is_there, before.is_there
-    if now.loops:  # `run_turns` notices a change
-        return True
-    return pair[0] is pair[1] if any(isinstance(each, bool) for each in pair) else is_same(*pair)
 
 
 def _last_assigned(turns: Item, after: Any, before: Any) -> Any:

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
-from itertools import islice
+from itertools import islice, takewhile
 from typing import Any, Final, Literal, NamedTuple, NoReturn
 
 from tidegauge.model.language._internal.containers import MapValue, SequenceValue
 from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.sets import SetValue
-from tidegauge.model.language._internal.sizeless import is_symbolic
+from tidegauge.model.language._internal.sizeless import is_same, is_symbolic
 from tidegauge.model.language._plain.paths import DISABLED, both, decided, effects, negated, refuse, state_now, under
 from tidegauge.model.language._plain.values import (
     Either,
@@ -68,8 +68,10 @@ def source_of(value: Any) -> Callable[[Any], list[Item]]:
     """Starts an iteration. The result gives the items as they are when it is called."""
     value = present(value)
     if isinstance(value, Either):
-        sides = (value.test, source_of(value.then)), (negated(value.test), source_of(value.otherwise))
-        return lambda site: [each for test, side in sides for each in expanded([Item(site, test)], side)]
+        if is_generator(value):
+            value._refuse()
+        then, otherwise = source_of(value.then), source_of(value.otherwise)
+        return lambda site: _either_items(value.test, then(site), otherwise(site))
     if isinstance(value, Iterator) or (
         isinstance(value, Items) and value.is_iterator and value._unused_since != state_now()
     ):
@@ -78,6 +80,20 @@ def source_of(value: Any) -> Callable[[Any], list[Item]]:
         value._unused_since = None
         return value.make
     return partial(_items, value)
+
+
+def _either_items(test: Any, one: list[Item], other: list[Item]) -> list[Item]:
+    """A common start is listed once, or a list that grows under `if` in a loop would double in each turn."""
+    pairs = zip(one, other, strict=False)
+    common = sum(
+        takewhile(bool, (a.value is b.value and not a.loops + b.loops and is_as_present(a, b) for a, b in pairs))
+    )
+    return one[:common] + each_of(one[common:], lambda _: test) + each_of(other[common:], lambda _: negated(test))
+
+
+def is_as_present(one: Item, other: Item) -> bool:
+    pair = one.is_there, other.is_there
+    return pair[0] is pair[1] if any(isinstance(each, bool) for each in pair) else is_same(*pair)
 
 
 def items_of(value: Any, site: object = None) -> list[Item]:
@@ -109,7 +125,10 @@ def _items(value: Any, site: object) -> list[Item]:
 def _may_stray(members: t.Term) -> bool:
     """Whether a set may have a member outside its domain."""
     if members.op is t.Op.SET:
-        return any(symbolic_draft().ranges.get(each) is not every(members.domain.element) for each in members.args)
+        element = members.domain.element
+        unknown = (each for each in members.args if t.has(every(element), each) is not t.TRUE)
+        domains = [symbolic_draft().declared(each) for each in unknown]
+        return not all(each and every(each).args == every(element).args for each in domains)
     sides = {t.Op.MINUS: members.args[:1], t.Op.IF: members.args[1:]}.get(members.op, members.args)
     return any(map(_may_stray, sides))
 

@@ -109,7 +109,10 @@ def unary(name: str, value: Any) -> Any:
 
 
 def binary(name: str, left: Any, right: Any) -> Any:
-    return _binary(name, as_it_is(present(left)), as_it_is(present(right)))
+    left, right = present(left), present(right)
+    if name == "Add" and _is_list(left) and _is_list(right):
+        return as_list(items_of(left) + items_of(right))
+    return _binary(name, as_it_is(left), as_it_is(right))
 
 
 @in_each_case
@@ -122,13 +125,13 @@ def _binary(name: str, left: Any, right: Any) -> Any:
         return (left | right) - (left & right) if name == "BitXor" else apply(left, right)
     if name == "Add" and all(isinstance(each, tuple) for each in pair):
         return left + right
-    if name == "Add" and all(isinstance(each, list | SequenceValue) or _is_list(each) for each in pair):
-        return as_list(items_of(left) + items_of(right))
     return apply(*map(concrete, pair))
 
 
 def _is_list(value: object) -> bool:
-    return isinstance(value, Items) and value.kind == "list"
+    if isinstance(value, Either):
+        return _is_list(value.then) and _is_list(value.otherwise)
+    return isinstance(value, list | SequenceValue) or (isinstance(value, Items) and value.kind == "list")
 
 
 # Comparisons
@@ -207,8 +210,10 @@ def _identical(left: Any, right: Any) -> Any:
     for value, mark in ((left, right), (right, left)):
         if mark is None or mark is none:
             return is_none(value)
-        if isinstance(mark, bool) and isinstance(value, Truth | bool):
-            return value == mark
+        if isinstance(mark, bool) and isinstance(value, Either):
+            return both(negated(value.test), _identical(value.otherwise, mark))
+        if isinstance(mark, bool):
+            return isinstance(value, Truth | bool) and value == mark
     if any(isinstance(each, (*STAGED, int, str)) or parts_of(each) is not None for each in (left, right)):
         refuse("`is` compares Python objects, not values of the state", "Write ==, or compare with None")
     return left is right

@@ -9,7 +9,7 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.clashes import NO_CELL, Clash, Effect, Raised
 from tidegauge.model.language._internal.conditional import only_if
-from tidegauge.model.language._internal.draft import drafts, known_so_far, require, symbolic_draft
+from tidegauge.model.language._internal.draft import Impossible, drafts, known_so_far, require, symbolic_draft
 from tidegauge.model.language._internal.faults import may_hold
 from tidegauge.model.language._internal.sizeless import is_symbolic
 from tidegauge.model.language._internal.source_location import here
@@ -57,7 +57,11 @@ def under(condition: Any, run: Callable[[], Any]) -> Any:
     if isinstance(condition := decided(condition), bool):
         return run() if condition else DISABLED
     with only_if(condition):  # which ends the code at a `require` that always fails
-        return run()
+        try:
+            return run()
+        except Impossible:
+            if drafts[-1].is_ruled_out:  # otherwise it has failed before, and its guards say where
+                raise
     return DISABLED
 
 
@@ -92,7 +96,7 @@ def fail_if(condition: Any, what: str, instead: str) -> None:
 def state_now() -> object:
     """To notice a change."""
     draft = symbolic_draft()
-    return len(draft.writes) if draft else (drafts[-1].cells[:], drafts[-1]._time)
+    return (draft.state, len(draft.writes)) if draft else (drafts[-1].cells[:], drafts[-1]._time)
 
 
 def effects() -> object:

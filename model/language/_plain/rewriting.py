@@ -264,6 +264,8 @@ class _Blocks:
             if ending or node is block[-1]:
                 steps.append(self._function(statements))
                 statements = []
+            if isinstance(node, ast.Return):
+                steps[-1] = _call("returning", steps[-1], owner=_FLOW)
         return ast.List(steps, ast.Load())
 
     def _ending(self, node: ast.stmt) -> ast.expr | None:

@@ -201,14 +201,32 @@ def _merged_values(test: Any, one: Any, other: Any) -> Any:
         return merged(test, one, other)
     if all(is_number(each) and not isinstance(each, Truth | bool) for each in pair):
         return _merged_numbers(test, one, other)
-    if type(one) is type(other) and (ours := parts_of(one)) is not None:
-        theirs = parts_of(other) or []
-        if [*one] == [*other] if isinstance(one, dict) else len(ours) == len(theirs):
-            return with_parts(one, [merged(test, *each) for each in zip(ours, theirs, strict=True)])
+    if type(one) is type(other) and (parts := parts_of(one)) is not None:
+        others = parts_of(other) or []
+        if [*one] == [*other] if isinstance(one, dict) else len(parts) == len(others):
+            return with_parts(one, [merged(test, *each) for each in zip(parts, others, strict=True)])
     if _have_one_domain(one, other) or _have_one_domain(other, one):
         with suppress(ModelError):  # a name or a number that the domain lacks
             return _where(test, one, other)
-    return Either(test, one, other)
+    ours, theirs = _cases(one), _cases(other)  # each is listed once, or a loop would double them in every turn
+    if not any(isinstance(ours[key][1], Composite | str) for key in ours.keys() & theirs.keys()):
+        return Either(test, one, other)
+    *earlier, (_, made) = _joined_cases(test, ours, theirs).values()
+    for condition, value in reversed(earlier):
+        made = Either(condition, value, made)
+    return made
+
+
+def _cases(value: Any) -> dict[int, tuple[Any, Any]]:
+    """The objects that a value may be, by identity, each with its condition."""
+    if not isinstance(value, Either):
+        return {id(value): (True, value)}
+    return _joined_cases(value.test, _cases(value.then), _cases(value.otherwise))
+
+
+def _joined_cases(test: Any, *sides: dict[int, tuple[Any, Any]]) -> dict[int, tuple[Any, Any]]:
+    every = (sides[0] | sides[1]).items()
+    return {key: (merged(test, *(key in each and each[key][0] for each in sides)), value) for key, (_, value) in every}
 
 
 def _have_one_domain(one: Any, other: Any) -> bool:
@@ -244,7 +262,8 @@ def as_it_is(value: Any) -> Any:
     """For a use that only reads: a choice between containers becomes one, where their copies can be merged."""
     if not isinstance(value, Either):
         return value
-    return merged(value.test, *(copy_of(as_it_is(each)) for each in (value.then, value.otherwise)))
+    sides = map(as_it_is, (value.then, value.otherwise))
+    return merged(value.test, *(copy_of(each) if isinstance(each, Composite) else each for each in sides))
 
 
 def for_the_state(value: Any) -> Any:

@@ -1,0 +1,168 @@
+"""A plain file means what it means in CPython, in both stagings, or is refused at its line."""
+
+import runpy
+
+import pytest
+from plain_programs import HEAD, compare, loaded, program, variables
+
+from tidegauge.model.errors import ModelError, ModelFault
+from tidegauge.model.language import action, evaluate, invariant, protocol, successors
+
+
+def staged(text, folder, mark=action):
+    (path := folder / "program.py").write_text(text)
+    parts = {"actions": [], f"{mark.__name__}s": [mark(loaded(path)["act"])]}
+    return protocol("p", variables=variables(3), **parts)
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        *("s.out = s.log[-1]", "s.out = s.log[s.n - 2]", "s.flag = s.opt < 1", "s.out = s.cache[s.n]"),
+        "x = s.log and s.flag\ns.out = 1 if x is False else 2 if x is True else 3",
+        "x = None if s.flag else s.n - 2\ns.out = (x == -1) + 2 * (x == -3) + 4 * (x is None) + 8 * (x == s.opt)",
+        "s.out = len(s.cache) + 4 * (1 in s.cache) + 8 * max(s.cache, default=5)",
+        "alias = s.isr\nalias |= s.up\ns.flag = alias == s.isr",
+        "own = s.isr if s.flag else s.up\nown.add(s.me)\ns.up.clear()\ns.out = len(own)",
+        "old = s.isr\nif s.flag:\n    s.isr = s.up\ns.out = len(old)",
+        (
+            "best = None\nfor e, at in s.cache.items():\n    if e > s.n:\n        break\n    best = e, at\n"
+            "s.out = -1 if best is None else 3 * best[0] + best[1]"
+        ),
+        "x = 7\nfor i in reversed(range(len(s.log))):\n    if s.log[i] == 1:\n        x = i\n        break\ns.out = x",
+        "for e in list(s.cache):\n    if e >= s.n:\n        del s.cache[e]",
+        "for at in s.marks:\n    s.marks[at] = at < s.n",
+        "for own in s.nodes.values():\n    own.opt = None if own.n else s.opt",
+        (
+            "for a in 0, 1:\n    for b in 0, 1:\n        if b == s.n:\n            break\n    else:\n        break\n"
+            "    s.out += 1"
+        ),
+        "found = []\nfor k in range(30):\n    if k % 3 == s.n:\n        found = found + [k]\ns.out = sum(found)",
+        "if s.flag:\n    if s.n:\n        require(False)\n    s.log.pop()\n    require(False)",
+        "k = 5\nfor e in s.cache:\n    if e > s.n:\n        s.out = k\n        return\n    k = e\ns.out = -k",
+        "x = s.isr\nfor k in range(20):\n    if s.n:\n        x = s.up if s.m == k % 3 % 2 else x\ns.flag = s.me in x",
+        "k = 0\nitems = (x + k for x in s.log)\nk = 5\ns.out = max(items, default=0)",
+        "def limited(x, limit=None):\n    return x if limit is None else min(x, limit)\ns.out = limited(s.n, s.opt)",
+        "s.out = {'idle': 3, 'busy': 4}[s.role] + {0: 1}.get(s.opt, 9) + (s.who in {s.me, None})",
+        "from itertools import permutations\ns.out = sum(a in s.up and b == s.me for a, b in permutations(s.nodes, 2))",
+        "s.flag = (s.n, s.m) >= (1, len(s.log))",
+        "s.flag = Cut(s.n, s.flag) == (Cut(1, True) if s.m else None)",
+    ],
+)
+def test_it_means_what_python_means(body, tmp_path):
+    assert compare(program(body), tmp_path, states=40)
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        "total = 0\nfor x in s.log:\n    total += x\ns.out = total",
+        "for at, mark in s.marks.items():\n    s.marks[2 - at] = not mark",
+        "old = s.isr\nfor _ in s.log:\n    s.isr = s.up\ns.out = len(old)",
+    ],
+)
+def test_turns_that_depend_on_each_other_need_bounds(body, tmp_path):
+    assert not compare(program(body), tmp_path, states=40)
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        *("s.flag = isinstance(s.n, int)", "s.flag = type(s.n) == int", "s.flag = f'{s.n}' == '1'", "s.flag = ~s.flag"),
+        *("both = s.isr & s.up\nboth |= s.up", "xs = []\nxs.append(1)", "xs = [0]\nxs[0] = 1", "xs = []\nxs += [1]"),
+        *("act.x = 1", "list.append([], 1)", "import operator\noperator.setitem([0], 0, 1)", "global count"),
+        *(
+            "while s.n: pass",
+            "with s: pass",
+            "s.n = (x := 1)",
+            "if s.flag: raise ValueError",
+            "s.n = max(s.log, key=abs)",
+        ),
+        *("s.flag = s.n is s.m", "s.flag = s.log == (0,)", "s.n = s.log.last", "if s.log.pop: pass"),
+        *("require(x for x in s.log)", "s.n = sum(s.log.pop() for _ in s.queue)", "a, b, c = s.cache"),
+        *("for x in s.log: s.log.pop()", "for x in (y for y in s.log): pass", "s.n = len([lambda: x for x in (1, 2)])"),
+        *("if s.flag: x = 1\ns.n = x", "items = reversed(s.log)\ns.n = max(items) - min(items)"),
+        *("s.n = sum(range(10**12))", "s.n = sorted(s.log)[0]", "s.flag = [x for x in s.log if x] == []"),
+        "s.n = (None, 1).index(s.opt)",
+    ],
+)
+def test_the_rest_is_refused_at_its_line_with_advice(body, tmp_path):
+    with pytest.raises(ModelError) as error:
+        staged(program(body), tmp_path)
+    assert (error.value.where.line, bool(error.value.instead)) == (3 + body.count("\n"), True)
+    assert error.value.__cause__ is None  # not an exception of the implementation
+
+
+@pytest.mark.parametrize("line", ["_ = s.log[-1]", "s.out = s.opt", "s.opt = s.n - 1", "assert s.flag"])
+def test_a_later_guard_does_not_hide_an_exception(line, tmp_path):
+    made = staged(program(f"{line}\nrequire(s.flag)"), tmp_path)
+    with pytest.raises(ModelFault) as error:
+        list(successors(made, made.initial[0]))
+    assert error.value.where.line == 3
+
+
+@pytest.mark.parametrize(
+    ("condition", "is_total"),
+    [
+        ("all(s.log[i] == s.queue[i] for i in range(min(len(s.log), len(s.queue))))", True),
+        ("all(s.log[i] == s.queue[i] for i in range(max(len(s.log), len(s.queue))))", False),
+        ("not s.cache or s.cache[max(s.cache)] > 0", True),
+        ("not s.cache or s.cache[len(s.cache) - 1] > 0", False),
+        ("not 0 < s.n <= len(s.log) or s.log[s.n - 1] > 0", True),
+        ("s.n * s.m != len(s.log) - 1 or s.log[s.n] > 0", False),
+        ("s.who is None or s.nodes[s.who].n > 0", True),
+        ("s.opt < 3", False),
+    ],
+)
+def test_a_property_that_may_raise_is_refused(condition, is_total, tmp_path):
+    if is_total:
+        made = staged(program(f"return {condition}"), tmp_path, invariant)
+        assert evaluate(made.invariants[0].expr, made.initial[0])
+    else:
+        with pytest.raises(ModelError, match=r"program\.py:3:"):
+            staged(program(f"return {condition}"), tmp_path, invariant)
+
+
+def test_outside_staging_a_function_is_pythons_own(tmp_path):
+    (path := tmp_path / "program.py").write_text(program('"""Text."""\nwhile len(s) < 2:\n    s.append(1)\nreturn s'))
+    act = loaded(path)["act"]
+    assert (act([]), act.__doc__) == ([1, 1], "Text.")
+
+
+def test_a_plain_file_that_python_has_imported_is_not_staged(tmp_path):
+    (path := tmp_path / "program.py").write_text(program("s.flag = s.opt is None"))
+    with pytest.raises(ModelError, match=r"program\.py:2:"):
+        protocol("p", variables=variables(3), actions=[action(runpy.run_path(path)["act"])])
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_a_file_may_be_saved_on_windows(encoding, tmp_path):
+    text = program("if s.opt is None:\n    s.n = 1")
+    (path := tmp_path / "other.py").write_text(text, encoding=encoding, newline="\r\n")
+    made = protocol("p", variables=variables(3), actions=[action(loaded(path)["act"])])
+    assert made.content_hash == staged(text, tmp_path).content_hash
+
+
+@pytest.mark.parametrize(
+    "make",
+    [
+        lambda: program("s.n = 1\n" * 50_000),
+        lambda: "x = 1\n" * 1_000_000,
+        lambda: program("s.n = " + "1 + " * 600 + "1").removeprefix(HEAD),
+        lambda: program("s.n = " + "1 + " * 40_000 + "1"),
+        lambda: program("s.n = " + "(" * 5_000 + ")" * 5_000),
+        lambda: program("s.n = " + "lambda: " * 200 + "1"),
+        lambda: program("if s.n: pass\n" + "elif s.m: pass\n" * 300),
+        lambda: program("s.n = sum(1 " + "for x in s.log " * 2_000 + ")"),
+        lambda: program("if s.flag:\n    act(s)"),
+    ],
+)
+def test_a_huge_or_deep_file_is_refused(make, tmp_path):
+    with pytest.raises(ModelError, match=r"program\.py"):
+        staged(make(), tmp_path)
+
+
+def test_the_deepest_file_is_staged(tmp_path):
+    assert compare(
+        program("if s.n == 70: pass\n" + "".join(f"elif s.n == {k}: s.out = {k}\n" for k in range(70))), tmp_path
+    )

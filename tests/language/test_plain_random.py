@@ -1,0 +1,74 @@
+"""Seeded random programs in plain Python, with CPython as the oracle."""
+
+import ast
+import inspect
+import textwrap
+from collections import Counter
+from functools import reduce
+from importlib import import_module
+
+import pytest
+from plain_programs import compare
+from random_plain import random_program
+
+from tidegauge.model.errors import ModelError
+
+pytestmark = pytest.mark.filterwarnings("ignore::SyntaxWarning")  # for `0 is None`
+
+
+def outcomes(seeds, folder):
+    found = Counter()
+    for seed in seeds:
+        try:
+            found["all sizes" if compare(random_program(seed), folder) else "bounded"] += 1
+        except ModelError:
+            found["refused"] += 1
+    return found
+
+
+def batches():
+    yield range(100)
+    yield pytest.param(range(100, 500), marks=pytest.mark.slow)
+    for start in range(500, 5_500, 500):
+        yield pytest.param(range(start, start + 500), marks=[pytest.mark.slow, pytest.mark.thorough])
+
+
+@pytest.mark.parametrize("seeds", list(batches()), ids=str)
+def test_random_programs_mean_what_python_means(seeds, tmp_path, record_property):
+    record_property("outcomes", found := outcomes(seeds, tmp_path))
+    assert found["refused"] < 0.08 * len(seeds)
+    assert found["all sizes"] > 0.4 * len(seeds)
+
+
+@pytest.mark.slow
+@pytest.mark.sampled(4)
+@pytest.mark.parametrize(
+    ("name", "old", "new"),
+    [
+        ("rewriting._operation", "_later(then), _later(otherwise)", "_later(otherwise), _later(then)"),
+        ("rewriting._comprehension", "reversed(clause.ifs)", "()"),
+        ("rewriting._Blocks._ending", "_kind(node)", "_kind(node).replace('Break', 'Continue')"),
+        ("flow.Flow.branch", "self._restore(before)", "pass"),
+        ("flow.Flow._block", "both(is_reached, goes_on)", "goes_on"),
+        ("flow.Flow._for_all_sizes", "is_reversed=not item", "is_reversed=item"),
+        ("operators.junction", "under(test if is_and else negated(test), operand)", "operand()"),
+        ("values.present", "fail_if(missing", "fail_if(False"),
+        ("access._index", "index + items.length", "0"),
+        ("items.first_turn", "if item.is_reversed", "if False"),
+        ("items._renewed", "renewed(each) if each.loops else each", "each"),
+        ("items.entries_of", "table[key] != none", "True"),
+    ],
+)
+def test_a_planted_fault_is_found(name, old, new, tmp_path, monkeypatch):
+    module, *path = name.split(".")
+    function = reduce(getattr, path, import_module(f"tidegauge.model.language._plain.{module}"))
+    source = textwrap.dedent(inspect.getsource(function))
+    assert source.count(old) == 1
+    exec(
+        compile(ast.parse(source.replace(old, new)), inspect.getfile(function), "exec"),
+        function.__globals__,
+        made := {},
+    )
+    monkeypatch.setattr(function, "__code__", made[path[-1]].__code__)
+    with pytest.raises(AssertionError, match=r"^(bounded|all sizes): "):
+        outcomes(range(1_000), tmp_path)
