@@ -82,11 +82,12 @@ def test_a_change_for_the_worse_is_noticed(project: Path) -> None:
 @pytest.mark.sampled(2)
 def test_a_project_has_the_messages_of_kafka(kind: str, tmp_path: Path) -> None:
     assert tidegauge("new", str(tmp_path / "ours"), *kind.split()).code == 0
-    spec, base = load_spec(tmp_path / "ours/ours.toml"), load_spec("releases/kafka-4.4-fixed")
+    spec, base = load_spec(tmp_path / "ours/ours.toml"), load_spec("strong/fixed-release")
     changed = {name for name, rule in base.all_features().items() if spec.all_features()[name] != rule}
     own = set(kind.split()[1:])
     assert changed == own | ({"fetch_requests"} if "fetch_fencing" in own else set())
     assert spec.method == "quick"
+    assert (spec.invariants[-1], spec.bounds.log_size, spec.bounds.crashes) == ("Recoverability", 3, 2)
     assert traits_of(spec.protocol_source).fallback() == {}
 
 

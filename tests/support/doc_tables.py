@@ -197,6 +197,7 @@ def properties():
     kinds = {"Invariant": {}, "Liveness property": {}, "Witness": {}}
     for label, variant in variants():
         model = kafka(variant, SMALLEST)._including(["Durability", "Agreement"])
+        model = model._including(["Recoverability"] if label == "published/" else [])
         for rows, predicates in zip(kinds.values(), (model.invariants, model.progress, model.witnesses), strict=True):
             for each in predicates:
                 rows.setdefault(each.name, (f"`{each.name}`", " ".join(each.summary.split()), f"`{label}`"))

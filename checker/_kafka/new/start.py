@@ -81,6 +81,8 @@ def start_rule(folder: Path, feature: str) -> Started:
         raise UsageError(what, instead=nearest(feature, MECHANISMS))
     name = _free(folder)
     texts = {"rule.py": rule_text(feature), f"{name}.toml": _rule_spec(feature)}
+    if recovery := _recovery_spec(feature):
+        texts[f"{name}-recovery.toml"] = recovery
     write_folder(folder, texts)
     return Started(tuple(texts))
 
@@ -129,9 +131,25 @@ _OPTIONAL: Final = {
 }
 
 
+#: `Recoverability` does not cover a producer that retries, and its proof for tiered storage is too slow for a start.
+_SAFETY_ONLY: Final = ("tiering", "retries", "producer_state", "follower_sequence")
+
+
+def _needed_by(feature: str) -> str:
+    return feature if feature in _OPTIONAL else "".join(SHIPPED_FEATURES[feature].needs).partition("=")[0]
+
+
+def _recovery_spec(feature: str) -> str:
+    """Those other specs can get stuck by themselves, and the assumption that prevents it would weaken their check of
+    safety. So recovery has a spec of its own. The model of ZooKeeper can empty its ISR even then."""
+    if (needed := _needed_by(feature)) not in _OPTIONAL or needed in _SAFETY_ONLY:
+        return ""
+    base, epochs = ("strong/policy-kip-279", "4") if needed == "truncation_fencing" else (_OPTIONAL[needed][0], "2")
+    return _text("recovery.toml.txt", {"FEATURE": feature, "BASE": base, "EPOCHS": epochs})
+
+
 def _rule_spec(feature: str) -> str:
-    needed = feature if feature in _OPTIONAL else "".join(SHIPPED_FEATURES[feature].needs).partition("=")[0]
-    if needed in _OPTIONAL:
+    if (needed := _needed_by(feature)) in _OPTIONAL:
         base, *names = _OPTIONAL[needed]
         expect = "\n".join(f'{name} = "holds"' for name in names)
         words = {"FEATURE": feature, "BASE": base, "INVARIANTS": json.dumps(names), "EXPECT": expect}

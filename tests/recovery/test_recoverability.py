@@ -1,0 +1,163 @@
+"""What Recoverability means, and how its verdict is reached."""
+
+from dataclasses import replace
+
+import pytest
+from slow import every
+from source_tree import ROOT
+from stalls import BARRED, NAME, WAITS_FOR_ALL, design, pardon, recovery
+
+from tidegauge.checker._decide import recovery as methods
+from tidegauge.checker._recovery import engine
+from tidegauge.checker._recovery.certificate import Unproved
+from tidegauge.checker._recovery.stalls import Stalls
+from tidegauge.checker.observer import Observer
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check, check_protocol
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.trace._internal.cause import cause_of
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model.errors import ModelError, ModelFault, UsageError
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+DATA = ROOT / "tests/data/stalls"
+CLEARS = 'lambda state: [reset(own, "barred") for own in state.replicas.values()] and None'
+
+
+def test_a_stall_has_its_point_of_no_return_and_its_guard():
+    trace = recovery(design(BARRED)).trace
+    assert trace.steps[cause_of(trace).step - 1].action == "lose_power"
+    (guard,) = trace.reason().missing
+    assert all(each in guard for each in ("propose_expansion", ".barred = yes", "mine.py:9"))
+
+
+def test_a_proof_names_its_bounds_and_the_custom_actions_that_it_needs():
+    found = recovery(spec := design(pardon()))
+    assert (found.verdict, found.method, dict(found._bounds)) == (Verdict.HOLDS, "proof", spec.used_bounds())
+    assert ["pardon" in each for each in found._provisos] == [False, True]
+
+
+STUCK = {
+    "fault": pardon("@action(fault=True)"),
+    "traffic": f'{BARRED}model.after("write", {CLEARS})',
+    "fencing": pardon(
+        also="require(state.replicas[replica].up, ~state.quorum.fenced.has(replica)); state.quorum.fenced.add(replica)"
+    ),
+    "stopped-broker": WAITS_FOR_ALL,
+    "election": f'{BARRED}model.after("elect_preferred", {CLEARS})',
+    "crash": pardon(also="require(state.replicas[replica].up); state.replicas[replica].up = False"),
+    "no-write": 'model.before("write", lambda state: require(state.quorum.leader_epoch == 0))',
+    "own-excuse": f"""{BARRED}model.controller_variables(removed=Set(model.replica))
+model.on("crash", lambda state, replica: state.quorum.removed.add(replica))""",
+}
+
+
+@pytest.mark.parametrize("case", every(3, STUCK))
+def test_what_is_no_cure(case):
+    assert recovery(design(STUCK[case])).verdict is Verdict.VIOLATED
+
+
+@pytest.mark.slow
+def test_the_verdict_says_if_no_broker_can_stay_down():
+    assert "qualifies" in recovery(design(WAITS_FOR_ALL, min_insync=2))._provisos[-1]
+
+
+@pytest.mark.slow
+def test_a_stall_that_needs_the_spare_epochs_states_them():
+    found = recovery(design('model.before("write", lambda state: require(state.quorum.leader_epoch < 2))'))
+    assert dict(found._bounds)["epochs"] == dict(found.trace.bounds)["epochs"] == 4
+
+
+@pytest.mark.slow
+def test_code_that_differs_with_spare_epochs_is_not_proved():
+    assert recovery(design(BARRED.replace("True", "model.bounds.epochs == 2"))).verdict is not Verdict.HOLDS
+
+
+@pytest.mark.slow
+def test_the_proof_finds_a_stall_that_sampling_misses(monkeypatch):
+    monkeypatch.setattr(Stalls, "among", lambda *_: None)
+    assert recovery(design(BARRED)).verdict is Verdict.VIOLATED
+
+
+@pytest.mark.slow
+def test_a_model_error_is_reported():
+    code = 'model.variables(n=Range(0, 1))\nmodel.after("fence", lambda state: setattr(state, "n", state.n + 1))'
+    with pytest.raises(ModelFault):
+        recovery(design(code))
+
+
+def test_stored_plans_are_used_and_checked_again(monkeypatch):
+    def give_up(*_):
+        raise Unproved("no search")
+
+    assert recovery(design(pardon())).verdict is Verdict.HOLDS
+    monkeypatch.setattr(engine.Engine, "sketch", give_up)
+    assert recovery(edited := design(pardon(also="require(state.next_epoch > 0)"))).verdict is Verdict.HOLDS
+    recall = methods.recall
+
+    def damaged(*arguments):
+        sketch = recall(*arguments)
+        return replace(sketch, plans={key: [plan[:-1] for plan in own] for key, own in sketch.plans.items()})
+
+    monkeypatch.setattr(methods, "recall", damaged)
+    assert recovery(edited).verdict is Verdict.INCONCLUSIVE
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("phase", ["looking for a stuck state", "planning recovery", "proving recovery"])
+@pytest.mark.sampled(1)
+def test_ctrl_c_keeps_the_safety_verdict(phase):
+    class Impatient(Observer):
+        def phase(self, name):
+            if name == phase:
+                raise KeyboardInterrupt
+
+    spec = design().changed(invariants=["LeaderInIsr", NAME])
+    outcome = check(spec, Options(workers=1, cache=False), Impatient())
+    assert [each.verdict for each in outcome.invariants] == [Verdict.HOLDS, Verdict.INCONCLUSIVE]
+    assert outcome.was_interrupted
+
+
+def test_a_fault_cannot_be_fair():
+    with pytest.raises(ModelError):
+        design(pardon('@action(fair="weak", fault=True)'))
+
+
+def test_a_staged_protocol_is_refused():
+    with pytest.raises(UsageError):
+        check_protocol(design().protocol())
+
+
+#: A variable of the false guard, and the features of the fix.
+DESIGNS = {
+    "busy": ("busy", {"repaired": "yes"}),
+    "backoff": ("refusals", {"repaired": "yes"}),
+    "everyone": ("positions", {"repaired": "yes"}),
+    "hello": ("silent", {"repaired": "yes"}),
+    "marker": ("epoch_start", None),
+    "quarantine": ("cuts", {"repaired": "yes"}),
+    "moved-log/bug": ("epoch_cache", {"moved_cache": "with-latest-epoch"}),
+    "offset-mismatch/bug": ("failed", {"old_fetcher": "stopped-first"}),
+    "lazy-watermark/bug": ("due", {"after_shrink": "recheck"}),
+    "rejoin-last-epoch/bug": ("epoch_cache", None),
+    "rejoin-no-leader/bug": ("isr", None),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", DESIGNS)
+@pytest.mark.sampled(1)
+def test_a_known_stall_is_found_and_its_fix_is_proved(name):
+    spec, (variable, fix) = load_spec(DATA / f"{name}.toml").changed(invariants=[NAME]), DESIGNS[name]
+    if name.startswith("lazy"):
+        spec = spec.changed({"crashes": 2}, {"outages": "end"})
+    assert f".{variable}" in recovery(spec).trace.reason().missing[0].partition(", where ")[2]
+    if name == "marker":  # nothing can be written below min ISR
+        assert recovery(spec.changed(features={"repaired": "yes"})).verdict is Verdict.VIOLATED
+    assert not fix or recovery(spec.changed(features=fix)).verdict is Verdict.HOLDS
+
+
+@pytest.mark.slow
+def test_other_liveness_traces_name_the_guard_too():
+    (guard,) = recovery(load_spec(DATA / "trap-hides-guard/bug.toml")).trace.reason().missing
+    assert ".failed = yes" in guard

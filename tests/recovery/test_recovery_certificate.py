@@ -1,0 +1,109 @@
+"""The trusted checks, on a counter that must get from 0 to 2."""
+
+from dataclasses import replace
+
+import pytest
+
+from tidegauge.checker._evidence.scope import Scope
+from tidegauge.checker._evidence.verdict import Exhausted, judged
+from tidegauge.checker._recovery.certificate import RecoveryCertificate, Unproved, certify
+from tidegauge.checker.prove.induction import prove_inductive
+from tidegauge.checker.trace._internal import stuck
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model.errors import InternalError, UndecidedTraceError
+from tidegauge.model.language import Bool, Range, action, protocol, require
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.recovery import Clause, Recovery
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import Course, Predicate
+
+RISE, SPEND, JUMP = range(3)
+PLANS = {(at, number): [(RISE,)] for at in (0, 1) for number in (0, 1)}
+X, SPENT = ex.read(0, "int", 0, 2), ex.read(1, "bool", 0, 1)
+ONE, TWO = (ex.less(ex.constant(each), X) for each in (0, 1))
+
+
+def counter(top=2, start=0, target=2, goals=(ONE, TWO), counts=ex.TRUE, has_room=ex.TRUE, **of_clause):
+    @action
+    def rise(state):
+        require(state.x < top)
+        state.x = state.x + 1
+
+    @action
+    def spend(state):
+        state.spent = True
+
+    @action
+    def jump(state):
+        state.x = target
+
+    staged = protocol("counter", variables={"x": Range(0, 2), "spent": Bool()}, actions=[rise, spend, jump])
+    milestones = tuple(Predicate("Goal", Formula(Shape.ATOM, each), None, "") for each in goals)
+    clause = Clause(milestones, ((staged.steps[RISE], counts), (staged.steps[SPEND], ex.TRUE)), **of_clause)
+    parts = "Goal", Formula(Shape.ATOM, clause.goal), None, "", Course.ALWAYS_REACHABLE
+    goal = Recovery(*parts, clauses=(clause, replace(clause)), has_room=has_room)
+    return replace(staged, initial=((start, 0),), progress=(goal,))
+
+
+def certified(plans=PLANS, own=None, **changes):
+    roomy = counter(**changes)
+    return certify(counter(**own) if own else roomy, roomy, prove_inductive(roomy, []), plans)
+
+
+def test_a_right_proof_is_accepted():
+    assert certified().actions == {"rise"}
+
+
+WRONG = {
+    "first-rung": {"plans": PLANS | {(0, 0): []}},
+    "last-rung": {"plans": PLANS | {(0, 1): [()]}},
+    "second-clause": {"plans": PLANS | {(1, 0): [(SPEND,)]}},
+    "fault": {"plans": PLANS | {(0, 1): [(JUMP,)]}},
+    "disabled": {"top": 1},
+    "unfair": {"counts": SPENT},
+    "falls-back": {"goals": (ex.negate(TWO), TWO), "qualifies": ex.conjunction((ONE, ex.negate(TWO)))},
+    "escapes": {"top": 1, "qualifies": ex.negate(ONE)},
+    "no-room": {"has_room": ex.negate(SPENT)},
+    "model-error": {"top": 3, "own": {"top": 2}},
+    "other-start": {"own": {"start": 1}},
+    "other-effect": {"own": {"target": 0}},
+    "other-guard": {"top": 1, "goals": (ONE,), "own": {"top": 2}},
+}
+
+
+@pytest.mark.parametrize("case", WRONG)
+def test_a_wrong_proof_is_rejected(case):
+    with pytest.raises(Unproved):
+        certified(**WRONG[case])
+
+
+def test_lemmas_of_another_protocol_are_refused():
+    with pytest.raises(InternalError):
+        certify(counter(), counter(), prove_inductive(counter(start=2), []), PLANS)
+
+
+def test_only_the_checker_gives_holds():
+    staged = counter()
+    with pytest.raises(InternalError):
+        RecoveryCertificate(staged, staged.progress[0], frozenset(), object())
+    searched = Exhausted(scope := Scope.of(staged), staged.progress)
+    assert judged(scope, staged.progress[0], [searched]).verdict is Verdict.INCONCLUSIVE
+
+
+def stall(**changes):
+    staged = counter(**changes)
+    return stuck.stall_at(staged, staged.progress[0], (0, 0))
+
+
+def test_a_state_is_stuck_if_it_qualifies_and_no_benign_run_recovers():
+    assert set(stall(top=1).states) == {(0, 0), (0, 1), (1, 0), (1, 1)}
+    assert stall(counts=ex.FALSE)
+    assert stall() is stall(counts=SPENT) is stall(top=1, qualifies=ONE) is None
+
+
+def test_a_bound_or_a_limit_makes_no_stall(monkeypatch):
+    with pytest.raises(UndecidedTraceError):
+        stall(top=1, at_bound=ONE)
+    monkeypatch.setattr(stuck, "MOST_STATES", 3)
+    with pytest.raises(UndecidedTraceError):
+        stall(top=1)

@@ -1,0 +1,92 @@
+"""Recoverability on the command line."""
+
+import json
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+from source_tree import ROOT
+from stalls import BARRED, NAME, design, pardon
+
+from tidegauge.checker._decide import searches
+from tidegauge.checker.outcome import unfinished
+from tidegauge.checker.verdict import Stopped
+
+pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
+TRACE = (f"tidegauge-out/mine-{NAME}.json", "--spec", "mine.toml")
+
+
+def checked(*arguments):
+    ended = tidegauge("check", *arguments, "--workers", "1", "--json", "-")
+    schema("result").validate(document := json.loads(ended.out))
+    return ended.code, document
+
+
+@pytest.mark.parametrize("method", ["search", "auto", "quick"])
+def test_any_method_decides_it_beside_an_invariant(method):
+    design(pardon(), top=f'invariants = ["LeaderInIsr"]\nprogress = ["{NAME}"]')
+    code, document = checked("mine.toml", "--method", method)
+    assert (code, list(document["invariants"])) == (0, ["LeaderInIsr", NAME])
+    assert "pardon" in document["invariants"][NAME]["provisos"][1]
+    assert "pardon eventually runs" in tidegauge("check", "mine.toml").unwrapped
+
+
+def test_a_stall_is_explained_exported_and_replayed():
+    design(BARRED, tables=f'[expect]\n{NAME} = "holds"')
+    for command in ("check", "mine.toml"), ("gate", "mine.toml", "--report", "report"), ("explain", *TRACE):
+        out = tidegauge(*command).out
+        assert all(each in out for each in ("◆", "mine.py:9"))
+        assert len(out.splitlines()) <= 40
+    for name in "out.svg", "out.html":
+        assert tidegauge("export", *TRACE, "-o", name).code == 0
+        assert "mine.py:9" in Path(name).read_text(encoding="utf-8")
+    assert tidegauge("replay", *TRACE).code == 0
+    design(pardon())
+    assert tidegauge("replay", *TRACE).code == 1
+
+
+def test_the_length_of_an_expected_stall_is_not_compared():
+    design(BARRED, tables=f"[expect]\n{NAME} = {{ violated = 30 }}")
+    assert tidegauge("gate", "mine.toml").code == 0
+
+
+def test_a_strict_gate_warns_an_older_spec():
+    design(BARRED, top='invariants = ["LeaderInIsr"]', tables='[expect]\nLeaderInIsr = "holds"')
+    assert NAME not in tidegauge("gate", "mine.toml").out
+    ended = tidegauge("gate", "mine.toml", "--strict")
+    assert ended.code == 0
+    assert f'progress = ["{NAME}"]' in ended.unwrapped
+
+
+def test_a_policy_that_stalls_only_warns_if_less_is_asked():
+    policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
+    code, document = checked(*policy, "--invariant", "LeaderInIsr", "--replicas=2", "--records=3", "--epochs=4")
+    assert code == 0
+    assert any(NAME in each for each in document["warnings"])
+    assert checked(*policy, "--invariant", NAME)[0] == 1
+
+
+def test_a_policy_that_stalls_fails_although_all_else_holds(monkeypatch):
+    nothing_found = unfinished((), Stopped.SETTLED)
+    monkeypatch.setattr("tidegauge.checker.cli.check._analysed", lambda *_: nothing_found)
+    policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
+    code, document = checked(*policy)
+    assert (code, document["invariants"][NAME]["verdict"]) == (1, "violated")
+    monkeypatch.setattr("tidegauge.checker._recovery.engine._MOST_WORK", 1)
+    assert checked(*policy)[0] == 0
+
+
+def test_quick_limits_the_states_of_other_liveness(monkeypatch):
+    monkeypatch.setattr(searches, "LAST_SEARCH", 100)
+    design(top='progress = ["ReplicasRejoin"]')
+    assert checked("mine.toml", "--method", "quick")[0] == 3
+    assert "skips" in tidegauge("check", "mine.toml").out
+
+
+@pytest.mark.parametrize(
+    "subject", ["examples/two-phase-commit", "lifecycle/retries", "kraft/kip-966 --epochs unbounded"]
+)
+def test_what_it_does_not_cover_gets_one_error(subject):
+    ended = tidegauge("check", *subject.split(), "--invariant", NAME)
+    assert (ended.code, ended.out, len(ended.err.splitlines())) == (2, "", 1)
+    assert NAME in ended.err
