@@ -23,14 +23,15 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
     clock = options.clock(observer)
     if RECOVERABILITY not in spec.invariants or not isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
         return _by_its_method(spec, options, clock, command)
-    from tidegauge.checker._decide.with_recovery import with_recovery, without_recovery
+    from tidegauge.checker._decide.with_recovery import meanwhile, with_recovery, without_recovery
 
     try:
         rest = without_recovery(spec, options, clock)
     except KeyboardInterrupt as interruption:
         return cut_short(spec.invariants, interruption, clock)
-    outcome = _by_its_method(*rest, clock, replace(command, later=(RECOVERABILITY,)))
-    return with_recovery(spec, outcome, options, clock, command)
+    with meanwhile(spec, options) as team:
+        outcome = _by_its_method(*rest, clock, replace(command, later=(RECOVERABILITY,)))
+        return with_recovery(spec, outcome, options, clock, command, team)
 
 
 def _by_its_method(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import replace
+from math import inf
 from typing import Final
 
 from tidegauge.checker._decide.bounded import needing_search
@@ -18,16 +19,17 @@ from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._internal.notes import tell_so_far
 from tidegauge.checker._recovery.certificate import Unproved
 from tidegauge.checker.exercise import with_thresholds
-from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import Clock
+from tidegauge.checker.limits import reason_of, want_time
+from tidegauge.checker.observer import Clock, Stoppable
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.outcome import InvariantOutcome, Outcome
+from tidegauge.checker.processes import Team, processes_for
 from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed, steps_text
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
-from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
+from tidegauge.model.errors import ModelError, ModelFault, SpecError, TidegaugeError, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 #: For a spec that leaves its bounds to the checker. Fewer records or crashes hide known stalls.
@@ -50,7 +52,29 @@ def without_recovery(spec: Spec, options: Options, clock: Clock) -> tuple[Spec, 
     return _bounded(rest, options, clock), replace(options, method=AUTO)
 
 
-def with_recovery(spec: Spec, outcome: Outcome, options: Options, clock: Clock, command: Command) -> Outcome:
+@contextmanager
+def meanwhile(spec: Spec, options: Options) -> Iterator[Team]:
+    """A second worker starts on the proof, unless it would have to share a memory limit."""
+    team, is_hopeful = Team(_proved, inf), all(each.steps is None for each in spec.expect.values())
+    try:
+        if is_hopeful and processes_for(options.workers) > 1 and spec.invariants[1:] and not options.memory_limit:
+            team.begin(0, (spec, replace(options, workers=1)))
+        yield team
+    finally:
+        team.kill()
+
+
+def _proved(spec: Spec, options: Options) -> InvariantOutcome | None:
+    """Anything but a proof is left for the first process to find again and report."""
+    with suppress(TidegaugeError, Unproved):
+        found = _decided(_alone(spec, options, clock := options.clock(Stoppable())), RECOVERY, options, clock)
+        return found if found.verdict is Verdict.HOLDS else None
+    return None
+
+
+def with_recovery(
+    spec: Spec, outcome: Outcome, options: Options, clock: Clock, command: Command, team: Team
+) -> Outcome:
     """`outcome` is that of the rest."""
     ends = {each.stopped for each in outcome.reasons}
     if ends.intersection(_ENDS_ALL) or (command.may_stop_early and ends.intersection(_AT_FIRST_TRACE)):
@@ -60,8 +84,12 @@ def with_recovery(spec: Spec, outcome: Outcome, options: Options, clock: Clock, 
     announce_last(RECOVERABILITY, outcome, clock.observer)
     is_listed = RECOVERABILITY in spec.expect and spec.expect[RECOVERABILITY]._run and not options.method
     try:
-        own = _alone(spec, options, clock)
-        found = _decided(own, [listed_runs] if is_listed else RECOVERY, options, clock)
+        own, proved = _alone(spec, options, clock), None
+        with clock.phase("proving recovery"):
+            while team.busy:
+                want_time()
+                proved = next((result.value for _, result in team.finished()), None)
+        found = proved or _decided(own, [listed_runs] if is_listed else RECOVERY, options, clock)
         with clock.phase("staging", to_the_end=found.trace is not None):
             missing = out_of_reach(own) if command.tests_vacuity and not found.trace else {}
         return with_thresholds(_joined(spec, replace(outcome, phases=clock.seconds), found), missing)

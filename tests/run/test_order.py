@@ -10,7 +10,7 @@ from command_line import schema, tidegauge
 from source_tree import ROOT
 from tiny_protocols import source
 
-from tidegauge.checker._decide import deep, induction
+from tidegauge.checker._decide import deep, induction, with_recovery
 from tidegauge.checker._decide.sizes import liveness
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
@@ -64,3 +64,14 @@ def test_liveness_is_searched_once_for_each_policy(monkeypatch):
     assert (right[0], verdict("asks_forever.py")[0]) == (0, 1)
     monkeypatch.delattr(liveness, "at_own_bounds")
     assert verdict("rewritten.py") == right
+
+
+@pytest.mark.slow
+def test_a_second_worker_proves_recovery_with_the_same_result(monkeypatch):
+    spec = load_spec("releases/kafka-4.4-fixed").changed(
+        {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}, invariants=["Agreement", "Recoverability"]
+    )
+    alone = check(spec, replace(DEFAULTS, cache=False)).invariants
+    monkeypatch.setattr(with_recovery, "processes_for", int)
+    monkeypatch.delattr(with_recovery, "_decided")
+    assert check(spec, replace(DEFAULTS, cache=False, workers=2)).invariants == alone

@@ -83,7 +83,7 @@ def tiered(
     if (content := _kept_optimised(cache, kind, identity)) is not None:
         return load_object(content, functions), True
     stubs = "".join(_stub(name, signature) for name, signature in functions.items())
-    content, cached = _unoptimised(cache, kind, identity, lambda: source(False) + stubs)
+    content, cached = kept_object(cache, kind, identity, lambda: source(False) + stubs, speed_level=0)
     loaded = load_object(content, [f"{name}.stub" for name in functions])
 
     def compiled() -> LoadedObject:
@@ -98,15 +98,11 @@ def object_for_scan(cache: Cache, kind: str, identity: Sequence[str], text: str,
     """The object file for code that will look at this many states; None if that is not known."""
     if states is None or states >= WORTH_OPTIMISING_A_SCAN:
         return kept_object(cache, kind, identity, lambda: text)[0]
-    return _kept_optimised(cache, kind, identity) or _unoptimised(cache, kind, identity, lambda: text)[0]
+    return _kept_optimised(cache, kind, identity) or kept_object(cache, kind, identity, lambda: text, speed_level=0)[0]
 
 
 def _kept_optimised(cache: Cache, kind: str, identity: Sequence[str]) -> bytes | None:
     return cache.load(kind, object_key(identity, None))
-
-
-def _unoptimised(cache: Cache, kind: str, identity: Sequence[str], source: Callable[[], str]) -> tuple[bytes, bool]:
-    return kept_object(cache, kind, identity, source, speed_level=0)
 
 
 def _stub(name: str, signature: Signature) -> str:

@@ -19,13 +19,9 @@ MODULES: Final = {
 }
 
 
+@cache
 def loop_ir(module: str, words: int) -> str:
     """The IR of a loop for states of this many words."""
-    return _generated(module, words)
-
-
-@cache
-def _generated(module: str, words: int) -> str:
     return simplified(importlib.import_module(MODULES[module]).source(words))
 
 

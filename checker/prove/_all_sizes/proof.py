@@ -188,9 +188,8 @@ class Induction:
         keys = {step: stored.key(given, step in starts, step.meaning) for step in steps}
         new = [step for step in steps if self._on_refuted or keys[step] not in stored]
         attempt, failure = partial(self._failures, starts=starts, observer=observer, workers=workers), None
-        if new and (
-            new == steps or any(attempt(_Prover(setting, Circuits(*setting.small), Context(setting.seed)), new))
-        ):
+        is_cold = new == steps
+        if is_cold or (new and any(attempt(_Prover(setting, Circuits(*setting.small), Context(setting.seed)), new))):
             for failure in attempt(self._prover, steps):
                 yield failure
         for step in () if failure else new:
