@@ -24,6 +24,7 @@ from tidegauge.model.kafka._staging import build
 
 gc.set_threshold(WORTH_COLLECTING)
 build.staged_once = lru_cache(maxsize=500)(build._staged)
+os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
 # `make test` takes the first one, `make test-slow` goes through the random tests again with the second.

@@ -19,8 +19,10 @@ POLICY = "from tidegauge.model.kafka.truncation.policies.kip_279 import cut\n"
 LOADER = """
 from tidegauge.model.kafka._extension.loader import load_policy
 def install(model):
-    if model.bounds.log_size > 1:
-        load_policy("other.py")
+    def leads(state, leader):
+        if model.bounds.log_size > 1:
+            load_policy("other.py")
+    model.on("become_leader", leads)
 """
 SPEC = """
 extends = "strong/policy-kip-279"
