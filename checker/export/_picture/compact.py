@@ -69,6 +69,8 @@ class _Picture:
         page.elements += [*(each.at(0, drawing.tops[n + 1] - each.height) for n, each in states.items()), "</g>"]
         page.height += drawing.tops[-1] + 4
         page.write(outcome(timeline), self._size + 2, BAD, bold=True)
+        for text in timeline.reason.missing if timeline.reason and timeline.ending and timeline.cause else ():
+            page.write(f"Disabled: {text}", self._size)
         page.write(timeline.summary and f"{timeline.predicate}: {timeline.summary}", self._small)
         page.write(f"Time runs down; {'; '.join(self._legend(steps))}", 11, FAINT)
         page.height += 10
@@ -103,7 +105,7 @@ class _Picture:
         if frame.number == timeline.turning_step:
             cause = timeline.cause
             rest.write(f"◆ {cause.heading if cause else timeline.turning}", self._size + 1, WARNING, bold=bool(cause))
-            prose = [each for each in cause.sentences if "require(" not in each] if cause else []  # no quoted guard
+            prose = [each for each in cause.sentences if "require(" not in each or cause.is_in_words] if cause else []
             rest.write(" ".join(prose), self._size)
         if rest.elements:
             state.elements.append(rest.at(6, state.height, RULE))
