@@ -142,7 +142,7 @@ def test_reports_show_a_counterexample_that_is_only_words(spec, is_stored):
     assert "2. B forgets." in old("checker.report.annotations.github_annotations")(gate, root)
     document = old("checker.report.gate.gate_document")(gate, {}, root)
     assert document["specs"][0]["findings"][0]["steps"] == list(words.sentences)
-    assert "  Once\n\n  upon <a> time\n" in text_of(old("checker.report.gate.gate_lines")(gate, {}, root, 80))
+    assert words.story in text_of(old("checker.report.gate.gate_lines")(gate, {}, root, 80))
 
     gate = module.Gate((replace(gate.specs[0], spec=replace(spec, invariants=("Q",))),))
     text = text_of(old("checker.report.gate.gate_lines")(gate, {"own": {"Q": Path("q.json")}}, root, 80))

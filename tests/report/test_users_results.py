@@ -97,7 +97,7 @@ def test_every_report_of_a_failed_gate_has_the_verdict_the_cause_and_the_line():
         assert re.search(r"Cut\(offset=0, finished=True\).*Cut\(offset=1, finished=True\)", text)
         assert not re.search("inconclusive|shortest|policy-kip-279.toml", text)
     assert "policy.py:7" in page[page.index("<svg") : page.index("</svg>")]
-    (link,) = re.findall(r'<a href="(.*?)"', page)
+    (link,) = re.findall(r'<a href="([^"]*Durability.html)"', page)
     assert "policy.py:7" in Path("report", link).read_text()
 
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from functools import partial
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, cast
 
 from tidegauge.checker.report import annotations as github
 from tidegauge.checker.report import findings, gate, junit, markdown, sarif
-from tidegauge.checker.text import BLANK, line
+from tidegauge.checker.report._gate import content
+from tidegauge.checker.text import line
 from tidegauge.model.errors import SourceLocation
 
 
@@ -44,17 +45,18 @@ def _story(usual: Any, judged: Any, trace: Any) -> Any:
     return trace.story if isinstance(trace, _AsTrace) else usual(judged, trace)
 
 
-def _details(usual: Any, judged: Any, stored: Any, *layout: Any) -> Any:
-    if not any(isinstance(each, Told) for each in judged.counterexamples.values()):
-        return usual(judged, stored, *layout)
-    shortest = min(told(judged).values(), key=lambda each: len(each.sentences))
-    story = (line(text, margin="  ") if text else BLANK for text in shortest.story.splitlines())
-    bare = replace(judged, counterexamples={})
-    head, with_commands = list(usual(bare, {}, *layout)), list(usual(bare, stored, *layout))
-    return head and [*head, BLANK, *story, *with_commands[len(head) :]]
+class _Entry(content.Entry):
+    def __init__(self, judged: Any, repository: Any) -> None:
+        self._words = told(judged) if any(isinstance(each, Told) for each in judged.counterexamples.values()) else {}
+        super().__init__(replace(judged, counterexamples={}) if self._words else judged, repository)
+        self.traces += [cast(Any, SimpleNamespace(predicate=SimpleNamespace(name=name))) for name in self._words]
+
+    def lines(self, trace: Any, width: int) -> Any:
+        words = self._words.get(trace.predicate.name)
+        return map(line, words.story.splitlines()) if words else super().lines(trace, width)
 
 
 for _names in map(vars, (github, gate, junit, markdown, sarif)):
     _adapters: Any = {"counterexample": _counterexample, "story": _story}
     _names.update({name: partial(each, _names[name]) for name, each in _adapters.items() if name in _names})
-vars(gate)["_details"] = partial(_details, vars(gate)["_details"])
+vars(content)["Entry"] = _Entry
