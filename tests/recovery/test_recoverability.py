@@ -47,6 +47,13 @@ STUCK = {
     "election": f'{BARRED}model.after("elect_preferred", {CLEARS})',
     "crash": pardon(also="require(state.replicas[replica].up); state.replicas[replica].up = False"),
     "no-write": 'model.before("write", lambda state: require(state.quorum.leader_epoch == 0))',
+    "dropped-write": """
+    @action(fair="weak")
+    def give_up(state, replica: Replica):
+        truncate_log(state.replicas[replica], 0)
+    model.add(give_up)
+    model.before("advance_high_watermark", lambda state: require(state.next_record == 0))
+    """,
     "own-excuse": f"""{BARRED}model.controller_variables(removed=Set(model.replica))
 model.on("crash", lambda state, replica: state.quorum.removed.add(replica))""",
 }

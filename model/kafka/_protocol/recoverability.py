@@ -157,6 +157,9 @@ class _Partition:
         if action._is_fault or not (action.fairness or action.name in self.custom):
             return ex.FALSE
         harms = [] if restarts else [_changes(step, self.stays(each)) for each in self.replicas]
+        for each, own in self.replicas.items():  # dropping a write is no way to have committed the whole log
+            leads = (self.quorum.leader == each) & (own.leader == each) & (own.leader_epoch == self.quorum.leader_epoch)
+            harms.append(ex.conjunction((leads.expr, ex.less(_after(step, own.log.length), own.log.length.expr))))
         if not action.fairness:
             budgets = filter(self.has, ("next_record", "crashes_left", "losses_left"))
             harms += [_changes(step, getattr(self.state, name)) for name in budgets]
