@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Final
 from tidegauge.checker._kafka.printer import KafkaPrinter
 from tidegauge.checker._kafka.spec.initial import initial_text
 from tidegauge.checker._kafka.spec.mechanisms import UserMechanisms
+from tidegauge.checker._kafka.spec.offers import Offer, offers
 from tidegauge.checker._kafka.spec.settings import canonical_rule, split_settings
 from tidegauge.checker._kafka.spec.size import estimate
 from tidegauge.checker._kafka.spec.source import KafkaSource, differences
@@ -189,6 +190,9 @@ class KafkaTraits(CustomTraits):
                     source = replace(self.source, rules=self.source.rules.changed({name: fixed}))
                     fault = f"{FAULTS.get(bug.name, 'has a known bug')} ({bug.name})"
                     yield OtherRules(f"the fix for {bug.name}", source, f"With {name}={fixed}, {rule}.", fault)
+
+    def offers(self) -> Iterator[Offer]:
+        return offers(self.source.mechanisms.paths, self.source.mechanisms.chosen)
 
     def other_choices(self) -> Iterator[OtherRules]:
         if self.source.policy:

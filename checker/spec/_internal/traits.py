@@ -168,6 +168,10 @@ class Traits:
         """Warnings for the lines of custom code that misname a parameter or a choice."""
         return {}
 
+    def offers(self) -> Iterable[tuple[str, str, SourceLocation, bool]]:
+        """Choices, functions and files of the user's: each with what to say if it is not used, and whether it is."""
+        return ()
+
     def handlers(self) -> dict[tuple[str, SourceLocation], bool]:
         """By hook and line, whether the protocol has the event of a custom handler."""
         return {}

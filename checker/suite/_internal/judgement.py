@@ -53,6 +53,7 @@ class Kind(enum.Enum):
     MISNAMED = "wrong name"
     UNHANDLED = "handler never runs"
     UNSELECTED = "property not selected"
+    UNUSED = "code not used"
 
 
 class About(enum.Enum):
@@ -317,7 +318,7 @@ def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kin
     steps = None if found.verdict is Verdict.HOLDS else found.steps
     holds = found.exercise.text if found.exercise else "holds"
     text = holds if steps is None else f"is violated in {steps_text(steps)}"
-    text = f"{text} {scope_text(found._bounds)}".rstrip()
+    text = text if found.unexercised else f"{text} {scope_text(found._bounds)}".rstrip()
     text += ", by learned lemmas" * bool(found.method == PROOF and outcome._account.learned)
     expected = spec.expect.get(found.name)
     if outcome._is_sampled(found.name) and not (expected and (expected.steps is None or expected._run)):

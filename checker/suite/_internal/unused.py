@@ -1,4 +1,4 @@
-"""Custom handlers and properties that no spec of a gate uses. Specs often share a file, and each uses a part of it."""
+"""Custom code that no spec of a gate uses. Specs often share a file, and each uses a part of it."""
 
 from __future__ import annotations
 
@@ -14,6 +14,8 @@ from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult
 from tidegauge.model.errors import TidegaugeError
 
+_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED)
+
 
 def unused_by(spec: Spec) -> list[Finding]:
     """The notices of a spec that is alone in its gate."""
@@ -23,7 +25,7 @@ def unused_by(spec: Spec) -> list[Finding]:
 
 def without_used(results: Sequence[SpecResult], specs: Iterable[Spec | None]) -> tuple[SpecResult, ...]:
     """Without those of these notices that one of the specs refutes."""
-    noticed = {_key(each) for one in results for each in one.notices if each.kind in (Kind.UNHANDLED, Kind.UNSELECTED)}
+    noticed = {_key(each) for one in results for each in one.notices if each.kind in _KINDS}
     used: set[object] = set()
     for spec in specs:
         if spec and noticed - used:  # looking may stage it
@@ -40,7 +42,7 @@ def _is_shipped(path: Path) -> bool:
 
 
 def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
-    """For each handler and property, its notice and whether the spec uses it."""
+    """For each part of its code, the notice and whether the spec uses it."""
     if all(map(_is_shipped, spec.code)):
         return
     with suppress(TidegaugeError):  # which the spec's own check reports
@@ -56,3 +58,6 @@ def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
                 text = f"The handler of {hook} never runs, because no spec has that event."
                 text += " Add a spec whose features and bounds allow it, or remove the handler."
                 yield Finding(About.SPEC, hook, Kind.UNHANDLED, text, place), runs
+        for name, text, where, is_used in traits_of(spec.protocol_source).offers():
+            if not _is_shipped(Path(where.file)):
+                yield Finding(About.SPEC, name, Kind.UNUSED, text, where), is_used

@@ -1,0 +1,32 @@
+"""A design that is written but never installed gets a notice."""
+
+import pytest
+
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.suite._internal.unused import unused_by
+
+DESIGN = """from tidegauge.model.kafka import Feature
+FEATURES = [Feature("takeover", ["usual", "eager"])]
+def eager(state, leader):
+    state.replicas[leader].high_watermark = 0
+def install(model):
+    if model.features.takeover == "eager":
+        model.on("become_leader", eager)
+"""
+
+
+@pytest.mark.parametrize(
+    ("choice", "more", "neighbour", "unused"),
+    [
+        ("eager", "", "def helper(): pass", []),
+        ("usual", "", "", ["takeover=eager"]),
+        ("eager", "def forgotten(state, leader): pass", "", ["forgotten"]),
+        ("eager", "", "def install(model): pass", ["install"]),
+    ],
+)
+def test_what_is_named(choice, more, neighbour, unused, tmp_path):
+    (tmp_path / "design.py").write_text(DESIGN + more)
+    (tmp_path / "other.py").write_text(neighbour)
+    keys = f'mechanisms = ["design.py"]\nfeatures.takeover = "{choice}"\nbounds.replicas = 2'
+    (tmp_path / "spec.toml").write_text(f'extends = "policies/truncation"\n{keys}')
+    assert [each.name for each in unused_by(load_spec(tmp_path / "spec.toml"))] == unused
