@@ -26,6 +26,7 @@ from tidegauge.checker._decide.searches import (
     first_look,
     last_search,
     remaining_search,
+    search_for_fault,
     search_if_proved,
     second_search,
     short_search,
@@ -52,7 +53,7 @@ QUICK: Final = (known_runs, expected_proof, before_search, short_search, before_
 #: At the sizes that `sizes/` chooses: a breadth-first search, the start of a proof, and where induction fails.
 FIRST_LOOK: Final = (first_look,)
 ONE_SIZE: Final = (actions, induction, witnesses, search_if_proved)
-DEEP: Final = (brief_width,)
+DEEP: Final = (brief_width, search_for_fault)
 #: For a caller that has looked for a counterexample already, and has more to try.
 PROOF_FIRST: Final = (actions, induction, witnesses, remaining_search)
 

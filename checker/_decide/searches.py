@@ -141,6 +141,11 @@ def first_look(inquiry: Inquiry) -> Iterator[Evidence]:
     yield from found
 
 
+def search_for_fault(inquiry: Inquiry) -> Iterator[Evidence]:
+    """The width search has no trace to a model error that it meets."""
+    yield from trial_search(inquiry, 2 * LAST_SEARCH) if inquiry.has_fault else ()
+
+
 def search_if_proved(inquiry: Inquiry) -> Iterator[Evidence]:
     yield from () if inquiry.unproved else remaining_search(inquiry)
 

@@ -4,53 +4,72 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 from functools import cache
+from typing import Final
 
 from tidegauge.checker.outcome import Exercise
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.checker.text import listed
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, SpecError, UsageError
-from tidegauge.model.language._margins import ACTIONS, Site
+from tidegauge.model.language._margins import ACTIONS, Site, margin
+from tidegauge.model.language.domains import INT, Option
+
+_LONGEST_STEP: Final = 4
 
 
 def out_of_reach(spec: Spec, among: Collection[str] | None = None) -> dict[str, Exercise]:
     """The first for each property that has one. A threshold such as 4,000 records cannot be staged, so it is enough
     that a larger bound brings the comparison nearer to its other result."""
-    if not spec.code or not any((own := _margins(spec, {}) or {}).values()):
+    if not spec.code:
         return {}
     traits, used = traits_of(spec.protocol_source), spec.used_bounds()
-    partners = traits.stretched_bounds()
-    bounds = [name for name in partners if name not in spec.unbounded and (among is None or name in among)]
+    partners, is_kafka = traits.stretched_bounds(), traits.is_shipped or bool(traits.edits())
+    # A custom protocol's bound of 0 switches something off.
+    bounds = [name for name in partners if name not in spec.unbounded and (is_kafka or used[name])]
+    bounds = [name for name in bounds if among is None or name in among]
+    # A log does not get longer than the records allow.
+    lower = {partners[name]: used[name] for name in bounds if 0 < used[name] < used.get(partners[name], 0)}
+    own, step = _margins(spec, lower) or _margins(spec, {}) or ({}, 1)
+    own, sizes = {site: distance for site, distance in own.items() if distance}, used | lower
 
     @cache
     def nearer(*names: str) -> Collection[tuple[str, Site]] | None:
-        names += tuple(partners[name] for name in names if used.get(partners[name]) == used[name])
-        larger = _margins(spec, {name: used[name] + 1 for name in names})
-        return None if larger is None else {site for site, margin in own.items() if larger.get(site, margin) < margin}
+        names += tuple(partners[name] for name in names if sizes.get(partners[name]) == sizes[name])
+        for more in (step, step + 1):  # a bound may have to stay odd
+            raised = {name: sizes[name] + (1 if is_kafka and name == "replicas" else more) for name in names}
+            if larger := _margins(spec, lower | raised):
+                return {site for site, distance in own.items() if larger[0].get(site, distance) < distance}
+        return None
 
-    # One staging clears most designs. A custom protocol's bounds may include the threshold itself.
-    suspects, found = nearer(*bounds) if traits.is_shipped or traits.edits() else None, dict[str, Exercise]()
-    for owner, site in own if suspects is None else filter(suspects.__contains__, own):
-        # A bound that rises as the partner of another comes first, since it may be enough.
-        singly = sorted(bounds, key=lambda name: name not in partners.values())
+    found: dict[str, Exercise] = {}
+    for owner, site in own:
+        # One staging clears most designs. A custom protocol's bounds may include the threshold itself.
+        if (together := nearer(*bounds)) is not None and is_kafka and (owner, site) not in together:
+            continue
+        singly = sorted(bounds, key=lambda name: name not in partners.values())  # a partner alone may be enough
         bound = next((name for name in singly if (owner, site) in (nearer(name) or ())), "")
-        if bound or suspects:
-            both = [name for name in bounds if bound and partners[name] == bound and used[name] <= used[bound]]
+        if bound or (owner, site) in (together or ()):
+            names = [bound, *(name for name in bounds if partners[name] == bound and used[name] <= used.get(bound, 0))]
             place = SourceLocation(*site[1][0][:2]).portable
-            text = f"The comparison at {place} has its other result."
-            missing = Exercise(False, text, " and ".join((bound, *both)), _threshold=place)
+            text = f"The threshold at {place} is crossed."
+            missing = Exercise(False, text, listed(names if bound else bounds), _threshold=place)
             found = dict.fromkeys(spec.invariants if owner == ACTIONS else [owner], missing) | found
     return found
 
 
-def _margins(spec: Spec, bounds: Mapping[str, int]) -> dict[tuple[str, Site], int] | None:
-    """Of the actions and the selected properties. None if the code does not take these bounds."""
+def _margins(spec: Spec, bounds: Mapping[str, int]) -> tuple[dict[tuple[str, Site], float], int] | None:
+    """Of the actions and the selected properties, and how far a bound must rise to move every quotient. None if the
+    code does not take these bounds."""
     try:
         with sized_for_proofs():
             sized = spec._resized(bounds) if bounds else spec.window()
             edits = None if spec.user_invariants or spec.queries else traits_of(sized.protocol_source).edits()
-            kept = (edits.as_written() if edits else sized.full_protocol())._margins
+            protocol = edits.as_written() if edits else sized.full_protocol()
     except (ModelError, ModelFault, SpecError, UsageError):
         return None
-    owners = (ACTIONS, *spec.invariants)
-    return {(owner, site): max(pair) for owner in owners for site, pair in kept.get(owner, {}).items()}
+    owners, optional = (ACTIONS, *spec.invariants), (each for each in protocol.cells if isinstance(each.domain, Option))
+    numbers = {each.read(): (each.domain.low + 1, each.domain.high) for each in optional if each.domain.sort == INT}
+    sites = {(owner, site): uses for owner in owners for site, uses in protocol._margins.get(owner, {}).items()}
+    divisors = (by.value for uses in sites.values() for of, how, by, _ in uses if how == "//" and by.value <= of.high)
+    return {site: margin(uses, numbers) for site, uses in sites.items()}, min(max(divisors, default=1), _LONGEST_STEP)

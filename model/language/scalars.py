@@ -226,7 +226,7 @@ class Number(Scalarlike):
             raise ModelError(what, where=here(), instead="Use a smaller range")
 
         if operator != "**":
-            compared(self.expr, "<", right)
+            compared(self.expr, "//", right)
 
         def table(first: int, last: int) -> Expr:
             if first == last:

@@ -22,7 +22,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.annotations import declared_by, flat_names, messages_of, with_messages
 from tidegauge.model.language._internal.clashes import error_text
 from tidegauge.model.language._internal.containers import view
-from tidegauge.model.language._internal.draft import Draft, Impossible, being_staged, located
+from tidegauge.model.language._internal.draft import Draft, Impossible, being_staged, drafts, located
 from tidegauge.model.language._internal.in_place import IN_PLACE
 from tidegauge.model.language._internal.meanings import INITIAL, checked_meanings
 from tidegauge.model.language._internal.message_values import network_actions
@@ -226,7 +226,7 @@ def _marked(function: object, kind: type[Marked], mark: str) -> Marked:
 
 
 def _stage_actions(stage: _Stage, actions: Iterable[ActionFunction]) -> None:
-    with recorded(stage.margins, ACTIONS):
+    with recorded(stage.margins, ACTIONS, drafts):
         for function in actions:
             stage.staged.add(*_stage_action(stage, _marked(function, ActionFunction, "@action")))
     stage.staged.complete = True
@@ -357,7 +357,7 @@ def _stage_predicate(stage: _Stage, marked: PredicateFunction) -> Predicate:
         what = f"{marked.name} is marked with {marked.role.value} but listed as a state predicate"
         raise ModelError(what, where=definition(marked.function), instead="Give it to protocol(progress=[…])")
     of_steps = marked.role is Role.INVARIANT and compares_states(marked.function)
-    with recorded(stage.margins, marked.name):
+    with recorded(stage.margins, marked.name, drafts):
         formula = _condition(replace(stage, has_after=True) if of_steps else stage, marked.function)
     parts = marked.name, formula, definition(marked.function), inspect.getdoc(marked.function) or ""
     situations = tuple(_stage_situation(stage, each) for each in marked.situations)
@@ -390,10 +390,10 @@ def _stage_progress(
 def _stage_liveness(stage: _Stage, marked: PredicateFunction) -> LivenessProperty:
     function = marked.function
     if marked.role is Role.ALWAYS_REACHABLE:
-        with recorded(stage.margins, marked.name):
+        with recorded(stage.margins, marked.name, drafts):
             claim = Claim(Course.ALWAYS_REACHABLE, _condition(stage, function))
     elif marked.role is Role.PROGRESS:
-        with recorded(stage.margins, marked.name):
+        with recorded(stage.margins, marked.name, drafts):
             claim = _claim(stage, function)
     else:
         what = f"{function.__name__} is marked with {marked.role.value} but listed as a liveness property"

@@ -101,6 +101,13 @@ def test_certify_respects_the_method(bounds, is_sizeless):
     assert getattr(prove, "keywords", {}).get("kept") == ({"crashes", *bounds} if is_sizeless else None)
 
 
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_model_error_at_larger_bounds_is_reported():
+    ended = tidegauge("check", "--policy", "beyond_the_end.py", "--replicas=2", "--invariant=Durability")
+    assert (ended.code, "beyond_the_end.py" in ended.err) == (2, True)
+
+
 def test_a_threshold_is_taken_from_the_staged_code():
     Path("sum.py").write_text(Path("stalls_far_ahead.py").read_text().replace("> 3", "> 2 + 1"))
     specs = map(policy_spec, ("rewritten.py", "stalls_far_ahead.py", "sum.py"))

@@ -13,7 +13,7 @@ from tidegauge.checker.spec import load_spec
 
 PROTOCOL = """from tidegauge.model.language import *
 def above(a, b): return a > b
-def counter(top=2, limit=2):
+def counter(top=2, limit=2, buggy=0):
     @action
     def up(state):
         require(above(top, state.n))
@@ -22,7 +22,8 @@ def counter(top=2, limit=2):
     def low(state): return ~state.flag | (state.n > 0)
     @invariant
     def other(state): return state.n != 7
-    return protocol("c", variables={{"n": Range(0, top), "flag": Bool()}}, actions=[up], invariants=[low, other])
+    variables = dict(n=Range(0, top), flag=Bool(), seen=Option(Range(0, top)))
+    return protocol("c", variables=variables, actions=[up], invariants=[low, other])
 """
 
 
@@ -40,10 +41,13 @@ def project(condition):
 @pytest.mark.parametrize(
     ("condition", "line"),
     [
-        *((f"state.n {each}", 7) for each in ("> 2", ">= 3", "< 3", "<= 2", "== 3", "!= 4000", "> limit")),
+        *((f"state.n {each}", 7) for each in ("> 1", "> 2", ">= 3", "< 3", "<= 2", "== 3", "!= 4000", "> limit")),
         *((each, 7) for each in ("2 - state.n < 0", "minimum(state.n, 2) == 1", "state.n // 10 == 1")),
+        ("(state.n + 1) // 2 > 1", 7),
+        ("state.seen.is_some & (state.n - state.seen > 1)", 7),
+        ("state.n + 1 > 3 - 2 * buggy + top", None),
         ("above(state.n, 2)", 2),
-        *((f"state.n {each}", None) for each in ("> 1", ">= 2", "== 2", ">= 0", "<= top", "== -1", "% 2 == 0")),
+        *((f"state.n {each}", None) for each in ("> 0", ">= 1", "== 1", ">= 0", "<= top", "== -1")),
         ("maximum(state.n, 0) == 1", None),
         ("any_of(state.n == k for k in range(1, 9))", None),
     ],

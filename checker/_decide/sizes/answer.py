@@ -108,7 +108,7 @@ def _outcome(question: Question) -> Outcome:
         stopped = early if Verdict.INCONCLUSIVE in verdicts else Stopped.SETTLED
     if stopped is Stopped.SOME_SIZES:
         why = question.obstacle if question.is_open else f"A limit stopped the check of {listed(question.progress)}."
-        advice = f"{question.covered()} {'' if question.limit else why}".strip()
+        advice = f"{question.covered()} {'' if question.limit and reason_of(question.limit) in LIMITS else why}".strip()
         extent = replace(unfinished((), stopped), _account=extent._account)
     shown = extent._spec if extent._spec and Verdict.VIOLATED in verdicts else replace(spec, unbounded=question.lifted)
     return replace(

@@ -45,7 +45,8 @@ def liveness(question: Question) -> Iterator[Evidence]:
             break
     if has_threshold and outcome.verdict is Verdict.HOLDS:
         with clock.phase("staging"):
-            outcome = with_thresholds(outcome, out_of_reach(resized(spec, LIVENESS | long_logs, names), SIZES))
+            missing = out_of_reach(resized(spec, LIVENESS | long_logs, names), SIZES)
+        outcome = with_thresholds(outcome, {name: replace(each, bound="") for name, each in missing.items()})
     question.live = replace(outcome, never_enabled=(), never_written=())
     for stopped in (each.stopped for each in outcome.reasons if each.stopped and each.stopped in LIMITS):
         raise LimitReached(stopped)

@@ -147,3 +147,6 @@ class Question:
             raise self.spec.rephrase(counts.fault)
         if counts and counts.explored.stopped and counts.explored.stopped in LIMITS:
             raise LimitReached(counts.explored.stopped)
+        if inquiry.has_fault and not inquiry.refuted:
+            self.obstacle = f"A reachable step leaves its domain {scope_text(inquiry.scope.bounds)}."
+            raise LimitReached(Stopped.SOME_SIZES)

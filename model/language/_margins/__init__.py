@@ -1,54 +1,82 @@
 """How far the ranges are from letting each comparison in a user's code go either way.
 
 A *site* is one comparison with the user's calls that lead to it, so a helper counts once for each caller. For
-`length > 4` with a length in 0..2, the *margins* are 3 to true and 0 to false.
+`length > 4` with a length in 0..2, the *margin* is 3.
 """
 
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import cache
+from math import inf
 from types import FrameType
-from typing import Final, Literal, TypeAlias
+from typing import Any, Final, Literal, TypeAlias
 from zlib import crc32
 
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.source_location import LANGUAGE, is_the_authors
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.ranges import Known, facts, span
 
 #: The operand of a minimum or maximum, and the file, line and instruction of each frame, the innermost first.
 Site: TypeAlias = tuple[int, tuple[tuple[str, int, int], ...]]
-Margins: TypeAlias = dict[Site, tuple[int, int]]
+#: `<>` picks one of two numbers, so a tie goes neither way. `//` asks whether a number reaches its divisor.
+How: TypeAlias = Literal["<", "==", "<>", "//"]
+#: Each time that a site was staged: its sides and, if one is a constant, what the action had required by then.
+Uses: TypeAlias = dict[tuple[Expr, How, Expr, tuple[Expr, ...]], None]
+Margins: TypeAlias = dict[Site, Uses]
 #: Margins are kept by the name of a property, and under this one for all actions.
 ACTIONS: Final = ""
 
 _PLAIN: Final = f"{LANGUAGE}_plain"
-_recording: list[tuple[Margins, FrameType]] = []
+_recording: list[tuple[Margins, FrameType, Sequence[Any]]] = []
 _is_outside = cache(is_the_authors)
 _is_users = cache(lambda file: is_the_authors(file) and not SourceLocation(file, 0).is_ours)
 
 
 @contextmanager
-def recorded(margins: dict[str, Margins], name: str) -> Iterator[None]:
-    _recording.append((margins.setdefault(name, {}), sys._getframe(2)))
+def recorded(margins: dict[str, Margins], name: str, drafts: Sequence[Any]) -> Iterator[None]:
+    _recording.append((margins.setdefault(name, {}), sys._getframe(2), drafts))
     try:
         yield
     finally:
         _recording.pop()
 
 
-def compared(left: Expr, how: Literal["<", "==", "<>"], right: Expr, operand: int = 0) -> tuple[Expr, Expr]:
-    """Notes a comparison, and returns its sides. `<>` picks one of the two, so a tie goes neither way."""
+def compared(left: Expr, how: How, right: Expr, operand: int = 0) -> tuple[Expr, Expr]:
+    """Notes a comparison, and returns its sides."""
     if _recording and left.sort == INT and (calls := _calls(_recording[-1][1])):
-        low, high = left.low - right.high, left.high - right.low
-        new = (max(low, -high), int(low == high == 0)) if how == "==" else (low + 1, (how == "<>") - high)
-        margins = _recording[-1][0]
-        old = margins.get((operand, calls), new)
-        margins[operand, calls] = max(0, min(old[0], new[0])), max(0, min(old[1], new[1]))
+        margins, _, drafts = _recording[-1]
+        guard = tuple(
+            each.expr for draft in drafts[-1:] if left.is_constant or right.is_constant for each in draft.guard
+        )
+        margins.setdefault((operand, calls), {})[left, how, right, guard] = None
     return left, right
+
+
+def margin(uses: Uses, numbers: Known) -> float:
+    """0 if both results are in reach. `numbers` has the ranges of optional cells without their none."""
+    to_true = to_false = inf
+    for left, how, right, guard in uses:
+        known = numbers | facts(guard)
+        known |= {
+            read: (low, known[read][1]) for read, (low, _) in numbers.items() if known[read][0] < low <= known[read][1]
+        }
+        (a, b), (c, d) = span(left, known), span(right, known)
+        if a <= b and c <= d:
+            low, high = a - d, b - c
+            to_true = min(to_true, max(low, -high) if how == "==" else low + 1)
+            to_false = min(to_false, low == high == 0 if how == "==" else (how == "<>") - high)
+        if max(to_true, to_false) <= 0 or _meets_none(left, right, numbers) or _meets_none(right, left, numbers):
+            return 0
+    return max(to_true, to_false)
+
+
+def _meets_none(one: Expr, other: Expr, numbers: Known) -> bool:
+    return one in numbers and other.is_constant and other.value == one.low
 
 
 def _calls(outermost: FrameType) -> tuple[tuple[str, int, int], ...]:
