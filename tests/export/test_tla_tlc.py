@@ -49,6 +49,7 @@ CASES = [
     ("lifecycle/consumer-retention", ONE_EPOCH | {"crashes": 0}, None),
     # A custom mechanism
     (ROOT / "tests/data/tla/awkward.toml", {}, None),
+    (ROOT / "tests/data/plain/audit.toml", ONE_RECORD | NO_CRASH | {"epochs": 3}, None),  # and a policy, both plain
     # Messages
     ("examples/unclean-recovery", {"epochs": 2, "crashes": 2, "losses": 0}, None),
     (ROOT / "tests/data/tla/messages.toml", {}, None),

@@ -6,7 +6,6 @@ import shutil
 from pathlib import Path
 
 import pytest
-import tlc
 from command_line import SMALL, elsewhere, tidegauge
 from plain_programs import HEAD
 from source_tree import ROOT
@@ -16,7 +15,6 @@ from tidegauge.checker.mutants import Change, mutants_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._extension.loader import load_policy
-from tidegauge.model.language import successors
 from tidegauge.model.language._plain import functions
 from tidegauge.model.plain import UNDEFINED, Cut, EpochEnd, end_offset_for, latest
 
@@ -134,13 +132,3 @@ def test_mutants_and_branches_have_the_users_lines():
         *((line, Change.FORGOTTEN, 1) for line in (7, 8, 10, 15)),
     }
     assert {each.place.line for step in staged.steps for each in step.choices} == {9, 14}
-
-
-@pytest.mark.peers
-def test_tlc_counts_the_same_states():
-    staged = queue().protocol()
-    states = [*staged.initial]
-    for state in states:  # which grows
-        states += {after for _, after in successors(staged, state)} - {*states}
-    assert tidegauge("show", "q.toml", "--format", "tla", "-o", "tla").code == 0
-    assert tlc.counts(tlc.run(next(Path("tla").resolve().glob("*.cfg")).with_suffix(".tla")))[0] == len(states)

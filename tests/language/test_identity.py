@@ -42,6 +42,7 @@ def spec_with(body, folder):
     [
         *("return s.holder is None", "return none is not s.holder", "return absent is None is s.holder"),
         *("return s.flag is True", "return s.holder is clients[0]", "return s.set is s.set"),
+        "import operator; return operator.is_(s.holder, None)",
         "return (lambda given: given is None)(s.holder)",
         "match s.holder:\n        case None: return True",
         "match 1, s.flag:\n        case 1, False: return True",
@@ -58,6 +59,7 @@ def test_identity_that_depends_on_the_state_is_refused(body, tmp_path):
     [
         *("return absent is None is not limit", "return clients[0] is clients[0] is not clients[1]"),
         *("return s.holder is not clients", "return not 1 < 0 * 1 + len([]) is s.missing", "return count is not None"),
+        "best = None; best = s.n - 2 if best is None else 0; return best is not None",
         "match limit, absent:\n        case None, _: return False\n        case _, None: return True",
     ],
 )
@@ -73,7 +75,9 @@ def test_identity_is_checked_in_a_policy(tmp_path):
     assert error.value.where.line == 2
 
 
-@pytest.mark.parametrize("body", ["return given is not None", "return bool(s.set.any)"])
+@pytest.mark.parametrize(
+    "body", ["return given is not None", "return bool(s.set.any)", "r = True; r &= s.flag; return r is not True"]
+)
 def test_an_ambiguity_makes_a_strict_gate_inconclusive_also_from_the_cache(body, tmp_path):
     spec = spec_with(body, tmp_path)
     runs = [tidegauge("gate", str(spec), "--workers", "1", *flags) for flags in (["--strict"], [], ["--strict"])]

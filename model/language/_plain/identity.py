@@ -29,23 +29,23 @@ RELATIONS: Final[dict[str, Callable[[Any, Any], Any]]] = {
     "NotIn": lambda item, items: item not in items,
 }
 _INSTEAD: Final = "Write == and !=, with none for nothing, or .is_none and .is_some"
-_NEVER_NONE: Final = (
-    "this value of the state is never Python's None, even where it is none. To ask that, write ==. To mark a missing "
-    "argument, use an object of your own."
+_NEVER_SAME: Final = (
+    "a value of the state is never the Python object None, True or False. To compare values, write ==. To mark a "
+    "missing value, use an object of your own."
 )
 
 
-def _check(one: Any, other: Any, has_default: bool = False) -> None:
+def _check(one: Any, other: Any, has_sentinel: bool = False) -> None:
     """Refuse two objects that may stand for the same value. Ordinary staging runs first, and knows the domains."""
     if one is other or symbolic_draft():
         return
     for value, mark in ((one, other), (other, one)):
         if _may_equal(value, none if mark is None else mark):
-            if not (has_default and mark is None):
+            if not (has_sentinel and isinstance(mark, bool | None)):
                 raise ModelError("`is` compares Python objects, not symbolic values", where=here(), instead=_INSTEAD)
-            note_ambiguity(_NEVER_NONE)
-        elif isinstance(value, Number) and value.expr.low < 0 and (mark is none or (mark is None and not has_default)):
-            note_ambiguity(_NEVER_NONE)  # it may have been computed from an option
+            note_ambiguity(_NEVER_SAME)
+        elif isinstance(value, Number) and value.expr.low < 0 and (mark is none or (mark is None and not has_sentinel)):
+            note_ambiguity(_NEVER_SAME)  # it may have been computed from an option
 
 
 def _may_equal(value: Any, mark: Any) -> bool:
@@ -61,12 +61,12 @@ class _Operand:
 
     __hash__: Any = None
 
-    def __init__(self, value: object, relation: str, has_default: bool) -> None:
-        self.value, self.relation, self.has_default = value, relation, has_default
+    def __init__(self, value: object, relation: str, has_sentinel: bool) -> None:
+        self.value, self.relation, self.has_sentinel = value, relation, has_sentinel
 
     def __eq__(self, right: Any) -> Any:
         if right.relation in ("Is", "IsNot"):
-            _check(self.value, right.value, self.has_default or right.has_default)
+            _check(self.value, right.value, self.has_sentinel or right.has_sentinel)
         return RELATIONS[right.relation](self.value, right.value)
 
 
@@ -79,31 +79,50 @@ class _Singleton(type):
         return bool(_Operand(value, "", False) == cls.operand)
 
 
+def _checked(function: object) -> object:
+    relation = next((name for name in ("Is", "IsNot") if RELATIONS[name] is function), "")
+    return (lambda one, other: _Operand(one, "", False) == _Operand(other, relation, False)) if relation else function
+
+
+def _names_operator(node: Any) -> bool:
+    return getattr(node, "attr", getattr(node, "id", "")) in ("is_", "is_not") and isinstance(node.ctx, ast.Load)
+
+
 #: What the rewritten code refers to.
-NAMES: Final = {"__operand__": _Operand} | {
-    f"__{each}_{has_default}__": _Singleton("", (), {"operand": _Operand(each, "Is", has_default)})
+NAMES: Final = {"__operand__": _Operand, "__checked__": _checked} | {
+    f"__{each}_{has_sentinel}__": _Singleton("", (), {"operand": _Operand(each, "Is", has_sentinel)})
     for each in (None, True, False)
-    for has_default in (False, True)
+    for has_sentinel in (False, True)
 }
 
 
 def with_checked_identity(tree: ast.Module) -> ast.Module:
-    if any(isinstance(each, ast.Is | ast.IsNot | ast.MatchSingleton) for each in ast.walk(tree)):
+    if any(
+        isinstance(each, ast.Is | ast.IsNot | ast.MatchSingleton) or _names_operator(each) for each in ast.walk(tree)
+    ):
         tree = ast.fix_missing_locations(_Rewriting().visit(deepcopy(tree)))
     return tree
 
 
 class _Rewriting(ast.NodeTransformer):
-    _optional: frozenset[str] = frozenset()  # the parameters in sight whose default is None
+    _with_sentinel: frozenset[str] = frozenset()  # the names in sight that a default or `=` sets to a singleton
     _subject = ""
 
+    def visit(self, node: ast.AST) -> Any:
+        made = super().visit(node)
+        return ast.Call(ast.Name("__checked__", ast.Load()), [made], []) if _names_operator(node) else made
+
     def visit_FunctionDef(self, node: Any) -> ast.AST:
-        outer, given = self._optional, node.args
+        outer, given = self._with_sentinel, node.args
         names = [each.arg for each in (*given.posonlyargs, *given.args, *given.kwonlyargs)]
-        defaults = zip(names[::-1], [*given.defaults, *given.kw_defaults][::-1], strict=False)
-        self._optional = outer - {*names} | {name for name, each in defaults if getattr(each, "value", 0) is None}
+        values = [*zip(names[::-1], [*given.defaults, *given.kw_defaults][::-1], strict=False)]
+        for each in (each for each in ast.walk(node) if isinstance(each, ast.Assign | ast.AnnAssign)):
+            targets = each.targets if isinstance(each, ast.Assign) else [each.target]
+            values += [(target.id, each.value) for target in targets if isinstance(target, ast.Name)]
+        marked = {name for name, each in values if isinstance(getattr(each, "value", 0), bool | None)}
+        self._with_sentinel = outer - {*names} | marked
         self.generic_visit(node)
-        self._optional = outer
+        self._with_sentinel = outer
         return node  # type: ignore[no-any-return]  # a function or a lambda
 
     def visit_Lambda(self, node: ast.Lambda) -> ast.AST:
@@ -117,7 +136,7 @@ class _Rewriting(ast.NodeTransformer):
         return node
 
     def _operand(self, node: ast.expr, relation: object) -> ast.expr:
-        more = ast.Constant(type(relation).__name__), ast.Constant(getattr(node, "id", "") in self._optional)
+        more = ast.Constant(type(relation).__name__), ast.Constant(getattr(node, "id", "") in self._with_sentinel)
         return ast.Call(ast.Name("__operand__", ast.Load()), [node, *more], [])
 
     def visit_Match(self, node: ast.Match) -> ast.AST:
@@ -127,5 +146,5 @@ class _Rewriting(ast.NodeTransformer):
         return node
 
     def visit_MatchSingleton(self, node: ast.MatchSingleton) -> ast.AST:
-        name = ast.Name(f"__{node.value}_{self._subject in self._optional}__", ast.Load())
+        name = ast.Name(f"__{node.value}_{self._subject in self._with_sentinel}__", ast.Load())
         return ast.copy_location(ast.MatchClass(name, [], [], []), node)
