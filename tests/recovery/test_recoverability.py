@@ -50,7 +50,9 @@ STUCK = {
     "dropped-write": """
     @action(fair="weak")
     def give_up(state, replica: Replica):
-        truncate_log(state.replicas[replica], 0)
+        own = state.replicas[replica]
+        own.log.truncate(0)
+        own.epoch_start, own.truncating = 0, False
     model.add(give_up)
     model.before("advance_high_watermark", lambda state: require(state.next_record == 0))
     """,

@@ -241,7 +241,9 @@ def with_recoverability(protocol: Protocol, min_insync: int, host: Protocol, add
         return all_of()
 
     stagers = adding(replace(protocol, steps=(), invariants=(), witnesses=(), progress=()), [recoverability])._stagers
-    return replace(protocol, progress=(*protocol.progress, staged[0]), _stagers=stagers)
+    recovery = staged[0]
+    staged.clear()  # `show` stages it again, to list the functions that run
+    return replace(protocol, progress=(*protocol.progress, recovery), _stagers=stagers)
 
 
 def _is_custom(action: Action) -> bool:
