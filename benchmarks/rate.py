@@ -124,7 +124,7 @@ def measure(words: Sequence[str]) -> None:
     code = run(list(words))
     peak = max(usage.ru_maxrss for usage in _usages()) / (2**20 if sys.platform == "darwin" else 2**10)
     print(f"\n{_cpu_seconds()} {peak} {spent['searching']}", flush=True)
-    os._exit(int(code))
+    os._exit(0 if code == 1 else int(code))  # a violation is a verdict too
 
 
 def _usages() -> list[resource.struct_rusage]:
