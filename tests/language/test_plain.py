@@ -83,6 +83,7 @@ def test_turns_that_depend_on_each_other_need_bounds(body, tmp_path):
         *("for x in s.log: s.log.pop()", "for x in (y for y in s.log): pass", "s.n = len([lambda: x for x in (1, 2)])"),
         *("if s.flag: x = 1\ns.n = x", "items = reversed(s.log)\ns.n = max(items) - min(items)"),
         *("s.n = sum(range(10**12))", "s.n = sorted(s.log)[0]", "s.flag = [x for x in s.log if x] == []"),
+        "q = s.log\nfor k in range(99): q = s.queue if s.n == k % 3 else q",
         "s.n = (None, 1).index(s.opt)",
     ],
 )

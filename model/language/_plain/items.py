@@ -16,6 +16,7 @@ from tidegauge.model.language._plain.paths import DISABLED, both, decided, effec
 from tidegauge.model.language._plain.values import (
     Either,
     Opaque,
+    as_it_is,
     is_reference,
     merged,
     parts_of,
@@ -70,6 +71,8 @@ def source_of(value: Any) -> Callable[[Any], list[Item]]:
     if isinstance(value, Either):
         if is_generator(value):
             value._refuse()
+        if isinstance(as_it_is(value), SequenceValue | SetValue):  # whose items are read-only
+            return lambda site: _items(as_it_is(value), site)
         then, otherwise = source_of(value.then), source_of(value.otherwise)
         return lambda site: _either_items(value.test, then(site), otherwise(site))
     if isinstance(value, Iterator) or (

@@ -32,6 +32,7 @@ from tidegauge.model.language.domains import INT, Option
 from tidegauge.model.language.quantifiers import where
 from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
 
+_MOST_CASES: Final = 40
 _TEST_IT: Final = "Test it first, as in `x is not None and x > 0`"
 
 
@@ -209,6 +210,8 @@ def _merged_values(test: Any, one: Any, other: Any) -> Any:
         with suppress(ModelError):  # a name or a number that the domain lacks
             return _where(test, one, other)
     ours, theirs = _cases(one), _cases(other)  # each is listed once, or a loop would double them in every turn
+    if len(ours | theirs) > _MOST_CASES:
+        refuse(f"a name may stand for more than {_MOST_CASES} objects here", "Keep a key in it, and look that up later")
     if not any(isinstance(ours[key][1], Composite | str) for key in ours.keys() & theirs.keys()):
         return Either(test, one, other)
     *earlier, (_, made) = _joined_cases(test, ours, theirs).values()
