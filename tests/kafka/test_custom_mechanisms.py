@@ -126,7 +126,7 @@ def test_the_new_project_passes_until_its_mechanism_is_broken():
     assert tidegauge("gate", "ours").code == 0
     file = Path("ours/mechanism.py")
     assert file.read_text(encoding="utf-8") == REPLACED_DISK
-    file.write_text(REPLACED_DISK.replace("~own.up, ", ""), encoding="utf-8")
+    file.write_text(REPLACED_DISK.replace("not own.up, ", ""), encoding="utf-8")
     assert tidegauge("check", "ours/ours.toml").code == 1
 
 
