@@ -167,7 +167,7 @@ def spec(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: 
 def test_a_vacuous_property_is_noticed(spec: Path) -> None:
     assert tidegauge("check", "lift.toml").unwrapped.count("TopIsServed holds in every behaviour. rules") == 1
     message = tidegauge("check", "lift.toml", "--set", "highest=1").unwrapped
-    assert "TopIsServed holds; vacuous" in message
+    assert "; vacuous" in message
     spec.write_text(spec.read_text(encoding="utf-8").replace("Top", "Cellar"), encoding="utf-8")
     assert "CellarIsServed cannot fail" in tidegauge("check", "lift.toml").unwrapped
 

@@ -11,7 +11,7 @@ from typing import Any
 from tidegauge.model.errors import SourceLocation, nearest
 from tidegauge.model.kafka._extension.features import Feature
 from tidegauge.model.kafka._extension.loader import is_custom
-from tidegauge.model.language._internal.source_location import is_language
+from tidegauge.model.language._internal.source_location import LANGUAGE
 from tidegauge.model.user_code import definition
 
 
@@ -67,7 +67,9 @@ class Choice(str):
         feature, caller = self._feature, sys._getframe(2)
         if type(other) not in (str, bool, int, float, list, tuple, set, type(None)) or other in feature.choices:
             return
-        while is_language(caller.f_code.co_filename) and caller.f_back:  # plain Python compares there
+        while (
+            caller.f_code.co_filename.startswith(f"{LANGUAGE}_plain") and caller.f_back
+        ):  # plain Python compares there
             caller = caller.f_back
         place = SourceLocation(caller.f_code.co_filename, caller.f_lineno)
         if not place.is_ours and not feature._is_custom(str(other)):
