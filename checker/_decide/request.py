@@ -10,7 +10,9 @@ from tidegauge.checker.certify.result import Certification
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.symbolic import kept_counts
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
+from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.checker.spec.unbounded import UNBOUNDED
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
 def requested(
@@ -21,6 +23,9 @@ def requested(
     from tidegauge.checker._decide.claims import certify_within_bounds
 
     request, subject = spec.proof, spec.at_proof_bounds()
+    if RECOVERABILITY in spec.document.data.get(PROGRESS, ()):  # new projects select it, and the report warns of this
+        others = tuple(name for name in subject.invariants if name != RECOVERABILITY)
+        subject = replace(subject, invariants=others or subject.invariants)
     numbers: Collection[str] = [name for name, value in bounds.items() if value != UNBOUNDED]
     is_sizeless = request is None and (spec.method == SIZELESS or spec._is_unsized)
     is_bounded = request.is_bounded if request else not is_sizeless

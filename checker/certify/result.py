@@ -10,9 +10,11 @@ from tidegauge.checker._restrictions.design import Design, design_of
 from tidegauge.checker.prove.suggestion import Suggestion
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.meaning import spec_warnings
+from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import ExitCode
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
 
 
@@ -108,7 +110,15 @@ class Certification:
     def _warnings(self) -> list[str]:
         """How what is claimed differs from what the user asked for."""
         kept = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
-        return [*self._thresholds, *spec_warnings(self.spec), *map(kept.format, self.inherited), *self._design.warnings]
+        is_left = RECOVERABILITY in self.spec.document.data.get(PROGRESS, ())
+        left = [f"certify leaves out {RECOVERABILITY}; check and gate decide it."] * is_left
+        return [
+            *left,
+            *self._thresholds,
+            *spec_warnings(self.spec),
+            *map(kept.format, self.inherited),
+            *self._design.warnings,
+        ]
 
     @property
     def unproved(self) -> tuple[Claim, ...]:

@@ -108,6 +108,13 @@ def test_a_model_error_at_larger_bounds_is_reported():
     assert (ended.code, "beyond_the_end.py" in ended.err) == (2, True)
 
 
+def test_certify_proves_the_invariants_and_names_what_it_leaves_out():
+    keys = 'progress = ["Recoverability"]\nbounds = { replicas = 2, epochs = 3 }'
+    Path("spec.toml").write_text(f'extends = "strong/policy-kip-279"\n{keys}')
+    ended = tidegauge("certify", "spec.toml", "--json", "-")
+    assert (ended.code, "Recoverability" in str(json.loads(ended.out)["warnings"])) == (0, True)
+
+
 def test_a_threshold_is_taken_from_the_staged_code():
     Path("sum.py").write_text(Path("stalls_far_ahead.py").read_text().replace("> 3", "> 2 + 1"))
     specs = map(policy_spec, ("rewritten.py", "stalls_far_ahead.py", "sum.py"))
