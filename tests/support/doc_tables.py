@@ -11,7 +11,8 @@ from source_tree import ROOT
 
 from tidegauge.checker._kafka.spec.vocabulary import SMALLEST
 from tidegauge.checker._operations.conform.fixes import patches
-from tidegauge.checker.spec import load_examples, load_shipped
+from tidegauge.checker._show.variables import domain_text, variables_of
+from tidegauge.checker.spec import load_examples, load_shipped, load_spec
 from tidegauge.checker.spec.sources import NAME as SOURCE
 from tidegauge.checker.trace._internal.cause import cause_of
 from tidegauge.checker.trace.trace_file import load
@@ -158,6 +159,13 @@ def action():
     return f"```python\n{listing.rstrip()}\n```\n"
 
 
+def state():
+    """The variables that a mechanism of `tidegauge new` can read."""
+    model = load_spec("strong/fixed-release").protocol()
+    rows = ((f"`{each.path}`", domain_text(each.domain).replace(" |", ","), each.meaning) for each in variables_of(model))
+    return table(("Field of `state`", "Values", "Meaning"), rows)
+
+
 def feature_row(feature):
     name, about, release = feature.name, feature.metadata, RELEASES["4.3"]
     rules = ", ".join(f"`{rule}`{'†' * (f'{name}={rule}' in MUTATIONS)}" for rule in about["choices"])
@@ -245,13 +253,45 @@ def affected(bug):
 
 BUGS = {bug.name: bug for release in reversed(RELEASES.values()) for bug in release.bugs}
 
+#: The faults that `releases.py` does not list, by their section: name, effect, needs, evidence, patch.
+OTHER_FAULTS = {
+    "#faults-outside-the-proof": """
+        `segment-hole` | loss | a power loss after a roll | cluster | yes
+        `undone-truncation` | loss | a power loss after a truncation | cluster | yes
+        `lagging-epoch-file` | loss | four elections and a process crash | cluster | yes
+        `partition-zero-cap` | loss | a small partition 0 and a power loss | cluster | yes
+        `recreated-topic` | divergence | a fetch response that outlasts its topic | cluster | yes
+        `stale-elr-index` | outage | a crash, a new min ISR and a deleted topic | cluster | yes""",
+    "#faults-without-a-patch": """
+        Unsynced segment | a replica loses flushed records | a deletion, then a power loss | classes | no
+        `compacted-epoch` | divergence | a leader that fetched a compacted log | model | no
+        Missed tombstone | a deleted key stays | a replica lags beyond `delete.retention.ms` | model | no
+        `missed-truncation` | a consumer misses a loss | an unclean election | cluster | no""",
+    "kafka-model.md#storage": """
+        `trimmed-epoch-in-batch` | a stuck follower | a deletion and a diverged batch | model | none of its own
+        Rebuilt follower | divergence | tiering, three replicas, min ISR 1 and a deposed leader | model | no
+        Missed DeleteRecords | an unreadable offset | tiering, and a new leader that missed it | model | no""",
+    "kafka-model.md#clients": """
+        Stale validation | a new consumer rewinds | a deposed leader | model | no
+        Retried batches | duplicates or reordering | several batches in flight, or a deletion | model | no""",
+    "recovery.md#what-it-means-for-kafka": """
+        Cleared candidates | no leader | min ISR or ELR is set while offline | classes | in other patches
+        Late disk report | no leader until a rebalance | the only ISR member reports a new disk last | classes | no""",
+}
+PARTLY_PATCHED = ("dropped-directory", "raised-min-isr", "abandoned-future-log", "unflushed-restart", "trimmed-epoch")
+
 
 def losses():
     rows = []
-    for bug in BUGS.values():
-        releases, _ = affected(bug)
-        rows.append((f"[`{bug.name}`](#{bug.name})", releases, bug.failures, bug.evidence.level))
-    return table(("Loss", "Releases", "Needs", "Evidence"), rows)
+    for name, bug in BUGS.items():
+        effect, patch = "loss", "partial" if name in PARTLY_PATCHED else "yes"
+        if bug not in RELEASES["4.4"].bugs:
+            effect, patch = "wrong election", "released"
+        rows.append((f"[`{name}`](#{name})", affected(bug)[0], effect, bug.failures, bug.evidence.level, patch))
+    for section, lines in OTHER_FAULTS.items():
+        for name, *cells in (line.strip().split(" | ") for line in lines.strip().splitlines()):
+            rows.append((f"[{name}]({section})", "4.3.1", *cells))
+    return table(("Fault", "Releases", "Effect", "Needs", "Evidence", "Patch"), rows)
 
 
 def loss(bug):
@@ -311,6 +351,7 @@ def pictures():
 
 MAKERS = (
     action,
+    state,
     features,
     properties,
     specs,
