@@ -99,7 +99,7 @@ def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
     features = {}
     if name == "tutorial":
         page = (Path(__file__).parents[2] / "docs/getting-started.md").read_text(encoding="utf-8")
-        written(tmp_path, "", re.findall(r"file my_policy.py -->\n```python\n(.*?)```", page, flags=re.DOTALL)[1])
+        written(tmp_path, "", re.findall(r"file mine/policy.py -->\n```python\n(.*?)```", page, flags=re.DOTALL)[1])
         name, features = "policies/truncation", {"truncation": str(tmp_path / "own.py")}
     assert certify_all_sizes(load_spec(name).changed({"replicas": 3}, features, BOTH), ONE, seed=seed).is_proved
 
@@ -118,7 +118,6 @@ def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
 )
 def test_the_other_proofs_of_the_manual(name, bounds, invariants):
     assert certify_all_sizes(load_spec(name).changed(bounds, invariants=invariants), ONE).is_proved
-
 
 # Each of these loses every record, but only from some epoch, offset or crash on.
 LATE = """

@@ -50,8 +50,8 @@ def test_the_toy_checker_prints_a_counterexample(toy_checker: ModuleType) -> Non
     assert "  1. The controller elects A leader of epoch 0 with ISR {A, B}." in lines
 
 
-def test_the_manual_and_the_starter_projects_import_the_model_from_two_packages():
+def test_the_manual_and_the_starter_projects_import_the_model_from_its_public_modules():
     files = [ROOT / "README.md", *ROOT.glob("docs/*.md"), *ROOT.glob("checker/_kafka/new/skeleton/*.txt")]
     text = "".join(each.read_text(encoding="utf-8") for each in files)
     imported = re.findall(r"(?:from|import) `?tidegauge\.model\.([\w.]+)", text)
-    assert set(imported) == {"kafka", "language"}
+    assert set(imported) == {"kafka", "language", "plain"}

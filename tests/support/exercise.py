@@ -1,6 +1,7 @@
 """Follow a page of the manual from top to bottom, in an empty directory. A comment above a block says what to do:
 
     <!-- file NAME -->        write the block to NAME
+    <!-- edit NAME -->        in NAME, replace the - lines of a diff block with its + lines
     <!-- exit 1 -->           run the `$ tidegauge` command of a console block; compare exit code and output
     <!-- not run: needs … --> skip the block
 
@@ -20,7 +21,7 @@ from command_line import elsewhere, tidegauge
 from pages import FENCED, Example, stable
 
 STEP: Final = re.compile(
-    r"^<!-- (?:file (?P<file>\S+)|(?:not run: alone; )?exit (?P<code>\d)) -->\n"
+    r"^<!-- (?:file (?P<file>\S+)|edit (?P<edited>\S+)|(?:not run: alone; )?exit (?P<code>\d)) -->\n"
     r"```\w+\n(?:\$ tidegauge (?P<command>[^\n]*)\n)?"
     r"(?P<text>.*?)^```\n"
     r"|(?<!-->\n)^```sh\n(?P<script>.*?)^```\n",
@@ -56,6 +57,12 @@ def _done(step: re.Match[str]) -> str:
             assert name == "tidegauge", f"mark the block with what it needs: {line}"
             ended = tidegauge(*arguments)
             assert ended.code == int(line.partition("# exit ")[2][:1] or 0), f"{line}\n{ended.out}{ended.err}"
+        return step[0]
+    if step["edited"]:
+        old, new = ("".join(re.findall(rf"(?m)^[ {sign}](.*\n)", step["text"])) for sign in "-+")
+        text = Path(step["edited"]).read_text(encoding="utf-8")
+        assert text.count(old) == 1, old
+        Path(step["edited"]).write_text(text.replace(old, new), encoding="utf-8")
         return step[0]
     if step["file"]:
         Path(step["file"]).write_text(step["text"], encoding="utf-8")
