@@ -118,10 +118,11 @@ class Overview:
             yield from wrapped(text, width, style)
         if not self._is_pinned:
             yield from wrapped(totals(rows, seconds), width)
-        paths = (stored.get(spec.name, {}).get(name) for spec in self.specs for name in self._names)
-        commands = [shlex.join(["tidegauge", "export", str(path), "-o", "run.html"]) for path in paths if path]
-        if commands:
-            yield Line((("Picture: ", Style.HEADING), plain(min(commands, key=len))))
+        for name in self._names:  # a loss before a divergence
+            if paths := [str(path) for spec in self.specs if (path := stored.get(spec.name, {}).get(name))]:
+                command = shlex.join(["tidegauge", "export", min(paths, key=len), "-o", "out.svg"])
+                yield Line((("Picture: ", Style.HEADING), plain(command)))
+                break
 
     def _assumption(self, width: int) -> Iterator[Line]:
         names = [name for name in self._names if name in STRONG]
