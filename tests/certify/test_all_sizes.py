@@ -119,6 +119,7 @@ def test_both_invariants_are_proved_with_three_replicas(name, seed, tmp_path):
 def test_the_other_proofs_of_the_manual(name, bounds, invariants):
     assert certify_all_sizes(load_spec(name).changed(bounds, invariants=invariants), ONE).is_proved
 
+
 # Each of these loses every record, but only from some epoch, offset or crash on.
 LATE = """
 from tidegauge.model.language import where

@@ -37,6 +37,7 @@ def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeyp
     Path("counterexamples").symlink_to(counterexamples_folder())  # pages are read in the repository's own folder
     Path("tests").symlink_to(ROOT / "tests")
 
+
 #: The README runs all of `make check`, and the page on mechanisms proves a change to Kafka 4.4.
 LONG: Final = ("README", "mechanisms")
 THOROUGH: Final = (pytest.mark.slow, pytest.mark.thorough)
@@ -58,6 +59,7 @@ def test_a_page_can_be_followed(path: Path, request: pytest.FixtureRequest) -> N
 
 def test_every_command_is_run_or_marked() -> None:
     assert [(path.name, each) for path in PAGES for each in unmarked(path.read_text(encoding="utf-8"))] == []
+
 
 # Commands that are only mentioned
 

@@ -162,7 +162,9 @@ def action():
 def state():
     """The variables that a mechanism of `tidegauge new` can read."""
     model = load_spec("strong/fixed-release").protocol()
-    rows = ((f"`{each.path}`", domain_text(each.domain).replace(" |", ","), each.meaning) for each in variables_of(model))
+    rows = (
+        (f"`{each.path}`", domain_text(each.domain).replace(" |", ","), each.meaning) for each in variables_of(model)
+    )
     return table(("Field of `state`", "Values", "Meaning"), rows)
 
 
