@@ -28,6 +28,8 @@ WRITES = "append(own, state.next_record, own.leader_epoch)"
 CRASHES = "require(state.crashes_left > 0); state.crashes_left -= 1; own.up = False; state.recovering.add(replica)"
 APPENDS = "require(own.leader == replica, not own.log.is_full, state.next_record < records); " + WRITES
 LEADS = "state.requests[epoch].isr = set()"
+NOTES_LOSS = (*FLAG, "truncate(own, kept)", "own.flag = kept < len(own.log); truncate(own, kept)")
+NAMED_FIRST = "require(state.requests[0].leader == replica)"
 
 #: The first name to declare, and the edit.
 WEAKER = {
@@ -67,8 +69,18 @@ HIDDEN = {
     "resets-ids": ("extra:next_record", new_action("state.next_record = 0")),
     "guard-reads-history": ("extra:recovering", new_action("require(not state.recovering); own.truncating = True")),
     "crash-reads-ledger": ("extra:acknowledged", new_action(f"require(not state.acknowledged); {CRASHES}")),
+    "spends-records": ("extra:next_record", new_action("state.next_record = records")),
+    "appoints-itself": ("extra:replicas.leader", new_action("own.leader = replica")),
+    "returns-to-old-epoch": ("extra:replicas.leader", new_action(f"{NAMED_FIRST}; own.leader_epoch = 0")),
+    "elects-in-same-epoch": ("extra:quorum.leader", new_action("state.quorum.leader = replica")),
+    "spends-epochs": ("extra:quorum.leader", new_action("announce_leader(state, replica); state.next_epoch = epochs")),
+    "forges-request": ("extra:quorum.leader", new_action("state.requests[0].leader = replica")),
+    "crash-notes-its-loss": ("lose_power:replicas.flag", NOTES_LOSS),
 }
 HARMLESS = {
+    "new-election": new_action("elect(state, replica); enter_epoch(state, own, replica, state.next_epoch - 1)"),
+    "resigns": new_action("own.leader = None"),
+    "reads-what-survives": (*FLAG, *after("truncate(own, kept)", "own.flag = own.flag and own.high_watermark > 0")),
     "weaker-guard": WRITE_BELOW_MIN_ISR,
     "new-variable": (*FLAG, *after("truncate(own, kept)", "own.flag = True")),
     "compares-an-option": (*FLAG, *after(WRITES, "own.flag = own.leader_epoch > 0")),
@@ -124,6 +136,17 @@ def test_the_original_obeys_the_rules():
 def test_a_guard_and_the_history_are_declared_apart(declared):
     project(ACKNOWLEDGES, "require(offset == 0)", spec=f'{SMALL}\nrestricts = ["{declared}"]')
     assert {*design().undeclared} == {"advance_high_watermark", "advance_high_watermark:acknowledged"} - {declared}
+
+
+def test_a_new_variable_can_be_declared():
+    project(*NOTES_LOSS, spec=f'{SMALL}\nrestricts = ["lose_power:replicas.flag"]')
+    assert design().undeclared == []
+
+
+@pytest.mark.parametrize("code", ["own.flag = own.flag and len(own.log) > 0", "own.flag = kept > 0"])
+def test_a_variable_that_a_crash_only_adjusts_is_assumed_to_survive(code):
+    project(*FLAG, *after("truncate(own, kept)", code), spec=SMALL)
+    assert "replicas.flag" in load_spec("mine/machine.py").protocol()._assumes
 
 
 def test_the_main_properties_are_ours():

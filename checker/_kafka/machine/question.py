@@ -12,9 +12,9 @@ from typing import Any, Final, cast
 from tidegauge.checker._kafka.machine.lines import Lines
 from tidegauge.checker._kafka.machine.original import Pair, variable_of
 from tidegauge.checker.spec._internal.edits import Weakening
-from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, protocol
+from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, protocol, where
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.step_invariants import StepInvariant
+from tidegauge.model.language._internal.step_invariants import StepInvariant, substituted
 from tidegauge.model.language.protocol import Cell, Step
 
 _OF_CRASHES: Final = ("crashes_left", "losses_left", "recovering")
@@ -94,6 +94,31 @@ def new_records_have_new_ids(state: Any, after: Any) -> Truth:
     return all_of(state.next_record <= after.next_record, *rights)
 
 
+def records_are_counted(state: Any, after: Any) -> Truth:
+    old, new, used = state.replicas, after.replicas, after.next_record - state.next_record
+    writes = ((new[each].leader == each) & (new[each].log.length == old[each].log.length + used) for each in old)
+    return any_of(used <= 0, *writes)
+
+
+def elections_are_announced(state: Any, after: Any) -> Truth:
+    old, new, epoch = state.quorum, after.quorum, state.next_epoch
+    stays = all_of(new.leader == old.leader, new.leader_epoch == old.leader_epoch, after.next_epoch == epoch)
+    elects = (new.leader_epoch == epoch) & (after.next_epoch == epoch + 1)
+    named = ((at, where(elects & (epoch == at), new.leader, state.requests[at].leader)) for at in state.requests)
+    return all_of(stays | elects, *(after.requests[at].leader == leader for at, leader in named))
+
+
+def leaders_are_elected(state: Any, after: Any) -> Truth:
+    """Durability reads a leader's log only in the controller's epoch, so it would miss one that appoints itself."""
+
+    def may_lead(replica: Any, old: Any, epoch: Any) -> Truth:
+        is_named = any_of((epoch == at) & (after.requests[at].leader == replica) for at in after.requests)
+        return ((old.leader == replica) & (old.leader_epoch == epoch)) | (is_named & (old.leader_epoch <= epoch))
+
+    old, new = state.replicas, after.replicas
+    return all_of(implies(new[each].leader == each, may_lead(each, old[each], new[each].leader_epoch)) for each in old)
+
+
 #: Each with the variable to declare, and what an action does that breaks it.
 RULES: Final = {
     commits_are_acknowledged: ("acknowledged", "commit a record without acknowledging it"),
@@ -102,6 +127,9 @@ RULES: Final = {
     losses_are_counted: ("losses_left", "change losses_left other than by one for a loss"),
     recovery_ends_in_the_isr: ("recovering", "miscount the recovering brokers, on which the assumption rests"),
     new_records_have_new_ids: ("next_record", "give a new record an id that may be in use"),
+    records_are_counted: ("next_record", "use up a record that no leader appends"),
+    elections_are_announced: ("quorum.leader", "change the leader or its epoch other than as announce_leader does"),
+    leaders_are_elected: ("replicas.leader", "make a broker lead without an election, which Durability may not see"),
 }
 
 
@@ -118,7 +146,7 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
         twin = pair.twin(step)
         broken = (cast("StepInvariant", each).violation(step) for each in rules.invariants)
         found = [(*said, states) for said, states in zip(RULES.values(), broken, strict=True)]
-        for name, what, states in (*(_changes(pair, step, twin) if twin else ()), *found):
+        for name, what, states in (*(_changes(pair, step, twin) if twin else ()), *found, *_saves(pair, step)):
             cells = [cell.number for cell in copy.cells if declared_as(cell) == name]
             yield Weakening(step.action, name, what, lines.of_effect(step, twin, cells), states)
         yield from _reads(pair, step, lines)
@@ -145,6 +173,15 @@ def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.
             continue
         states = ex.conjunction((both, ex.negate(ex.equal(new, old)), harm))
         yield declared_as(cell), f"differ from the original in {declared_as(cell)}, {why}", states
+
+
+def _saves(pair: Pair, step: Step) -> Iterator[tuple[str, str, ex.Expr]]:
+    """No code runs in a crash, so what it leaves in a new variable can depend only on what survives it."""
+    cells, left = pair.copy.cells, {each.cell: each.value for each in step.updates if each.cell in pair.shared}
+    if step.action == "lose_power" or any(variable_of(cells[at]) == "losses_left" for at in left):
+        for each in (each for each in step.updates if each.cell not in left):
+            name, same = declared_as(cells[each.cell]), ex.equal(each.value, substituted(each.value, left))
+            yield name, f"save in {name} what the crash destroys", ex.conjunction((step.enabled, ex.negate(same)))
 
 
 def _reads(pair: Pair, step: Step, lines: Lines) -> Iterator[Weakening]:

@@ -80,7 +80,7 @@ class MachineEdits:
         return self._source.as_written()
 
     def variables(self) -> Collection[str]:
-        return dict.fromkeys(map(declared_as, self._source.pair().original.cells))
+        return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))
 
     def weakenings(self) -> Iterator[Weakening]:
         return weakenings(self._source.pair(), self._lines)

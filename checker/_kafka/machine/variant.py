@@ -82,7 +82,8 @@ def _short(action: str) -> str:
 
 def _durable(pair: Pair) -> str:
     """To leave a broker's new variable out of `lose_power` is easy, and claims that it is flushed at once."""
-    lost = {each.cell for step in pair.copy.steps if step.action == "lose_power" for each in step.updates}
+    left = {(each.cell, each.value) for step in pair.copy.steps if step.action == "lose_power" for each in step.updates}
+    lost = {cell for cell, value in left if value.is_constant and sum(cell == other for other, _ in left) == 1}
     kept = (cell for cell in pair.added if cell.number not in lost and cell.domain.size > 1)
     names = dict.fromkeys(map(variable_of, kept))
     return f", and that a crash keeps {listed([*names])}" if names else ""
