@@ -157,6 +157,13 @@ def test_the_main_properties_are_ours():
     assert [each.place.line for each in spec.protocol()._cautions] == [line - 1]
 
 
+def test_a_spec_that_lists_invariants_keeps_the_main_ones():
+    project(spec=f'{SMALL}\ninvariants = ["Agreement"]')
+    spec = load_spec("mine/machine.py")
+    assert "Durability" in spec.invariants
+    assert spec.expect["Durability"].text == "holds"
+
+
 def test_an_action_keeps_its_fairness():
     project("@action\n    def elect_preferred", '@action(fair="weak")\n    def elect_preferred', spec=SMALL)
     spec = load_spec("mine/machine.py")

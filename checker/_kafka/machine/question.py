@@ -96,8 +96,7 @@ def new_records_have_new_ids(state: Any, after: Any) -> Truth:
 
 def records_are_counted(state: Any, after: Any) -> Truth:
     old, new, used = state.replicas, after.replicas, after.next_record - state.next_record
-    writes = ((new[each].leader == each) & (new[each].log.length == old[each].log.length + used) for each in old)
-    return any_of(used <= 0, *writes)
+    return (used <= 0) | any_of((new[e].leader == e) & (new[e].log.length == old[e].log.length + used) for e in old)
 
 
 def elections_are_announced(state: Any, after: Any) -> Truth:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from tidegauge.checker._kafka.machine.original import POLICY, Departure, full_model
 from tidegauge.checker._kafka.machine.question import declared_as, weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
+from tidegauge.checker._kafka.machine.variant import MAIN
 from tidegauge.checker._kafka.policy import POLICIES
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
@@ -63,6 +64,8 @@ class MachineTraits(Traits):
             RESTRICTS: [],
         }
         data = {**defaults, **document.data}
+        if isinstance(chosen := data[INVARIANTS], list):  # naming one's own must not drop Durability
+            data[INVARIANTS] = [*chosen, *(name for name in MAIN if name not in chosen)]
         lists = (data[key] for key in (INVARIANTS, PROGRESS) if isinstance(data[key], list))
         if isinstance(stated := data.get(EXPECT, {}), dict):
             data[EXPECT] = {str(name): "holds" for names in lists for name in names} | stated
