@@ -47,6 +47,7 @@ def test_shipped_specs_satisfy_the_schema(path: Path) -> None:
 NOT_IN_THE_SCHEMA = {
     "action of another variant",  # known to some variant
     "expected but not checked",  # keys that depend on others
+    "empty invariants",
     "title of spaces",
     "fraction as a bound",  # to JSON, 2.0 is a whole number
     "rules that do not go together",

@@ -137,7 +137,7 @@ def _keys() -> dict[str, Schema]:
             "pattern": f"{re.escape(SUFFIX)}$",
             "description": "A Python file with custom invariants, in or below the spec's directory.",
         },
-        INVARIANTS: _names("The invariants to check.") | {"minItems": 1},
+        INVARIANTS: _names("The invariants to check."),
         PROGRESS: _names("The liveness properties to check."),
         DEADLOCK: {
             "type": "boolean",
