@@ -48,6 +48,7 @@ _NAMES: Final = {
 _TYPE_ERRORS: Final = {
     r"'(Number|Truth|int)' object is not callable": "size, length and is_empty are attributes: leave out ()",
     r"'(Scalarset|Enum|Range|Option|Bool|MapValue)' has no len": "Write Domain.size",
+    r"'EpochEnd' object is not (iterable|subscriptable)": "Write answer.epoch and answer.end_offset",
     r"'Set' object is not iterable": "Write subsets(Domain)",
     r"'RecordValue' object (is not subscriptable|does not support item)": "Write value.field",
     r"'SetValue' object is not subscriptable": _NAMES["contains"],

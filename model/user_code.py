@@ -23,7 +23,7 @@ from tidegauge.model._internal.seen import READ
 from tidegauge.model.advice import advice_on, explained
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language._plain.compiling import compiled
-from tidegauge.model.language._plain.files import PLAIN, is_plain
+from tidegauge.model.language._plain.files import PLAIN, USE_PLAIN, is_plain
 from tidegauge.model.lint import want_no_slip
 from tidegauge.model.text_files import decode_text, encoding_of
 
@@ -129,6 +129,8 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
             loaded[key] = made
         if (module := loaded[key]) is None:
             raise ModelError(f"the import of {name} is circular", instead="Move the shared definitions to another file")
+        if is_plain(tree):
+            _want_a_dialect(file, module.__syntax__)
         return module
 
     namespace: dict[str, Any] = {"__name__": path.stem, "__file__": str(path), "__syntax__": tree}
@@ -145,6 +147,15 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
         where = line_in(str(path), error.__traceback__) or SourceLocation(str(path), 0)
         raise explained(error, f"the {kind.name}", " while it was loaded", where) from error
     return namespace
+
+
+def _want_a_dialect(helper: Path, tree: ast.Module) -> None:
+    """A helper that is meant as Python would be staged as the explicit dialect, in which a Dict has every key."""
+    nodes = list(ast.walk(tree))
+    if not any(isinstance(each, ast.ImportFrom) and str(each.module).startswith((PLAIN, _LANGUAGE)) for each in nodes):
+        for node in (each for each in nodes if isinstance(each, ast.FunctionDef | ast.Lambda)):
+            what = "this file is not plain Python, but a plain file imports it"
+            raise ModelError(what, where=SourceLocation(str(helper), node.lineno), instead=USE_PLAIN)
 
 
 def sources(path: Path, kind: Kind) -> dict[Path, bytes]:

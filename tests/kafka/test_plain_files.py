@@ -101,6 +101,25 @@ def test_kip_279_with_early_returns_is_proved_for_all_sizes():
     assert (ended.code, json.loads(ended.out)["method"]) == (0, "all-sizes")
 
 
+def test_a_helper_file_must_name_its_dialect():
+    def staged(name, head):
+        Path(f"{name}_helper.py").write_text(f"{head}def has(cache, epoch):\n    return epoch in cache\n")
+        Path(f"{name}.py").write_text(f"from {name}_helper import has\n{QUEUE.format('has([0], 0)')}")
+        Path("q.toml").write_text(f'title = "q"\nprotocol = "{name}.py:queue"\ninvariants = ["Best"]')
+        return load_spec("q.toml").protocol()
+
+    assert staged("plain", HEAD).steps
+    assert staged("explicit", "from tidegauge.model.language import none\n").steps
+    with pytest.raises(ModelError, match=r"bare_helper\.py:1:"):
+        staged("bare", "")
+
+
+def test_a_policy_too_long_to_compare_is_an_error():
+    steps = "if log_end == 1: log_end += high_watermark\n    " * 600
+    with pytest.raises(ModelError, match=r"policy\.py"):
+        load_policy(policy(f"{CUT}{steps}return Cut(log_end, True)"))
+
+
 def test_a_misspelt_choice_is_noticed_in_a_handler():
     Path("m.py").write_text(
         f"{HEAD}FEATURES = [Feature('mode', ['off', 'on'])]\ndef install(model):\n"

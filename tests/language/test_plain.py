@@ -45,6 +45,7 @@ def staged(text, folder, mark=action):
         "def limited(x, limit=None):\n    return x if limit is None else min(x, limit)\ns.out = limited(s.n, s.opt)",
         "s.out = {'idle': 3, 'busy': 4}[s.role] + {0: 1}.get(s.opt, 9) + (s.who in {s.me, None})",
         "from itertools import permutations\ns.out = sum(a in s.up and b == s.me for a, b in permutations(s.nodes, 2))",
+        "s.out = (s.cache == {}) + 2 * ({} != s.cache) + 4 * (s.marks == {})",
         "s.flag = (s.n, s.m) >= (1, len(s.log))",
         "s.flag = Cut(s.n, s.flag) == (Cut(1, True) if s.m else None)",
     ],
@@ -85,6 +86,9 @@ def test_turns_that_depend_on_each_other_need_bounds(body, tmp_path):
         *("s.n = sum(range(10**12))", "s.n = sorted(s.log)[0]", "s.flag = [x for x in s.log if x] == []"),
         "q = s.log\nfor k in range(99): q = s.queue if s.n == k % 3 else q",
         "s.n = (None, 1).index(s.opt)",
+        *("_ = [iter(x + y for y in s.log) for x in (1, 2)]", "_ = [f for x in (1, 2) for f in [lambda: x]]"),
+        *("xs = []\n@xs.append\ndef f(): pass", "s.flag = s.n.__class__ == int"),
+        "for a in range(9000):\n    for b in range(9000): pass",
     ],
 )
 def test_the_rest_is_refused_at_its_line_with_advice(body, tmp_path):
@@ -92,6 +96,37 @@ def test_the_rest_is_refused_at_its_line_with_advice(body, tmp_path):
         staged(program(body), tmp_path)
     assert (error.value.where.line, bool(error.value.instead)) == (3 + body.count("\n"), True)
     assert error.value.__cause__ is None  # not an exception of the implementation
+
+
+@pytest.mark.parametrize(
+    ("body", "definitions", "line"),
+    [
+        ("s.flag = s.n in P(2)", "class P(NamedTuple):\n end: int\n def __contains__(p, x): return x < p.end", 9),
+        ("s.out = len(P(s.cache))", "class P(tuple): pass", 3),
+        ("seen.update([1])", "seen = Counter()", 3),
+        ("s.out = f(s.n)", "f = singledispatch(lambda x: 1)\nf.register(int, lambda x: 2)", 3),
+    ],
+)
+def test_an_object_that_staging_would_misread_is_refused(body, definitions, line, tmp_path):
+    imports = "from collections import Counter\nfrom functools import singledispatch\nfrom typing import NamedTuple\n"
+    with pytest.raises(ModelError) as error:
+        staged(program(body) + imports + definitions, tmp_path)
+    assert error.value.where.line == line
+
+
+def test_a_named_tuple_is_replaced_under_a_condition(tmp_path):
+    text = program("p = P(1)\nif s.flag:\n    p = p._replace(a=s.cache.get(0))\ns.opt = p.a")
+    assert compare(f"{text}from collections import namedtuple\nP = namedtuple('P', 'a')", tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("body", "advice"),
+    [("s.cache = {}", "del "), ("s.n = min(float('inf'), s.m)", "default="), ("a, b = EpochEnd(0, 0)", ".end_offset")],
+)
+def test_advice_names_a_form_that_plain_python_has(body, advice, tmp_path):
+    with pytest.raises(ModelError) as error:
+        staged(program(body), tmp_path)
+    assert advice in error.value.instead
 
 
 @pytest.mark.parametrize("line", ["_ = s.log[-1]", "s.out = s.opt", "s.opt = s.n - 1", "assert s.flag"])

@@ -106,7 +106,7 @@ def compare_with_python(name: str, function: Function) -> None:
     if not isinstance(staged, Cut | EpochEnd | Number | int):
         return  # the model says what to return
     fails = ex.disjunction(each.occurs for clashes in draft.clashes.values() for each in clashes)
-    with _as_in_a_test(function.__globals__):
+    with located(function), _as_in_a_test(function.__globals__):
         for state in (each for each in _samples() if not evaluate(fails, each)):
             arguments, ours, where = [_evaluated(each, state) for each in given], _evaluated(staged, state), None
             try:

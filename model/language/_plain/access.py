@@ -81,6 +81,8 @@ def _field(owner: Any, name: str) -> Any:
             return Method(methods[name], owner)
     if name in _UNSUPPORTED and isinstance(owner, Scalarlike | Composite) and not isinstance(owner, RecordValue):
         refuse(f".{name} is not supported in plain Python", _UNSUPPORTED[name])
+    if name.startswith("__") and not is_concrete(owner):
+        refuse(f".{name} is not supported on values of the state", "Write an operator or a comparison")
     if isinstance(owner, Opaque):
         owner._refuse()
     value = getattr(owner, name)
@@ -193,6 +195,8 @@ def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
 
 def _stored(value: Any, domain: object) -> Any:
     """The language would take None and -1 for each other."""
+    if isinstance(value, dict) and getattr(domain, "_is_sparse", False):
+        refuse("a Python dict cannot be assigned to a Dict", "Write `for key in list(d): del d[key]`, then d[key] = x")
     missing, number = split(value)
     if isinstance(domain, Option) and domain.sort == INT and isinstance(number, Number | int):
         instead = "Write `None if x == UNDEFINED else x`"

@@ -17,7 +17,7 @@ from tidegauge.model.language._internal.sizeless import in_effect
 from tidegauge.model.language._plain.access import Method, field, refuse_change
 from tidegauge.model.language._plain.files import VALUE_CLASSES, is_rewritten
 from tidegauge.model.language._plain.functions import BUILT_IN, KEEP_THE_BEST
-from tidegauge.model.language._plain.items import MOST_ITEMS, Items, fixed, source_of
+from tidegauge.model.language._plain.items import MOST_ITEMS, Item, Items, fixed, source_of
 from tidegauge.model.language._plain.operators import truth
 from tidegauge.model.language._plain.paths import decided, demand, refuse
 from tidegauge.model.language._plain.values import (
@@ -36,6 +36,8 @@ from tidegauge.model.language._symbolic.loops import Span
 #: They rearrange items without looking at them.
 _COMBINING: Final = (itertools.combinations, itertools.permutations, itertools.product)
 _ON_CONSTANTS: Final = (callable, dict, divmod, float, hasattr, isinstance, pow, repr, round, str)
+#: Their Python code changes objects, or chooses by type.
+_IMPURE: Final = ("collections", "collections.abc", "functools")
 _READING: Final = ("copy", "count", "index", "isdisjoint")
 
 #: Holds the plain function that plain code is about to call, whose result needs no conversion.
@@ -69,8 +71,10 @@ def _call_python(function: Any, given: tuple[Any, ...], named: dict[str, Any]) -
         for each in [*map(truth, given)]:
             demand(each)
         return None
-    if function is vars(record)["__wrapped__"]:
+    if function is vars(record)["__wrapped__"] or function.__code__ is Item._replace.__code__:  # of any named tuple
         return function(*given, **named)
+    if function.__globals__.get("__name__") in _IMPURE:
+        refuse(f"{function.__name__} cannot be called here", "Write a function of your own, without a decorator")
     if not _is_ours(function.__code__.co_filename) and decided(in_effect()) is not True:
         what = f"{function.__name__} is not plain Python, and is called under a condition on the state"
         refuse(what, "Call it before the condition, or let its file import from tidegauge.model.plain")
@@ -102,7 +106,9 @@ def _call_built_in(function: Any, given: tuple[Any, ...], named: dict[str, Any])
         return BUILT_IN[function](*given, **named)
     if function is getattr and len(given) == 2:
         return field(*given)
-    if (isinstance(function, type) and issubclass(function, tuple)) or function in VALUE_CLASSES:
+    if (
+        isinstance(function, type) and issubclass(function, tuple) and hasattr(function, "_fields")
+    ) or function in VALUE_CLASSES:
         return function(*given, **named)
     if module.startswith("tidegauge."):
         return _call_language(function, given, named)

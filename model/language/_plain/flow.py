@@ -11,6 +11,7 @@ from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.source_location import raised_at
 from tidegauge.model.language._plain.calls import entering, exported
 from tidegauge.model.language._plain.items import (
+    MOST_ITEMS,
     USE_A_LIST,
     Item,
     check_each_turn,
@@ -77,6 +78,7 @@ class Flow:
         self._cells = dict(zip(names.__code__.co_freevars, names.__closure__ or (), strict=True)) if names else {}
         self._unbound: dict[str, _Unbound] = {}
         self._is_searching = False
+        self._turns = 0
 
     def result(self, value: Any) -> Any:
         if self._has_plain_caller:
@@ -145,6 +147,9 @@ class Flow:
             refuse("a `for` statement cannot run over a generator", "Write a list comprehension, with [ ]")
         source, start = source_of(iterable), state_now()
         items = source(None)
+        self._turns += len(items)
+        if self._turns > MOST_ITEMS:
+            refuse(f"the loops of this function have more than {MOST_ITEMS:,} turns", "Use smaller ranges")
 
         def current() -> list[Item]:
             """As in Python, a loop over the values of a map sees their changes."""

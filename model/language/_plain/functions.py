@@ -141,6 +141,8 @@ def _extreme(is_max: bool, /, *values: Any, default: Any = MISSING) -> Any:
     items, numbers = mapped(items, present), []
     some = first_item(items) if default is MISSING else first_of(items)
     for value, there, loops, *_ in items:
+        if isinstance(value, float):
+            refuse("min() and max() take no floats here", "Use whole numbers, or write min(items, default=None)")
         if not isinstance(value, Number) and type(value) is not int:
             refuse("min() and max() take only numbers here", KEEP_THE_BEST)
         numbers.append(merged(there, value, some))

@@ -258,6 +258,15 @@ def generator(iterable: Any, body: Any, names: tuple[str, ...]) -> Items:
     return Items("generator", make)
 
 
+def computed(value: Any) -> Any:
+    """In Python, a closure that outlives its turn of a comprehension sees the variables of the last turn."""
+    if callable(value) or is_generator(value):
+        refuse("a comprehension of functions or generators is not supported", "Compute their values in it")
+    for each in (value.then, value.otherwise) if isinstance(value, Either) else parts_of(value) or ():
+        computed(each)
+    return value
+
+
 def _named(item: Item, names: tuple[str, ...]) -> Item:
     if symbolic_draft():
         for loop in item.loops:

@@ -175,6 +175,9 @@ def _equal_values(left: Any, right: Any) -> Any:
     pair = left, right
     if is_number(left) and is_number(right) and not all(isinstance(each, Truth | bool) for each in pair):
         return as_number(left) == as_number(right)
+    for table, other in (pair, pair[::-1]):
+        if isinstance(table, MapValue) and isinstance(other, dict) and not other:
+            return negated(truth(table))
     if any(isinstance(each, Composite) for each in pair):
         if any(isinstance(each, tuple) for each in pair):
             refuse("a tuple never equals a list", "Write it with [ ]")

@@ -25,7 +25,8 @@ _REFUSED: Final[dict[type, tuple[str, str]]] = {
     ast.Match: ("`match`", "Write `if` and `elif`"),
     ast.With: ("`with`", "Write `if condition:` for a conditional update"),
     ast.Raise: ("`raise`", "Write `assert condition`"),
-    ast.DictComp: ("a dict comprehension", "Write a list of pairs, or assign to entries in a `for` statement"),
+    ast.DictComp: ("a dict comprehension", "Write a list of pairs, or assign to the state's entries in a loop"),
+    ast.FunctionDef: ("a decorator", "Move the decorated function to the top level"),
     ast.NamedExpr: ("`:=`", "Assign in a statement of its own"),
 }
 #: These mean the same once their parts are rewritten.
@@ -167,11 +168,10 @@ def _with_defaults(parameters: ast.arguments) -> Any:
 
 def _comprehension(item: ast.expr, clauses: list[ast.comprehension]) -> ast.expr:
     """Each clause becomes a function from one of its items to the items of the result."""
-    passed = {part for each in ast.walk(item) if isinstance(each, ast.Call) for part in (each.func, *each.args)}
-    passed |= {each.value for each in ast.walk(item) if isinstance(each, ast.keyword)}
-    if any(isinstance(each, ast.Lambda | ast.GeneratorExp) and each not in passed for each in ast.walk(item)):
-        return _call("unsupported", "a comprehension of functions or generators", "Compute their values in it")
     made: ast.expr = ast.List([_staged(item)], ast.Load())
+    parts = item, *clauses[1:]
+    if any(isinstance(each, ast.Lambda | ast.GeneratorExp) for part in parts for each in ast.walk(part)):
+        made = _call("computed", made)
     for clause in reversed(clauses):
         for test in reversed(clause.ifs):
             made = _call("only", _staged(test), ast.Lambda(_parameters(), made))
@@ -204,7 +204,7 @@ def _statement(node: ast.stmt) -> ast.stmt | None:
             return ast.Expr(_call("check", _staged(test)))
         case ast.Return(result):
             return ast.Return(_call("result", result and _staged(result), owner=_FLOW))
-        case ast.FunctionDef():
+        case ast.FunctionDef(decorator_list=[]):
             made = copy.copy(node)
             made.args, made.body = _with_defaults(node.args), _body(node)
             return made
