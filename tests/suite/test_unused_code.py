@@ -22,6 +22,11 @@ def install(model):
         ("usual", "", "", ["takeover=eager"]),
         ("eager", "def forgotten(state, leader): pass", "", ["forgotten"]),
         ("eager", "", "def install(model): pass", ["install"]),
+        ("eager", "    # model.on('crash', late)\ndef late(state, leader): pass", "", ["late"]),
+        ("eager", "# See other.py.", "def install(model): pass", ["install"]),
+        ("eager", "def install(model): pass", "", ["def install"]),
+        ("eager", "first = install\ndef install(model): first(model)", "", []),
+        ("eager", "    def inner(state, leader): pass", "", ["def inner"]),
     ],
 )
 def test_what_is_named(choice, more, neighbour, unused, tmp_path):

@@ -16,7 +16,7 @@ Offer: TypeAlias = tuple[str, str, SourceLocation, bool]
 
 
 def offers(paths: Sequence[Path], chosen: Mapping[str, str]) -> Iterator[Offer]:
-    """A function or a file counts as used if the folder mentions it anywhere else."""
+    """A function or a file counts as used if the folder mentions it anywhere else, outside comments."""
     for path, mechanism in zip(paths, load_mechanisms(paths), strict=True):
         for name, choice in ((each.name, choice) for each in mechanism.features for choice in each.choices[1:]):
             text = f'No spec selects {name} = "{choice}", so that choice is not checked.'
@@ -24,7 +24,7 @@ def offers(paths: Sequence[Path], chosen: Mapping[str, str]) -> Iterator[Offer]:
         texts = {}
         for file in sorted((*path.parent.glob("*.py"), *path.parent.glob("*.toml"))):
             with suppress(OSError):
-                texts[file] = file.read_text(encoding="utf-8-sig", errors="replace")
+                texts[file] = re.sub(r"(?<!\S)#.*", "", file.read_text(encoding="utf-8-sig", errors="replace"))
         words = Counter(re.findall(r"\w+", " ".join(texts.values())))
         for file, source in texts.items():
             for found in re.finditer(r"^def (\w+)\(", source, re.MULTILINE):

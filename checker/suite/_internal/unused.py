@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import os
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
@@ -12,7 +13,8 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult
-from tidegauge.model.errors import TidegaugeError
+from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.text_files import read_text
 
 _KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED)
 
@@ -61,3 +63,22 @@ def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
         for name, text, where, is_used in traits_of(spec.protocol_source).offers():
             if not _is_shipped(Path(where.file)):
                 yield Finding(About.SPEC, name, Kind.UNUSED, text, where), is_used
+    for path in (each for each in spec.code if not _is_shipped(each)):
+        with suppress(TidegaugeError, SyntaxError):
+            for lost, why in _lost(ast.parse(read_text(path, fallback="latin-1"))):
+                text, place = f"{lost.name} is not checked: {why}.", SourceLocation(str(path), lost.lineno)
+                yield Finding(About.SPEC, f"def {lost.name}", Kind.UNUSED, text, place), False
+
+
+def _lost(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, str]]:
+    """Functions that nothing can call, each with the reason. A decorator may have kept one."""
+    for scope in (each for each in ast.walk(tree) if isinstance(each, ast.Module | ast.FunctionDef)):
+        functions = [each for each in scope.body if isinstance(each, ast.FunctionDef)]
+        reads = [each for each in ast.walk(scope) if isinstance(each, ast.Name)]
+        for one in (each for each in functions if not each.decorator_list):
+            lines = [each.lineno for each in reads if each.id == one.name]
+            again = next((each for each in functions if each.name == one.name and each.lineno > one.lineno), None)
+            if again and all(line > again.lineno for line in lines):
+                yield one, f"line {again.lineno} defines it again. Merge the two, or rename one"
+            elif not lines and isinstance(scope, ast.FunctionDef):
+                yield one, f"{scope.name} neither uses nor returns it"
