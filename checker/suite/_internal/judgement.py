@@ -238,7 +238,7 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
         traits_of(spec.protocol_source).restricted_actions() if outcome.explored.complete else outcome.never_enabled
     ):
         if name not in spec.never_enabled and not outcome.explored.steps_taken.get(name):
-            text = "has custom code and is never enabled: correct the code, increase the bounds, or list the action"
+            text = "is never enabled with this custom code: correct the code, increase the bounds, or list the action"
             text += " under never_enabled"
             yield Finding(About.ACTION, name, Kind.IDLE, text)
     for name in outcome._seen:
