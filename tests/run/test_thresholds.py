@@ -9,7 +9,9 @@ from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
 from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.suite import gate
 
 PROTOCOL = """from tidegauge.model.language import *
 def above(a, b): return a > b
@@ -66,6 +68,37 @@ def test_the_cache_tells_apart_code_that_stages_alike():
         project(condition)
         ended = tidegauge("gate", "c.toml", "--strict")
         assert (ended.code, "c.py:7" in ended.out) == (code, bool(code))
+
+
+def test_a_file_that_is_saved_while_the_gate_looks_for_thresholds(monkeypatch):
+    def verdict():
+        project("True")
+        Path("c.py").write_text(Path("c.py").read_text().replace("state.n > 0", "state.n > 1"))
+        return gate.check_one(load_spec("c.toml"), DEFAULTS).result.outcome.verdict.value
+
+    with monkeypatch.context() as patched:
+        patched.setattr(gate, "out_of_reach", lambda _: out_of_reach(project("True")))
+        assert verdict() == "holds"
+    assert verdict() == "violated"
+
+
+SLICE = """from tidegauge.model.plain import *
+def counter(top=2):
+    @action
+    def up(state):
+        require(len(state.log) < top)
+        state.log.append(True)
+    @invariant
+    def low(state): return all(state.log[{}])
+    return protocol("c", variables=dict(log=Sequence(Bool(), top)), actions=[up], invariants=[low])
+"""
+
+
+@pytest.mark.parametrize(("limits", "is_out"), [("2:", True), (":3", True), ("1:", False), (":top", False)])
+def test_the_limit_of_a_slice(limits, is_out):
+    project("True")
+    Path("c.py").write_text(SLICE.format(limits))
+    assert bool(out_of_reach(load_spec("c.toml"))) == is_out
 
 
 def test_check_and_certify_name_it():

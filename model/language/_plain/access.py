@@ -11,6 +11,7 @@ from tidegauge.model.language._internal.containers import MapValue, RecordValue,
 from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.sets import SetValue
 from tidegauge.model.language._internal.sizeless import is_symbolic
+from tidegauge.model.language._margins import compared
 from tidegauge.model.language._plain.files import VALUE_CLASSES
 from tidegauge.model.language._plain.functions import first_item
 from tidegauge.model.language._plain.items import Item, Items, backwards, entries_of, items_of, source_of
@@ -44,6 +45,7 @@ from tidegauge.model.language._plain.values import (
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import term_of, wrap
 from tidegauge.model.language.domains import INT, Option, Range
+from tidegauge.model.language.expr import constant
 from tidegauge.model.language.quantifiers import maximum
 from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, none
 
@@ -137,6 +139,8 @@ def _index(items: SequenceValue[Any], index: Any) -> Any:
 
 def _limit(items: SequenceValue[Any], limit: Any, default: Any) -> Any:
     """A limit of a slice, as a count from the start."""
+    if type(limit) is int and limit > 0 and not is_symbolic(items):
+        compared(constant(limit), "<", items.length.expr)  # a threshold, like `limit < len(items)`
     missing, number = split(limit)
     number = binary("Add", merged(missing, default, number), 0)
     return merged(number < 0, maximum(number + items.length, 0), number) if is_possible(number < 0) else number
