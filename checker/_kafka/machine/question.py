@@ -96,7 +96,7 @@ def new_records_have_new_ids(state: Any, after: Any) -> Truth:
 
 def records_are_counted(state: Any, after: Any) -> Truth:
     old, new, used = state.replicas, after.replicas, after.next_record - state.next_record
-    return (used <= 0) | any_of((new[e].leader == e) & (new[e].log.length == old[e].log.length + used) for e in old)
+    return any_of((used <= 0) | ((new[e].leader == e) & (new[e].log.length == old[e].log.length + used)) for e in old)
 
 
 def elections_are_announced(state: Any, after: Any) -> Truth:
@@ -112,7 +112,7 @@ def leaders_are_elected(state: Any, after: Any) -> Truth:
 
     def may_lead(replica: Any, old: Any, epoch: Any) -> Truth:
         is_named = any_of((epoch == at) & (after.requests[at].leader == replica) for at in after.requests)
-        return ((old.leader == replica) & (old.leader_epoch == epoch)) | (is_named & (old.leader_epoch <= epoch))
+        return any_of((old.leader == replica) & (old.leader_epoch == epoch), is_named & (old.leader_epoch <= epoch))
 
     old, new = state.replicas, after.replicas
     return all_of(implies(new[each].leader == each, may_lead(each, old[each], new[each].leader_epoch)) for each in old)
