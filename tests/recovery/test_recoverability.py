@@ -34,7 +34,7 @@ def test_a_stall_has_its_point_of_no_return_and_its_guard():
 def test_a_proof_names_its_bounds_and_the_custom_actions_that_it_needs():
     found = recovery(spec := design(pardon()))
     assert (found.verdict, found.method, dict(found._bounds)) == (Verdict.HOLDS, "proof", spec.used_bounds())
-    assert ["pardon" in each for each in found._provisos] == [False, True]
+    assert ["pardon" in each for each in found._provisos] == [False, False, True]
 
 
 STUCK = {
@@ -64,6 +64,55 @@ model.on("crash", lambda state, replica: state.quorum.removed.add(replica))""",
 @pytest.mark.parametrize("case", every(3, STUCK))
 def test_what_is_no_cure(case):
     assert recovery(design(STUCK[case])).verdict is Verdict.VIOLATED
+
+
+def marker(mark):
+    return f"""
+{mark}
+def marker(state, leader: Replica):
+    write_record(state, leader)
+model.add(marker)
+"""
+
+
+RESIGNS = """
+elect = model.get("elect_preferred")
+@action(fair="weak")
+def resign(state, replica: Replica):
+    require(~state.quorum.fenced.has(replica))
+    state.quorum.isr.add(replica)
+    elect(state, replica)
+model.add(resign)
+"""
+
+
+def test_a_marker_is_no_write_of_a_client():
+    (guard,) = recovery(design(STUCK["no-write"] + marker("@action"))).trace.reason().missing
+    assert guard.startswith("write(")
+    assert "mine.py:6" in guard
+
+
+@pytest.mark.slow
+def test_filling_the_log_does_not_excuse_a_refused_write():
+    fills = marker('@action(fair="weak")')
+    assert recovery(design(fills)).verdict is Verdict.HOLDS
+    assert recovery(design(STUCK["no-write"] + fills)).verdict is not Verdict.HOLDS
+
+
+@pytest.mark.slow
+def test_losing_each_write_in_an_election_is_no_recovery():
+    bounds = {"crashes": 0, "losses": 0, "min_insync": 2}
+    never_copies = 'model.before("fetch_record_if_matching", lambda state: require(state.next_record == 0))'
+    assert recovery(design(RESIGNS, **bounds)).verdict is Verdict.HOLDS
+    outcome = check(design(RESIGNS + never_copies, **bounds), Options(workers=1))
+    assert outcome.invariants[-1].verdict is Verdict.INCONCLUSIVE
+    assert "resign" in outcome.reasons[-1].text
+
+
+@pytest.mark.slow
+def test_a_stall_names_a_cure_that_is_not_marked_fair():
+    code = f'{BARRED}{marker("@action")}model.after("marker", {CLEARS})'
+    assert "marker" in recovery(design(code, records=2, log_size=2)).trace.ending
 
 
 @pytest.mark.slow

@@ -48,7 +48,10 @@ def never_text(stall: Stall) -> str:
     idle = (step for step in runs.enabled(state) if runs.after(step, state) == state)
     futile = [step for step in idle if any(each.cell in cells for each in step.updates)][:1]
     tried = (f" Changes nothing: {sentence(runs.protocol, step, state, state)}" for step in futile)
-    return f"{runs.clause.setting}, {missed.summary}.{''.join(tried)}"
+    enabled = (_Suspect(step, state, (), None) for step in runs.clause.unmarked if evaluate(step.enabled, state))
+    helping = (each.step.action for each in enabled if _distance(runs, state, stall.states[state], each))
+    hint = (f" {name} may help, but does not count unless it is marked fair." for name in islice(helping, 1))
+    return f"{runs.clause.setting}, {missed.summary}.{''.join((*tried, *hint))}"
 
 
 def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool]:
@@ -70,6 +73,10 @@ def false_guards(stall: Stall, history: Sequence[State]) -> tuple[str, ...]:
     runs, states, height = stall.runs, _furthest(stall), max(stall.states.values())
     if height == len(runs.clause.milestones) or _distance(runs, states[0], height):
         return ()  # no guard is in the way, and the run only avoids the goal
+    if height == len(runs.clause.milestones) - 1:
+        refused = _suspects(runs, states[:1], [(step, TRUE) for step in runs.clause.writes])
+        if write := min(refused, key=lambda each: (not _is_custom(each.place), len(each.unmet)), default=None):
+            return (_text(runs, write, history),)
     *met, missed = (deciding(each.expr, states[0]) for each in runs.clause.milestones[: height + 1])
 
     def rank(each: _Suspect) -> tuple[int, ...]:
@@ -81,7 +88,7 @@ def false_guards(stall: Stall, history: Sequence[State]) -> tuple[str, ...]:
             else (1, each.state != states[0], *aim, len(each.unmet))
         )
 
-    suspects = sorted(_suspects(runs, states[:: 1 + len(states) // _EXAMINED]), key=rank)
+    suspects = sorted(_suspects(runs, states[:: 1 + len(states) // _EXAMINED], runs.clause.benign), key=rank)
     for _, alike in groupby(suspects, rank):
         tried = ((_distance(runs, each.state, height, each), each) for each in islice(alike, _TRIED))
         if helping := [pair for pair in tried if pair[0]]:
@@ -95,9 +102,9 @@ def _furthest(stall: Stall) -> list[State]:
     return sorted(stall.states, key=lambda state: [test(state) for test in tests])[::-1]
 
 
-def _suspects(runs: Runs, states: Sequence[State]) -> Iterator[_Suspect]:
+def _suspects(runs: Runs, states: Sequence[State], steps: Sequence[tuple[Step, Expr]]) -> Iterator[_Suspect]:
     seen = set()
-    for step, counts in runs.clause.benign:
+    for step, counts in steps:
         parts = {part: condition for condition in step.guard for part in conjuncts(condition.expr)}
         for state in filter(runs.value(counts), states):
             unmet = tuple(part for part in parts if not runs.value(part)(state))

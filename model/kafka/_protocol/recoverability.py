@@ -50,6 +50,11 @@ class _Partition:
         self.custom = tuple(
             each.name for each in protocol.actions if _is_custom(host.action_named.get(each.name, each))
         )
+        named = protocol.action_named
+        writes = [step for step in protocol.steps if self.may_write(step) and not named[step.action]._is_fault]
+        # A design's own record, such as a marker, is no client's write, unless it has replaced those.
+        self.writes = [step for step in writes if step.action == "write" or step.action not in self.custom] or writes
+        self.fills_log = any(step.action in self.custom and named[step.action].fairness for step in writes)
         self.min_insync = self.quorum.min_insync if self.has("quorum.min_insync") else min_insync
         self.is_led = any_of((self.quorum.leader == each) & self.runs(each) for each in self.replicas)
 
@@ -64,6 +69,10 @@ class _Partition:
 
     def takes_part(self, replica: Replica) -> Truth:
         return self.stays(replica) & ~self.is_in("removed", replica)
+
+    def leads(self, replica: Replica) -> Truth:
+        own, quorum = self.replicas[replica], self.quorum
+        return all_of(quorum.leader == replica, own.leader == replica, own.leader_epoch == quorum.leader_epoch)
 
     def can_do_without_stopped(self) -> Truth:
         return all_of(
@@ -127,15 +136,16 @@ class _Partition:
             yield from self.of_followers("confirms the uncommitted records", has_reported)
 
     def accepts_write(self) -> Truth:
-        """If the bounds have room. The state after that write must recover too, which commits it."""
+        """If the bounds have room. The state after that write must recover too, which commits it.
+        A design that can use up the room itself is not excused: only the bounds may then refuse the write."""
         accepted = (
-            ex.conjunction((step.enabled, (self.quorum.leader == name).expr, _rises(step, own.log.length)))
-            for step in self.protocol.steps
-            if self.may_write(step) and not self.protocol.action_named[step.action]._is_fault
+            ex.conjunction((enabled, (self.quorum.leader == name).expr, _rises(step, own.log.length)))
+            for step in self.writes
+            for enabled in (step.enabled, self.at_bound(step) if self.fills_log else ex.FALSE)
             for name, own in self.replicas.items()
         )
         fits = _is_below_bound(self.state.next_record) & self.of_leader(lambda own: ~own.log.is_full)
-        return implies(fits, Truth(Formula(Shape.STEPS, ex.disjunction(accepted))))
+        return implies(fits | self.fills_log, Truth(Formula(Shape.STEPS, ex.disjunction(accepted))))
 
     def of_leader(self, claim: Callable[[Any], Truth]) -> Truth:
         return all_of(implies(self.quorum.leader == leader, claim(self.replicas[leader])) for leader in self.replicas)
@@ -158,7 +168,7 @@ class _Partition:
             return ex.FALSE
         harms = [] if restarts else [_changes(step, self.stays(each)) for each in self.replicas]
         for each, own in self.replicas.items():  # dropping a write is no way to have committed the whole log
-            leads = (self.quorum.leader == each) & (own.leader == each) & (own.leader_epoch == self.quorum.leader_epoch)
+            leads = self.leads(each)
             harms.append(ex.conjunction((leads.expr, ex.less(_after(step, own.log.length), own.log.length.expr))))
         if not action.fairness:
             budgets = filter(self.has, ("next_record", "crashes_left", "losses_left"))
@@ -168,6 +178,13 @@ class _Partition:
                 kept = self.stays(each), ~self.is_in("removed", each), self.runs(each) & ~self.is_in("fenced", each)
                 harms += [ex.conjunction((one.expr, _changes(step, one))) for one in kept]
         return ex.conjunction((step.fair_where, ex.negate(ex.disjunction(harms))))
+
+    def abandons(self, step: Step) -> Expr:
+        """A custom step deposes a leader that has records to commit. That may be a cure, or the fate of every write,
+        so it is treated like a bound: no proof uses it, and no state that allows it is stuck."""
+        serving = [(self.leads(name) & self.stays(name), own) for name, own in self.replicas.items()]
+        ends = (ex.conjunction(((one & ~_has_committed(own)).expr, _changes(step, one))) for one, own in serving)
+        return ex.disjunction(ends) if step.action in self.custom else ex.FALSE
 
     def may_write(self, step: Step) -> bool:
         return _changes(step, self.state.next_record) is not ex.FALSE
@@ -208,10 +225,13 @@ class _Partition:
         wanted = (Predicate(RECOVERABILITY, each.formula, None, text) for text, each in self.milestones(restarts))
         counted = ((step, self.counts(step, restarts)) for step in self.protocol.steps)
         benign = tuple((step, counts) for step, counts in counted if counts is not ex.FALSE)
-        at_bound = ex.disjunction(ex.conjunction((counts, self.at_bound(step))) for step, counts in benign)
-        return Clause(
-            tuple(each for each in wanted if each.expr is not ex.TRUE), benign, qualifies.expr, at_bound, setting
-        )
+        unknown = [ex.conjunction((counts, self.at_bound(step))) for step, counts in benign]
+        unknown += [ex.conjunction((counts, step.enabled, self.abandons(step))) for step, counts in benign]
+        benign = tuple((step, ex.conjunction((counts, ex.negate(self.abandons(step))))) for step, counts in benign)
+        milestones = tuple(each for each in wanted if each.expr is not ex.TRUE)
+        marked = {each.name for each in self.protocol.actions if each.fairness or each._is_fault}
+        unmarked = tuple(step for step in self.protocol.steps if step.action in {*self.custom} - marked and restarts)
+        return Clause(milestones, benign, qualifies.expr, ex.disjunction(unknown), setting, (*self.writes,), unmarked)
 
     def recovery(self) -> Recovery:
         whole = self.clause(True, all_of(), "Even if faults stop")
@@ -224,6 +244,7 @@ class _Partition:
             spare=tuple(spare.items()),
             custom=self.custom,
             caveats=_CAVEATS,
+            deposing=frozenset(step.action for step, _ in whole.benign if self.abandons(step) is not ex.FALSE),
         )
 
 

@@ -26,6 +26,10 @@ class Clause:
     at_bound: Expr = FALSE
     #: The circumstances, as the start of a sentence.
     setting: str = ""
+    #: The last milestone asks that one of these is enabled.
+    writes: tuple[Step, ...] = ()
+    #: For reports: the custom steps that could count in more states if they were fair.
+    unmarked: tuple[Step, ...] = ()
 
     @cached_property
     def goal(self) -> Expr:
@@ -44,6 +48,8 @@ class Recovery(LivenessProperty):
     spare: tuple[tuple[str, int], ...] = ()
     custom: tuple[str, ...] = ()
     caveats: tuple[tuple[str, str], ...] = ()
+    #: The custom actions that may depose a leader, and then count only if it has committed its log.
+    deposing: frozenset[str] = frozenset()
 
     def expressions(self) -> Iterator[Expr]:
         yield self.has_room
