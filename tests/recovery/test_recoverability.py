@@ -92,6 +92,11 @@ def test_a_marker_is_no_write_of_a_client():
     assert "mine.py:6" in guard
 
 
+def test_a_follower_is_not_blamed_for_refusing_a_write():
+    code = 'model.after("write", lambda state, leader: truncate_log(state.replicas[leader], 0))'
+    assert not any(each.startswith("write(") for each in recovery(design(code)).trace.reason().missing)
+
+
 @pytest.mark.slow
 def test_filling_the_log_does_not_excuse_a_refused_write():
     fills = marker('@action(fair="weak")')

@@ -74,7 +74,7 @@ def false_guards(stall: Stall, history: Sequence[State]) -> tuple[str, ...]:
     if height == len(runs.clause.milestones) or _distance(runs, states[0], height):
         return ()  # no guard is in the way, and the run only avoids the goal
     if height == len(runs.clause.milestones) - 1:
-        refused = _suspects(runs, states[:1], [(step, TRUE) for step in runs.clause.writes])
+        refused = _suspects(runs, states[:1], runs.clause.writes)
         if write := min(refused, key=lambda each: (not _is_custom(each.place), len(each.unmet)), default=None):
             return (_text(runs, write, history),)
     *met, missed = (deciding(each.expr, states[0]) for each in runs.clause.milestones[: height + 1])

@@ -139,13 +139,18 @@ class _Partition:
         """If the bounds have room. The state after that write must recover too, which commits it.
         A design that can use up the room itself is not excused: only the bounds may then refuse the write."""
         accepted = (
-            ex.conjunction((enabled, (self.quorum.leader == name).expr, _rises(step, own.log.length)))
+            ex.conjunction((enabled, self.grows_leader(step)))
             for step in self.writes
             for enabled in (step.enabled, self.at_bound(step) if self.fills_log else ex.FALSE)
-            for name, own in self.replicas.items()
         )
         fits = _is_below_bound(self.state.next_record) & self.of_leader(lambda own: ~own.log.is_full)
         return implies(fits | self.fills_log, Truth(Formula(Shape.STEPS, ex.disjunction(accepted))))
+
+    def grows_leader(self, step: Step) -> Expr:
+        each = (
+            ((self.quorum.leader == name).expr, _rises(step, own.log.length)) for name, own in self.replicas.items()
+        )
+        return ex.disjunction(map(ex.conjunction, each))
 
     def of_leader(self, claim: Callable[[Any], Truth]) -> Truth:
         return all_of(implies(self.quorum.leader == leader, claim(self.replicas[leader])) for leader in self.replicas)
@@ -231,7 +236,8 @@ class _Partition:
         milestones = tuple(each for each in wanted if each.expr is not ex.TRUE)
         marked = {each.name for each in self.protocol.actions if each.fairness or each._is_fault}
         unmarked = tuple(step for step in self.protocol.steps if step.action in {*self.custom} - marked and restarts)
-        return Clause(milestones, benign, qualifies.expr, ex.disjunction(unknown), setting, (*self.writes,), unmarked)
+        writes = tuple((step, self.grows_leader(step)) for step in self.writes)
+        return Clause(milestones, benign, qualifies.expr, ex.disjunction(unknown), setting, writes, unmarked)
 
     def recovery(self) -> Recovery:
         whole = self.clause(True, all_of(), "Even if faults stop")

@@ -26,8 +26,8 @@ class Clause:
     at_bound: Expr = FALSE
     #: The circumstances, as the start of a sentence.
     setting: str = ""
-    #: The last milestone asks that one of these is enabled.
-    writes: tuple[Step, ...] = ()
+    #: The last milestone asks that one of these is enabled where its condition holds.
+    writes: tuple[tuple[Step, Expr], ...] = ()
     #: For reports: the custom steps that could count in more states if they were fair.
     unmarked: tuple[Step, ...] = ()
 
