@@ -94,8 +94,8 @@ class Recovers(Evidence):
     @classmethod
     def of(cls, certificate: RecoveryCertificate, spec: Spec | None, has_qualifying: bool) -> Recovers:
         goal, used = certificate.goal, certificate.actions
-        provisos = [f"It may take {dict(goal.spare)['epochs']} more epochs, and an unlucky fair cycle is not excluded."]
-        provisos.append("A leader need not accept a write once the bound on records or on its log is reached.")
+        spare = f"It may take {dict(goal.spare)['epochs']} more epochs, and a write may be refused at a bound."
+        provisos = [f"{spare} An unlucky fair cycle is not excluded."]
         if custom := [name for name in goal.custom if name in used]:
             provisos.append(f"It assumes that {listed(custom)} eventually {agreeing(len(custom), 'run')}.")
         provisos += [f"It assumes that {text} ({name})." for name, text in goal.caveats if name in used]

@@ -53,6 +53,7 @@ def test_blocks_print_what_the_page_says(name: str, request: pytest.FixtureReque
         page.path.write_text(today, encoding="utf-8")
     assert today == page.path.read_text(encoding="utf-8"), "make accept, then read the difference"
 
+
 #: Their tables replay many counterexamples.
 REPLAYING = ("docs/features.md", "counterexamples/README.md", "counterexamples/losses.md")
 
@@ -78,6 +79,7 @@ def test_the_readme_stays_short() -> None:
         return sum(len(path.read_text(encoding="utf-8").split()) for path in paths)
 
     assert words(ROOT / "README.md") < 800
+
 
 # Links
 

@@ -34,7 +34,7 @@ def test_a_stall_has_its_point_of_no_return_and_its_guard():
 def test_a_proof_names_its_bounds_and_the_custom_actions_that_it_needs():
     found = recovery(spec := design(pardon()))
     assert (found.verdict, found.method, dict(found._bounds)) == (Verdict.HOLDS, "proof", spec.used_bounds())
-    assert ["pardon" in each for each in found._provisos] == [False, False, True]
+    assert ["pardon" in each for each in found._provisos] == [False, True]
 
 
 STUCK = {
@@ -112,6 +112,28 @@ def test_losing_each_write_in_an_election_is_no_recovery():
     outcome = check(design(RESIGNS + never_copies, **bounds), Options(workers=1))
     assert outcome.invariants[-1].verdict is Verdict.INCONCLUSIVE
     assert "resign" in outcome.reasons[-1].text
+
+
+PAUSES = """
+def pause(state, follower, leader):
+    truncate_log(state.replicas[follower], 0)
+    state.replicas[leader].leader = none
+@action(fair="weak")
+def resume(state, leader: Replica):
+    own, quorum = state.replicas[leader], state.quorum
+    require(own.leader.is_none, quorum.leader == leader, own.leader_epoch == quorum.leader_epoch)
+    truncate_log(own, own.high_watermark)
+    own.leader = leader
+model.add(resume)
+model.after("fetch_record_if_matching", pause)
+for name in ("elect_preferred", "fence", "fence_leader", "fence_leader_and_elect", "propose_shrink"):
+    model.before(name, lambda state: require(False))
+"""
+
+
+@pytest.mark.slow
+def test_a_handler_cannot_give_up_each_write_either():
+    assert recovery(design(PAUSES, crashes=0, losses=0, min_insync=2)).verdict is not Verdict.HOLDS
 
 
 @pytest.mark.slow

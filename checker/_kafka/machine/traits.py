@@ -66,6 +66,8 @@ class MachineTraits(Traits):
         data = {**defaults, **document.data}
         if isinstance(chosen := data[INVARIANTS], list):  # naming one's own must not drop Durability
             data[INVARIANTS] = [*chosen, *(name for name in MAIN if name not in chosen)]
+        if isinstance(live := data[PROGRESS], list) and live and RECOVERABILITY not in live:  # only [] leaves it out
+            data[PROGRESS] = [*live, RECOVERABILITY]
         lists = (data[key] for key in (INVARIANTS, PROGRESS) if isinstance(data[key], list))
         if isinstance(stated := data.get(EXPECT, {}), dict):
             data[EXPECT] = {str(name): "holds" for names in lists for name in names} | stated

@@ -185,11 +185,12 @@ class _Partition:
         return ex.conjunction((step.fair_where, ex.negate(ex.disjunction(harms))))
 
     def abandons(self, step: Step) -> Expr:
-        """A custom step deposes a leader that has records to commit. That may be a cure, or the fate of every write,
+        """The step deposes a leader that has records to commit. That may be a cure, or the fate of every write,
         so it is treated like a bound: no proof uses it, and no state that allows it is stuck."""
         serving = [(self.leads(name) & self.stays(name), own) for name, own in self.replicas.items()]
         ends = (ex.conjunction(((one & ~_has_committed(own)).expr, _changes(step, one))) for one, own in serving)
-        return ex.disjunction(ends) if step.action in self.custom else ex.FALSE
+        reassigns = step.action == "controller_alters_isr" and self.has("quorum.removed")
+        return ex.FALSE if reassigns or step.action in _SHRINKING else ex.disjunction(ends)  # as Kafka itself does
 
     def may_write(self, step: Step) -> bool:
         return _changes(step, self.state.next_record) is not ex.FALSE
@@ -250,7 +251,8 @@ class _Partition:
             spare=tuple(spare.items()),
             custom=self.custom,
             caveats=_CAVEATS,
-            deposing=frozenset(step.action for step, _ in whole.benign if self.abandons(step) is not ex.FALSE),
+            deposing=frozenset(step.action for step, _ in whole.benign if self.abandons(step) is not ex.FALSE)
+            & {*self.custom},
         )
 
 
