@@ -21,6 +21,7 @@ from tidegauge.checker.report._gate.content import Entry, entries, heading
 from tidegauge.checker.report._gate.page import gate_pages
 from tidegauge.checker.report.console import ProgressLine
 from tidegauge.checker.report.findings import Repository
+from tidegauge.checker.run import check
 from tidegauge.checker.search import compiled
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.search import find_specs
@@ -75,6 +76,21 @@ def test_only_what_the_counterexample_leaves_open_is_folded():
     assert not Entry(
         replace(judged, findings=(late,), outcome=unfinished(["Agreement"], Stopped.TIME_LIMIT)), HERE
     ).folded
+
+
+@pytest.mark.slow
+def test_a_loss_comes_before_a_shorter_stall():
+    stall = check(load_spec("recovery/min-isr-set-offline")).invariants[-1].trace
+    loss = check(load_spec("strong/policy-kip-101")).invariants[0].trace
+    assert len(stall.steps) < len(loss.steps)
+    judged = SpecResult("a", "a.toml", (), counterexamples={"Recoverability": stall, "Durability": loss})
+    assert [each.predicate.name for each in Entry(judged, HERE).traces] == ["Durability", "Recoverability"]
+
+
+def test_a_pass_names_the_properties_that_it_covers():
+    ended = tidegauge("gate", "two-phase-commit")
+    assert ended.code == 0
+    assert all(name in ended.out for name in load_spec("two-phase-commit").invariants)
 
 
 def test_a_users_text_is_no_markup_on_the_page():
@@ -161,6 +177,7 @@ def test_a_proof_is_short_and_states_its_assumption_once(command):
     assert max(map(len, short.splitlines())) <= 80
     assert short.count("rejoined") == short.count("merges") == 1
     assert command == "certify" or re.search("Durability +holds, proved .*3 replicas", short)
+    assert command == "certify" or load_spec("strong/policy-kip-279").notes.strip() in " ".join(short.split())
     assert ("staging" in short, "staging" in long) == (False, True)
 
 

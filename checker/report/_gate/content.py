@@ -41,7 +41,8 @@ class Entry:
         found = sorted((*judged.surprises, *judged.notices), key=lambda each: is_warning(judged, each))
         self.folded = [each for each in found if _follows_from_violation(judged, each)]
         self.items = [_item(judged, each, repository) for each in found if each not in self.folded]
-        traces = sorted(judged.counterexamples.values(), key=lambda each: len(each.steps))
+        # A loss matters more than a stall, however short.
+        traces = sorted(judged.counterexamples.values(), key=lambda each: (bool(each._stall), len(each.steps)))
         self._all = [replace(each, _spec=judged.spec) for each in traces]
         self.traces = [one for at, one in enumerate(self._all) if not any(same_story(one, e) for e in traces[:at])]
 
@@ -74,7 +75,7 @@ class Entry:
             expected = f"violated, as expected ({steps_text(each.steps or 0)})"
             text = holds_text(spec, each) if each.verdict is Verdict.HOLDS else expected
             names.setdefault(text, []).append(each.name)
-        parts = [f"{listed(some)}: " * (len(names) > 1) + text for text, some in names.items()]
+        parts = [f"{listed(some)}: {text}" for text, some in names.items()]
         return "; ".join([*parts, *(each.fact for each in self.judged.findings if each.name == "proof")]) + "."
 
 

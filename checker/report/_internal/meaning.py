@@ -30,5 +30,5 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
             if assumed := holding and assumption_of(each.spec):
                 assuming.setdefault(assumed, {})[each.spec.name] = None
     assumptions = [f"What holds in {listed([*names])} assumes that {text}." for text, names in assuming.items()]
-    bounded += [f"Recovery is always possible in {listed(names)}. {text}" for text, names in provisos.items()]
+    bounded += [f"Within bounds, {listed(names)} can always recover. {text}" for text, names in provisos.items()]
     return [*assumptions, *bounded, *(f"{name} {text}." for name, text in sorted(skips.items()))]
