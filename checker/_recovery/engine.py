@@ -25,7 +25,6 @@ from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove.induction import InductionCertificate
 from tidegauge.checker.search import fault_after
-from tidegauge.checker.text import listed
 from tidegauge.checker.trace.trace import WALK, Trace, replay
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.language.protocol import Protocol
@@ -107,9 +106,8 @@ class Engine:
             rung, sample = failure.args
             if trace := self._stalls[rung.benign].at(*ladder.samples.walker.run_to(sample)):
                 return trace
-            why = f"from some state {rung.missed}, but a bound or a limit may be the reason"
-            if deposing := listed(sorted(recovery_of(protocol).deposing)):
-                why += f". A proof cannot use {deposing} to depose a leader that has uncommitted records"
+            why = f"from some state {rung.missed}, but the reason may be a bound, a limit, or that no proof"
+            why += " deposes a leader that has uncommitted records"
             raise Unproved(why) from None
         needed = ladder.ledger.needed
         written = [each.clauses() for each in needed if each.name and each not in ladder.ledger.goals]

@@ -111,7 +111,6 @@ def test_losing_each_write_in_an_election_is_no_recovery():
     assert recovery(design(RESIGNS, **bounds)).verdict is Verdict.HOLDS
     outcome = check(design(RESIGNS + never_copies, **bounds), Options(workers=1))
     assert outcome.invariants[-1].verdict is Verdict.INCONCLUSIVE
-    assert "resign" in outcome.reasons[-1].text
 
 
 PAUSES = """

@@ -251,8 +251,6 @@ class _Partition:
             spare=tuple(spare.items()),
             custom=self.custom,
             caveats=_CAVEATS,
-            deposing=frozenset(step.action for step, _ in whole.benign if self.abandons(step) is not ex.FALSE)
-            & {*self.custom},
         )
 
 

@@ -48,8 +48,6 @@ class Recovery(LivenessProperty):
     spare: tuple[tuple[str, int], ...] = ()
     custom: tuple[str, ...] = ()
     caveats: tuple[tuple[str, str], ...] = ()
-    #: The custom actions that may depose a leader, and then count only if it has committed its log.
-    deposing: frozenset[str] = frozenset()
 
     def expressions(self) -> Iterator[Expr]:
         yield self.has_room
