@@ -327,7 +327,7 @@ def test_shards_of_a_directory() -> None:
     assert shards[3]["remarks"] == ["Shard 4 of 4 has 0 of 3 specs."]
     assert gate("s", "--shard", "4/4", *REPORTS, "--report", "o/pages").code == 0
     assert require_whole_reports()["specs"] == []
-    assert "No spec was checked." in Path("o/pages/index.html").read_text(encoding="utf-8")
+    assert ": 0 specs</h1>" in Path("o/pages/index.html").read_text(encoding="utf-8")
 
 
 # Runs that do not come to their end
