@@ -35,7 +35,7 @@ def batches():
 
 @pytest.mark.parametrize("seeds", list(batches()), ids=str)
 def test_random_programs_mean_what_python_means(seeds, tmp_path, record_property):
-    record_property("outcomes", found := outcomes(seeds, tmp_path))
+    record_property("outcomes", dict(found := outcomes(seeds, tmp_path)))
     assert found["refused"] < 0.08 * len(seeds)
     assert found["all sizes"] > 0.4 * len(seeds)
 
