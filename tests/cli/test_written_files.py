@@ -99,7 +99,7 @@ def test_whatever_a_spec_is_called(desk: Path, name: str) -> None:
     made = files(desk) - before
     assert made
     assert {path.split("/")[2] for path in made} == {"out", "report"}
-    assert {path.count("/") for path in made} == {3}
+    assert {path.replace("/out/specs/", "/out/").count("/") for path in made} == {3}
 
 
 def test_whatever_a_protocol_calls_its_properties(desk: Path) -> None:

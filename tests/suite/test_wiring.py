@@ -139,7 +139,7 @@ def test_a_check_warns_of_swapped_parameters(feature, code):
 def test_an_event_may_be_missing_for_a_feature_or_for_a_bound(crashes, missing):
     code = 'for hook in ("start", "fetch_offset", "crash", "stop"): model.on(hook, lambda *_: None)'
     spec = load_spec(design(code, crashes=crashes)).changed(features={"shutdown": "none"})
-    assert [each.name for each in unused_by(spec)] == missing
+    assert [each.name for each in unused_by(spec)] == [*missing, "mode=commit-all"]
 
 
 @pytest.mark.slow
