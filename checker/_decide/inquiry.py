@@ -132,7 +132,8 @@ class Inquiry:
         return judged(self.scope, goal, self.evidence)
 
     def trace_to(self, goal: Predicate) -> Trace | None:
-        return found.trace if (found := best_trace(goal, self.evidence)) else None
+        found = best_trace(goal, self.evidence)
+        return (found.placed() if self.scope.is_chosen else found.trace) if found else None
 
     @property
     def refuted(self) -> list[Predicate]:

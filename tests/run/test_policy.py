@@ -10,6 +10,8 @@ import pytest
 from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._decide.known_runs import stored_witnesses
+from tidegauge.checker._decide.outcomes import outcome_of
 from tidegauge.checker._decide.plans import CHECK
 from tidegauge.checker._decide.request import requested
 from tidegauge.checker._decide.sizes import growth, liveness
@@ -113,6 +115,13 @@ def test_certify_proves_the_invariants_and_names_what_it_leaves_out():
     Path("spec.toml").write_text(f'extends = "strong/policy-kip-279"\n{keys}')
     ended = tidegauge("certify", "spec.toml", "--json", "-")
     assert (ended.code, "Recoverability" in str(json.loads(ended.out)["warnings"])) == (0, True)
+
+
+def test_a_witness_keeps_the_bounds_that_the_checker_chose():
+    question = Question(policy_spec("rewritten.py"), ["Agreement"], (), DEFAULTS, DEFAULTS.clock(SILENT), CHECK)
+    spec = question.at(growth.SMALL)
+    inquiry = question.inquiry(spec).pursue([stored_witnesses])
+    assert {each.bounds for each in outcome_of(inquiry, "auto").reached} == {tuple(spec.used_bounds().items())}
 
 
 def test_a_threshold_is_taken_from_the_staged_code():
