@@ -38,9 +38,6 @@ def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeyp
     Path("tests").symlink_to(ROOT / "tests")
 
 
-#: The README runs all of `make check`, and the page on mechanisms proves a change to Kafka 4.4.
-LONG: Final = ("README", "mechanisms")
-THOROUGH: Final = (pytest.mark.slow, pytest.mark.thorough)
 #: The other pages are slow.
 QUICK: Final = ("ARCHITECTURE", "language")
 
@@ -48,7 +45,7 @@ QUICK: Final = ("ARCHITECTURE", "language")
 @pytest.mark.parametrize(
     "path",
     [
-        pytest.param(path, id=path.stem, marks=THOROUGH if path.stem in LONG else slow_unless(path.stem in QUICK))
+        pytest.param(path, id=path.stem, marks=slow_unless(path.stem in QUICK))
         for path in PAGES
         if STEP.search(path.read_text(encoding="utf-8"))
     ],
