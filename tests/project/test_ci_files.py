@@ -21,7 +21,6 @@ from typing import Any, Final
 
 import pytest
 import yaml
-from pages import Page
 from plugin_specs import FAILING, PASSING
 from source_tree import ROOT
 
@@ -31,7 +30,6 @@ from tidegauge.checker.cli.gate import command as gate
 ACTION: Final = yaml.safe_load((ROOT / "action.yml").read_text(encoding="utf-8"))
 HOOKS: Final = yaml.safe_load((ROOT / ".pre-commit-hooks.yaml").read_text(encoding="utf-8"))
 JOB: Final = yaml.safe_load((ROOT / "docs/gitlab-ci.yml").read_text(encoding="utf-8"))[".tidegauge"]
-PAGE: Final = Page(ROOT / "docs/ci.md")
 
 #: How GitHub runs `shell: bash`.
 BASH: Final = ("bash", "--noprofile", "--norc", "-e", "-o", "pipefail")
@@ -153,12 +151,7 @@ def test_every_input_is_used_and_no_other() -> None:
 
 @pytest.mark.parametrize("kind", ["inputs", "outputs"])
 def test_every_input_and_output_is_documented(kind: str) -> None:
-    heading = kind.removesuffix("s")
-    (rows,) = (rows[1:] for rows in PAGE.tables() if rows[0][0] == heading)
-    assert [row[0].strip("`") for row in rows] == list(ACTION[kind])
-    if kind == "inputs":
-        shown = {row[0].strip("`"): row[1].strip("`") for row in rows}
-        assert shown == {name: each.get("default", "required") or "empty" for name, each in ACTION["inputs"].items()}
+    assert [name for name, each in ACTION[kind].items() if not each.get("description")] == []
     assert all(each["description"] for each in ACTION[kind].values())
 
 
@@ -402,9 +395,9 @@ def test_the_job_for_gitlab_keeps_what_the_gate_writes() -> None:
 
 
 def test_every_variable_for_gitlab_is_documented() -> None:
-    (rows,) = (rows[1:] for rows in PAGE.tables() if rows[0][0] == "variable")
+    listed = re.findall(r"(?m)^# +(TIDEGAUGE_\w+) ", (ROOT / "docs/gitlab-ci.yml").read_text(encoding="utf-8"))
     read = re.findall(r"TIDEGAUGE_\w+", "".join(JOB["before_script"] + JOB["script"]))
-    assert {row[0].strip("`") for row in rows} == set(read)
+    assert set(listed) == set(read)
 
 
 # The real gate

@@ -32,6 +32,7 @@ PAGES: Final = sorted(
         "model/**/*.md",
         "checker/**/*.md",
         "tests/data/README.md",
+        "tidegauge/compat/README.md",
     )
     for path in ROOT.glob(pattern)
 )

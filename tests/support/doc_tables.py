@@ -153,12 +153,6 @@ def printed(*arguments):
     return ended.out
 
 
-def action():
-    """The first listing of `show`, so that no file is named here."""
-    listing = re.split(r"(?m)^# \S+:\d+\n", printed("show", "releases/kafka-4.3", "advance_high_watermark"))[1]
-    return f"```python\n{listing.rstrip()}\n```\n"
-
-
 def state():
     """The variables that a mechanism of `tidegauge new` can read."""
     model = load_spec("strong/fixed-release").protocol()
@@ -352,7 +346,6 @@ def pictures():
 
 
 MAKERS = (
-    action,
     state,
     features,
     properties,

@@ -53,12 +53,6 @@ class Page:
                 print(f"{type(error).__name__}: {error}")  # noqa: T201  # what a reader would see
         return printed.getvalue()
 
-    def tables(self) -> Iterator[list[list[str]]]:
-        """The cells of each table, row by row, the heading first."""
-        for rows in re.findall(r"(?:^\|.*\|\n)+", self.text, flags=re.MULTILINE):
-            cells = [[cell.strip() for cell in row.strip("|").split(" | ")] for row in rows.splitlines()]
-            yield [cells[0], *cells[2:]]
-
 
 @dataclass(frozen=True, slots=True)
 class Example:
