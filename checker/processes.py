@@ -183,7 +183,7 @@ def _signals_held_back() -> Iterator[None]:
 
 def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., Any], warned: set[Any]) -> None:
     """In the worker process: do one piece of work after the other, until no more are requested."""
-    gc.set_threshold(100_000)  # as `cli.main` does
+    gc.set_threshold(500_000)  # as `cli.main` does
     Stopping.begin(stop, parent)
     TO_PARENT.append(connection)
     warned_lines.update(warned)

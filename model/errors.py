@@ -11,12 +11,14 @@ import difflib
 import enum
 from collections.abc import Iterable
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 from typing import ClassVar, Final
 
 __all__ = ["ExitCode", "ModelError", "ModelFault", "SpecError", "TraceError", "UsageError"]
 
 _TIDEGAUGE: Final = Path(__file__).parent.parent
+_is_ours = cache(lambda file: Path(file).is_relative_to(_TIDEGAUGE))
 
 #: Names that are listed in a sentence; of more, those are that are nearest to what was written.
 MOST_NAMED: Final = 24
@@ -60,7 +62,7 @@ class SourceLocation:
     @property
     def is_ours(self) -> bool:
         """Whether the file is one of tidegauge's own."""
-        return Path(self.file).is_relative_to(_TIDEGAUGE)
+        return _is_ours(self.file)
 
     def source(self) -> str:
         """The text of that line, stripped; empty when the file cannot be read any more."""

@@ -14,6 +14,8 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from itertools import compress
+from operator import ne, neg
 from typing import Final, NamedTuple, TypeAlias
 
 from tidegauge.model.errors import ModelError
@@ -60,14 +62,13 @@ def constant(value: int) -> Integer:
 
 
 def zero_or_one(literal: Literal) -> Integer:
-    return _integer([0, 1], [TRUE, literal])
+    return constant(int(literal == TRUE)) if abs(literal) == TRUE else Integer((0, 1), (TRUE, literal))
 
 
 def _integer(values: list[int], thresholds: list[Literal]) -> Integer:
     """Leaves out a value whose threshold is also that of the next: the number cannot have it."""
-    thresholds.append(FALSE)
-    kept = [i for i in range(len(values)) if thresholds[i] != thresholds[i + 1]]
-    return Integer(tuple([values[i] for i in kept]), tuple([thresholds[i] for i in kept]))
+    kept = [*map(ne, thresholds, [*thresholds[1:], FALSE])]
+    return Integer(tuple(compress(values, kept)), tuple(compress(thresholds, kept)))
 
 
 class Circuit:
@@ -112,16 +113,15 @@ class Circuit:
 
     def all_of(self, literals: Iterable[Literal]) -> Literal:
         parts = {TRUE, *literals}
-        for part in parts:
-            if -part in parts:
-                return FALSE
+        if not parts.isdisjoint(map(neg, parts)):
+            return FALSE
         parts.remove(TRUE)
         if len(parts) < 2:
             return parts.pop() if parts else TRUE
         return self._gate((AND, *sorted(parts)))
 
     def any_of(self, literals: Iterable[Literal]) -> Literal:
-        return -self.all_of([-literal for literal in literals])
+        return -self.all_of(map(neg, literals))
 
     def implies(self, premise: Literal, conclusion: Literal) -> Literal:
         return -self.both(premise, -conclusion)

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import reduce
+from itertools import compress, count
+from operator import ne
 from typing import Any, assert_never
 
 from tidegauge.checker.prove.circuit import FALSE, TRUE, Circuit, Integer, Literal, TooWide, constant, zero_or_one
@@ -72,12 +74,12 @@ class Symbolic:
         return self.with_values({cell: self.value(expr) for cell, expr in pairs})
 
     def with_values(self, changed: Mapping[int, Integer]) -> Symbolic:
-        values = tuple(changed.get(number, old) for number, old in enumerate(self.values))
+        values = tuple(map(changed.get, count(), self.values))
         return self if values == self.values else Symbolic(self.circuit, self.cells, values, self)
 
     def differing(self, other: Symbolic) -> list[int]:
         """The cells that are not equal by construction."""
-        return [number for number, value in enumerate(self.values) if value != other.values[number]]
+        return [*compress(count(), map(ne, self.values, other.values))]
 
     def same_cell(self, other: Symbolic, cell: int) -> Literal:
         return self.circuit.equal(self.values[cell], other.values[cell])

@@ -16,7 +16,7 @@ from __future__ import annotations
 import sys
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cache, cached_property
 from itertools import accumulate
 from typing import Any, ClassVar, TypeAlias
 
@@ -114,9 +114,7 @@ class Bool(Scalar):
     low: int = field(default=0, init=False)
     high: int = field(default=1, init=False)
 
-    @property
-    def sort(self) -> str:
-        return BOOL
+    sort = BOOL
 
     def show(self, code: int) -> str:
         return "yes" if code else "no"
@@ -140,15 +138,12 @@ class Range(Scalar):
     low: int
     high: int
     label: str = field(default="{}", compare=False)
+    sort = INT
 
     def __post_init__(self) -> None:
         _require_nonempty(self)
         if "{}" not in self.label:
             raise ModelError(f"the label {self.label!r} is the same for every value", instead="Write {} for the number")
-
-    @property
-    def sort(self) -> str:
-        return INT
 
     def show(self, code: int) -> str:
         return self.label.format(code)
@@ -224,9 +219,10 @@ class Scalarset(_Named):
 
     @property
     def members(self) -> tuple[str, ...]:
-        return tuple(individual_name(index) for index in range(self.count))
+        return tuple(map(individual_name, range(self.count)))
 
 
+@cache
 def individual_name(index: int) -> str:
     """A, B, …, Z, A1, B1, …"""
     letter = chr(ord("A") + index % 26)
@@ -322,6 +318,7 @@ class Record:
 
     fields: Mapping[str, Domain]
     form: str
+    _width = cached_property(lambda self: sum(map(leaf_count, self.fields.values())))
 
     def __init__(self, /, **fields: Domain) -> None:
         for name in fields:

@@ -17,7 +17,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
-from typing import Final, TypeAlias
+from typing import Any, Final, TypeAlias
 from weakref import WeakValueDictionary
 
 from tidegauge.model.errors import ModelError
@@ -126,11 +126,11 @@ def negate(arg: Expr) -> Expr:
 
 
 def conjunction(args: Iterable[Expr]) -> Expr:
-    return _junction(_AND, args, neutral=TRUE, absorbing=FALSE)
+    return (_junction_of_tuple if type(args) is tuple else _junction)(_AND, args, TRUE, FALSE)
 
 
 def disjunction(args: Iterable[Expr]) -> Expr:
-    return _junction(_OR, args, neutral=FALSE, absorbing=TRUE)
+    return (_junction_of_tuple if type(args) is tuple else _junction)(_OR, args, FALSE, TRUE)
 
 
 def _junction(op: Op, args: Iterable[Expr], neutral: Expr, absorbing: Expr) -> Expr:
@@ -156,6 +156,9 @@ def _junction(op: Op, args: Iterable[Expr], neutral: Expr, absorbing: Expr) -> E
     if len(parts) == 1:
         return next(iter(parts))
     return _node(op, tuple(parts), 0, BOOL, 0, 1)
+
+
+_junction_of_tuple: Any = _remembered(_junction)
 
 
 @_remembered
@@ -271,7 +274,7 @@ def _clipped(expr: Expr, low: int, high: int) -> Expr:
 def forget() -> None:
     """Free what only the constructors remember. 1, `True` and a member of an `int` enum are one key but are written
     differently, so a constant that an earlier protocol left behind could change a content hash."""
-    for constructor in (_node, constant, negate, equal, less, add, choose, minimum_of, maximum_of):
+    for constructor in (_node, constant, negate, equal, less, add, choose, minimum_of, maximum_of, _junction_of_tuple):
         constructor.cache_clear()
 
 

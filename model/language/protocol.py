@@ -414,7 +414,7 @@ def _node_names(roots: Iterator[Expr]) -> dict[Expr, str]:
     index: dict[Expr, int] = {}
     for node in walk(roots):
         index[node] = len(index)
-        names[node] = f"{node.op.value} {[index[arg] for arg in node.args]} {node.value} {node.sort}"
+        names[node] = f"{node.op._value_} {[index[arg] for arg in node.args]} {node.value} {node.sort}"
     return names
 
 

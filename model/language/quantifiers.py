@@ -33,6 +33,8 @@ from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.runs import Claim
 from tidegauge.model.language.scalars import Choice, Number, Scalarlike, Truth, as_truth, lift, none, number, wrap
 
+_NUMBER = Range(0, 0)
+
 
 @strict
 @or_symbolic
@@ -133,9 +135,9 @@ def _extreme(pick: Callable[[ex.Expr, ex.Expr], ex.Expr], values: tuple[Any, ...
     items = list(values[0] if only_one else _spread(values))
     if not items:
         raise ModelError("minimum() and maximum() need at least one value", where=here(), instead="Give one value")
-    result = lift(items[0], Range(0, 0))
+    result = lift(items[0], _NUMBER)
     for operand, item in enumerate(items[1:]):
-        result = pick(*compared(result, "<>", lift(item, Range(0, 0)), 0 if only_one else operand))
+        result = pick(*compared(result, "<>", lift(item, _NUMBER), 0 if only_one else operand))
     return number(result)
 
 

@@ -50,8 +50,10 @@ class Scalarlike:
 
     def __eq__(self, other: object) -> Truth:  # type: ignore[override]  # symbolic, as in every embedded language
         same = ex.equal(*compared(self.expr, "==", lift(other, self.domain)))
-        for option, value in ((self, other), (other, self)):
-            if isinstance(option, Scalarlike) and isinstance(option.domain, Option) and option.expr.sort == INT:
+        for option, value in ((self, other), (other, self)) if self.expr.sort == INT else ():
+            if isinstance(option, Scalarlike) and isinstance(option.domain, Option):
+                if option.domain.low < 0:  # then no number looks like none
+                    break
                 ours, theirs = (any_occurs(clashes_of(each, option.domain)) for each in (option, value))
                 if ours is ex.FALSE and looks_like_none(value, option.domain):
                     theirs = ex.equal(option.expr, lift(none, option.domain))
@@ -360,6 +362,8 @@ Scalar._member = member  # domains are defined before symbolic values, and list 
 def lift(value: object, domain: Scalar) -> Expr:
     """The expression of anything that can stand for a value of `domain`'s sort. Raises `ModelError` otherwise."""
     if isinstance(value, Scalarlike):
+        if value.domain is domain:
+            return value.expr
         if value.expr.sort != domain.sort:
             raise ModelError(
                 f"a value of {value.domain} cannot be compared with or assigned to one of {domain}", where=here()
@@ -390,7 +394,7 @@ def looks_like_none(value: object, domain: Scalar) -> bool:
 
 def clashes_of(value: object, domain: Scalar) -> list[Clash]:
     """Where `lift(value, domain)` confuses none with a number."""
-    if isinstance(value, Choice) and isinstance(domain, Option):
+    if isinstance(value, Choice) and isinstance(domain, Option) and domain.low >= 0:
         test, then, otherwise = value.cases
         branches = ((test, then), (ex.negate(test), otherwise))
         return [clash.under(taken) for taken, branch in branches for clash in clashes_of(branch, domain)]

@@ -16,14 +16,14 @@ from tidegauge.model.language.domains import (
     Sequence,
     Set,
     Slot,
+    leaf_count,
     leaves,
 )
 
 
-@cache
 def width(domain: Domain) -> int:
     """How many leaves a value of the domain has."""
-    return len(leaves_of(domain))
+    return 1 if isinstance(domain, Scalar) else domain._width if isinstance(domain, Record) else leaf_count(domain)
 
 
 @cache

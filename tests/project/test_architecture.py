@@ -105,7 +105,6 @@ COMPOSITION = {
     ("checker.cli.completion", "model.kafka"),
     # Released: the types of `Spec.variant` and `Spec.bounds`, and how a custom protocol called `kafka()` in 0.3.0.
     ("checker.spec.spec", "model.kafka"),
-    ("checker.spec.user_protocol", "model.kafka._staging.fallback"),
 }
 
 

@@ -46,6 +46,7 @@ _UNDO: Final = "__tidegauge_undo_"
 _OF_TODAYS_MODEL: Final = {"bounds", "chosen", "event", "features", "hook", "rule", "rules"}
 #: Also the packages that a module has left.
 _ADAPTED: Final = {*ALIASES, *GAINED_FIELDS, *(old.rpartition(".")[0] for old in MOVED)}
+_LOST_NAMES: Final = {*MOVED, *SUPPLIED, *(old.partition(":")[0] for old in RENAMED)}
 _DIFFERED: Final = {old.partition(":")[0] for old in (*FIRST_RENAMED, *FIRST_PARAMETERS, *FIRST_CLASSES)}
 _HOT: Final = "tidegauge.model.language.expr"  # a module with `__getattr__` is slower to read from
 _MACHINE: Final = "tidegauge.model.replication"  # released as a module, and now plain Python
@@ -111,6 +112,7 @@ def _successors(module: str, seen: tuple[str, ...] = ()) -> Iterator[str]:
         yield from _successors(target, (*seen, module))
 
 
+@cache
 def _source(module: str) -> Path | None:
     path = _ROOT.joinpath(*module.split("."))
     return next((file for file in (path / "__init__.py", path.with_suffix(".py")) if file.is_file()), None)
@@ -121,8 +123,7 @@ def _attribute(module: str, name: str, *, warn: bool) -> Any:
         return _star(module, sys._getframe(1).f_locals)
     found = None if name.startswith("__") else current_name(module, name)
     if found is None:
-        is_submodule = module.startswith(_PREFIX) and _source(f"{module.removeprefix(_PREFIX)}.{name}")
-        if name.startswith("_") or is_submodule:
+        if name.startswith("_") or (module.startswith(_PREFIX) and _source(f"{module.removeprefix(_PREFIX)}.{name}")):
             raise AttributeError(f"module {module!r} has no attribute {name!r}")
         return _stars.imported(module, name)
     if name in _STARRED.get(module, ()):
@@ -371,9 +372,8 @@ class Finder:
                 _withdraw(top)
                 return None
         elif source := _source(short):
-            lost_names = short in MOVED or short in SUPPLIED or any(old.startswith(f"{short}:") for old in RENAMED)
             is_public = ("._" not in short or short.endswith(".cli")) and short != _PLUGIN
-            spec = PathFinder.find_spec(name, path) if lost_names or is_public or short in _ADAPTED else None
+            spec = PathFinder.find_spec(name, path) if is_public or short in _ADAPTED or short in _LOST_NAMES else None
             if spec:
                 spec.loader = _ForwardingLoader(name, str(source))
             return spec

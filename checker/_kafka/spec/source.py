@@ -25,6 +25,7 @@ from tidegauge.checker.spec.protocol_source import (
     vocabulary_of,
 )
 from tidegauge.checker.spec.table import Table, blaming, shown
+from tidegauge.model._internal.as_released import as_in_0_4
 from tidegauge.model._internal.seen import READ, files_read, warn
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
@@ -34,7 +35,7 @@ from tidegauge.model.kafka._extension.assembly import name_of
 from tidegauge.model.kafka._extension.features import is_user_rule, user_file
 from tidegauge.model.kafka._extension.loader import rephrase
 from tidegauge.model.kafka._staging.build import MOST_KEPT, fitting
-from tidegauge.model.kafka._staging.fallback import MERGED, Fallback, as_in_0_4, optional_messages, ruled_out
+from tidegauge.model.kafka._staging.fallback import MERGED, Fallback, optional_messages, ruled_out
 from tidegauge.model.kafka.protocol import assemble
 from tidegauge.model.kafka.variant import named_variant
 from tidegauge.model.language.protocol import Protocol

@@ -37,7 +37,7 @@ _FIXED: Final = {
 def tuned() -> Iterator[None]:
     """Two settings of the whole process, for the time of a proof."""
     thresholds, compact = gc.get_threshold(), z3.get_param("model.compact")
-    gc.set_threshold(200_000, 50, 100)  # millions of formulas live to the end, and none is garbage before
+    gc.set_threshold(500_000, 50, 100)  # millions of formulas live to the end, and none is garbage before
     z3.set_param("model.compact", False)  # each model is read once
     try:
         yield

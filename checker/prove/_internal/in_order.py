@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import cached_property
 from typing import Any
 
 import z3
@@ -21,20 +22,21 @@ from tidegauge.model.language.protocol import State
 class InOrderEncoding(TypeCorrect):
     """The same states in the order encoding. Raises `TooWide`."""
 
+    _context = cached_property(lambda _: z3.Context())  # making one takes as long as a small proof
+
     def _arbitrary(self, _further: Iterable[Expr], /) -> Any:
         return OrderTerms(self.protocol).arbitrary()
 
     def _solver(self, assuming: Term, budget: int) -> Solver:
-        return _ClauseSolver(self.state.symbolic, assuming, budget)
+        return _ClauseSolver(self.state.symbolic, assuming, budget, self._context)
 
 
 class _ClauseSolver(Solver):
     """The same for literals of a circuit, by z3's SAT core. Each question is passed as one DIMACS text, which costs
     far less than building terms through z3's Python API."""
 
-    def __init__(self, state: Symbolic, assuming: Literal, budget: int) -> None:
-        self._symbolic, self._assuming, self._left = state, assuming, budget
-        self._context = z3.Context()
+    def __init__(self, state: Symbolic, assuming: Literal, budget: int, context: Any) -> None:
+        self._symbolic, self._assuming, self._left, self._context = state, assuming, budget, context
 
     def prove(self, claim: Literal) -> Answer:
         self._left -= 1  # no question is free, not even one that structural hashing has settled

@@ -6,10 +6,10 @@ import copy
 import functools
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager
-from contextvars import ContextVar
 from dataclasses import asdict
 from typing import Any, Final, TypeVar, cast
 
+from tidegauge.model._internal.as_released import AS_IN_0_4
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.kafka._extension.features import Choices, Features, is_user_rule
 from tidegauge.model.kafka._extension.loader import PASSED
@@ -26,9 +26,6 @@ Shipped = TypeVar("Shipped", bound=Callable[..., Any])
 
 #: An entry of `Model.rules` that no parameter can request, and no mechanism can provide.
 SELECTED: Final = "selected features"
-
-#: Set while the model is staged for a checkpoint from before the corrections of 0.5.0.
-AS_IN_0_4: Final = ContextVar("as_in_0_4", default=False)
 
 #: The shipped function of each `@rule`.
 SHIPPED_RULES: Final[dict[str, Callable[..., Any]]] = {}

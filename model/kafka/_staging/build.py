@@ -9,12 +9,13 @@ from itertools import chain
 from pathlib import Path
 from typing import Final
 
+from tidegauge.model._internal.as_released import AS_IN_0_4
 from tidegauge.model.kafka._assembly.features import MODULES
 from tidegauge.model.kafka._assembly.initial import want_possible
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
 from tidegauge.model.kafka._extension.assembly import SHIPPED_VARIABLES, Model, Structural
-from tidegauge.model.kafka._extension.context import AS_IN_0_4, SELECTED
+from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.features import Choices
 from tidegauge.model.kafka._extension.loader import FUNCTIONS, is_custom
 from tidegauge.model.kafka._extension.order import PROPERTY_ORDER, in_order
@@ -169,8 +170,9 @@ def _lemmas_alone(
     return adding(replace(staged, lemma_sources=()), lemmas, rules).lemmas
 
 
-def excerpt(variant: Variant, bounds: Bounds, invariants: Collection[str], steps: Collection[str]) -> Protocol:
-    """Only these invariants and steps of a shipped variant. A counterexample in it is real; nothing else follows."""
+@lru_cache(maxsize=MOST_KEPT)
+def excerpt(variant: Variant, bounds: Bounds, invariant: str, steps: frozenset[str]) -> Protocol:
+    """Only this invariant and these steps of a shipped variant. A counterexample in it is real; nothing else follows."""
     model = assemble(variant, bounds)
     for finish in model.deferred:
         finish()
@@ -181,7 +183,7 @@ def excerpt(variant: Variant, bounds: Bounds, invariants: Collection[str], steps
         domains=model.domains,
         initial=STARTS[model.features.start],
         actions=[part for part in model.parts if isinstance(part, ActionFunction)],
-        invariants=[each for each in known if each.name in invariants],
+        invariants=[each for each in known if each.name == invariant],
         mechanisms=model.rules,
         _only=steps,
     )

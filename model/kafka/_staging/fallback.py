@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping
-from contextlib import contextmanager
-from contextvars import ContextVar
 from dataclasses import asdict
 from typing import Final, TypeAlias, TypeVar
 
+from tidegauge.model._internal.as_released import AS_IN_0_3
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.kafka._assembly.features import MESSAGES
 from tidegauge.model.kafka._extension.assembly import Model, name_of
-from tidegauge.model.kafka._extension.context import AS_IN_0_4, SELECTED
+from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.handlers import OF_ACTIONS
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
 from tidegauge.model.kafka.variant import Variant
@@ -34,18 +33,6 @@ _ADMIT: Final = 'model.wrap("membership.admits", …)'
 #: Features that have merged steps although nobody asked for that, each with why, and how to keep its messages.
 Fallback: TypeAlias = tuple[tuple[str, str], ...]
 Result = TypeVar("Result")
-
-#: 0.3.0 kept the messages for code that assigns a leader's ISR or proposal, and so does what it stored.
-AS_IN_0_3: Final = ContextVar("as_in_0_3", default=False)
-
-
-@contextmanager
-def as_in_0_4(is_wanted: bool) -> Iterator[None]:
-    token = AS_IN_0_4.set(is_wanted)
-    try:
-        yield
-    finally:
-        AS_IN_0_4.reset(token)
 
 
 class Misfit(UsageError):

@@ -146,7 +146,7 @@ def _origins(value: object) -> list[tuple[Expr, Composite]]:
     """The containers of the state that a value may be, each with its condition."""
     if not isinstance(value, Composite):
         return []
-    if not isinstance(value._source, Either):
+    if type(value._source) is not Either:
         return [] if isinstance(value._source, Computed) else [(ex.TRUE, value)]
     return [
         (condition, origin)
@@ -161,7 +161,7 @@ def _addresses(value: object) -> dict[int, Expr]:
 
 def stray_members(value: object) -> dict[int, Expr]:
     """The members of a computed set that are outside its domain, by code, each with its condition."""
-    return value._source._strays if isinstance(value, Composite) and isinstance(value._source, Computed) else {}
+    return value._source._strays if isinstance(value, Composite) and hasattr(value._source, "_strays") else {}
 
 
 def load(value: Composite) -> tuple[Expr, ...]:

@@ -93,8 +93,8 @@ class Draft(Source):
         self._open = True
 
     def load(self, leaf: int) -> Expr:
-        self._want_open()
-        if self._watches:
+        if self._watches or not self._open:
+            self._want_open()
             self._notify(leaf)
         self._unread.discard(leaf)
         if leaf in self._faults.unread:

@@ -20,7 +20,7 @@ from tidegauge.model.language.domains import Bool, Scalar, Set, shown_outside
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.lacking import lacks
-from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, member, number
+from tidegauge.model.language.scalars import Member, Number, Truth, as_truth, lift_key, member, number
 from tidegauge.model.language.shapes import describe
 
 MOST_SUBSETS = 4_096
@@ -60,6 +60,8 @@ class SetValue(Composite):
             read = Reliance(index, element, "the argument of has()", here(), "Pass a value of the set's domain")
             return Truth(Formula(Shape.ATOM, read_nothing(read, Bool()), place=here()))
         hits = (ex.conjunction((self._is(index, code), flag)) for code, flag in self._flags())
+        if index.is_constant and type(item) is Member:  # as in most calls
+            hits = (flag for code, flag in self._flags() if code == index.value)
         return Truth(Formula(Shape.ATOM, ex.disjunction(hits), place=here()))
 
     def including(self, item: object) -> SetValue:
