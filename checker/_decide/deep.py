@@ -32,6 +32,8 @@ MOST_BEFORE_PROOF: Final = 10_000_000
 _WORTH_COMPILING: Final = 20_000
 #: No method takes the shared search further, so a witness is found whether or not the store has spared earlier turns.
 MOST_SAMPLED: Final = 20_000_000
+#: After a failed proof, most bugs are found within this many.
+SHORT_TURN: Final = 4_000_000
 #: For actions, and at each of the smaller bounds.
 BRIEFLY: Final = 3_000_000
 #: From this size on, proving symmetry and compiling a breadth-first search take longer than most bugs do to find.
@@ -72,7 +74,8 @@ def before_proof(inquiry: Inquiry) -> Iterator[Evidence]:
 
 
 def _budget(inquiry: Inquiry) -> int:
-    return MOST_BEFORE_PROOF if inquiry.size >= HUGE else int(inquiry.size**2 / PROOF_SCALE)
+    usual = MOST_BEFORE_PROOF if inquiry.size >= HUGE else int(inquiry.size**2 / PROOF_SCALE)
+    return max(usual, SHORT_TURN * inquiry.is_suspect)
 
 
 def _unless_in_vain(inquiry: Inquiry, turns: Iterator[Evidence]) -> Iterator[Evidence]:

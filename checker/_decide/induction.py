@@ -99,6 +99,7 @@ def expected_proof(inquiry: Inquiry) -> Iterator[Inductive]:
     elif certificate := proof.at_once():
         remember(cache, key, Receipt(certificate, goals))
         yield Inductive.of(certificate, whole, spec)
+    inquiry.is_suspect = bool(inquiry.provable)
 
 
 def proof_or_bug(inquiry: Inquiry) -> Iterator[Evidence]:

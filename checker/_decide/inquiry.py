@@ -63,6 +63,8 @@ class Inquiry:
     account: Account = field(default_factory=Account, init=False)
     #: Whether the last breadth-first search ended only because the model has more states than its budget.
     is_large: bool = field(default=False, init=False)
+    #: Whether a proof that was expected has failed.
+    is_suspect: bool = field(default=False, init=False)
     #: The sizes of the whole levels of the last search.
     levels: Sequence[int] = field(default=(), init=False)
     #: Whether a sampled state has a model error.

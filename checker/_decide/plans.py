@@ -11,6 +11,7 @@ from tidegauge.checker._decide.actions import actions, actions_after_learning
 from tidegauge.checker._decide.causes import diagnosis, failed_step
 from tidegauge.checker._decide.deep import (
     MOST_SAMPLED,
+    SHORT_TURN,
     before_proof,
     before_search,
     brief_width,
@@ -34,7 +35,7 @@ from tidegauge.checker._decide.searches import (
 )
 
 #: After a failed induction, the searches for a bug and for lemmas take ever longer turns.
-SHORT_TURNS: Final = (partial(width, states=500_000), partial(learning, work=6_000), partial(width, states=4_000_000))
+SHORT_TURNS: Final = (partial(width, states=500_000), partial(learning, work=6_000), partial(width, states=SHORT_TURN))
 LONG_TURNS: Final = (
     partial(learning, work=20_000),
     partial(width, states=10_000_000),
