@@ -11,6 +11,7 @@ from tidegauge.checker._decide.plans import Command
 from tidegauge.checker.observer import Clock, Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
@@ -21,6 +22,12 @@ if TYPE_CHECKING:
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Raises what `run.check` raises."""
     clock = options.clock(observer)
+    if (
+        command.judges_idle
+        and traits_of(spec.protocol_source).edits()
+        and not any(e.steps for e in spec.expect.values())
+    ):
+        command = replace(command, may_stop_early=True)  # one counterexample fails a machine's gate
     if RECOVERABILITY not in spec.invariants or not isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
         return _by_its_method(spec, options, clock, command)
     from tidegauge.checker._decide.with_recovery import meanwhile, with_recovery, without_recovery

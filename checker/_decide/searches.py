@@ -101,9 +101,7 @@ def first_states(inquiry: Inquiry, states: int) -> Iterator[Evidence]:
     """Counterexamples among them. If there is none, that is stored, so that a stored proof needs no compiler."""
     options, clock, goals = inquiry.options, inquiry.clock, inquiry.protocol.invariants
     most, cache = min(states, options.max_states or states), options.kept()
-    limits = str((most, options.depth, options.symmetry))
-    key = key_of(code_hash(__name__), inquiry.watched.content_hash, limits)
-    if (counts := recall(cache, key, Outcome)) is None:
+    if (counts := recall(cache, key := _key(inquiry, most), Outcome)) is None:
         prepared, every = inquiry.prepared, (1 << len(goals)) - 1
         with clock.phase("searching", minds_memory=True):
             small = replace(options, max_states=most, workers=1, scratch=None)
@@ -133,12 +131,18 @@ def full_search(inquiry: Inquiry) -> Iterator[Evidence]:
 
 
 def first_look(inquiry: Inquiry) -> Iterator[Evidence]:
-    """Until every invariant is violated, in a model that is known to be large."""
+    """Counterexamples, until every invariant has one, in a model that is known to be large."""
     most, names = inquiry.options.max_states or FIRST_STATES, frozenset(inquiry.protocol.invariant_names)
-    inquiry.searched, found = _searched(
-        inquiry, inquiry.watched, replace(inquiry.options, max_states=most, _until=names)
-    )
-    yield from found
+    options = replace(inquiry.options, max_states=most, _until=names)
+    if not recall(options.kept(), key := _key(inquiry, most, "in vain"), bool):
+        inquiry.searched, found = _searched(inquiry, inquiry.watched, options)
+        yield from found
+        remember(options.kept(), key, inquiry.searched.explored.stopped is Stopped.MAX_STATES and not inquiry.refuted)
+
+
+def _key(inquiry: Inquiry, *limits: object) -> str:
+    limits += inquiry.options.depth, inquiry.options.symmetry
+    return key_of(code_hash(__name__), inquiry.watched.content_hash, str(limits))
 
 
 def search_for_fault(inquiry: Inquiry) -> Iterator[Evidence]:

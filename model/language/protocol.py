@@ -240,11 +240,15 @@ class Protocol:
         """The invariants that can still be added. Anything else of the same name hides one."""
         return tuple(name for name in self._on_request if name not in self._stagers)
 
+    @cached_property
+    def _with(self) -> dict[str, Protocol]:
+        return {}  # one command asks for the same property a dozen times
+
     def _including(self, names: Iterable[str]) -> Protocol:
         """With those of the named invariants that are staged on request."""
         result = self
         for name in filter({*names}.__contains__, self._unrequested):
-            result = self._on_request[name](result)
+            result._with[name] = result = result._with.get(name) or self._on_request[name](result)
         return result
 
     def selecting(self, invariants: Sequence[str], witnesses: Sequence[str] | None = None) -> Protocol:

@@ -7,8 +7,6 @@ from functools import cache
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker.compile._internal.toolchain import simplified
-
 #: The module that defines each loop.
 MODULES: Final = {
     "beam_kernels": "tidegauge.compat._beam",
@@ -22,7 +20,7 @@ MODULES: Final = {
 @cache
 def loop_ir(module: str, words: int) -> str:
     """The IR of a loop for states of this many words."""
-    return simplified(importlib.import_module(MODULES[module]).source(words))
+    return str(importlib.import_module(MODULES[module]).source(words))
 
 
 # Released names; nothing is stored in this folder.

@@ -172,7 +172,7 @@ def _lemmas_alone(
 
 @lru_cache(maxsize=MOST_KEPT)
 def excerpt(variant: Variant, bounds: Bounds, invariant: str, steps: frozenset[str]) -> Protocol:
-    """Only this invariant and these steps of a shipped variant. A counterexample in it is real; nothing else follows."""
+    """Only this invariant and these steps. A counterexample among them is real; nothing else follows."""
     model = assemble(variant, bounds)
     for finish in model.deferred:
         finish()
