@@ -80,6 +80,17 @@ class Lines:
         updates = (*step.updates, *(twin.updates if twin else ()))
         return self.behind(step.action, [each.place for each in updates if each.cell in cells])
 
+    def is_edited(self, place: SourceLocation) -> bool:
+        return place in self._edits if place.file == self._file else not place.is_ours
+
+    def change(self, place: SourceLocation) -> str:
+        edit = [at for at, each in self._edits.items() if at and place.file == self._file and place.line in each.lines]
+        code = [(at.file, at.source().partition("  #")[0]) for at in edit]
+        old, new = (" ".join(text for file, text in code if file == one) for one in (str(ORIGINAL), self._file))
+        if old:
+            return f"replaces `{old}` with `{new}`" if new else f"deletes `{old}`"
+        return f"adds `{new}`" if new else f"affects `{place.source()}`"
+
     def involves_edit(self, file: str, line: int) -> bool:
         """Whether the function around the line, or anything that it uses, is edited."""
         return file != self._file or bool(self._used_by({each.owner for each in self._own if line in each.lines}))

@@ -21,7 +21,7 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
-from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.protocol import State, Step
 from tidegauge.model.language.show import differences
 
 
@@ -80,9 +80,7 @@ class MachineEdits:
 
     def __init__(self, source: MachineSource) -> None:
         self._source, self._lines = source, source.lines()
-
-    def as_written(self) -> Protocol:
-        return self._source.as_written()
+        self.as_written, self.is_edited, self.change = source.as_written, self._lines.is_edited, self._lines.change
 
     def variables(self) -> Collection[str]:
         return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))
@@ -104,7 +102,8 @@ class MachineEdits:
     def _explained(self, step: Step, found: Departure, after: State) -> tuple[SourceLocation, str]:
         if found.unmet:
             code = found.unmet.place.source().partition("  #")[0] if found.unmet.place else ""
-            return self.line(step.action, found.unmet.place), f"The original refuses it: {code}."
+            place = self.line(step.action, found.unmet.place)
+            return place, f"The original refuses the step{'' if code in self.change(place) else f': {code}'}."
         values = dict(found.values)
         place = self._lines.of_effect(step, found.twin, values)
         if found.twin is None:

@@ -69,8 +69,8 @@ class _Picture:
         page.elements += [*(each.at(0, drawing.tops[n + 1] - each.height) for n, each in states.items()), "</g>"]
         page.height += drawing.tops[-1] + 4
         page.write(outcome(timeline), self._size + 2, BAD, bold=True)
-        for text in timeline.reason.missing if timeline.reason and timeline.ending and timeline.cause else ():
-            page.write(f"Disabled: {text}", self._size)
+        for text in timeline.reason.missing if timeline.reason and timeline.ending else ():
+            page.write(f"Stuck at {text}", self._size)
         page.write(timeline.summary and f"{timeline.predicate}: {timeline.summary}", self._small)
         page.write(f"Time runs down; {'; '.join(self._legend(steps))}", 11, FAINT)
         page.height += 10

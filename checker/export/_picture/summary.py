@@ -12,7 +12,7 @@ def outcome(timeline: Timeline) -> str:
     """What is wrong at the end, without the names of variables. Empty for a witness."""
     losses = timeline._space_time.losses if timeline._space_time else {}
     if timeline.ending or not timeline.reason:
-        return " ".join((timeline.ending, *timeline._futile))
+        return timeline.ending
     if not losses:
         case = timeline.reason.bindings_text and f" for {timeline.reason.bindings_text}"
         return f"{timeline.predicate} fails{case}."

@@ -22,7 +22,8 @@ from tidegauge.checker.trace.story import same_story
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ExitCode, SourceLocation
 
-_AT_A_VIOLATION: Final = (Stopped.REFUTED, Stopped.FAIL_FAST)
+_AT_A_VIOLATION: Final = (Stopped.REFUTED, Stopped.FAIL_FAST, Stopped.FIRST_FOUND)
+_VALUES: Final = re.compile(r", where .*?(?=\. |\.$)")
 
 
 class Item(NamedTuple):
@@ -64,10 +65,10 @@ class Entry:
         if spec and (trace := next((each for each in self._all if each.predicate.name in violated), None)):
             meaning, cause = gloss(spec, trace.predicate), cause_of(trace)
             what = f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
-            if trace._stall:
-                line = re.search(r"(?<= )[^\s/]+\.py:\d+", " ".join(trace.reason().missing))  # ours have a folder
-                return f"{what}{f' ({line[0]})' if line else ''}. {trace.ending}"
-            return f"{what}: {cause.summary}." if cause else f"{what}. {trace.ending}".rstrip()
+            if trace.is_about_runs:
+                stuck = (f"Stuck at {_VALUES.sub('', each)}" for each in trace.reason().missing)
+                return " ".join((f"{what}.", f"{trace.ending.split('. ')[0].rstrip('.')}.", *stuck))
+            return f"{what}: {cause.summary}." if cause else f"{what}."
         if self.judged.surprises or not (spec and outcome):
             return "".join(f"{each.finding.sentence.split('. ')[0].rstrip('.')}." for each in self.items[:1])
         names: dict[str, list[str]] = {}

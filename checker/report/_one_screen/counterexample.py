@@ -26,8 +26,8 @@ def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Ite
     timeline = replace(without_diagram(trace, spec.name), cause=next(filter(None, map(cause_of, together)), None))
     yield from step_table(timeline, list(_sentences(spec, trace, timeline)), width)
     yield from wrapped(trace.ending, width, Style.HEADING)
-    for text in timeline._futile:
-        yield from wrapped(text, width, margin="  ")
+    for text in trace.reason().missing if trace.is_about_runs else ():
+        yield from wrapped(f"Stuck at {text}", width, Style.WARNING)
     yield from [BLANK] if trace.steps else []
     for each in together:
         yield from _failure(spec, each, timeline, width)
@@ -64,7 +64,7 @@ def _failure(spec: Spec, trace: Trace, timeline: Timeline, width: int) -> Iterat
         parts += [("Failing", f"{reason.condition} in {reason.where}")]
     if not (lost and is_ours):
         parts += [("False", reason.comparison), ("Values", values)]
-    for label, text in (*parts, *(("Disabled", each) for each in reason.missing)):
+    for label, text in (*parts, *(("Disabled", each) for each in reason.missing if not trace.is_about_runs)):
         yield from wrapped(text and f"{label}: {text}", width, Style.FAINT, "  ")
 
 

@@ -34,5 +34,10 @@ class Edits(Interface):
     def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
         """The edit behind a difference that shows at this line."""
 
+    def is_edited(self, place: SourceLocation) -> bool: ...
+
+    def change(self, place: SourceLocation) -> str:
+        """Completes "the edit …"."""
+
     def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[tuple[int, SourceLocation, str]]:
         """Each step of a trace that departs from the original: its number, the edit, and what the original does."""

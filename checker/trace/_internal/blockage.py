@@ -1,4 +1,4 @@
-"""Why a run makes no progress: the false guard without which it would. Nothing here changes a verdict."""
+"""Why a run makes no progress: the guard or effect without which it would. Nothing here changes a verdict."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 from tidegauge.checker.text import listed
 from tidegauge.checker.trace._internal.reason import deciding, quoted, unit_of
 from tidegauge.checker.trace._internal.stuck import Runs, Stall, conjuncts
+from tidegauge.checker.trace._internal.usual import Usual
 from tidegauge.model.errors import ModelFault, SourceLocation, UndecidedTraceError
 from tidegauge.model.language._internal.recovery import Clause
 from tidegauge.model.language.evaluate import evaluate, step_text
@@ -28,8 +29,8 @@ _HANDLER, _BODY = r"^model\.\w+\(.*lambda [^:]*: (.*)\)$", r"\1"
 class _Suspect(NamedTuple):
     step: Step
     state: State
-    unmet: tuple[Expr, ...]
-    place: SourceLocation | None
+    unmet: tuple[Expr, ...] = ()
+    place: SourceLocation | None = None
 
 
 def stall_of_cycle(protocol: Protocol, liveness: LivenessProperty, states: Sequence[State]) -> Stall:
@@ -44,14 +45,23 @@ def never_text(stall: Stall) -> str:
     """`Even if faults stop, B never rejoins the ISR.`, and a step that tries in vain."""
     runs, state = stall.runs, _furthest(stall)[0]
     missed = runs.clause.milestones[stall.states[state]]
-    cells = deciding(missed.expr, state)
-    idle = (step for step in runs.enabled(state) if runs.after(step, state) == state)
-    futile = [step for step in idle if any(each.cell in cells for each in step.updates)][:1]
-    tried = (f" Changes nothing: {sentence(runs.protocol, step, state, state)}" for step in futile)
-    enabled = (_Suspect(step, state, (), None) for step in runs.clause.unmarked if evaluate(step.enabled, state))
+    enabled = (_Suspect(step, state) for step in runs.clause.unmarked if evaluate(step.enabled, state))
     helping = (each.step.action for each in enabled if _distance(runs, state, stall.states[state], each))
     hint = (f" {name} may help, but does not count unless it is marked fair." for name in islice(helping, 1))
-    return f"{runs.clause.setting}, {missed.summary}.{''.join((*tried, *hint))}"
+    return f"{runs.clause.setting}, {missed.summary}.{futile_text(stall)}{''.join(hint)}"
+
+
+def futile_text(stall: Stall) -> str:
+    tried = (sentence(stall.runs.protocol, each.step, each.state, each.state) for each in _futile(stall)[:1])
+    return "".join(f" Changes nothing: {each.rstrip('.')}." for each in tried)
+
+
+def _futile(stall: Stall) -> list[_Suspect]:
+    """The steps that assign what is missing, but change nothing."""
+    runs, state = stall.runs, _furthest(stall)[0]
+    cells = deciding(runs.clause.milestones[stall.states[state]].expr, state)
+    idle = (step for step in runs.enabled(state) if runs.after(step, state) == state)
+    return [_Suspect(step, state) for step in idle if any(each.cell in cells for each in step.updates)]
 
 
 def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool]:
@@ -68,32 +78,44 @@ def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool
     return 0, True
 
 
-def false_guards(stall: Stall, history: Sequence[State]) -> tuple[str, ...]:
-    """The user's guards are suspected first, and then those of steps that change what is missing and little else."""
+def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usual: Usual) -> tuple[str, ...]:
+    """The likeliest, if there is one."""
+    found = _blamed(stall, [*map(_Suspect, steps, history)], usual)
+    return tuple(_text(stall.runs, each, history, usual) for each in islice(found, 1))
+
+
+def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_Suspect]:
+    """A step that would help if it had Kafka's effect comes first. Then come the user's guards, and last those of steps
+    that change what is missing and little else."""
     runs, states, height = stall.runs, _furthest(stall), max(stall.states.values())
     if height == len(runs.clause.milestones) or _distance(runs, states[0], height):
-        return ()  # no guard is in the way, and the run only avoids the goal
+        return  # nothing is in the way, and the run only avoids the goal
+
+    def is_users(each: _Suspect) -> bool:
+        return usual.is_users(each.place) or bool(usual.after(each.step, each.state, each.state))
+
     if height == len(runs.clause.milestones) - 1:
-        refused = _suspects(runs, states[:1], runs.clause.writes)
-        if write := min(refused, key=lambda each: (not _is_custom(each.place), len(each.unmet)), default=None):
-            return (_text(runs, write, history),)
+        refused = _suspects(runs, states[:1], runs.clause.writes, usual)
+        yield from sorted(refused, key=lambda each: (not is_users(each), len(each.unmet)))
+    states, futile = states[:: 1 + len(states) // _EXAMINED], _futile(stall)
+    for each in (*futile, *(_Suspect(step, state) for state in states for step in runs.enabled(state)), *taken[::-1]):
+        own = runs.after(each.step, each.state)
+        right = usual.after(each.step, each.state, own) or own
+        if right != own and (each in futile or (_distance(runs, right, height) and not _distance(runs, own, height))):
+            yield each
     *met, missed = (deciding(each.expr, states[0]) for each in runs.clause.milestones[: height + 1])
 
     def rank(each: _Suspect) -> tuple[int, ...]:
         cells = {one.cell for one in each.step.updates}
         aim = not cells & missed, sum(bool(cells & one) for one in met)
-        return (
-            (0, len(each.unmet), *aim)
-            if _is_custom(each.place)
-            else (1, each.state != states[0], *aim, len(each.unmet))
-        )
+        return (0, len(each.unmet), *aim) if is_users(each) else (1, each.state != states[0], *aim, len(each.unmet))
 
-    suspects = sorted(_suspects(runs, states[:: 1 + len(states) // _EXAMINED], runs.clause.benign), key=rank)
-    for _, alike in groupby(suspects, rank):
+    # Where a step is futile or gone, to ignore a guard of Kafka's would only be a detour.
+    is_detour = futile or usual.other.action_named.keys() - usual.own.action_named.keys()
+    suspects = (each for each in _suspects(runs, states, runs.clause.benign, usual) if not is_detour or is_users(each))
+    for _, alike in groupby(sorted(suspects, key=rank), rank):
         tried = ((_distance(runs, each.state, height, each), each) for each in islice(alike, _TRIED))
-        if helping := [pair for pair in tried if pair[0]]:
-            return (_text(runs, min(helping, key=lambda pair: pair[0])[1], history),)
-    return ()
+        yield from (each for distance, each in sorted(tried, key=lambda pair: pair[0]) if distance)
 
 
 def _furthest(stall: Stall) -> list[State]:
@@ -102,7 +124,7 @@ def _furthest(stall: Stall) -> list[State]:
     return sorted(stall.states, key=lambda state: [test(state) for test in tests])[::-1]
 
 
-def _suspects(runs: Runs, states: Sequence[State], steps: Sequence[tuple[Step, Expr]]) -> Iterator[_Suspect]:
+def _suspects(runs: Runs, states: list[State], steps: Sequence[tuple[Step, Expr]], usual: Usual) -> Iterator[_Suspect]:
     seen = set()
     for step, counts in steps:
         parts = {part: condition for condition in step.guard for part in conjuncts(condition.expr)}
@@ -110,8 +132,8 @@ def _suspects(runs: Runs, states: Sequence[State], steps: Sequence[tuple[Step, E
             unmet = tuple(part for part in parts if not runs.value(part)(state))
             if 0 < len(unmet) <= 2 and (step.number, unmet) not in seen:
                 seen.add((step.number, unmet))
-                places = [_custom_line(parts[each].formula, state) or parts[each].place for each in unmet]
-                yield _Suspect(step, state, unmet, min(places, key=_is_custom))
+                places = [_custom_line(parts[each].formula, state, usual) or parts[each].place for each in unmet]
+                yield _Suspect(step, state, unmet, min(places, key=usual.is_users))
 
 
 def _distance(runs: Runs, start: State, height: int, forced: _Suspect | None = None) -> int:
@@ -123,23 +145,19 @@ def _distance(runs: Runs, start: State, height: int, forced: _Suspect | None = N
     return 0
 
 
-def _is_custom(place: SourceLocation | None) -> bool:
-    return place is not None and not place.portable.startswith("model/")
-
-
-def _custom_line(formula: Formula | None, state: State) -> SourceLocation | None:
+def _custom_line(formula: Formula | None, state: State, usual: Usual) -> SourceLocation | None:
     """The innermost line of the user's among the parts that give a formula its value."""
     if formula is None:
         return None
     parts, value = formula.parts, evaluate(formula.expr, state)
     if formula.shape in (Shape.ALL, Shape.ANY):
         parts = tuple(each for each in parts if evaluate(each.expr, state) == value)
-    inner = next(filter(None, (_custom_line(each, state) for each in parts)), None)
-    return inner or (formula.place if _is_custom(formula.place) else None)
+    inner = next(filter(None, (_custom_line(each, state, usual) for each in parts)), None)
+    return inner or (formula.place if usual.is_users(formula.place) else None)
 
 
-def _text(runs: Runs, suspect: _Suspect, history: Sequence[State]) -> str:
-    """`fetch(follower=B), by require(~own.failed) in mine.py:9, where replicas[B].failed = yes (since step 4).`"""
+def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual) -> str:
+    """`fetch(follower=B), which is disabled by require(~own.failed) in mine.py:9, where replicas[B].failed = yes.`"""
     protocol, (step, state, unmet, place) = runs.protocol, suspect
     now, before = dict(show_state(protocol, state)), [dict(show_state(protocol, each)) for each in history]
     cells = sorted({cell for each in unmet for cell in deciding(each, state)})
@@ -154,7 +172,9 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State]) -> str:
     values = [
         f"{path} = {now[path]}" + f" (since step {since(path)})" * (0 < since(path) < len(before)) for path in paths
     ]
-    guard = f", by {re.sub(_HANDLER, _BODY, quoted(place))} in {place.portable}" if place else ""
-    assigned = listed(sorted(each.portable for each in lines if each and _is_custom(each))[:_MOST_VALUES])
-    found = f", where {listed(values[-_MOST_VALUES:])}" if values else ""
-    return f"{step_text(protocol, step)}{guard}{found}.{assigned and f' Assigned in {assigned}.'}"
+    found, own = f", where {listed(values[-_MOST_VALUES:])}" if values else "", usual.difference(step, state, place)
+    guard = f" by {re.sub(_HANDLER, _BODY, quoted(place))} in {place.portable}" if place and not own else ""
+    assigned = listed(sorted(each.portable for each in lines if each and usual.is_users(each))[:_MOST_VALUES])
+    kafka = "Kafka takes this step." if unmet and usual.after(step, state, state) else ""
+    first = f"{step_text(protocol, step)}{', which is disabled' * bool(unmet)}{guard}{found}."
+    return " ".join(filter(None, (first, own or (assigned and f"Assigned in {assigned}."), kafka)))

@@ -16,7 +16,7 @@ from typing import Final
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.trace._internal.blockage import point_of_no_return
 from tidegauge.checker.trace._internal.departure import Departure, departures_of
-from tidegauge.checker.trace._internal.own_lines import own_lines
+from tidegauge.checker.trace._internal.own_lines import Calls
 from tidegauge.checker.trace._internal.reason import deciding, descend, unit_of, unmet_requirement
 from tidegauge.checker.trace.trace import Trace
 from tidegauge.model.errors import ModelError, TidegaugeError
@@ -123,7 +123,11 @@ def _with_line(cause: Cause, trace: Trace, found: Departure | None) -> Cause:
     """Where a user's code extends Kafka, its line replaces that of Kafka's guard. A known bug is not the user's."""
     spec, number = trace._spec, found.number if found else cause.step
     if spec and spec.code and traits_of(spec.protocol_source).is_shipped and not (found and found.rules.rule):
-        for line, text in own_lines(trace, number, found):
+        step, (before, after) = trace.steps[number - 1], trace.states[number - 1 : number + 1]
+        theirs = Calls(found.replay.other, found.step, found.before, ()) if found and found.step else None
+        who = f"with {found.rules.name}, it" if found and found.rules.source.code else ""
+        right = found.replay.as_own(found.after or found.before, after) if found else before
+        for line, text in Calls(trace.protocol, step, before, spec.code).lines(after, right, theirs, who):
             rest = (each for each in cause.sentences if not (" returns " in text and "The failing guard" in each))
             return replace(cause, line=line, sentences=(f"In step {number}: " * (number != cause.step) + text, *rest))
     return cause
@@ -133,9 +137,9 @@ def _edits(trace: Trace) -> dict[str, tuple[int, str]]:
     """For each edited line of a machine, the first step in which it shows, and what the original does there."""
     found: dict[str, tuple[int, str]] = {}
     with suppress(TidegaugeError):  # the file may have changed since
-        edits = trace._spec and traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits()
-        for number, place, usual in edits.causes(trace.steps, trace.states) if edits else ():
-            found.setdefault(place.portable, (number, usual))
+        if trace._spec and (edits := traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits()):
+            for number, place, usual in edits.causes(trace.steps, trace.states):
+                found.setdefault(place.portable, (number, f"The edit {edits.change(place)}. {usual}"))
     return found
 
 

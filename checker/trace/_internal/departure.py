@@ -129,8 +129,7 @@ def _departures(rules: OtherRules, replay: Replay) -> Iterator[Departure]:
                 yield Departure(rules, replay, number, before, step, state, blocked)
         elif not replay.is_unseen(own, state, after):
             yield Departure(rules, replay, number, before, step)
-        values = {theirs: after[cell] for cell, theirs in replay.shared.items()}
-        state = tuple(values.get(cell, value) for cell, value in enumerate(state))
+        state = replay.as_theirs(after, state)
 
 
 def _continued(trace: Trace, number: int, state: State) -> tuple[int | None, bool]:

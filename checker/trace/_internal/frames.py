@@ -4,25 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import islice
 
 from tidegauge.checker.trace import Trace
 from tidegauge.checker.trace._internal.cause import Cause, cause_of
 from tidegauge.checker.trace._internal.diagram import Diagram, diagram_of
-from tidegauge.checker.trace._internal.own_lines import Calls
 from tidegauge.checker.trace._internal.reason import Reason
 from tidegauge.checker.trace._internal.record_history import RecordHistory, history_in, identity, record_history
 from tidegauge.checker.trace.story import heading
 from tidegauge.checker.trace.trace_file import StoredTrace
 from tidegauge.checker.trace.turning_point import turning_point, turning_text
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
-from tidegauge.model.language.evaluate import step_text, successors
+from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.lanes import drawn
 from tidegauge.model.language.sequence_diagram import Drawn, Message
-from tidegauge.model.language.show import Change, differences, drawn_step, sentence, show_state
+from tidegauge.model.language.show import Change, differences, drawn_step, show_state
 
 START = "Initially."
-_MOST_FUTILE = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,7 +99,6 @@ class Timeline:
     cause: Cause | None = None
     notes: str = ""
     _diagram: Diagram | None = field(default=None, compare=False, repr=False, kw_only=True)
-    _futile: tuple[str, ...] = field(default=(), compare=False, repr=False, kw_only=True)
 
     @property
     def _space_time(self) -> Diagram | None:
@@ -173,18 +169,7 @@ def without_diagram(trace: Trace, about: str) -> Timeline:
         reason=trace.reason() if trace.is_counterexample else None,
         loop=trace.loop,
         ending=trace.ending,
-        _futile=tuple(islice(_futile(trace), _MOST_FUTILE)),
     )
-
-
-def _futile(trace: Trace) -> Iterator[str]:
-    """The fair steps that are enabled where a behaviour stutters, such as a request that is repeated in vain."""
-    protocol, last = trace.protocol, trace.states[-1]
-    for step, after in successors(protocol, last) if trace.loop == len(trace.steps) else ():
-        if after == last and protocol.action_named[step.action].fairness:
-            calls = Calls(protocol, step, last, trace._spec.code).custom if trace._spec and trace._spec.code else ()
-            own = dict.fromkeys(f"{name} ({line}) returns {value}." for name, line, value, _ in calls if value)
-            yield " ".join((f"Changes nothing: {sentence(protocol, step, last, after)}", *own))
 
 
 def timeline_of_stored(stored: StoredTrace) -> Timeline:

@@ -12,34 +12,28 @@ from pathlib import Path
 
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.trace._internal.usual import Beside
 from tidegauge.checker.trace.trace import Trace, replay
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.evaluate import apply, enabled, step_text, successors
 from tidegauge.model.language.protocol import Protocol, State, Step
 
 
-class Replay:
-    """A trace beside another protocol. `shared` maps the trace's cells to the other's."""
+class Replay(Beside):
+    """A trace beside another protocol."""
 
     def __init__(self, trace: Trace, other: Protocol) -> None:
-        self.trace, self.other = trace, other
-        theirs = {(cell.path, cell.domain): cell.number for cell in other.cells}
-        keys = ((cell.number, (cell.path, cell.domain)) for cell in trace.protocol.cells)
-        self.shared = {number: theirs[key] for number, key in keys if key in theirs}
+        super().__init__(trace.protocol, other)
+        self.trace = trace
         self.start = next((each for each in other.initial if self.agree(trace.states[0], each)), None)
 
     def agree(self, own: State, theirs: State) -> bool:
         return all(own[cell] == theirs[other] for cell, other in self.shared.items())
 
-    def as_own(self, theirs: State, own: State) -> State:
-        """A state of the trace, with the other's values of the shared variables."""
-        return tuple(theirs[self.shared[cell]] if cell in self.shared else value for cell, value in enumerate(own))
-
     def counterpart(self, own: Step, state: State, after: State) -> Step | None:
         """The other's step of that name or, for a custom action, one that leads from `state` to the trace's `after`."""
         if own.action in self.other.action_named:
-            number = self.other.step_numbers.get((own.action, own.arguments))
-            return None if number is None else self.other.steps[number]
+            return self.twin(own)
         steps = successors(self.other, state) if is_custom(self.trace.protocol, own) else ()
         return next((step for step, theirs in steps if self.agree(after, theirs)), None)
 

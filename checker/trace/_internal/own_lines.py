@@ -14,9 +14,7 @@ from types import FrameType
 from typing import Any
 
 from tidegauge.checker.spec.protocol_source import prints_aside
-from tidegauge.checker.trace._internal.departure import Departure
 from tidegauge.checker.trace._internal.reason import unit_of
-from tidegauge.checker.trace.trace import Trace
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language import SetValue
 from tidegauge.model.language._internal.draft import drafts
@@ -29,31 +27,6 @@ from tidegauge.model.language.scalars import Scalarlike, Truth
 from tidegauge.model.language.show import show_state
 
 
-def own_lines(trace: Trace, number: int, found: Departure | None = None) -> Iterator[tuple[str, str]]:
-    """Each line with a sentence, the likeliest to be wrong first: a rule that returns something else than the other
-    rules, an assignment, a custom action, and last any function that the step runs."""
-    protocol, step, (before, after) = trace.protocol, trace.steps[number - 1], trace.states[number - 1 : number + 1]
-    own = Calls(protocol, step, before, trace._spec.code if trace._spec else ())
-    theirs = Calls(found.replay.other, found.step, found.before, ()).results if found and found.step else {}
-    other = f"with {found.rules.name}, it" if found and found.rules.source.code else "Kafka's rule"
-    ran = []
-    for name, line, value, sites in own.custom:
-        same = (theirs[at][n] for at, n in sites if n < len(theirs.get(at, ())) and value in own.results[at][n : n + 1])
-        if value and (usual := next(same, "")):
-            yield from [(line, f"{name} ({line}) returns {value}; {other} returns {usual}.")] * (usual != value)
-        else:
-            ran.append((line, f"{name} ({line}) returns {value}." if value else f"The step runs {name} ({line})."))
-    right = found.replay.as_own(found.after or found.before, after) if found else before
-    shown = dict(show_state(protocol, after))
-    for each in step.updates:
-        if each.place and not each.place.is_ours and after[each.cell] != right[each.cell]:
-            path = unit_of(str(protocol.cells[each.cell].path), shown)
-            yield each.place.portable, f"{each.place.portable} sets {path} to {shown[path]}."
-    if (place := protocol.action_named[step.action].place) and not place.is_ours:
-        yield place.portable, f"The step is {step.action} ({place.portable})."
-    yield from reversed(ran)
-
-
 class Calls:
     """`results` has the values that each call site received. `custom` has each call of a function in the `files` from
     outside them: its name, line and result, and the sites that were waiting for it, the innermost first."""
@@ -62,7 +35,7 @@ class Calls:
         self.results: dict[object, list[str]] = defaultdict(list)
         self.custom: list[tuple[str, str, str, list[tuple[object, int]]]] = []
         self._returns: dict[Flow, int] = {}  # plain Python stages every `return`; this is the one that is taken
-        self._state, self._memo = state, Memo()
+        self._protocol, self._step, self._state, self._memo = protocol, step, state, Memo()
         self._is_users = cache(lambda file: Path(file).resolve() in {each.resolve() for each in files})
         stager: Any = protocol._stagers.get(step.action)
         observer: Any = sys.getprofile()
@@ -73,6 +46,25 @@ class Calls:
                     stager.func(replace(stager.args[0], only={step_text(protocol, step)}), *stager.args[1:])
             finally:
                 sys.setprofile(observer if callable(observer) else None)
+
+    def lines(self, after: State, right: State, other: Calls | None, who: str = "") -> Iterator[tuple[str, str]]:
+        """Each line with a sentence, the likeliest to be wrong first: a rule that returns something else than the
+        `other`, an assignment that is not `right`, a custom action, and last any function that the step runs."""
+        protocol, theirs, ran, who = self._protocol, other.results if other else {}, [], who or "Kafka's rule"
+        for name, line, value, sites in self.custom:
+            same = (each for at, n in sites if value in self.results[at][n : n + 1] for each in theirs.get(at, ())[n:])
+            if value and (usual := next(same, "")):
+                yield from [(line, f"{name} ({line}) returns {value}; {who} returns {usual}.")] * (usual != value)
+            else:
+                ran.append((line, f"{name} ({line}) returns {value}." if value else f"The step runs {name} ({line})."))
+        shown, expected = dict(show_state(protocol, after)), dict(show_state(protocol, right))
+        for each in self._step.updates:
+            if each.place and not each.place.is_ours and after[each.cell] != right[each.cell]:
+                line, path = each.place.portable, unit_of(str(protocol.cells[each.cell].path), shown)
+                yield line, f"{line} sets {path} to {shown[path]}{f'; {who} leaves {expected[path]}' * bool(other)}."
+        if (place := protocol.action_named[self._step.action].place) and not place.is_ours:
+            yield place.portable, f"The step is {self._step.action} ({place.portable})."
+        yield from reversed(ran)
 
     def _observe(self, frame: FrameType, event: str, result: object) -> None:
         code, caller = frame.f_code, frame.f_back
