@@ -6,7 +6,7 @@ import contextlib
 import os
 import signal
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any, ClassVar
 
 
@@ -22,12 +22,12 @@ class Interruption:
         return self.wanted
 
     @contextlib.contextmanager
-    def heeded(self) -> Iterator[None]:
+    def heeded(self, *, _by: Callable[..., None] | None = None) -> Iterator[None]:
         """Signals are recorded while this context lasts. (Only the main thread may install their handlers.)"""
         if threading.current_thread() is not threading.main_thread():
             yield
             return
-        before = {number: signal.signal(number, self._note) for number in self._signals}
+        before = {number: signal.signal(number, _by or self._note) for number in self._signals}
         try:
             yield
         finally:

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import re
-import sys
 from collections.abc import Callable, Sequence
 from functools import cache
 from pathlib import Path
 from types import FrameType
-from typing import Any
 
 from tidegauge.checker._restrictions.difference import REPLACES, Difference
 from tidegauge.checker.spec._internal.edits import Edits
@@ -16,6 +14,7 @@ from tidegauge.checker.spec._internal.keys import START
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.draft import require
 from tidegauge.model.language._internal.meanings import INITIAL
+from tidegauge.model.language._internal.source_location import watched_by
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.text_files import read_bytes
 
@@ -56,12 +55,8 @@ def _behind_guards(stage: Callable[[], object], files: set[Path]) -> dict[Source
             if frame.f_code is require.__code__ and None in found:
                 found[place(caller)] = found[None]
 
-    observer: Any = sys.getprofile()
-    sys.setprofile(observe)
-    try:
+    with watched_by(observe):
         stage()
-    finally:
-        sys.setprofile(observer if callable(observer) else None)
     return found
 
 

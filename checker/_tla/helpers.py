@@ -17,7 +17,7 @@ from types import CellType, CodeType, FrameType, FunctionType
 from typing import Any, Final, cast
 
 from tidegauge.model.language._internal.draft import symbolic_draft
-from tidegauge.model.language._internal.source_location import LANGUAGE
+from tidegauge.model.language._internal.source_location import LANGUAGE, watched_by
 from tidegauge.model.language._symbolic import BINDERS, Op, Refused, Term, walk
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import Value
@@ -118,12 +118,8 @@ class Helpers:
 
     @contextmanager
     def watching(self) -> Iterator[None]:
-        before = sys.getprofile()
-        sys.setprofile(self._event)
-        try:
+        with watched_by(self._event):
             yield
-        finally:
-            sys.setprofile(before if callable(before) else None)  # a profiler in C cannot be put back
         for each in sorted(self._named.values(), key=lambda each: (each.size, -len(each.parameters), not each.summary)):
             if not any(each.adds_nothing_to(other) for other in self.ranked):
                 self.ranked.insert(0, each)

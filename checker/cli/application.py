@@ -8,15 +8,15 @@ import io
 import os
 import signal
 import sys
-import threading
 import traceback
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 import click
 from click.exceptions import NoArgsIsHelpError
 
 from tidegauge.checker.limits import LimitReached, interrupt, room_for_depth
+from tidegauge.checker.stopping import Interruption
 from tidegauge.checker.text import one_line
 from tidegauge.model._internal.seen import warned_lines
 from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, UsageError, nearest
@@ -178,20 +178,11 @@ def run(arguments: Sequence[str]) -> int:
         return _internal(f"{type(error).__name__}: {error}")
 
 
-@contextlib.contextmanager
-def _interruptible() -> Iterator[None]:
-    """SIGTERM ends a command as Ctrl-C does: the results so far are reported. (Only the main thread may set signal
-    handlers.) An ignored signal, such as Ctrl-C in a shell's background job, stays ignored."""
-    if threading.current_thread() is not threading.main_thread():
-        yield
-        return
+def _interruptible() -> contextlib.AbstractContextManager[None]:
+    """SIGTERM ends a command as Ctrl-C does: the results so far are reported. An ignored signal, such as Ctrl-C in a
+    shell's background job, stays ignored."""
     heeded = [number for number in (signal.SIGINT, signal.SIGTERM) if signal.getsignal(number) is not signal.SIG_IGN]
-    before = {number: signal.signal(number, interrupt) for number in heeded}
-    try:
-        yield
-    finally:
-        for number, handler in before.items():
-            signal.signal(number, handler)
+    return Interruption(*heeded).heeded(_by=interrupt)
 
 
 def _prepare_streams() -> None:

@@ -73,8 +73,8 @@ def _replica(table: Table | None) -> InitialReplica:
         log=log,
         high_watermark=table.count("high_watermark", 0) or 0,
         epoch_cache=_epoch_cache(table.table("epoch_cache"), log),
-        up=_flag(table, "up"),
-        clean=_flag(table, "clean"),
+        up=table.flag("up"),
+        clean=table.flag("clean"),
     )
 
 
@@ -105,13 +105,6 @@ def epochs_of(log: tuple[tuple[int, int], ...]) -> tuple[tuple[int, int], ...]:
     for offset, (_, epoch) in enumerate(log):
         starts.setdefault(epoch, offset)
     return tuple(starts.items())
-
-
-def _flag(table: Table, key: str) -> bool:
-    value = table.values.get(key, False)
-    if not isinstance(value, bool):
-        raise table.error(f"{key} is {shown(value)}", key, instead="Write true or false")
-    return value
 
 
 # The reverse direction

@@ -18,7 +18,7 @@ from tidegauge.checker.trace._internal.reason import unit_of
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language import SetValue
 from tidegauge.model.language._internal.draft import drafts
-from tidegauge.model.language._internal.source_location import is_language
+from tidegauge.model.language._internal.source_location import is_language, watched_by
 from tidegauge.model.language._internal.updates import step_of
 from tidegauge.model.language._plain.flow import Flow
 from tidegauge.model.language.evaluate import Memo, evaluate, step_text
@@ -38,14 +38,9 @@ class Calls:
         self._protocol, self._step, self._state, self._memo = protocol, step, state, Memo()
         self._is_users = cache(lambda file: Path(file).resolve() in {each.resolve() for each in files})
         stager: Any = protocol._stagers.get(step.action)
-        observer: Any = sys.getprofile()
-        with suppress(TidegaugeError), prints_aside():
-            sys.setprofile(self._observe)
-            try:
-                if stager:
-                    stager.func(replace(stager.args[0], only={step_text(protocol, step)}), *stager.args[1:])
-            finally:
-                sys.setprofile(observer if callable(observer) else None)
+        with suppress(TidegaugeError), prints_aside(), watched_by(self._observe):
+            if stager:
+                stager.func(replace(stager.args[0], only={step_text(protocol, step)}), *stager.args[1:])
 
     def lines(self, after: State, right: State, other: Calls | None, who: str = "") -> Iterator[tuple[str, str]]:
         """Each line with a sentence, the likeliest to be wrong first: a rule that returns something else than the

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
 from types import FrameType, TracebackType
@@ -93,12 +94,19 @@ def returned_at(function: Callable[..., object], call_again: Callable[[], object
         if event == "return" and frame.f_code is code:
             place = SourceLocation(frame.f_code.co_filename, frame.f_lineno)
 
+    with watched_by(observe):
+        call_again()
+    return place
+
+
+@contextmanager
+def watched_by(observe: Callable[[FrameType, str, Any], None]) -> Iterator[None]:
+    before = sys.getprofile()
     sys.setprofile(observe)
     try:
-        call_again()
+        yield
     finally:
-        sys.setprofile(observer)
-    return place
+        sys.setprofile(before if callable(before) else None)  # a profiler in C cannot be put back
 
 
 def is_the_authors(filename: str) -> bool:
