@@ -98,7 +98,7 @@ class Recovers(Evidence):
         provisos = [f"{spare} An unlucky fair cycle is not excluded."]
         if custom := [name for name in goal.custom if name in used]:
             provisos.append(f"It assumes that {listed(custom)} eventually {agreeing(len(custom), 'run')}.")
-        provisos += [f"It assumes that {text} ({name})." for name, text in goal.caveats if name in used]
+        provisos += [text for name, text in goal.caveats if name in used]
         if not has_qualifying:
             provisos.append("No state was found that qualifies for recovery while a broker stays down.")
         return cls(Scope.of(certificate.protocol, spec), (goal,), tuple(provisos))

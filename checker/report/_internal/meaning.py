@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from tidegauge.checker.spec._internal.meaning import assumption_of, scope_text, skipped
+from tidegauge.checker.spec._internal.meaning import assumption_of, fixes_text, scope_text, skipped
+from tidegauge.checker.spec.wording import merges_text, weakened_text
 from tidegauge.checker.suite._internal.judgement import SpecResult
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.text import listed
@@ -12,23 +13,23 @@ from tidegauge.checker.verdict import Verdict
 
 
 def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
-    assuming: dict[str, dict[str, None]] = {}
+    """A gate also has what `check` says of the rules, since its reader sees no other report."""
+    said: dict[tuple[str, str], dict[str, None]] = {}  # the specs, by the text before and after their names
     skips: dict[str, str] = {}
-    bounded: list[str] = []
-    provisos: dict[str, list[str]] = {}
     for each in results:
-        if each.spec and each.outcome:
-            holding = [found.name for found in each.outcome.invariants if found.verdict is Verdict.HOLDS]
-            bounded += [
-                f"In {each.spec.name}, {found.name} is checked only {scope_text(found._bounds)}."
-                for found in each.outcome.invariants
-                if found.name in holding and found.is_about_runs and found._bounds and isinstance(each, Row)
-            ]
-            for found in (found for found in each.outcome.invariants if found._provisos):
-                provisos.setdefault(" ".join(found._provisos), []).append(each.spec.name)
-            skips |= skipped(each.spec, {*holding} - {*skips})
-            if assumed := holding and assumption_of(each.spec):
-                assuming.setdefault(assumed, {})[each.spec.name] = None
-    assumptions = [f"What holds in {listed([*names])} assumes that {text}." for text, names in assuming.items()]
-    bounded += [f"Within bounds, {listed(names)} can always recover. {text}" for text, names in provisos.items()]
-    return [*assumptions, *bounded, *(f"{name} {text}." for name, text in sorted(skips.items()))]
+        holding = [found for found in each.outcome.invariants if found.verdict is Verdict.HOLDS] if each.outcome else []
+        if (spec := each.spec) and holding:
+            texts = [("What holds in ", f" assumes that {text}.") for text in [assumption_of(spec)] if text]
+            if isinstance(each, Row):
+                live = (one for one in holding if one.is_about_runs and one._bounds)
+                texts += [("In ", f", {one.name} is checked only {scope_text(one._bounds)}.") for one in live]
+            else:
+                merges = "" if weakened_text(spec) else merges_text(spec)  # or it is among the gate's remarks
+                rules = fixes_text(spec), merges and f"The model merges {merges}", spec.notes
+                texts += [("", f": {' '.join(text.split())}") for text in rules if text]
+            provisos = (" ".join(one._provisos) for one in holding if one._provisos)
+            for text in (*texts, *(("Within bounds, ", f" can always recover. {one}") for one in provisos)):
+                said.setdefault(text, {})[spec.name] = None
+            skips |= skipped(spec, {found.name for found in holding} - {*skips})
+    notes = [f"{before}{listed([*names])}{after}" for (before, after), names in said.items()]
+    return [*notes, *(f"{name} {text}." for name, text in sorted(skips.items()))]

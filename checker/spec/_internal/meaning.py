@@ -30,10 +30,14 @@ def assumption_of(spec: Spec) -> str:
 
 def assuming(spec: Spec) -> str:
     """The sentences that go with a good verdict."""
-    assumed, fixes = assumption_of(spec), traits_of(spec.protocol_source).unreleased_fixes()
-    which = "fixes, such as that" if len(fixes) > 1 else "fix"
-    fixed = f"The rules have {'an ' * (len(fixes) == 1)}unreleased {which} for Kafka's {fixes[0]} bug." if fixes else ""
-    return " ".join(filter(None, (assumed and f"This assumes that {assumed}.", fixed)))
+    assumed = assumption_of(spec)
+    return " ".join(filter(None, (assumed and f"This assumes that {assumed}.", fixes_text(spec))))
+
+
+def fixes_text(spec: Spec) -> str:
+    fixes = traits_of(spec.protocol_source).unreleased_fixes()
+    which = "unreleased fixes, such as that" if len(fixes) > 1 else "an unreleased fix"
+    return f"The rules have {which} for Kafka's {fixes[0]} bug." if fixes else ""
 
 
 def skipped(spec: Spec, holding: Iterable[str]) -> dict[str, str]:

@@ -31,9 +31,10 @@ from tidegauge.model.language.staging import adding
 _Milestones: TypeAlias = Iterator[tuple[str, Truth]]
 
 _SUMMARY: Final = "Once faults stop, the partition can get a leader, a full ISR with equal logs, and a committed write."
-_CAVEATS: Final = (
-    ("elect_when_possible", "the controller elects whenever it can, for which Kafka may need its periodic rebalance"),
-)
+_CAVEATS: Final = {
+    "advance_high_watermark": "Unlike in Kafka, a leader commits unprompted.",
+    "elect_when_possible": "It assumes that elect_when_possible runs, for which Kafka may need its periodic rebalance.",
+}
 #: By an action of theirs, the features that the definition does not cover.
 _UNCOVERED: Final = {"produce_succeeds": ("retries", "Its producer may stop writing for reasons of its own")}
 #: With one of these, a follower's failure takes a leader epoch too.
@@ -250,7 +251,7 @@ class _Partition:
             has_room=has_room.expr,
             spare=tuple(spare.items()),
             custom=self.custom,
-            caveats=_CAVEATS,
+            caveats=tuple(_CAVEATS.items()),
         )
 
 
