@@ -121,7 +121,7 @@ def _want_restrictable(top: Table, source: ProtocolSource, vocabulary: Vocabular
     known = [*vocabulary.actions, *vocabulary.properties, START]
     if isinstance(names, list) and any(name not in known for name in names):  # perhaps an action that it has removed
         known += plain.vocabulary().actions if (plain := traits.without_code(top.document)) else ()
-        known += [f"{action}:{name}" for action in vocabulary.actions for name in edits.variables()] if edits else []
+        known += [f"{at}:{name}" for at in (*vocabulary.actions, START) for name in edits.variables()] if edits else []
     top.names(RESTRICTS, dict.fromkeys(known), "action", [])
 
 

@@ -23,6 +23,7 @@ class _Statement(NamedTuple):
     text: str
     lines: range
     names: frozenset[str]
+    binds: frozenset[str]
 
 
 def _statements(body: Sequence[ast.stmt], owner: str = "") -> Iterator[_Statement]:
@@ -46,7 +47,8 @@ def _statement(owner: str, node: ast.stmt | ast.expr, parts: Sequence[ast.AST]) 
     last = max([node.lineno, *(getattr(each, "end_lineno", 0) for each in inside)])
     text = " ".join((owner, type(node).__name__, *map(ast.dump, parts)))
     names = frozenset(each.id for each in inside if isinstance(each, ast.Name))
-    return _Statement(owner, text, range(node.lineno, last + 1), names)
+    binds = frozenset(each.id for each in inside if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store))
+    return _Statement(owner, text, range(node.lineno, last + 1), names, binds)
 
 
 class Lines:
@@ -91,9 +93,12 @@ class Lines:
             return f"replaces `{old}` with `{new}`" if new else f"deletes `{old}`"
         return f"adds `{new}`" if new else f"affects `{place.source()}`"
 
-    def involves_edit(self, file: str, line: int) -> bool:
-        """Whether the function around the line, or anything that it uses, is edited."""
-        return file != self._file or bool(self._used_by({each.owner for each in self._own if line in each.lines}))
+    def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
+        """Whether a line of these nested calls is edited, or reads what an edit defines."""
+        near = [each for each in self._own if any(line in each.lines for _, line, _ in calls)]
+        edits = (e in near or (e.owner == at.owner and e.binds & at.names) for e in self._edits.values() for at in near)
+        used = {name for each in near for name in each.names} - {each.owner for each in near}
+        return any(file != self._file for file, *_ in calls) or any(edits) or bool(self._used_by(used))
 
     def _used_by(self, names: set[str]) -> list[_Statement]:
         while not (found := [each for each in self._edits.values() if each.owner in names]):

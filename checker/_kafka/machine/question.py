@@ -12,6 +12,7 @@ from typing import Any, Final, cast
 from tidegauge.checker._kafka.machine.lines import Lines
 from tidegauge.checker._kafka.machine.original import Pair, variable_of
 from tidegauge.checker.spec._internal.edits import Weakening
+from tidegauge.checker.spec._internal.keys import START
 from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, protocol, where
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substituted
@@ -141,6 +142,10 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
     """The original's steps obey the rules, so only edited actions are looked at."""
     copy = pair.copy
     rules = protocol("rules", variables=copy.variables, actions=[], invariants=[invariant(each) for each in RULES])
+    for usual, cell in enumerate(copy.cells[at] for at in pair.shared):
+        is_new = {each[cell.number] for each in copy.initial} - {each[usual] for each in pair.original.initial}
+        if is_new and (name := declared_as(cell)) in (*_HISTORY, "next_record", "next_epoch"):
+            yield Weakening(START, name, f"set another initial value of {name}", lines.behind("initial", []), ex.TRUE)
     for step in (each for each in copy.steps if each.action in pair.edited):
         twin = pair.twin(step)
         broken = (cast("StepInvariant", each).violation(step) for each in rules.invariants)

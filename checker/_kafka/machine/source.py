@@ -49,10 +49,7 @@ class MachineSource(UserSource):
         needs_policy = _defaults(self._definition()).get("policy") is inspect.Parameter.empty
         copy = self._called_with({"policy": load_policy(POLICY)} if needs_policy else {})
         is_users = cache(self.lines().involves_edit)  # the original's own thresholds are not reported
-        margins = {
-            owner: {site: each for site, each in sites.items() if any(is_users(*call[:2]) for call in site[1])}
-            for owner, sites in copy._margins.items()
-        }
+        margins = {owner: {at: sites[at] for at in sites if is_users(at[1])} for owner, sites in copy._margins.items()}
         return replace(copy, _margins=margins)
 
     def protocol(self) -> Protocol:

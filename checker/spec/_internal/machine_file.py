@@ -11,7 +11,7 @@ from tidegauge.model.user_code import SUFFIX
 def is_machine(path: Path) -> bool:
     """It defines the function `replication`. Without zero bytes, UTF-16 spells that as other encodings do."""
     with suppress(OSError, ValueError):
-        if path.suffix == SUFFIX and path.is_file():
+        if path.suffix.lower() == SUFFIX and path.is_file():
             with path.open("rb") as file:
                 return b"def replication(" in file.read(2**20).replace(b"\0", b"")
     return False

@@ -97,7 +97,7 @@ def _edit(judged: SpecResult, path: KeyPath, value: Any) -> Iterator[Edit]:
     if judged.spec is None or judged.spec.path is None:
         return
     document = judged.spec.document
-    if judged.spec.path.suffix == ".py":  # a machine without a spec
+    if judged.spec.path.suffix.lower() == ".py":  # a machine without a spec
         return
     old = _value(document.data, path) if path in document.lines else None  # else it is a default
     place = SourceLocation(str(judged.spec.path), 0) if old is None else document.lines.get(path)
