@@ -62,6 +62,10 @@ class Mutant:
         """The line that is changed."""
         return self.place.source()
 
+    def _document(self) -> dict[str, object]:
+        what = {"action": self.action, "change": self.change.value, "source": self.source}
+        return {**what, "part": self.part, "where": self.place.portable}
+
     @property
     def function(self) -> str:
         """The name of the function that the line stands in; empty if the file cannot be read."""

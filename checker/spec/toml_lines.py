@@ -37,10 +37,7 @@ def key_lines(text: str) -> dict[KeyPath, int]:
     A key that several lines mention, such as `a` in `a.b = 1` and `a.c = 2`, stands where it is mentioned first. Of a
     text that is not TOML, the lines up to the point where it stops making sense. Raises `TooDeep`.
     """
-    scanner = _Scanner(text)
-    with contextlib.suppress(_Lost, tomllib.TOMLDecodeError):
-        scanner.document()
-    return scanner.lines
+    return _Scanner(text).lines
 
 
 def value_spans(text: str) -> dict[KeyPath, tuple[int, int]]:
@@ -49,10 +46,7 @@ def value_spans(text: str) -> dict[KeyPath, tuple[int, int]]:
     >>> [text[start:end] for text in ['a.b = 3  # three'] for start, end in value_spans(text).values()]
     ['3']
     """
-    scanner = _Scanner(text)
-    with contextlib.suppress(_Lost, tomllib.TOMLDecodeError):
-        scanner.document()
-    return scanner.spans
+    return _Scanner(text).spans
 
 
 class TooDeep(ValueError):
@@ -77,6 +71,8 @@ class _Scanner:
         self.spans: dict[KeyPath, tuple[int, int]] = {}
         self._newlines = [found.start() for found in re.finditer("\n", text)]
         self._elements: dict[KeyPath, int] = {}  # how many [[tables]] of each name there are so far
+        with contextlib.suppress(_Lost, tomllib.TOMLDecodeError):
+            self.document()
 
     def document(self) -> None:
         table: KeyPath = ()

@@ -82,11 +82,7 @@ class Walked:
 
     def way_to(self, node: Node) -> list[tuple[Node, Edge]]:
         """The moves of a short path from a start, each with its source node."""
-        way = []
-        while came := self._came_by[node]:
-            way.append(came)
-            node = came[0]
-        return way[::-1]
+        return _way_to(node, self._came_by)
 
     def way_onwards(self, start: Node) -> list[Edge] | None:
         """A path from there to a nearby node with an untried move, if there is one."""
@@ -95,7 +91,7 @@ class Walked:
         while waiting and len(came_by) < NEAR_BY:
             node = waiting.popleft()
             if self.untried[node]:
-                return _edges(node, came_by)
+                return [edge for _, edge in _way_to(node, came_by)]
             for edge in self.edges[node]:
                 if edge.end not in came_by:
                     came_by[edge.end] = node, edge
@@ -103,9 +99,9 @@ class Walked:
         return None
 
 
-def _edges(node: Node, came_by: Mapping[Node, tuple[Node, Edge] | None]) -> list[Edge]:
-    edges = []
+def _way_to(node: Node, came_by: Mapping[Node, tuple[Node, Edge] | None]) -> list[tuple[Node, Edge]]:
+    way = []
     while came := came_by[node]:
-        node, edge = came
-        edges.append(edge)
-    return edges[::-1]
+        way.append(came)
+        node = came[0]
+    return way[::-1]

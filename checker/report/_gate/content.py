@@ -66,11 +66,12 @@ class Entry:
             meaning, cause = gloss(spec, trace.predicate), cause_of(trace)
             what = f"{trace.predicate.name}{meaning and f' ({meaning})'} is violated in {steps_text(len(trace.steps))}"
             if trace.is_about_runs:
-                stuck = (f"Stuck at {_VALUES.sub('', each)}" for each in trace.reason().missing)
-                return " ".join((f"{what}.", f"{trace.ending.split('. ')[0].rstrip('.')}.", *stuck))
+                stuck = [f"Stuck at {_VALUES.sub('', each)}" for each in trace.reason().missing]
+                stuck = stuck or [_first(e.finding.fact) for e in self.items if e.finding.kind is Kind.RESTRICTED]
+                return " ".join((f"{what}.", _first(trace.ending), *stuck))
             return f"{what}: {cause.summary}." if cause else f"{what}."
         if self.judged.surprises or not (spec and outcome):
-            return "".join(f"{each.finding.sentence.split('. ')[0].rstrip('.')}." for each in self.items[:1])
+            return "".join(_first(each.finding.sentence) for each in self.items[:1])
         names: dict[str, list[str]] = {}
         for each in outcome.invariants:
             expected = f"violated, as expected ({steps_text(each.steps or 0)})"
@@ -80,11 +81,15 @@ class Entry:
         return "; ".join([*parts, *(each.fact for each in self.judged.findings if each.name == "proof")]) + "."
 
 
+def _first(sentences: str) -> str:
+    return f"{sentences.split('. ')[0].rstrip('.')}."
+
+
 def _follows_from_violation(judged: SpecResult, finding: Finding) -> bool:
     if not (judged.outcome and judged.counterexamples and (stopped := judged.outcome.explored.stopped)):
         return False
     is_over = stopped in _AT_A_VIOLATION or all(each.verdict is Verdict.VIOLATED for each in judged.outcome.invariants)
-    return is_over and finding.is_inconclusive and stopped.text in finding.fact
+    return is_over and finding.is_inconclusive and any(why in finding.fact for why in (stopped.text, "not checked"))
 
 
 def _item(judged: SpecResult, finding: Finding, repository: Repository) -> Item:

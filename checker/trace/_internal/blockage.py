@@ -9,9 +9,9 @@ from itertools import groupby, islice
 from typing import Final, NamedTuple
 
 from tidegauge.checker.text import listed
+from tidegauge.checker.trace._internal.own_lines import Usual
 from tidegauge.checker.trace._internal.reason import deciding, quoted, unit_of
 from tidegauge.checker.trace._internal.stuck import Runs, Stall, conjuncts
-from tidegauge.checker.trace._internal.usual import Usual
 from tidegauge.model.errors import ModelFault, SourceLocation, UndecidedTraceError
 from tidegauge.model.language._internal.recovery import Clause
 from tidegauge.model.language.evaluate import evaluate, step_text

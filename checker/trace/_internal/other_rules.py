@@ -12,7 +12,7 @@ from pathlib import Path
 
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.trace._internal.usual import Beside
+from tidegauge.checker.trace._internal.own_lines import Beside
 from tidegauge.checker.trace.trace import Trace, replay
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.evaluate import apply, enabled, step_text, successors

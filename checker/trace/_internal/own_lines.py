@@ -1,4 +1,4 @@
-"""The user's lines that take part in one step, and what they do there. The step is staged again to watch its calls."""
+"""What the user's lines do in one step, and what Kafka does there. The step is staged again to watch its calls."""
 
 from __future__ import annotations
 
@@ -13,7 +13,9 @@ from traceback import walk_stack
 from types import FrameType
 from typing import Any
 
-from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.trace._internal.reason import unit_of
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language import SetValue
@@ -21,10 +23,10 @@ from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.source_location import is_language, watched_by
 from tidegauge.model.language._internal.updates import step_of
 from tidegauge.model.language._plain.flow import Flow
-from tidegauge.model.language.evaluate import Memo, evaluate, step_text
+from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text
 from tidegauge.model.language.protocol import Protocol, State, Step
 from tidegauge.model.language.scalars import Scalarlike, Truth
-from tidegauge.model.language.show import show_state
+from tidegauge.model.language.show import differences, show_state
 
 
 class Calls:
@@ -52,11 +54,11 @@ class Calls:
                 yield from [(line, f"{name} ({line}) returns {value}; {who} returns {usual}.")] * (usual != value)
             else:
                 ran.append((line, f"{name} ({line}) returns {value}." if value else f"The step runs {name} ({line})."))
-        shown, expected = dict(show_state(protocol, after)), dict(show_state(protocol, right))
+        shown = dict(show_state(protocol, after))
         for each in self._step.updates:
             if each.place and not each.place.is_ours and after[each.cell] != right[each.cell]:
                 line, path = each.place.portable, unit_of(str(protocol.cells[each.cell].path), shown)
-                yield line, f"{line} sets {path} to {shown[path]}{f'; {who} leaves {expected[path]}' * bool(other)}."
+                yield line, f"{line} sets {path} to {shown[path]}."
         if (place := protocol.action_named[self._step.action].place) and not place.is_ours:
             yield place.portable, f"The step is {self._step.action} ({place.portable})."
         yield from reversed(ran)
@@ -95,3 +97,64 @@ class Calls:
             if all(isinstance(each, Scalarlike | int) for each in parts.values()):
                 return f"{type(value).__name__}({', '.join(f'{k}={self._shown(v)}' for k, v in parts.items())})"
         return str(value) if isinstance(value, int) else ""
+
+
+class Beside:
+    """Two protocols. `shared` maps the cells of the first to the other's."""
+
+    def __init__(self, own: Protocol, other: Protocol) -> None:
+        self.own, self.other = own, other
+        theirs = {(cell.path, cell.domain): cell.number for cell in other.cells}
+        keys = ((cell.number, (cell.path, cell.domain)) for cell in own.cells)
+        self.shared = {number: theirs[key] for number, key in keys if key in theirs}
+
+    def as_own(self, theirs: State, own: State) -> State:
+        """A state of the first, with the other's values of the shared variables."""
+        return tuple(theirs[self.shared[cell]] if cell in self.shared else value for cell, value in enumerate(own))
+
+    def as_theirs(self, own: State, theirs: State) -> State:
+        values = {other: own[cell] for cell, other in self.shared.items()}
+        return tuple(values.get(cell, value) for cell, value in enumerate(theirs))
+
+    def twin(self, own: Step) -> Step | None:
+        number = self.other.step_numbers.get((own.action, own.arguments))
+        return None if number is None else self.other.steps[number]
+
+
+class Usual(Beside):
+    """A design beside Kafka. A protocol that is no design stands beside itself, and so never differs."""
+
+    def __init__(self, own: Protocol, spec: Spec | None = None) -> None:
+        other, self._code, self.edits = own, spec.code if spec else (), None
+        if spec and spec.code:
+            traits = traits_of(spec.protocol_source)
+            base = traits.without_code(spec.document) or spec.protocol_source
+            base = next((each.source for each in traits_of(base).other_choices()), base)  # of a policy
+            with prints_aside(), sized_for_proofs():
+                other, self.edits = base.protocol(), traits.edits()
+        super().__init__(own, other)
+
+    def after(self, step: Step, state: State, own: State) -> State | None:
+        """Where Kafka's step leads, with the custom variables of `own`. None if Kafka refuses it."""
+        twin, before = self.twin(step), self.as_theirs(state, self.other.initial[0])
+        return self.as_own(apply(self.other, twin, before), own) if twin and enabled(twin, before) else None
+
+    def is_users(self, place: SourceLocation | None) -> bool:
+        is_custom = self.edits.is_edited if self.edits else lambda each: not each.portable.startswith("model/")
+        return place is not None and is_custom(place)
+
+    def difference(self, step: Step, state: State, guard: SourceLocation | None) -> str:
+        """The user's line by which a step of Kafka's has another effect, or a false `guard`. Empty if none is found."""
+        after = state if guard else apply(self.own, step, state)
+        if not ((twin := self.twin(step)) and (right := self.after(step, state, after))):
+            return ""
+        if self.edits and guard:
+            return f"The edit at {(line := self.edits.line(step.action, guard)).portable} {self.edits.change(line)}."
+        if self.edits:
+            *_, (_, line, original) = self.edits.causes([step], [state, after])
+            return f"The edit at {line.portable} {self.edits.change(line)}. {original}"
+        theirs = Calls(self.other, twin, self.as_theirs(state, self.other.initial[0]), ())
+        found = Calls(self.own, step, state, self._code).lines(after, after if guard else right, theirs)
+        text = "" if self.is_users(guard) else next((text for _, text in found), "")
+        left = ", ".join(f"{e.path}={e.before} (here {e.after})" for e in differences(self.own, right, after))
+        return text if guard or "rule returns" in text else f"{text} Kafka leaves {left}.".lstrip()
