@@ -414,6 +414,11 @@ class Path:
         """Its parts as readers see them: `replicas`, `A`, `log`, `0`, `epoch`."""
         return tuple(map(_name_part, self.parts))
 
+    @property
+    def _variable(self) -> str:
+        """`replicas.log.epoch`, for any replica and offset."""
+        return ".".join(part.name for part in self.parts if isinstance(part, Field))
+
 
 def _show_part(part: Part) -> str:
     return f".{_name_part(part)}" if isinstance(part, Field | Length) else f"[{_name_part(part)}]"

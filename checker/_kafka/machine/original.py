@@ -14,11 +14,10 @@ from tidegauge.checker.spec.toml_file import load_document
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
-from tidegauge.model.language._internal.step_invariants import rebuilt
-from tidegauge.model.language.domains import Field
+from tidegauge.model.language._internal.step_invariants import substitution
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.expr import Expr, Op, walk
-from tidegauge.model.language.protocol import Cell, Condition, Protocol, State, Step
+from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.protocol import Condition, Protocol, State, Step
 from tidegauge.model.replication import replication
 
 POLICY: Final = "kip-279"
@@ -36,21 +35,10 @@ def _original(on_fetch: bool, **bounds: int) -> Protocol:
     return replication(load_policy(POLICY), fencing=True, on_fetch=on_fetch, **bounds)
 
 
-def variable_of(cell: Cell) -> str:
-    """`replicas.log.id`, for any replica and offset."""
-    return ".".join(part.name for part in cell.path.parts if isinstance(part, Field))
-
-
 def moved(roots: Iterable[Expr], source: Protocol, target: Protocol) -> Callable[[Expr], Expr]:
     """Rewrites these expressions of one protocol for the cells of another."""
-    cells, made = {cell.path: cell for cell in target.cells}, dict[Expr, Expr]()
-    for node in walk(roots):
-        if node.op is Op.READ:
-            made[node] = cells[source.cells[node.value].path].read()
-        else:
-            args = tuple(made[arg] for arg in node.args)
-            made[node] = node if args == node.args else rebuilt(node, args)
-    return made.__getitem__
+    reads = {cell.path: cell.read() for cell in target.cells}
+    return substitution(roots, {cell.number: reads[cell.path] for cell in source.cells}).__getitem__
 
 
 class Departure(NamedTuple):
@@ -103,8 +91,8 @@ def _meaning(step: Step | None) -> object:
 def _shared(original: Protocol, copy: Protocol, place: SourceLocation | None) -> list[int]:
     numbers = {(cell.path, cell.domain): cell.number for cell in copy.cells}
     why = "Kafka's properties and lemmas read the original's variables"
-    for name in (variable_of(cell) for cell in original.cells if (cell.path, cell.domain) not in numbers):
-        what = "changes the domain of" if name in map(variable_of, copy.cells) else "lacks"
+    for name in (cell.path._variable for cell in original.cells if (cell.path, cell.domain) not in numbers):
+        what = "changes the domain of" if any(each.path._variable == name for each in copy.cells) else "lacks"
         instead = "Declare it as the original does, even if it is unused. You may add others"
         raise ModelError(f"the machine {what} the variable {name}", where=place, why=why, instead=instead)
     for action in (each for each in copy.actions if each.name in original.action_named):

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from typing import Any, Final, cast
 
 from tidegauge.checker._kafka.machine.lines import Lines
-from tidegauge.checker._kafka.machine.original import Pair, variable_of
+from tidegauge.checker._kafka.machine.original import Pair
 from tidegauge.checker.spec._internal.edits import Weakening
 from tidegauge.checker.spec._internal.keys import START
 from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, protocol, where
@@ -135,7 +135,7 @@ RULES: Final = {
 
 def declared_as(cell: Cell) -> str:
     """`replicas.log`, for any part of a log."""
-    return ".".join(variable_of(cell).split(".")[:2])
+    return ".".join(cell.path._variable.split(".")[:2])
 
 
 def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
@@ -162,7 +162,7 @@ def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.
     both = ex.conjunction((step.enabled, twin.enabled, *works))
     for cell in (pair.copy.cells[at] for at in pair.shared if own.get(at) is not usual.get(at)):
         new, old = own.get(cell.number, cell.read()), usual.get(cell.number, cell.read())
-        name, harm = variable_of(cell), ex.TRUE
+        name, harm = cell.path._variable, ex.TRUE
         if step.action == "lose_power":
             why = "which is part of what the fault does"
         elif name in _FIXED:
@@ -182,7 +182,7 @@ def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.
 def _saves(pair: Pair, step: Step) -> Iterator[tuple[str, str, ex.Expr]]:
     """No code runs in a crash, so what it leaves in a new variable can depend only on what survives it."""
     cells, left = pair.copy.cells, {each.cell: each.value for each in step.updates if each.cell in pair.shared}
-    if step.action == "lose_power" or any(variable_of(cells[at]) == "losses_left" for at in left):
+    if step.action == "lose_power" or any(cells[at].path._variable == "losses_left" for at in left):
         for each in (each for each in step.updates if each.cell not in left):
             name, same = declared_as(cells[each.cell]), ex.equal(each.value, substituted(each.value, left))
             yield name, f"save in {name} what the crash destroys", ex.conjunction((step.enabled, ex.negate(same)))
@@ -190,7 +190,7 @@ def _saves(pair: Pair, step: Step) -> Iterator[tuple[str, str, ex.Expr]]:
 
 def _reads(pair: Pair, step: Step, lines: Lines) -> Iterator[Weakening]:
     """A design that reads history knows what no broker can. Only the guard of a crash may read that of crashes."""
-    history = {cell.number: name for cell in pair.copy.cells if (name := variable_of(cell)) in _HISTORY}
+    history = {cell.number: name for cell in pair.copy.cells if (name := cell.path._variable) in _HISTORY}
     allowed = _OF_CRASHES if any(history.get(each.cell) in _OF_CRASHES[:2] for each in step.updates) else ()
     uses = [(each.expr, each.place, allowed) for each in step.guard]
     uses += [(each.value, each.place, ()) for each in step.updates if each.cell not in history]

@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import cache, partial
 from typing import Final, TypeVar
 
-from tidegauge.checker._kafka.machine.original import Pair, moved, variable_of
+from tidegauge.checker._kafka.machine.original import Pair, moved
 from tidegauge.checker.text import listed
 from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation
@@ -40,8 +40,8 @@ def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
         finish()
     kafka = pair.kafka.protocol()
     ours, copy = {WITNESS, *kafka._on_request}, _with_visible(pair.copy, kafka)
-    custom = {".".join(variable_of(cell).split(".")[:depth]) for cell in pair.added for depth in (1, 2)}
-    custom -= {".".join(variable_of(cell).split(".")[:depth]) for cell in kafka.cells for depth in (1, 2)}
+    custom = {".".join(cell.path._variable.split(".")[:depth]) for cell in pair.added for depth in (1, 2)}
+    custom -= {".".join(cell.path._variable.split(".")[:depth]) for cell in kafka.cells for depth in (1, 2)}
     actions = {_short(each.name): each for each in kafka.actions}
 
     def own(predicates: tuple[_Named, ...]) -> tuple[_Named, ...]:
@@ -85,14 +85,14 @@ def _durable(pair: Pair) -> str:
     left = {(each.cell, each.value) for step in pair.copy.steps if step.action == "lose_power" for each in step.updates}
     lost = {cell for cell, value in left if value.is_constant and sum(cell == other for other, _ in left) == 1}
     kept = (cell for cell in pair.added if cell.number not in lost and cell.domain.size > 1)
-    names = dict.fromkeys(map(variable_of, kept))
+    names = dict.fromkeys(cell.path._variable for cell in kept)
     return f", and that a crash keeps {listed([*names])}" if names else ""
 
 
 def _with_visible(copy: Protocol, kafka: Protocol) -> Protocol:
     wider = replace(copy, variables={**copy.variables, _VISIBLE: kafka.variables[_VISIBLE]})
     visible = wider.cells[len(copy.cells) :]
-    records = [cell for cell in copy.cells if variable_of(cell) == "acknowledged"]
+    records = [cell for cell in copy.cells if cell.path._variable == "acknowledged"]
 
     def updates(step: Step) -> Iterator[Update]:
         assigned = {each.cell: each.value for each in step.updates}

@@ -21,10 +21,9 @@ from tidegauge.checker.trace._internal.reason import deciding, descend, unit_of,
 from tidegauge.checker.trace.trace import Trace
 from tidegauge.model.errors import ModelError, TidegaugeError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
-from tidegauge.model.language.domains import Field, Part
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.expr import Op, cells_read, walk
-from tidegauge.model.language.protocol import NO_DEADLOCK, Cell, Predicate, State
+from tidegauge.model.language.protocol import NO_DEADLOCK, Predicate, State
 from tidegauge.model.language.show import differences, sentence, show_state, snapshot
 
 #: Values that have not changed since the initial state are listed only while the list stays this short.
@@ -235,12 +234,8 @@ def _lemmas_about(trace: Trace) -> Sequence[Predicate]:
         return ()
     # Nor can they argue for an invariant that turns on a variable which none of them reads.
     cells = trace.protocol.cells
-    read = {_variable(cells[node.value]) for node in walk(each.expr for each in lemmas) if node.op is Op.READ}
-    return lemmas if all(_variable(cells[at]) in read for at in deciding(predicate.expr, trace.states[-1])) else ()
-
-
-def _variable(cell: Cell) -> tuple[Part, ...]:
-    return tuple(part for part in cell.path.parts if isinstance(part, Field))
+    read = {cells[node.value].path._variable for node in walk(each.expr for each in lemmas) if node.op is Op.READ}
+    return lemmas if all(cells[at].path._variable in read for at in deciding(predicate.expr, trace.states[-1])) else ()
 
 
 def _broken(lemma: Predicate, state: State) -> tuple[BrokenLemma, frozenset[int]]:

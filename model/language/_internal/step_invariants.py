@@ -7,7 +7,7 @@ counterexample is a trace to a state where the lookahead is false, followed by t
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import assert_never
 
@@ -58,14 +58,18 @@ def over_steps(invariants: tuple[Predicate, ...], steps: tuple[Step, ...]) -> tu
 
 
 def substituted(root: Expr, values: Mapping[int, Expr]) -> Expr:
+    return substitution([root], values)[root]
+
+
+def substitution(roots: Iterable[Expr], values: Mapping[int, Expr]) -> dict[Expr, Expr]:
     made: dict[Expr, Expr] = {}
-    for node in ex.walk([root]):
+    for node in ex.walk(roots):
         args = tuple(made[arg] for arg in node.args)
         if node.op is Op.READ:
             made[node] = values.get(node.value, node)
         else:
             made[node] = node if args == node.args else rebuilt(node, args)
-    return made[root]
+    return made
 
 
 def rebuilt(node: Expr, args: tuple[Expr, ...]) -> Expr:
