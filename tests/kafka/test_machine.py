@@ -1,5 +1,6 @@
 """An edited copy of the state machine, through the commands."""
 
+import html
 import json
 from pathlib import Path
 
@@ -143,3 +144,34 @@ def test_a_file_from_windows_is_the_same_machine(encoding):
     Path(FILE).write_text(Path(FILE).read_text(encoding="utf-8"), encoding=encoding, newline="\r\n")
     source = load_spec(FILE).protocol_source
     assert (source.pair().edited, source.lines()._edits) == (set(), {})
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("edit", "is_threshold"),
+    [
+        (after("own.proposal.stands = False", "pass"), False),
+        (("quorum = state.quorum\n", "quorum, min_insync = state.quorum, 5\n"), True),
+    ],
+)
+def test_an_unedited_comparison_is_a_threshold_only_if_it_reads_an_edit(edit, is_threshold):
+    project(*edit, spec=SMALL)
+    assert bool(out_of_reach(load_spec(FILE))) == is_threshold
+
+
+@pytest.mark.slow
+def test_a_folder_with_only_a_copy_is_gated_and_its_page_quotes_the_edit():
+    project(*COMMIT_BELOW_MIN_ISR)
+    Path("mine/machine.toml").unlink()
+    Path(FILE).rename("mine/MACHINE.PY")
+    assert gate("--report=report", "--replicas=2") == 1
+    page = html.unescape(Path("report/index.html").read_text(encoding="utf-8"))
+    assert "require(own.leader == leader, offset < len(own.log))" in " ".join(page.split())
+    assert "inconclusive" not in page.partition("</head>")[2]
+
+
+def test_an_empty_file_is_told_what_it_lacks():
+    project()
+    Path(FILE).write_text("")
+    for ended in (check(), tidegauge("check", "mine/machine.toml")):
+        assert (ended.code, "replication" in ended.err) == (2, True)

@@ -1,5 +1,7 @@
 """A copy of the state machine cannot pass by weakening the question."""
 
+from pathlib import Path
+
 import pytest
 from machine_edits import (
     ACKNOWLEDGES,
@@ -37,6 +39,7 @@ WEAKER = {
     "assumption": ("lose_power", ("len(state.recovering) < min_insync", "len(state.recovering) < 1")),
     "parameter": ("lose_power", ("kept: Offset", "kept: Range(1, log_size)")),
     "start": ("start", ("= crashes, losses", "= crashes, 0")),
+    "start-budget": ("start:losses_left", ("= crashes, losses", "= crashes, 0")),
     "fault": ("lose_power:replicas.log", ("truncate(own, kept)", "truncate(own, max(kept, own.high_watermark))")),
     "remembers": ("lose_power:replicas.epoch_start", ('"positions", "epoch_start", ', '"positions", ')),
     "unacknowledged": ("advance_high_watermark:acknowledged", (ACKNOWLEDGES, "pass")),
@@ -191,3 +194,11 @@ def test_what_cannot_be_compared_is_refused(named, edit):
     with pytest.raises(ModelError, match=named) as error:
         load_spec("mine/machine.py")
     assert error.value.where.file == "mine/machine.py"
+
+
+def test_an_added_start_with_history_must_be_declared():
+    edits = "initial(state: State,", "initial(state: State, more: Bool(),", "= crashes, losses"
+    project(*edits, f"{edits[-1]}{NEXT}if more: state.acknowledged[0] = 0", spec=f'{SMALL}\nrestricts = ["start"]')
+    assert design().undeclared == ["start:acknowledged"]
+    Path("mine/machine.toml").write_text(f'protocol = "machine.py"\n{SMALL}\nrestricts = ["start:acknowledged"]')
+    assert not design().undeclared

@@ -26,10 +26,8 @@ def command(name: Path, rule: str | None, mechanism: bool, machine: bool = False
 
     Exit codes: 0 created, 2 the name is invalid or the folder is not empty.
     """
-    if mechanism and rule is not None:
-        raise UsageError("--rule and --mechanism cannot be combined", instead="A mechanism can also replace rules")
-    if machine and (mechanism or rule is not None):
-        raise UsageError("--machine cannot be combined with --rule or --mechanism", instead="Edit the machine itself")
+    if machine + mechanism + (rule is not None) > 1:
+        raise UsageError("--rule, --mechanism and --machine cannot be combined", instead="Choose one of them")
     make = start_machine if machine else start_mechanism if mechanism else start
     started = make(name) if rule is None else start_rule(name, rule)
     console = Console()
