@@ -14,6 +14,7 @@ from tidegauge.checker._decide.learning import Lessons
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Evidence, Inductive, judged
+from tidegauge.checker._internal.notes import tell_plan
 from tidegauge.checker.certify.diagnosis import counterexample, root_cause, tested
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
@@ -60,6 +61,7 @@ def certify_within_bounds(
 
 def certification(found: Certification, inquiry: Inquiry, diagnose: bool) -> Certification:
     """The diagnosis comes between a short attempt and a long one, which it may show to be useless."""
+    tell_plan(inquiry.clock.observer, "… Proof within bounds\n· If it fails: the cause, and a longer attempt")
     if (certificate := inquiry.pursue(plans.DIAGNOSE if diagnose else plans.CERTIFY).shared(Proof).certificate) is None:
         return with_refutations(found, inquiry)
 
@@ -68,6 +70,7 @@ def certification(found: Certification, inquiry: Inquiry, diagnose: bool) -> Cer
 
     failed = with_evidence()
     if diagnose and not failed.is_proved:
+        tell_plan(inquiry.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
         failed = diagnosed(failed, inquiry, certificate)
     if not is_hopeless(failed):
         inquiry.pursue(plans.CERTIFY_FURTHER if diagnose else plans.LONG_TURNS)

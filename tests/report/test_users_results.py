@@ -13,6 +13,7 @@ from source_tree import ROOT
 from tidegauge.checker._decide.checklist import announced
 from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker._width.search import Width
+from tidegauge.checker.certify.run import certify
 from tidegauge.checker.cli.emit import TraceFolder
 from tidegauge.checker.observer import SILENT, Forecast, Observer, Progress
 from tidegauge.checker.options import DEFAULTS
@@ -204,3 +205,30 @@ def test_the_gate_shows_the_plan_of_a_spec_while_it_runs():
     assert not run_gate(load_all(find_specs(["strong/policy-kip-279"]).specs), DEFAULTS, observer).exit_code
     assert any(each.startswith("strong/policy-kip-279") and "✓" in each for each in plans)
     assert plans[-1] == ""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("options", [(), ("--machine",), ("--mechanism",)])
+@pytest.mark.sampled(1)
+def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options):
+    assert tidegauge("new", "mine", *options).code == 0
+    file = "mine/machine.toml" if "--machine" in options else "mine/mine.toml"
+    proof, gate = (tidegauge(command, file, "--workers=1") for command in ("check", "gate"))
+    assert (proof.code, gate.code) == (0, 0)
+    assert len(proof.out.splitlines()) <= 15
+    assert max(map(len, proof.out.splitlines())) <= 80
+    for word in ("rejoined", "merges", "unreleased", "unprompted", "skips"):
+        assert proof.out.count(word) == gate.out.count(word) <= 1
+
+
+def test_a_gate_has_the_notes_of_a_spec_that_holds():
+    Path("x.toml").write_text('extends = "two-phase-commit"\nnotes = "No disk fails."')
+    assert "No disk fails." in tidegauge("gate", "x.toml").unwrapped
+
+
+@pytest.mark.slow
+def test_certify_shows_its_plan():
+    observer, plans = Observer(), []
+    observer._planned = plans.append
+    assert not certify(load_spec("strong/policy-kip-101"), DEFAULTS, observer).is_proved
+    assert ["".join(line[0] for line in each.splitlines()) for each in plans] == ["…·", "✗…"]

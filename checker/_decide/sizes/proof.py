@@ -19,6 +19,7 @@ from tidegauge.checker._decide.claims import (
 from tidegauge.checker._decide.plans import REFUTE
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Inductive, judged
+from tidegauge.checker._internal.notes import tell_plan
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import SILENT, Clock, Observer
@@ -62,6 +63,7 @@ def certify_all_sizes(
     lifted, spec = tuple(name for name in widest if name not in limits), spec.window()
     claims = tuple(Claim(name, Status.UNKNOWN) for name in spec.invariants)
     found = Certification(spec, claims, phases=clock.seconds, any_size=lifted, inherited=limits)
+    tell_plan(observer, "… Proof at small bounds\n· Proof for all sizes")
     try:
         if limits and _is_inductive(spec, widest, options, clock):
             lifted, found = widest, replace(found, any_size=widest, inherited=())
@@ -72,6 +74,7 @@ def certify_all_sizes(
             first, scope = attempt.small[0], Scope.of_any(lifted, found.spec)
             small = updated(found, attempt.protocol, first, [Inductive.of(*attempt.small, found.spec)])
             found = _for_all_sizes(small, (), attempt.failures)
+            tell_plan(observer, f"{'✓' if small.is_proved else '✗'} Proof at small bounds\n… Proof for all sizes")
             list(attempt.failed_steps())
             proofs = [Inductive.for_all_sizes(attempt.certificate, found.spec)] if attempt.certificate else []
             verdicts = (judged(scope, each, proofs) for proof in proofs for each in proof.goals)
