@@ -164,7 +164,7 @@ def test_a_folder_with_only_a_copy_is_gated_and_its_page_quotes_the_edit():
     project(*COMMIT_BELOW_MIN_ISR)
     Path("mine/machine.toml").unlink()
     Path(FILE).rename("mine/MACHINE.PY")
-    assert gate("--report=report", "--invariant=Durability") == 1
+    assert gate("--report=report") == 1
     page = html.unescape(Path("report/index.html").read_text(encoding="utf-8"))
     assert "require(own.leader == leader, offset < len(own.log))" in " ".join(page.split())
     assert "inconclusive" not in page.partition("</head>")[2]

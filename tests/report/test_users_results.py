@@ -217,6 +217,7 @@ def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options)
     assert (proof.code, gate.code) == (0, 0)
     assert len(proof.out.splitlines()) <= 15
     assert max(map(len, proof.out.splitlines())) <= 80
+    assert "unreleased" in proof.out
     for word in ("rejoined", "merges", "unreleased", "unprompted", "skips"):
         assert proof.out.count(word) == gate.out.count(word) <= 1
 

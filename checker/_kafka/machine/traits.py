@@ -45,6 +45,9 @@ class MachineTraits(Traits):
     def merged_steps(self) -> list[str]:
         return [*self._kafka.merged_steps(), "a fetch and its response"]
 
+    def unreleased_fixes(self) -> list[str]:
+        return self._kafka.unreleased_fixes()
+
     def without_code(self, _document: Document) -> MachineSource:
         return replace(self.source, is_original=True)
 
