@@ -74,7 +74,8 @@ def certify_all_sizes(
             first, scope = attempt.small[0], Scope.of_any(lifted, found.spec)
             small = updated(found, attempt.protocol, first, [Inductive.of(*attempt.small, found.spec)])
             found = _for_all_sizes(small, (), attempt.failures)
-            tell_plan(observer, f"{'✓' if small.is_proved else '✗'} Proof at small bounds\n… Proof for all sizes")
+            mark = "✓" if small.in_domains and all(e.status is Status.LIVENESS for e in small.unproved) else "✗"
+            tell_plan(observer, f"{mark} Proof at small bounds\n… Proof for all sizes")
             list(attempt.failed_steps())
             proofs = [Inductive.for_all_sizes(attempt.certificate, found.spec)] if attempt.certificate else []
             verdicts = (judged(scope, each, proofs) for proof in proofs for each in proof.goals)
