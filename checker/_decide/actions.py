@@ -16,7 +16,6 @@ from tidegauge.checker._decide.searches import affordable, if_complete
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._evidence.verdict import Evidence, Exhausted
 from tidegauge.checker._restrictions.design import design_of
-from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.search import by_action
@@ -127,7 +126,7 @@ def custom_actions(protocol: Protocol) -> list[str]:
 def _sought(inquiry: Inquiry, wanted: set[str]) -> Iterator[Evidence]:
     """The result is stored, since a dead action costs the whole budget."""
     cache, missing = inquiry.options.kept(), wanted - inquiry.taken
-    key = key_of(code_hash(__name__), inquiry.watched.content_hash, str((BRIEFLY, MOST_STATES)), *sorted(missing))
+    key = inquiry.key(__name__, BRIEFLY, MOST_STATES, *sorted(missing))
     taken, is_complete = recall(cache, key, tuple) or _taken(inquiry, missing)
     remember(cache, key, (taken, is_complete))
     yield inquiry.ran(taken)

@@ -22,11 +22,8 @@ if TYPE_CHECKING:
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Raises what `run.check` raises."""
     clock = options.clock(observer)
-    if (
-        command.judges_idle
-        and traits_of(spec.protocol_source).edits()
-        and not any(e.steps for e in spec.expect.values())
-    ):
+    is_hopeful = all(each.steps is None for each in spec.expect.values())
+    if command.judges_idle and is_hopeful and traits_of(spec.protocol_source).edits():
         command = replace(command, may_stop_early=True)  # one counterexample fails a machine's gate
     if RECOVERABILITY not in spec.invariants or not isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
         return _by_its_method(spec, options, clock, command)

@@ -69,7 +69,7 @@ def certification(found: Certification, inquiry: Inquiry, diagnose: bool) -> Cer
         return _with_limit(updated(found, inquiry.whole, certificate, inquiry.evidence), inquiry)
 
     failed = with_evidence()
-    if diagnose and not failed.is_proved:
+    if diagnose and not failed.is_proved and (inquiry.unproved or not inquiry.protocol.invariants):
         tell_plan(inquiry.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
         failed = diagnosed(failed, inquiry, certificate)
     if not is_hopeless(failed):

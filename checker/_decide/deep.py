@@ -15,7 +15,6 @@ from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker._internal.notes import tell_so_far, warn_cannot_hold
 from tidegauge.checker._internal.sliced import Sliced, only_smaller_text
-from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.search import compiled
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -83,8 +82,7 @@ def _unless_in_vain(inquiry: Inquiry, turns: Iterator[Evidence]) -> Iterator[Evi
     _count(inquiry, 0)
     if (states := _budget(inquiry)) < _WORTH_COMPILING:
         return
-    key = key_of(code_hash(__name__), inquiry.watched.content_hash, str((states, inquiry.options.depth)))
-    if (taken := recall(inquiry.options.kept(), key, set)) is not None:
+    if (taken := recall(inquiry.options.kept(), key := inquiry.key(__name__, states), set)) is not None:
         yield inquiry.ran(taken)
         return
     yield from turns

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
 from tidegauge.checker._account import Account
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Evidence, Ran, Reached, best_trace, judged
+from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.exercise import with_situations
 from tidegauge.checker.limits import resident_memory
 from tidegauge.checker.observer import Clock
@@ -191,6 +192,10 @@ class Inquiry:
 
     def ran(self, actions: Collection[str]) -> Ran:
         return Ran(self.scope, (), frozenset(actions))
+
+    def key(self, module: str, *limits: object) -> str:
+        asked = (*limits, self.options.depth, self.options.symmetry)
+        return key_of(code_hash(module), module, self.watched.content_hash, str(asked))
 
     def note(self, **changes: Any) -> None:
         self.account = replace(self.account, **changes)

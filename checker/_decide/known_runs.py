@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
-from functools import cache, partial
+from functools import cache
 from itertools import chain, islice
 from typing import Final
 
@@ -75,7 +75,7 @@ def stored_witnesses(inquiry: Inquiry) -> list[Evidence]:
 def stored_actions(inquiry: Inquiry) -> Evidence:
     """Those that are enabled along the shipped runs, and so need no search."""
     with inquiry.clock.phase("replaying"):
-        points = [*chain.from_iterable(map(partial(Replayer(inquiry.protocol).follow, skips=True), stored_runs()))]
+        points = [*chain.from_iterable(map(Replayer(inquiry.protocol).follow, stored_runs()))]
         seen = inquiry.taken.union(each.steps[-1].action for each in points if each.steps)
         for state in {each.state for each in points}:
             memo: Memo = {}

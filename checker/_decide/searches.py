@@ -11,7 +11,7 @@ from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Evidence, Exhausted, Ran, Reached, best_trace
-from tidegauge.checker.cache import Cache, code_hash, key_of
+from tidegauge.checker.cache import Cache
 from tidegauge.checker.explore._origin.spec_origin import origin_of
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
@@ -101,7 +101,7 @@ def first_states(inquiry: Inquiry, states: int) -> Iterator[Evidence]:
     """Counterexamples among them. If there is none, that is stored, so that a stored proof needs no compiler."""
     options, clock, goals = inquiry.options, inquiry.clock, inquiry.protocol.invariants
     most, cache = min(states, options.max_states or states), options.kept()
-    if (counts := recall(cache, key := _key(inquiry, most), Outcome)) is None:
+    if (counts := recall(cache, key := inquiry.key(__name__, most), Outcome)) is None:
         prepared, every = inquiry.prepared, (1 << len(goals)) - 1
         with clock.phase("searching", minds_memory=True):
             small = replace(options, max_states=most, workers=1, scratch=None)
@@ -134,15 +134,10 @@ def first_look(inquiry: Inquiry) -> Iterator[Evidence]:
     """Counterexamples, until every invariant has one, in a model that is known to be large."""
     most, names = inquiry.options.max_states or FIRST_STATES, frozenset(inquiry.protocol.invariant_names)
     options = replace(inquiry.options, max_states=most, _until=names)
-    if not recall(options.kept(), key := _key(inquiry, most, "in vain"), bool):
+    if not recall(options.kept(), key := inquiry.key(__name__, most, "in vain"), bool):
         inquiry.searched, found = _searched(inquiry, inquiry.watched, options)
         yield from found
         remember(options.kept(), key, inquiry.searched.explored.stopped is Stopped.MAX_STATES and not inquiry.refuted)
-
-
-def _key(inquiry: Inquiry, *limits: object) -> str:
-    limits += inquiry.options.depth, inquiry.options.symmetry
-    return key_of(code_hash(__name__), inquiry.watched.content_hash, str(limits))
 
 
 def search_for_fault(inquiry: Inquiry) -> Iterator[Evidence]:

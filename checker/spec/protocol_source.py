@@ -16,6 +16,7 @@ from typing import Any, Final
 from typing import Protocol as Interface
 
 from tidegauge.checker.spec.table import Table, shown
+from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import ModelFault, TraceError, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import NO_DEADLOCK, Parameter, Predicate, Protocol
@@ -40,11 +41,8 @@ def most_bits() -> int:
 @contextmanager
 def sized_for_proofs() -> Iterator[None]:
     """Specs that are loaded, changed or staged inside may be too large for a search."""
-    token = _most_bits.set(MOST_BITS_IN_PROOFS)
-    try:
+    with switched(_most_bits, MOST_BITS_IN_PROOFS):
         yield
-    finally:
-        _most_bits.reset(token)
 
 
 def beyond_limits(sizes: Iterable[tuple[int, int, str]]) -> tuple[str, ...]:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import SourceLocation
 
 #: The lines that this command or call has warned of. One check stages the same code several times.
@@ -33,11 +34,6 @@ def warn(cautions: Iterable[Caution]) -> None:
             logging.getLogger("tidegauge").warning("tidegauge: warning: %s: %s", place, text)
 
 
-@contextmanager
-def files_read() -> Iterator[set[tuple[Path, bytes]]]:
+def files_read() -> AbstractContextManager[set[tuple[Path, bytes]]]:
     """Collects the users' files that are read inside, each with what it held."""
-    token = READ.set(set())
-    try:
-        yield READ.get()
-    finally:
-        READ.reset(token)
+    return switched(READ, set())

@@ -13,8 +13,10 @@ from small_systems import counters
 from source_tree import ROOT
 
 from tidegauge.checker.cache import NO_CACHE, Cache
+from tidegauge.checker.compile._internal import toolchain
 from tidegauge.checker.explore.breadth_first import explore
 from tidegauge.checker.explore.core import search_loop as module
+from tidegauge.checker.explore.core.loop_ir import loop_ir
 from tidegauge.checker.explore.core.search_loop import CACHE_KIND, compiled, search_loop
 
 
@@ -22,11 +24,11 @@ def loaded_anew(cache: Cache, monkeypatch: pytest.MonkeyPatch) -> int:
     """Load the loop for one word as a new process would; how often it was compiled for that."""
     compilations: list[int] = []
 
-    def counted(words: int, module: str) -> bytes:
+    def counted(module: str, words: int) -> str:
         compilations.append(words)
-        return compiled(words, module)
+        return loop_ir(module, words)
 
-    monkeypatch.setattr(module, "compiled", counted)
+    monkeypatch.setattr(module, "loop_ir", counted)
     search_loop.cache_clear()
     found = explore(counters(1, 9).functions, [(0,)], cache=cache)
     assert (found.distinct, found.depth) == (10, 10)
@@ -63,7 +65,7 @@ def test_a_damaged_one_is_compiled_again(tmp_path: Path, monkeypatch: pytest.Mon
 def test_one_made_elsewhere_is_not_used(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, part: str) -> None:
     cache = Cache(tmp_path)
     assert loaded_anew(cache, monkeypatch) == 1
-    monkeypatch.setattr(module, part, lambda *_: "another")
+    monkeypatch.setattr(toolchain if part == "machine" else module, part, lambda *_: "another")
     assert loaded_anew(cache, monkeypatch) == 1
 
 

@@ -323,7 +323,7 @@ TOOLS = [
     ("native", toolchain, "machine", None),
     ("loop", search_loop, "code_hash", search_loop.__name__),
     ("loop", search_loop, "code_hash", search_loop.MODULES["walk_kernels"]),
-    ("loop", search_loop, "machine", None),
+    ("loop", toolchain, "machine", None),
     ("cheap", result_cache, "source_hash", None),
     ("exact", result_cache, "engine_hash", None),
     *((key, result_cache, "version_of", library) for key in ("cheap", "exact") for library in LIBRARIES),

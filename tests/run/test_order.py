@@ -10,8 +10,10 @@ from command_line import schema, tidegauge
 from source_tree import ROOT
 from tiny_protocols import source
 
-from tidegauge.checker._decide import deep, induction, with_recovery
+from tidegauge.checker._decide import deep, induction, searches, with_recovery
+from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.sizes import liveness
+from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
@@ -51,6 +53,24 @@ def test_certify_turns_to_the_bug_of_a_huge_design_at_the_first_failure(limit, l
     ended = tidegauge("certify", "own.toml", "--workers=1", "--json=-")
     schema("result").validate(document := json.loads(ended.out))
     assert (ended.code, bool(document["lemmas"])) == (usual.code, limit == 3)
+
+
+def test_a_property_on_request_is_staged_once():
+    protocol = load_spec("strong/policy-kip-279").changed({"replicas": 2}).protocol_source.protocol()
+    assert protocol._including(["Agreement"]) is protocol._including(["Agreement"])
+    assert "Durability" in protocol._including(["Durability", "Agreement"]).invariant_names
+    assert "Durability" not in protocol._including(["Agreement"]).invariant_names
+
+
+def test_only_a_first_look_that_finds_nothing_is_not_repeated(tmp_path, monkeypatch):
+    def look(states):
+        options = replace(DEFAULTS, max_states=states)
+        inquiry = Inquiry.of(spec, options, options.clock(SILENT)).pursue([searches.first_look])
+        return bool(inquiry.searched), bool(inquiry.refuted)
+
+    monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "cache"))
+    spec = load_spec(Path(design(9, "s.n < 4")))
+    assert [*map(look, (3, 3, 8, 8))] == [(True, False), (False, False), (True, True), (True, True)]
 
 
 @pytest.mark.slow

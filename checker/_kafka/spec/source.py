@@ -25,8 +25,8 @@ from tidegauge.checker.spec.protocol_source import (
     vocabulary_of,
 )
 from tidegauge.checker.spec.table import Table, blaming, shown
-from tidegauge.model._internal.as_released import as_in_0_4
 from tidegauge.model._internal.seen import READ, files_read, warn
+from tidegauge.model._internal.switches import AS_IN_0_4, switched
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
 from tidegauge.model.kafka._assembly.features import HIDEABLE, MESSAGES, Inherited
@@ -144,7 +144,7 @@ class KafkaSource:
         stated = self._stated.intersection(MESSAGES)
         kept = _kept(self.variant, self.size, self.initial, self.mechanisms, stated, self._as_in_0_4)
         if not kept or not all(_still_holds(*each) for each in kept[0][1]):
-            with files_read() as files, as_in_0_4(self._as_in_0_4):
+            with files_read() as files, switched(AS_IN_0_4, self._as_in_0_4):
                 staged = fitting(*arguments, keep=self._stated)
             kept[:] = [(staged, files)]
         READ.get(set()).update(kept[0][1])

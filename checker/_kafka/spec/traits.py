@@ -206,7 +206,7 @@ class KafkaTraits(CustomTraits):
     def excerpt(self, invariant: str, steps: Collection[str], /) -> Protocol | None:
         source = self.source
         is_plain = not (source.code or source.initial or source._as_in_0_4)
-        return excerpt(source.variant, source.size, invariant, frozenset(steps)) if is_plain else None
+        return excerpt(source.variant, source.size, (invariant,), frozenset(steps)) if is_plain else None
 
     def vocabulary_with(self, requested: tuple[str, ...]) -> Vocabulary:
         if self.source.mechanisms.paths:

@@ -155,7 +155,7 @@ class Decider:
             if self._needs_traces:  # a trace file has the content hash of every step
                 protocol = spec.full_protocol()
             else:
-                protocol = excerpt(spec.variant, spec.bounds, spec.invariants, steps_of(runs, replicas))
+                protocol = excerpt(spec.variant, spec.bounds, spec.invariants, frozenset(steps_of(runs, replicas)))
         with clock.phase("replaying"):
             trace = replayed(protocol.selecting(spec.invariants, spec.reachable), replicas, runs)
         answer = Answer(Verdict.VIOLATED, spec, "replay", trace) if trace else None

@@ -8,8 +8,13 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import TypeVar
 
-from tidegauge.checker.cache import Cache, code_hash, key_of
-from tidegauge.checker.compile._internal.toolchain import LoadedObject, compile_object, load_object, machine
+from tidegauge.checker.cache import Cache, code_hash
+from tidegauge.checker.compile._internal.toolchain import (
+    LoadedObject,
+    compile_object,
+    kept_object,
+    load_object,
+)
 from tidegauge.checker.explore.core.arrays import leaves
 from tidegauge.checker.explore.core.loop_ir import MODULES, loop_ir
 
@@ -105,12 +110,8 @@ def beam_loop(kept: Cache) -> _BeamLoop:
 
 
 def _loaded(loop: Callable[..., _Loop], module: str, words: int, kept: Cache) -> _Loop:
-    sources = code_hash(MODULES[module]), code_hash(__name__)
-    key = key_of(*sources, module, str(words), machine())
-    content = kept.load(CACHE_KIND, key)
-    if content is None:
-        content = compiled(words, module)
-        kept.store(CACHE_KIND, key, content)
+    identity = code_hash(MODULES[module]), code_hash(__name__), module, str(words)
+    content, _ = kept_object(kept, CACHE_KIND, identity, lambda: loop_ir(module, words), SPEED_LEVEL)
     names = [name for name in loop.__annotations__ if name != "loaded"]
     loaded = load_object(content, names)
     return loop(**{name: _called(loaded.addresses[name]) for name in names}, loaded=loaded)

@@ -9,7 +9,7 @@ from contextlib import AbstractContextManager, contextmanager
 from dataclasses import asdict
 from typing import Any, Final, TypeVar, cast
 
-from tidegauge.model._internal.as_released import AS_IN_0_4
+from tidegauge.model._internal.switches import AS_IN_0_4
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.kafka._extension.features import Choices, Features, is_user_rule
 from tidegauge.model.kafka._extension.loader import PASSED

@@ -9,7 +9,7 @@ from itertools import chain
 from pathlib import Path
 from typing import Final
 
-from tidegauge.model._internal.as_released import AS_IN_0_4
+from tidegauge.model._internal.switches import AS_IN_0_4
 from tidegauge.model.kafka._assembly.features import MODULES
 from tidegauge.model.kafka._assembly.initial import want_possible
 from tidegauge.model.kafka._display.lanes import lanes
@@ -171,8 +171,8 @@ def _lemmas_alone(
 
 
 @lru_cache(maxsize=MOST_KEPT)
-def excerpt(variant: Variant, bounds: Bounds, invariant: str, steps: frozenset[str]) -> Protocol:
-    """Only this invariant and these steps. A counterexample among them is real; nothing else follows."""
+def excerpt(variant: Variant, bounds: Bounds, invariants: tuple[str, ...], steps: frozenset[str]) -> Protocol:
+    """Only these invariants and steps of a shipped variant. A counterexample in it is real; nothing else follows."""
     model = assemble(variant, bounds)
     for finish in model.deferred:
         finish()
@@ -183,7 +183,7 @@ def excerpt(variant: Variant, bounds: Bounds, invariant: str, steps: frozenset[s
         domains=model.domains,
         initial=STARTS[model.features.start],
         actions=[part for part in model.parts if isinstance(part, ActionFunction)],
-        invariants=[each for each in known if each.name == invariant],
+        invariants=[each for each in known if each.name in invariants],
         mechanisms=model.rules,
         _only=steps,
     )

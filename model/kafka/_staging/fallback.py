@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import asdict
 from typing import Final, TypeAlias, TypeVar
 
-from tidegauge.model._internal.as_released import AS_IN_0_3
+from tidegauge.model._internal.switches import AS_IN_0_3
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.kafka._assembly.features import MESSAGES
 from tidegauge.model.kafka._extension.assembly import Model, name_of

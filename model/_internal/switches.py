@@ -1,9 +1,9 @@
-"""Switches under which Kafka's model is staged as an earlier release staged it."""
+"""Context variables that steer staging. They are here so that a custom protocol need not import Kafka's model."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from typing import Final
+from typing import Any, Final
 
 #: Set while the model is staged for a checkpoint from before the corrections of 0.5.0.
 AS_IN_0_4: Final = ContextVar("as_in_0_4", default=False)
@@ -12,9 +12,9 @@ AS_IN_0_3: Final = ContextVar("as_in_0_3", default=False)
 
 
 @contextmanager
-def as_in_0_4(is_wanted: bool) -> Iterator[None]:
-    token = AS_IN_0_4.set(is_wanted)
+def switched(variable: ContextVar[Any], value: Any) -> Iterator[Any]:
+    token = variable.set(value)
     try:
-        yield
+        yield value
     finally:
-        AS_IN_0_4.reset(token)
+        variable.reset(token)
