@@ -85,7 +85,7 @@ def certify_all_sizes(
         inquiry = for_proof(found.spec, options, clock) if diagnose else None
         if inquiry and found.is_proved:
             found = with_actions(found, inquiry)
-        elif inquiry and not small.is_proved:
+        elif inquiry and not small.is_proved and {*inquiry.protocol.invariant_names} - {*holding}:
             found = found if attempt.lacks_lemmas else diagnosed(found, inquiry, first)
             found = found if is_hopeless(found) else with_refutations(found, inquiry.pursue(REFUTE))
     except KeyboardInterrupt as interruption:
