@@ -41,6 +41,8 @@ _NAMES: Final = {
     "seq list queue": "Write Sequence(element, capacity)",
     "tuple": "Write Record(name=domain, ...)",
     "bag multiset": "Write Map(element, Range(0, most))",
+    "bisect": "In plain Python, the last key up to x is max((key for key in cache if key <= x), default=None)",
+    "logging": "Leave it out. To see values, use print(...) and call the function from a test",
     "nil null": "Write none, in a domain Option(...)",
 }
 
@@ -48,7 +50,7 @@ _NAMES: Final = {
 _TYPE_ERRORS: Final = {
     r"'(Number|Truth|int)' object is not callable": "size, length and is_empty are attributes: leave out ()",
     r"'(Scalarset|Enum|Range|Option|Bool|MapValue)' has no len": "Write Domain.size",
-    r"'EpochEnd' object is not (iterable|subscriptable)": "Write answer.epoch and answer.end_offset",
+    r"'EpochEnd' object is not subscriptable": "Write answer.epoch and answer.end_offset",
     r"'Set' object is not iterable": "Write subsets(Domain)",
     r"'RecordValue' object (is not subscriptable|does not support item)": "Write value.field",
     r"'SetValue' object is not subscriptable": _NAMES["contains"],

@@ -129,8 +129,8 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
             loaded[key] = made
         if (module := loaded[key]) is None:
             raise ModelError(f"the import of {name} is circular", instead="Move the shared definitions to another file")
-        if is_plain(tree):
-            _want_a_dialect(file, module.__syntax__)
+        if is_plain(tree) and not is_plain(module.__syntax__):  # its code would see every key of a Dict
+            raise ModelError(f"a plain file cannot import {file.name}, which is not plain", instead=USE_PLAIN)
         return module
 
     namespace: dict[str, Any] = {"__name__": path.stem, "__file__": str(path), "__syntax__": tree}
@@ -147,15 +147,6 @@ def _run(path: Path, kind: Kind, tree: ast.Module, loaded: dict[Path, ModuleType
         where = line_in(str(path), error.__traceback__) or SourceLocation(str(path), 0)
         raise explained(error, f"the {kind.name}", " while it was loaded", where) from error
     return namespace
-
-
-def _want_a_dialect(helper: Path, tree: ast.Module) -> None:
-    """A helper that is meant as Python would be staged as the explicit dialect, in which a Dict has every key."""
-    nodes = list(ast.walk(tree))
-    if not any(isinstance(each, ast.ImportFrom) and str(each.module).startswith((PLAIN, _LANGUAGE)) for each in nodes):
-        for node in (each for each in nodes if isinstance(each, ast.FunctionDef | ast.Lambda)):
-            what = "this file is not plain Python, but a plain file imports it"
-            raise ModelError(what, where=SourceLocation(str(helper), node.lineno), instead=USE_PLAIN)
 
 
 def sources(path: Path, kind: Kind) -> dict[Path, bytes]:
@@ -298,9 +289,10 @@ def _refuse_module(path: Path, kind: Kind, node: ast.Import | ast.ImportFrom, mo
     is_there = kind.importable(module) or (module[0] != "." and _local_file(path, kind, module))
     files = ["files beside it"] if kind.imports_files else []
     in_full = f"Write from {module} import …, with the names you need" if is_there else ""
+    allowed = f"Allowed imports: {', '.join((*files, *kind.listed, *kind.standard))}"
     raise ModelError(
         f"a {kind.name} cannot import {module}",
         where=SourceLocation(str(path), node.lineno),
         why="" if in_full else kind.purpose,
-        instead=in_full or f"Allowed imports: {', '.join((*files, *kind.listed, *kind.standard))}",
+        instead=in_full or (advice_on(module) if module in ("bisect", "logging") else allowed),
     )

@@ -9,6 +9,7 @@ Source: LeaderEpochFileCache (assign, truncateFromEnd, endOffsetFor); releases a
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -27,6 +28,9 @@ class EpochEnd:
 
     epoch: Number | int
     end_offset: Number | int
+
+    def __iter__(self) -> Iterator[Number | int]:
+        return iter((self.epoch, self.end_offset))
 
 
 NOT_KNOWN: Final = EpochEnd(UNDEFINED, UNDEFINED)

@@ -101,7 +101,7 @@ def test_kip_279_with_early_returns_is_proved_for_all_sizes():
     assert (ended.code, json.loads(ended.out)["method"]) == (0, "all-sizes")
 
 
-def test_a_helper_file_must_name_its_dialect():
+def test_a_helper_file_must_be_plain():
     def staged(name, head):
         Path(f"{name}_helper.py").write_text(f"{head}def has(cache, epoch):\n    return epoch in cache\n")
         Path(f"{name}.py").write_text(f"from {name}_helper import has\n{QUEUE.format('has([0], 0)')}")
@@ -109,9 +109,9 @@ def test_a_helper_file_must_name_its_dialect():
         return load_spec("q.toml").protocol()
 
     assert staged("plain", HEAD).steps
-    assert staged("explicit", "from tidegauge.model.language import none\n").steps
-    with pytest.raises(ModelError, match=r"bare_helper\.py:1:"):
-        staged("bare", "")
+    for name, head in ("bare", ""), ("explicit", "from tidegauge.model.language import none\n"):
+        with pytest.raises(ModelError, match=rf"{name}\.py:1:.*{name}_helper"):
+            staged(name, head)
 
 
 def test_a_policy_too_long_to_compare_is_an_error():

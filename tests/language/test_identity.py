@@ -43,6 +43,7 @@ def spec_with(body, folder):
         *("return s.holder is None", "return none is not s.holder", "return absent is None is s.holder"),
         *("return s.flag is True", "return s.holder is clients[0]", "return s.set is s.set"),
         "import operator; return operator.is_(s.holder, None)",
+        "from operator import is_ as same; return same(s.holder, None)",
         "return (lambda given: given is None)(s.holder)",
         "match s.holder:\n        case None: return True",
         "match 1, s.flag:\n        case 1, False: return True",

@@ -6,20 +6,21 @@ import pytest
 from plain_programs import HEAD, compare, loaded, program, variables
 
 from tidegauge.model.errors import ModelError, ModelFault
-from tidegauge.model.language import action, evaluate, invariant, protocol, successors
+from tidegauge.model.language import Messages, action, evaluate, invariant, protocol, successors
+from tidegauge.model.plain import Dict, Map, Option, Range, Record, Sequence, Set
 
 
-def staged(text, folder, mark=action):
+def staged(text, folder, mark=action, **more):
     (path := folder / "program.py").write_text(text)
     parts = {"actions": [], f"{mark.__name__}s": [mark(loaded(path)["act"])]}
-    return protocol("p", variables=variables(3), **parts)
+    return protocol("p", variables=variables(3) | more, **parts)
 
 
 @pytest.mark.parametrize(
     "body",
     [
         *("s.out = s.log[-1]", "s.out = s.log[s.n - 2]", "s.flag = s.opt < 1", "s.out = s.cache[s.n]"),
-        "x = s.log and s.flag\ns.out = 1 if x is False else 2 if x is True else 3",
+        "x = s.log and s.flag\ns.out = 1 if x else 2",
         "x = None if s.flag else s.n - 2\ns.out = (x == -1) + 2 * (x == -3) + 4 * (x is None) + 8 * (x == s.opt)",
         "s.out = len(s.cache) + 4 * (1 in s.cache) + 8 * max(s.cache, default=5)",
         "alias = s.isr\nalias |= s.up\ns.flag = alias == s.isr",
@@ -40,12 +41,16 @@ def staged(text, folder, mark=action):
         "found = []\nfor k in range(30):\n    if k % 3 == s.n:\n        found = found + [k]\ns.out = sum(found)",
         "if s.flag:\n    if s.n:\n        require(False)\n    s.log.pop()\n    require(False)",
         "k = 5\nfor e in s.cache:\n    if e > s.n:\n        s.out = k\n        return\n    k = e\ns.out = -k",
-        "x = s.isr\nfor k in range(20):\n    if s.n:\n        x = s.up if s.m == k % 3 % 2 else x\ns.flag = s.me in x",
+        "x = s.isr\nfor k in range(4):\n    if s.n:\n        x = s.up if s.m == k % 3 % 2 else x\ns.flag = s.me in x",
         "k = 0\nitems = (x + k for x in s.log)\nk = 5\ns.out = max(items, default=0)",
         "def limited(x, limit=None):\n    return x if limit is None else min(x, limit)\ns.out = limited(s.n, s.opt)",
         "s.out = {'idle': 3, 'busy': 4}[s.role] + {0: 1}.get(s.opt, 9) + (s.who in {s.me, None})",
         "from itertools import permutations\ns.out = sum(a in s.up and b == s.me for a, b in permutations(s.nodes, 2))",
         "s.out = (s.cache == {}) + 2 * ({} != s.cache) + 4 * (s.marks == {})",
+        "epoch, end = EpochEnd(s.n, 1) if s.flag else EpochEnd(2, s.m)\ns.out = 3 * epoch + end",
+        "if (at := s.cache.get(s.n)) is not None and at > 0:\n    s.out = at\nelif k := s.m:\n    s.out = -k",
+        *("s.out = max(s.cache, key=s.cache.get)", "s.me = min(s.nodes, key=lambda each: s.nodes[each].n)"),
+        *("xs = list(s.log)\ns.log.clear()\ns.out = max(xs)", "xs = s.log + [1]\ns.log.clear()\ns.out = len(xs)"),
         "s.flag = (s.n, s.m) >= (1, len(s.log))",
         "s.flag = Cut(s.n, s.flag) == (Cut(1, True) if s.m else None)",
     ],
@@ -72,19 +77,22 @@ def test_turns_that_depend_on_each_other_need_bounds(body, tmp_path):
         *("s.flag = isinstance(s.n, int)", "s.flag = type(s.n) == int", "s.flag = f'{s.n}' == '1'", "s.flag = ~s.flag"),
         *("both = s.isr & s.up\nboth |= s.up", "xs = []\nxs.append(1)", "xs = [0]\nxs[0] = 1", "xs = []\nxs += [1]"),
         *("act.x = 1", "list.append([], 1)", "import operator\noperator.setitem([0], 0, 1)", "global count"),
-        *(
-            "while s.n: pass",
-            "with s: pass",
-            "s.n = (x := 1)",
-            "if s.flag: raise ValueError",
-            "s.n = max(s.log, key=abs)",
-        ),
+        *("while s.n: pass", "with s: pass", "if s.flag: raise ValueError", "s.flag = s.flag is True"),
+        *("s.flag = s.n and (x := 1)", "_ = [x := y for y in s.log]", "def f(a=(x := 1)): pass"),
+        *("k, (a, b, c) = 1, s.cache", "d = a, b, c = s.cache", "*k, (a, b, c) = 1, 2, s.cache"),
+        *("_ = reversed(s.seen)", "_ = reversed(iter(s.log))", "_ = reversed(s.seen if s.flag else s.log)"),
+        *("s.flag = s.nodes[s.me] == {'n': 0, 'opt': -1}", "s.flag = s.isr in {s.up}", "_ = s.nodes.copy()"),
+        *("for x in {8, 1}: s.out = x", "s.n = max(1, s.m, default=0)", "s.n = len(EpochEnd(0, 0))", "s.log = (1,)"),
+        "from tidegauge.model.language import maximum\ns.n = maximum(s.cache)",
+        "from operator import is_ as same\ns.flag = same(s.opt, None)",
+        "import functools, operator\ns.flag = s.log.any(functools.partial(operator.is_, 0))",
         *("s.flag = s.n is s.m", "s.flag = s.log == (0,)", "s.n = s.log.last", "if s.log.pop: pass"),
         *("require(x for x in s.log)", "s.n = sum(s.log.pop() for _ in s.queue)", "a, b, c = s.cache"),
         *("for x in s.log: s.log.pop()", "for x in (y for y in s.log): pass", "s.n = len([lambda: x for x in (1, 2)])"),
         *("if s.flag: x = 1\ns.n = x", "items = reversed(s.log)\ns.n = max(items) - min(items)"),
         *("s.n = sum(range(10**12))", "s.n = sorted(s.log)[0]", "s.flag = [x for x in s.log if x] == []"),
         "q = s.log\nfor k in range(99): q = s.queue if s.n == k % 3 else q",
+        "for x in (y for y in s.log) if s.flag else None: pass",
         "s.n = (None, 1).index(s.opt)",
         *("_ = [iter(x + y for y in s.log) for x in (1, 2)]", "_ = [f for x in (1, 2) for f in [lambda: x]]"),
         *("xs = []\n@xs.append\ndef f(): pass", "s.flag = s.n.__class__ == int"),
@@ -102,6 +110,8 @@ def test_the_rest_is_refused_at_its_line_with_advice(body, tmp_path):
     ("body", "definitions", "line"),
     [
         ("s.flag = s.n in P(2)", "class P(NamedTuple):\n end: int\n def __contains__(p, x): return x < p.end", 9),
+        ("s.flag = P().x is None", "class P(NamedTuple):\n @property\n def x(p): return None", 9),
+        ("s.flag = P() == s.n", "class P(NamedTuple):\n __eq__ = lambda *_: True", 8),
         ("s.out = len(P(s.cache))", "class P(tuple): pass", 3),
         ("seen.update([1])", "seen = Counter()", 3),
         ("s.out = f(s.n)", "f = singledispatch(lambda x: 1)\nf.register(int, lambda x: 2)", 3),
@@ -120,13 +130,70 @@ def test_a_named_tuple_is_replaced_under_a_condition(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("body", "advice"),
-    [("s.cache = {}", "del "), ("s.n = min(float('inf'), s.m)", "default="), ("a, b = EpochEnd(0, 0)", ".end_offset")],
+    ("body", "advice", "use"),
+    [
+        ("s.cache = {}", "del", "for e in list(s.cache): {} s.cache[e]"),
+        ("s.n = min(float('inf'), s.m)", "default=None", "s.opt = min(s.log, {})"),
+        ("try: pass\nfinally: pass", "d.get(key, default)", "d, key, default = s.cache, s.n, 7\ns.out = {}"),
+        ("[].append(1)", "items = items + [x]", "items = []\nfor x in s.log:\n if x: {}\ns.out = sum(items)"),
+        ("_ = sorted(s.cache)[s.n]", "min(y for y in items if y > x)", "items, x = sorted(s.cache), s.n\ns.out = {}"),
+        ("_ = {e: 1 for e in s.cache}", "list of pairs", "s.n, s.m = max([(e, at) for e, at in s.cache.items()])"),
+        ("import bisect", "max((key for key in cache if key <= x), default=None)", "cache, x = s.cache, 1\ns.opt = {}"),
+        ("import logging", "print(...)", "print(s.n, s.cache)"),
+        ("_ = zip(s.log, s.queue)", "range(len(", "s.flag = all(s.log[i] for i in {}s.log)))"),
+    ],
 )
-def test_advice_names_a_form_that_plain_python_has(body, advice, tmp_path):
+def test_the_advice_works(body, advice, use, tmp_path):
     with pytest.raises(ModelError) as error:
         staged(program(body), tmp_path)
     assert advice in error.value.instead
+    compare(program(use.format(advice)), tmp_path)
+
+
+def with_options(body, folder):
+    slot = Range(0, 2)
+    more = {
+        "options": Sequence(Option(slot), 3),
+        "signed": Sequence(Range(-1, 2), 3),
+        "total": Map(slot, Option(slot)),
+        "box": Record(cache=Dict(slot, slot)),
+        "last": Record(at=Range(-1, 2)),
+        "maybe": Set(Option(slot)),
+        "net": Messages(note=Record(at=Option(slot))),
+    }
+    return staged(program(body), folder, **more)
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        *("s.cache = s.total", "s.total = s.cache", "s.box = record(cache=s.total)", "s.flag = s.cache == s.total"),
+        *("s.options = s.signed", "s.flag = s.options == s.signed", "s.flag = s.options == [-1]", "s.maybe.add(-1)"),
+    ],
+)
+def test_containers_that_would_confuse_none_are_refused(body, tmp_path):
+    with pytest.raises(ModelError, match=r"program\.py:3:"):
+        with_options(body, tmp_path)
+
+
+@pytest.mark.parametrize(
+    "form",
+    ["s.options.append({})", "s.options = [{}]", "s.nodes[s.me] = record(n=0, opt={})", "s.net.note.send(at={})"],
+)
+def test_minus_one_is_never_stored_as_none(form, tmp_path):
+    right, wrong = (with_options(form.format(each), tmp_path) for each in ("s.n if s.flag else None", "s.n - 1"))
+    assert list(successors(right, right.initial[0]))
+    with pytest.raises(ModelFault, match="in place of None"):
+        list(successors(wrong, wrong.initial[0]))
+
+
+@pytest.mark.parametrize(
+    "form", ["s.signed.append({})", "s.last = record(at={})", "s.nodes['A'] = record(n={}, opt=0)"]
+)
+def test_none_is_never_stored_as_a_number(form, tmp_path):
+    made = with_options(form.format("s.opt"), tmp_path)
+    with pytest.raises(ModelFault):
+        list(successors(made, made.initial[0]))
 
 
 @pytest.mark.parametrize("line", ["_ = s.log[-1]", "s.out = s.opt", "s.opt = s.n - 1", "assert s.flag"])

@@ -54,6 +54,7 @@ def test_random_programs_mean_what_python_means(seeds, tmp_path, record_property
         ("operators.junction", "under(test if is_and else negated(test), operand)", "operand()"),
         ("values.present", "fail_if(missing", "fail_if(False"),
         ("access._index", "index + items.length", "0"),
+        ("functions._extreme", "_extreme(is_max, as_list", "_extreme(not is_max, as_list"),
         ("items.first_turn", "if item.is_reversed", "if False"),
         ("items._renewed", "renewed(each) if each.loops else each", "each"),
         ("items.entries_of", "table[key] != none", "True"),

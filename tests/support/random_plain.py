@@ -18,7 +18,8 @@ FORMS = {
         (<N> or <N>); (<N> and <N>); (<B> + <N>); max(<I>, default=<N>); min(<I>); sum(<$B> for @ in <I>); sum(<I>);
         min((<$N> for @ in <I> if <$C>), default=<N>); next((<$N> for @ in <I> if <$C>), <N>); helper(s, <N>, <O>);
         [<$N> for @ in <I> if <$C>][-1]; (2, 0, 1)[<N>]; pair[1]; (lambda z: z + <N>)(<N>); len(xs);
-        max(s.nodes[w].n + <N> for w in s.nodes)""",
+        max(s.nodes[w].n + <N> for w in s.nodes); max(<I>, key=lambda @: <$N>, default=<N>);
+        min(<N>, <N>, key=abs); min(s.cache, key=s.cache.get, default=<N>)""",
     ),
     "O": (
         "s.opt; o; own.opt",
@@ -30,7 +31,7 @@ FORMS = {
         """(<N> < <N>); (<N> >= <N>); (<N> != <N>); (<N> <= <N> < <N>); (not <C>); (<B> and <B>); (<B> or <B>);
         (<O> is None); (<O> is not None); (<O> == <O>); (<O> == <N>); (o is not None and o > <N>); (<W> in <S>);
         (s.who not in <S>); (s.who == <W>); (<N> in <I>); (<O> in s.cache); (<O> in (None, <N>)); (<S> <= <S>);
-        (<S> == <S>); (<Q> == <Q>); any(<$C> for @ in <I>); all(<$C> for @ in <I> if <$C>); (<B> is True);
+        (<S> == <S>); (<Q> == <Q>); any(<$C> for @ in <I>); all(<$C> for @ in <I> if <$C>); (<Q> == []);
         ((<N>, <N>) < pair); (pair == (<N>, <O>)); (<B> if <C> else <B>); s.marks[<K>]; (<B> == <B>);
         all(s.nodes[w].n < s.n for w in <S>); any(x < y for x in xs for y in xs); (<B> & <B>)""",
     ),
@@ -50,16 +51,18 @@ FORMS = {
         "s.log; s.cache; xs; (1, s.n)",
         """<Q>; range(<K>); range(<K>, len(<Q>)); range(<K>, -1, -1); reversed(<Q>); s.cache.values(); sorted(s.seen);
         sorted(s.cache, reverse=True); [<$N> for @ in <I> if <$C>]; [i + x for i, x in enumerate(<I>)]; [<N>, <N>];
-        [x - y for x, y in zip(s.log, s.queue)]; [e for e, x in s.cache.items() if x <= <N>]; list(<I>)""",
+        [i + e - x for i, (e, x) in enumerate(s.cache.items())];
+        [e for e, x in s.cache.items() if x <= <N>]; list(<I>)""",
     ),
 }
 LOCAL = """a = <N>; b = <N>; a += <N>; k = <K>; o = <O>; f = <B>; a, b = b, <N>; pair = <N>, <N>; own = <R>;
-    members = s.up; q = s.queue; xs = [<$N> for @ in <Q> if <$C>]; xs = xs + [<N>]; a, b = pair; assert <C> or <C>"""
+    members = s.up; q = s.queue; xs = [<$N> for @ in <Q> if <$C>]; xs = xs + [<N>]; a, b = pair; assert <C> or <C>;
+    a, b = EpochEnd(<N>, <N>); k, (a, b) = <K>, pair; a = b = <N>; b = a + (a := <N>) - a"""
 EFFECTS = """s.n = <K>; s.m = <K>; s.out += <N>; s.out = <N>; s.opt = <O>; s.flag = <B>; <R>.n = <K>; own.opt = <O>;
     s.who = <W> if <C> else None; s.role = 'idle' if <C> else 'busy'; members.add(<W>); s.up.discard(s.who);
     s.isr.remove(<W>); members |= <S>; s.up -= <S>; s.marks[<K>] = <B>; s.cache[<K>] = <K>; s.cache.pop(<N>, None);
     del q[<N>:]; k = q.pop() if q else 0; k = q.pop(0); require(<C> or <C>); s.seen.add(<K>); s.seen.discard(<O>);
-    f = bool(q and q.pop()); _ = len(q) < 3 and q.append(s.n); s.n, s.m = s.m, <K>"""
+    f = bool(q and q.pop()); _ = len(q) < 3 and q.append(s.n); s.n, s.m = s.m, <K>; q.clear()"""
 START = "b, k, f, pair, xs = s.m, s.n, s.flag, (s.n, 1), [x for x in s.queue if x]\n"
 START += "own, members, q = s.nodes[s.me], s.isr, s.log\n"
 TOTAL = "a + 2 * b + 3 * k + 5 * f + (7 if o is None else o) + pair[0] + len(xs) + own.n + len(members) + len(q)"
@@ -100,7 +103,8 @@ class Writer:
         if kind > 0.55:
             return self.filled(self.pick(LOCAL if self.in_helper or self.rng.random() < 0.6 else EFFECTS), 2, names)
         if kind < 0.35 or depth > 2:
-            text = f"if {self.filled('<C>', 2, names)}:\n{self.block(depth - 1, names)}"
+            test = self.pick("(o := <O>) is not None and <C>", *["<C>"] * 7)
+            text = f"if {self.filled(test, 2, names)}:\n{self.block(depth - 1, names)}"
         elif kind < 0.42:
             head = f"for e{depth}, t{depth} in {self.pick('s.cache.items(); enumerate(q); list(s.cache.items())')}"
             text = f"{head}:\n{self.block(depth - 1, [*names, f'e{depth}', f't{depth}'], False)}"

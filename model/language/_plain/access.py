@@ -41,18 +41,21 @@ from tidegauge.model.language._plain.values import (
     merged,
     present,
     split,
+    stored,
 )
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import term_of, wrap
-from tidegauge.model.language.domains import INT, Option, Range
+from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import constant
 from tidegauge.model.language.quantifiers import maximum
-from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, none
+from tidegauge.model.language.scalars import Choice, Member, Scalarlike, none
 
 _NO_KEY: Final = "uses a key that is not there", "Test it with `in` first, or write .get(key, default)"
 _NO_INDEX: Final = "uses an index that is out of range", "Compare it with len(...) first"
 _UNSUPPORTED: Final = {
     "last": "Write items[-1]",
+    "copy": "Write copy_of(...), which also copies the entries",
+    "members": "Loop over the set, or over its domain",
     "update": "Write |=",
     "mapped": "Assign to the entries in a `for` statement",
     "is_none": "Write `is None`, or `not in` for a key",
@@ -121,8 +124,6 @@ def _entry(owner: Any, key: Any) -> Any:
 
 def _key(table: MapValue, key: Any) -> Any:
     keys = table._domain.key
-    if isinstance(keys, Option):
-        return for_the_state(key)
     key = present(key)
     fail_if(either(key < keys.low, key > keys.high) if keys.sort == INT else is_none(key), *_NO_KEY)
     return key
@@ -188,36 +189,23 @@ def _store(owner: Any, is_field: bool, key: Any, value: Any) -> None:
     if isinstance(value, Either) and not isinstance(value.otherwise, Scalarlike | int):
         choose(value.test, *(partial(_store, owner, is_field, key, each) for each in (None, value.otherwise)))
     elif is_field:
-        setattr(_changed(owner), key, _stored(value, getattr(owner._domain, "fields", {}).get(key)))
+        setattr(_changed(owner), key, stored(value, getattr(owner._domain, "fields", {}).get(key)))
     elif isinstance(_changed(owner), MapValue):
         if owner._domain._is_sparse:
             fail_if(is_none(value), "stores None in a Dict", "Remove the key with del or pop")
-        owner[_key(owner, key)] = _stored(value, owner._domain.value)
+        owner[_key(owner, key)] = stored(value, owner._domain.value)
     else:
         owner[key] = value  # which says why it cannot
-
-
-def _stored(value: Any, domain: object) -> Any:
-    """The language would take None and -1 for each other."""
-    if isinstance(value, dict) and getattr(domain, "_is_sparse", False):
-        refuse("a Python dict cannot be assigned to a Dict", "Write `for key in list(d): del d[key]`, then d[key] = x")
-    missing, number = split(value)
-    if isinstance(domain, Option) and domain.sort == INT and isinstance(number, Number | int):
-        instead = "Write `None if x == UNDEFINED else x`"
-        fail_if(both(negated(missing), number + 0 == domain.none), f"assigns {domain.none} in place of None", instead)
-    return for_the_state(present(value) if isinstance(domain, Range) else value)
 
 
 @in_each_case
 def _delete(owner: Any, key: Any) -> None:
     if not isinstance(_changed(owner), SequenceValue):
         _pop(owner, key)
-    elif not isinstance(key, slice):
-        _pop_element(owner, key)
-    elif key.stop is key.step is None:
+    elif isinstance(key, slice) and key.stop is key.step is None:
         owner.truncate(_limit(owner, key.start, 0))
     else:
-        refuse("only the end of a sequence can be deleted", "Assign the slice that remains")
+        refuse("del on a sequence takes only [n:]", "Write pop(index), or assign the slice that remains")
 
 
 def augmented(name: str, old: Any, operand: Any) -> Any:
@@ -270,6 +258,12 @@ def _pop_element(items: SequenceValue[Any], index: Any = -1, /) -> Any:
     return _changed(items).pop(-1 if type(index) is int and index == -1 else position)
 
 
+@in_each_case
+def _add(items: Any, item: Any, /) -> None:
+    add = items.add if isinstance(_changed(items), SetValue) else items.append
+    add(stored(item, items._domain.element))
+
+
 def _discard(members: SetValue, item: Any, /) -> None:
     if isinstance(item, Member) and decided(is_none(item)) is not True:
         _changed(members).remove(item)
@@ -298,7 +292,7 @@ _METHODS: Final[dict[Any, dict[str, Callable[..., Any]]]] = {
         "items": _view(lambda key, value: (key, value)),
         "get": _get,
     },
-    MapValue: {"pop": _pop, "copy": copy_of},
-    SequenceValue: {"pop": _pop_element, "copy": copy_of},
-    SetValue: {"discard": _discard, "remove": _remove, "copy": copy_of},
+    MapValue: {"pop": _pop},
+    SequenceValue: {"append": _add, "pop": _pop_element, "copy": copy_of},
+    SetValue: {"add": _add, "discard": _discard, "remove": _remove, "copy": copy_of},
 }

@@ -1,9 +1,8 @@
-"""Calls. Only a function that is known to change no Python object may run."""
+"""Calls. Only plain functions, tidegauge's own and the listed built-ins may run."""
 
 from __future__ import annotations
 
 import itertools
-from collections.abc import Iterator
 from functools import cache, partial
 from inspect import isgeneratorfunction
 from types import BuiltinFunctionType, FunctionType, MethodType
@@ -11,12 +10,14 @@ from typing import Any, Final
 
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.composites import record
+from tidegauge.model.language._internal.containers import MapValue
 from tidegauge.model.language._internal.draft import drafts, require
+from tidegauge.model.language._internal.message_values import KindValue
 from tidegauge.model.language._internal.methods import StrictMethods
 from tidegauge.model.language._internal.sizeless import in_effect
-from tidegauge.model.language._plain.access import Method, field, refuse_change
-from tidegauge.model.language._plain.files import VALUE_CLASSES, is_rewritten
-from tidegauge.model.language._plain.functions import BUILT_IN, KEEP_THE_BEST
+from tidegauge.model.language._plain.access import Method, refuse_change
+from tidegauge.model.language._plain.files import PLAIN, VALUE_CLASSES, is_rewritten
+from tidegauge.model.language._plain.functions import BUILT_IN
 from tidegauge.model.language._plain.items import MOST_ITEMS, Item, Items, fixed, source_of
 from tidegauge.model.language._plain.operators import truth
 from tidegauge.model.language._plain.paths import decided, demand, refuse
@@ -29,16 +30,14 @@ from tidegauge.model.language._plain.values import (
     is_concrete,
     parts_of,
     present,
+    stored,
     with_parts,
 )
-from tidegauge.model.language._symbolic.loops import Span
+from tidegauge.model.language.quantifiers import all_of
 
 #: They rearrange items without looking at them.
 _COMBINING: Final = (itertools.combinations, itertools.permutations, itertools.product)
-_ON_CONSTANTS: Final = (callable, dict, divmod, float, hasattr, isinstance, pow, repr, round, str)
-#: Their Python code changes objects, or chooses by type.
-_IMPURE: Final = ("collections", "collections.abc", "functools")
-_READING: Final = ("copy", "count", "index", "isdisjoint")
+_ON_CONSTANTS: Final = (divmod, float, pow, round, str)
 
 #: Holds the plain function that plain code is about to call, whose result needs no conversion.
 entering: list[object] = []
@@ -73,16 +72,19 @@ def _call_python(function: Any, given: tuple[Any, ...], named: dict[str, Any]) -
         return None
     if function is vars(record)["__wrapped__"] or function.__code__ is Item._replace.__code__:  # of any named tuple
         return function(*given, **named)
-    if function.__globals__.get("__name__") in _IMPURE:
-        refuse(f"{function.__name__} cannot be called here", "Write a function of your own, without a decorator")
-    if not _is_ours(function.__code__.co_filename) and decided(in_effect()) is not True:
-        what = f"{function.__name__} is not plain Python, and is called under a condition on the state"
-        refuse(what, "Call it before the condition, or let its file import from tidegauge.model.plain")
+    is_other_mechanism = "__syntax__" in function.__globals__ and decided(in_effect()) is True  # a wrapped rule
+    if not (_is_ours(function.__code__.co_filename) or is_other_mechanism):
+        refuse(f"{function.__name__} is not plain Python", f"Define it in a file that imports from {PLAIN}")
+    if function.__module__ == all_of.__module__ and any(isinstance(each, MapValue) for each in given):
+        refuse(f"{function.__name__} does not know which keys a dict has", "Write `if`, min, max, any or all")
     return _call_language(function, given, named)
 
 
 def _call_language(function: Any, given: tuple[Any, ...], named: dict[str, Any]) -> Any:
-    convert = for_the_state if isinstance(getattr(function, "__self__", None), StrictMethods) else exported
+    owner = getattr(function, "__self__", None)
+    if isinstance(owner, KindValue):
+        named = {name: stored(each, owner._kind.record.fields.get(name), is_part=True) for name, each in named.items()}
+    convert = for_the_state if isinstance(owner, StrictMethods) else exported
 
     @in_each_case
     def run(*values: Any) -> Any:
@@ -90,37 +92,26 @@ def _call_language(function: Any, given: tuple[Any, ...], named: dict[str, Any])
         drafts[-1].allow_overwriting()
         return function(*converted[: len(given)], **dict(zip(named, converted[len(given) :], strict=True)))
 
-    result = run(*given, *named.values())
-    return (
-        Items("iterator", source_of([*result]))
-        if isinstance(result, Iterator) and not isinstance(result, Span)
-        else result
-    )
+    return run(*given, *named.values())
 
 
 def _call_built_in(function: Any, given: tuple[Any, ...], named: dict[str, Any]) -> Any:
     owner, module = getattr(function, "__self__", None), function.__module__ or ""
     if function in BUILT_IN:
-        if "key" in named:
-            refuse("key= is not supported in a function of the state", KEEP_THE_BEST)
+        if named.get("key") is not None:
+            named["key"] = partial(call, named["key"])
         return BUILT_IN[function](*given, **named)
-    if function is getattr and len(given) == 2:
-        return field(*given)
-    if (
-        isinstance(function, type) and issubclass(function, tuple) and hasattr(function, "_fields")
-    ) or function in VALUE_CLASSES:
+    if function in VALUE_CLASSES or (hasattr(function, "_fields") and issubclass(function, tuple)):
         return function(*given, **named)
     if module.startswith("tidegauge."):
         return _call_language(function, given, named)
     if function in _COMBINING:
         made = function(*(each if type(each) is int else fixed(each) for each in given), **named)
         return Items("iterator", source_of([*itertools.islice(made, MOST_ITEMS + 1)]))
-    if isinstance(owner, list | dict | set) and function.__name__ not in _READING:
+    if isinstance(owner, list | dict | set) and function.__name__ not in ("copy", "count", "index"):
         refuse_change()
-    if isinstance(owner, str | tuple | list | dict | set):
-        function = getattr(concrete(owner), function.__name__)
-    elif module != "math" and function not in _ON_CONSTANTS:
-        refuse(f"{function.__name__} cannot be called here", "Write a comprehension, or a function of your own")
+    if module != "math" and function not in _ON_CONSTANTS:
+        refuse(f"{function.__name__} cannot be called here", "Write a comprehension, or loop over range(len(...))")
     return function(*concrete(given), **concrete(named))
 
 

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Reversible
 from functools import partial
 from itertools import pairwise
+from operator import itemgetter
 from typing import Any, Final
 
-from tidegauge.model.language._internal.containers import SequenceValue, copy_of
+from tidegauge.model.language._internal.containers import MapValue, SequenceValue, copy_of
 from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.sets import SetValue, empty_set, full_set
 from tidegauge.model.language._internal.sizeless import is_symbolic
+from tidegauge.model.language._plain.files import VALUE_CLASSES
 from tidegauge.model.language._plain.items import (
     MISSING,
     USE_A_LIST,
@@ -30,9 +32,10 @@ from tidegauge.model.language._plain.items import (
     source_of,
     variables,
 )
-from tidegauge.model.language._plain.operators import binary, truth
+from tidegauge.model.language._plain.operators import binary, equal, truth
 from tidegauge.model.language._plain.paths import both, fail_if, negated, refuse
 from tidegauge.model.language._plain.values import (
+    as_it_is,
     as_number,
     concrete,
     is_concrete,
@@ -43,10 +46,8 @@ from tidegauge.model.language._plain.values import (
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import COMPUTED, term_of, wrap
 from tidegauge.model.language.domains import Scalar, Set
-from tidegauge.model.language.quantifiers import all_of, maximum, minimum
+from tidegauge.model.language.quantifiers import maximum, minimum
 from tidegauge.model.language.scalars import Member, Number, Truth, lift
-
-KEEP_THE_BEST: Final = "Compare the items in a `for` statement, and keep the best"
 
 
 def list_of(values: Any = (), /) -> Any:
@@ -81,8 +82,8 @@ def _quantify(values: Any, /, *, is_all: bool) -> Any:
 def _length(value: Any, /) -> Any:
     if isinstance(value, SetValue | SequenceValue):
         return value.size if isinstance(value, SetValue) else value.length
-    if isinstance(value, Items) and value.is_iterator:
-        refuse("an iterator has no length", USE_A_LIST)
+    if (isinstance(value, Items) and value.is_iterator) or type(value) in VALUE_CLASSES:
+        refuse("this has no length", USE_A_LIST)
     return _total([each._replace(value=1) for each in items_of(value)])
 
 
@@ -134,17 +135,21 @@ def _is_constant(number: Any) -> bool:
     )
 
 
-def _extreme(is_max: bool, /, *values: Any, default: Any = MISSING) -> Any:
+def _extreme(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any = None) -> Any:
+    if len(values) != 1 and default is not MISSING:
+        refuse("min() and max() take a default only with one collection", "Leave it out")
     items = items_of(values[0] if len(values) == 1 else values)
+    if key:
+        pairs = as_list(mapped(items, lambda each: (present(key(each)), each)))
+        best = _extreme(is_max, as_list(mapped(items_of(pairs), itemgetter(0))), default=0)
+        return first_item(each_of(items_of(pairs), lambda pair: equal(pair[0], best), itemgetter(1)), default)
     if not values[1:] and _ascends(items):
         return first_item(backwards(items) if is_max else items, default)
     items, numbers = mapped(items, present), []
     some = first_item(items) if default is MISSING else first_of(items)
     for value, there, loops, *_ in items:
-        if isinstance(value, float):
-            refuse("min() and max() take no floats here", "Use whole numbers, or write min(items, default=None)")
         if not isinstance(value, Number) and type(value) is not int:
-            refuse("min() and max() take only numbers here", KEEP_THE_BEST)
+            refuse("min() and max() compare only whole numbers", "Use default=None, or keep the best in a `for` loop")
         numbers.append(merged(there, value, some))
         for loop in reversed(loops):
             numbers[-1] = wrap(loop.closed(t.Op.LARGEST if is_max else t.Op.SMALLEST, t.INTEGER, term_of(numbers[-1])))
@@ -152,11 +157,9 @@ def _extreme(is_max: bool, /, *values: Any, default: Any = MISSING) -> Any:
     return best if default is MISSING else merged(has_any(items), best, default)
 
 
-def _sorted(values: Any, /, *, reverse: Any = False) -> Any:
-    if not _ascends(items := items_of(values)):
-        refuse(
-            "sorted() takes only the keys or items of a map, or a set of numbers", "Use min or max, or count with sum"
-        )
+def _sorted(values: Any, /, *, reverse: Any = False, key: Any = None) -> Any:
+    if key or not _ascends(items := items_of(values)):
+        refuse("sorted() takes only a dict's keys or items, or a set of numbers, and no key=", "Use min or max")
     return as_list(backwards(items) if concrete(reverse) else items)
 
 
@@ -164,14 +167,14 @@ def _range(*given: Any) -> Any:
     limits = [binary("Add", each, 0) for each in given]
     if all(map(_is_constant, limits)):
         return range(*limits)
-    start, stop, step = (0, *limits, 1) if len(limits) == 1 else (*limits, 1)[:3]
+    start, stop, step = (0, *limits, 1) if len(limits) == 1 else (*limits, 1) if len(limits) == 2 else limits
     if (step := concrete(step)) not in (1, -1):
         refuse("a range that depends on the state has the step 1 or -1", "Skip the other numbers with `if`")
     low, end = (start, stop) if step == 1 else (stop + 1, start + 1)
 
     def make(_: object) -> list[Item]:
         if symbolic_draft():  # never empty, as LARGEST needs
-            over = t.node(t.Op.RANGE, _NUMBERS, term_of(low), term_of(maximum(end, low + 1)))
+            over = t.node(t.Op.RANGE, Set(t.INTEGER), term_of(low), term_of(maximum(end, low + 1)))
             items = each_of(variables(over, None), lambda each: each < end)
         else:
             possible = range(lift(low, t.INTEGER).low, lift(end, t.INTEGER).high)
@@ -184,6 +187,13 @@ def _range(*given: Any) -> Any:
 def _iterator(values: Any, change: Callable[[list[Item]], list[Item]]) -> Items:
     source = source_of(values)
     return Items("generator" if is_generator(values) else "iterator", lambda site: change(source(site)))
+
+
+def _reversed(values: Any, /) -> Items:
+    now = as_it_is(present(values))
+    if now.is_iterator if isinstance(now, Items) else not isinstance(now, Reversible | SequenceValue | MapValue):
+        refuse("this cannot be reversed", USE_A_LIST)
+    return _iterator(values, backwards)
 
 
 def _enumerate(values: Any, /, start: Any = 0) -> Items:
@@ -200,24 +210,12 @@ def _enumerate(values: Any, /, start: Any = 0) -> Items:
     return _iterator(values, numbered)
 
 
-def _zip(*logs: Any, strict: Any = False) -> Items:
-    if concrete(strict) or not all(isinstance(each, SequenceValue) for each in logs):
-        refuse("zip() takes only sequences of the state, without strict", "Loop over range(len(...))")
-
-    def has(at: Any) -> Any:
-        return all_of([at < each.length for each in logs])
-
-    return _iterator(logs[0].offsets, partial(each_of, has=has, get=lambda at: tuple(each[at] for each in logs)))
-
-
-_NUMBERS: Final = Set(t.INTEGER)
 BUILT_IN: Final[dict[Any, Callable[..., Any]]] = {
     abs: lambda value: abs(binary("Add", value, 0)),
     all: partial(_quantify, is_all=True),
     any: partial(_quantify, is_all=False),
     bool: lambda value=False: truth(value),
     enumerate: _enumerate,
-    frozenset: set_of,
     int: lambda value=0: int(value) if is_concrete(value) else binary("Add", value, 0),
     iter: lambda values: _iterator(values, list),
     len: _length,
@@ -226,10 +224,9 @@ BUILT_IN: Final[dict[Any, Callable[..., Any]]] = {
     min: partial(_extreme, False),
     next: _next,
     range: _range,
-    reversed: lambda values: _iterator(values, backwards),
+    reversed: _reversed,
     set: set_of,
     sorted: _sorted,
     sum: lambda values, start=0: _total(items_of(values), start),
     tuple: lambda values=(): tuple(fixed(values)),
-    zip: _zip,
 }

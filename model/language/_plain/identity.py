@@ -7,6 +7,7 @@ import operator
 from collections.abc import Callable
 from contextlib import suppress
 from copy import deepcopy
+from dataclasses import dataclass
 from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
@@ -84,8 +85,8 @@ def _checked(function: object) -> object:
     return (lambda one, other: _Operand(one, "", False) == _Operand(other, relation, False)) if relation else function
 
 
-def _names_operator(node: Any) -> bool:
-    return getattr(node, "attr", getattr(node, "id", "")) in ("is_", "is_not") and isinstance(node.ctx, ast.Load)
+def _is_read(node: Any, names: set[str]) -> bool:
+    return getattr(node, "attr", getattr(node, "id", "")) in names and isinstance(node.ctx, ast.Load)
 
 
 #: What the rewritten code refers to.
@@ -97,20 +98,22 @@ NAMES: Final = {"__operand__": _Operand, "__checked__": _checked} | {
 
 
 def with_checked_identity(tree: ast.Module) -> ast.Module:
-    if any(
-        isinstance(each, ast.Is | ast.IsNot | ast.MatchSingleton) or _names_operator(each) for each in ast.walk(tree)
-    ):
-        tree = ast.fix_missing_locations(_Rewriting().visit(deepcopy(tree)))
+    nodes, names = list(ast.walk(tree)), {"is_", "is_not"}
+    names |= {each.asname for each in nodes if isinstance(each, ast.alias) and each.asname and each.name in names}
+    if any(isinstance(each, ast.Is | ast.IsNot | ast.MatchSingleton) or _is_read(each, names) for each in nodes):
+        tree = ast.fix_missing_locations(_Rewriting(names).visit(deepcopy(tree)))
     return tree
 
 
+@dataclass
 class _Rewriting(ast.NodeTransformer):
+    _operators: set[str]  # the names that `operator.is_` and `is_not` may have
     _with_sentinel: frozenset[str] = frozenset()  # the names in sight that a default or `=` sets to a singleton
     _subject = ""
 
     def visit(self, node: ast.AST) -> Any:
         made = super().visit(node)
-        return ast.Call(ast.Name("__checked__", ast.Load()), [made], []) if _names_operator(node) else made
+        return ast.Call(ast.Name("__checked__", ast.Load()), [made], []) if _is_read(node, self._operators) else made
 
     def visit_FunctionDef(self, node: Any) -> ast.AST:
         outer, given = self._with_sentinel, node.args

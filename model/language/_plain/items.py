@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from functools import partial
-from itertools import islice, takewhile
+from itertools import islice, takewhile, zip_longest
 from typing import Any, Final, Literal, NamedTuple, NoReturn
 
 from tidegauge.model.language._internal.containers import MapValue, SequenceValue
@@ -58,18 +58,15 @@ class Items(Opaque):
         self._unused_since = self.is_iterator and state_now()
 
     def _refuse(self, *_: object) -> NoReturn:
-        instead = "Use it with for, in, len, any, all, sum, min or max, or take [0] or [-1] of a list"
+        instead = "Use for, in, len, or [0] or [-1] of a list. The item after x is min(y for y in items if y > x)"
         refuse(f"this operation is not supported, since the items of the {self.kind} depend on the state", instead)
-
-    def __iter__(self) -> Iterator[Any]:
-        return iter(fixed(self))
 
 
 def source_of(value: Any) -> Callable[[Any], list[Item]]:
     """Starts an iteration. The result gives the items as they are when it is called."""
     value = present(value)
     if isinstance(value, Either):
-        if is_generator(value):
+        if any(isinstance(each, Items) and each.is_iterator for each in (value.then, value.otherwise)):
             value._refuse()
         if isinstance(as_it_is(value), SequenceValue | SetValue):  # whose items are read-only
             return lambda site: _items(as_it_is(value), site)
@@ -117,8 +114,8 @@ def _items(value: Any, site: object) -> list[Item]:
             return variables(every(value), site)
         case Span():
             return each_of(variables(value.over, site), lambda _: True, value.item)
-        case set() | frozenset():
-            value = sorted(value)  # whatever the hash seed
+        case set() | frozenset() if len(value) > 1:
+            refuse("Python leaves the order of this set open", "Write a tuple or a list")
     found = [*map(Item, islice(value, MOST_ITEMS + 1))]
     if len(found) > MOST_ITEMS:
         refuse(f"this has more than {MOST_ITEMS:,} items", "Use a smaller range")
@@ -159,21 +156,19 @@ def entries_of(table: MapValue, pick: Callable[[Any, Any], Any], site: object) -
 
 def is_generator(value: Any) -> bool:
     """Whether Python would compute its items between the turns of a loop."""
-    if isinstance(value, Either):
-        return is_generator(value.then) or is_generator(value.otherwise)
-    return isinstance(value, Items) and value.kind == "generator"
+    return isinstance(items := split(value)[1], Items) and items.kind == "generator"
 
 
 def is_fixed(items: list[Item]) -> bool:
     return all(each.is_there is True and not each.loops for each in items)
 
 
-def fixed(value: Any) -> list[Any]:
+def fixed(value: Any, targets: tuple[Any, ...] = ()) -> list[Any]:
+    """The items, for Python to unpack. `targets` has None for a name, and a tuple for a nested target."""
     if not is_fixed(items := items_of(value)):
-        refuse(
-            "the number of these items depends on the state", "Use them with for, in, len, any, all, sum, min or max"
-        )
-    return [each.value for each in items]
+        refuse("the number of these items depends on the state", "Use for, in, len, any, all, sum, min or max")
+    pairs = zip_longest(items, targets[: len(items)])
+    return [each.value if inner is None else fixed(each.value, inner) for each, inner in pairs]
 
 
 def as_list(items: list[Item]) -> Any:
@@ -227,10 +222,8 @@ def expanded(items: list[Item], body: Callable[[Any], list[Item]]) -> list[Item]
         if outer.loops:
             check_each_turn(known, outer.loops)
         for each in () if inner is DISABLED else inner:
-            there, is_reversed = (
-                decided(both(outer.is_there, each.is_there)),
-                (each if each.loops else outer).is_reversed,
-            )
+            there = decided(both(outer.is_there, each.is_there))
+            is_reversed = (each if each.loops else outer).is_reversed
             found.append(Item(each.value, there, outer.loops + each.loops, is_reversed, outer.bindings + each.bindings))
         if len(found) > MOST_ITEMS:
             refuse(f"this has more than {MOST_ITEMS:,} items", "Use smaller ranges")

@@ -10,10 +10,19 @@ from typing import Any, Final
 from tidegauge.model.language._internal.composites import Composite
 from tidegauge.model.language._internal.containers import MapValue, RecordValue, SequenceValue
 from tidegauge.model.language._internal.draft import note_choice, symbolic_draft
-from tidegauge.model.language._internal.message_values import KindValue
+from tidegauge.model.language._internal.message_values import KindValue, MessageValue
 from tidegauge.model.language._internal.sets import SetValue, empty_set
 from tidegauge.model.language._plain.identity import RELATIONS
-from tidegauge.model.language._plain.items import Item, Items, as_list, expanded, has_any, items_of, mapped, quantify
+from tidegauge.model.language._plain.items import (
+    Item,
+    Items,
+    as_list,
+    expanded,
+    has_any,
+    items_of,
+    mapped,
+    quantify,
+)
 from tidegauge.model.language._plain.paths import DISABLED, both, decided, either, fail_if, negated, refuse, under
 from tidegauge.model.language._plain.values import (
     STAGED,
@@ -22,7 +31,6 @@ from tidegauge.model.language._plain.values import (
     as_number,
     choose,
     concrete,
-    for_the_state,
     in_each_case,
     is_concrete,
     is_none,
@@ -31,6 +39,7 @@ from tidegauge.model.language._plain.values import (
     parts_of,
     present,
     split,
+    stored,
 )
 from tidegauge.model.language.quantifiers import all_of
 from tidegauge.model.language.scalars import Member, Number, Scalarlike, Truth, none
@@ -39,16 +48,12 @@ _OPERATORS: Final[dict[str, Callable[..., Any]]] = {
     "Add": operator.add,
     "Sub": operator.sub,
     "Mult": operator.mul,
-    "MatMult": operator.matmul,
     "Div": operator.truediv,
     "FloorDiv": operator.floordiv,
     "Mod": operator.mod,
     "Pow": operator.pow,
     "BitAnd": operator.and_,
     "BitOr": operator.or_,
-    "BitXor": operator.xor,
-    "LShift": operator.lshift,
-    "RShift": operator.rshift,
 }
 
 
@@ -117,14 +122,14 @@ def binary(name: str, left: Any, right: Any) -> Any:
 
 @in_each_case
 def _binary(name: str, left: Any, right: Any) -> Any:
+    if name not in _OPERATORS:
+        refuse("this operator is not supported in a function of the state", "Write it with !=, *, //, | or -")
     apply, pair = _OPERATORS[name], (left, right)
     if is_number(left) and is_number(right):
         return apply(*pair) if name.startswith("Bit") else apply(*map(as_number, pair))
     if isinstance(left, SetValue) or isinstance(right, SetValue):
         left = left if isinstance(left, SetValue) else empty_set(right._domain.element) | left
-        return (left | right) - (left & right) if name == "BitXor" else apply(left, right)
-    if name == "Add" and all(isinstance(each, tuple) for each in pair):
-        return left + right
+        return apply(left, right)
     return apply(*map(concrete, pair))
 
 
@@ -163,32 +168,28 @@ def _is_stored_alike(one: Any, other: Any) -> bool:
     """Whether the codes of two numbers tell if they are equal, even if one is None."""
     if type(one) is not Number or type(other) not in (Number, int):
         return False
-    is_above_none = (other if isinstance(other, int) else other.expr.low) > one.domain.low
-    return (
-        is_above_none
-        if split(other)[1] is other and split(one)[1] is not one
-        else one.domain == getattr(other, "domain", None)
-    )
+    if split(other)[1] is other and split(one)[1] is not one:  # only the first is an option
+        return bool((other if isinstance(other, int) else other.expr.low) > one.domain.low)
+    return one.domain == getattr(other, "domain", None)
 
 
 def _equal_values(left: Any, right: Any) -> Any:
     pair = left, right
     if is_number(left) and is_number(right) and not all(isinstance(each, Truth | bool) for each in pair):
         return as_number(left) == as_number(right)
-    for table, other in (pair, pair[::-1]):
-        if isinstance(table, MapValue) and isinstance(other, dict) and not other:
-            return negated(truth(table))
-    if any(isinstance(each, Composite) for each in pair):
-        if any(isinstance(each, tuple) for each in pair):
-            refuse("a tuple never equals a list", "Write it with [ ]")
-        return for_the_state(left) == for_the_state(right)
+    for container, other in (pair, pair[::-1]):
+        match container, other:
+            case (MapValue(), dict()) | (SequenceValue(), list()) if not other:
+                return negated(truth(container))
+            case Composite() | MessageValue() | dict(), dict() | list() | tuple() | Items():
+                refuse("these containers cannot be compared", "Compare their parts, as in (r.id, r.epoch) == (0, 1)")
+            case Composite(), _:
+                return container == stored(other, container._domain)
     ours, theirs = map(parts_of, pair)
     if ours is None or theirs is None or is_concrete(pair):
         return left == right
     if type(left) is not type(right) and not all(isinstance(each, tuple) for each in pair):
         return False
-    if isinstance(left, dict):
-        return left.keys() == right.keys() and all_of([equal(left[key], right[key]) for key in left])
     return len(ours) == len(theirs) and all_of([*map(equal, ours, theirs)])
 
 
@@ -208,18 +209,11 @@ def _ordered(name: str, left: Any, right: Any) -> Any:
     return RELATIONS[name](concrete(left), concrete(right))
 
 
-@in_each_case
 def _identical(left: Any, right: Any) -> Any:
     for value, mark in ((left, right), (right, left)):
         if mark is None or mark is none:
             return is_none(value)
-        if isinstance(mark, bool) and isinstance(value, Either):
-            return both(negated(value.test), _identical(value.otherwise, mark))
-        if isinstance(mark, bool):
-            return isinstance(value, Truth | bool) and value == mark
-    if any(isinstance(each, (*STAGED, int, str)) or parts_of(each) is not None for each in (left, right)):
-        refuse("`is` compares Python objects, not values of the state", "Write ==, or compare with None")
-    return left is right
+    return refuse("`is` compares Python objects, not values of the state", "Write ==, or compare with None")
 
 
 def contains(item: Any, items: Any) -> Any:
@@ -235,7 +229,10 @@ def _contains(item: Any, items: Any) -> Any:
     if isinstance(items, MapValue) and items._domain._is_sparse and isinstance(item, Number):
         missing, key = split(item)
         return both(negated(missing), items.get(key, none) != none)
-    return quantify(mapped(items_of(items), partial(equal, item)), is_all=False)
+    if isinstance(item, SetValue | SequenceValue | MapValue | list):  # which a set or a dict could not hash
+        refuse("`in` cannot look for a container", "Write any(x == each for each in items)")
+    listed = sorted(items, key=repr) if isinstance(items, set | frozenset) else items  # whatever the hash seed
+    return quantify(mapped(items_of(listed), partial(equal, item)), is_all=False)
 
 
 _TESTS: Final[dict[str, Callable[[Any, Any], Any]]] = {"Eq": equal, "Is": _identical, "In": contains}

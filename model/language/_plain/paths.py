@@ -94,9 +94,11 @@ def fail_if(condition: Any, what: str, instead: str) -> None:
 
 
 def state_now() -> object:
-    """To notice a change."""
-    draft = symbolic_draft()
-    return (draft.state, len(draft.writes)) if draft else (drafts[-1].cells[:], drafts[-1]._time)
+    """To notice a change. Ranges are left out, since `only_if` may widen that of a cell which keeps its value."""
+    if draft := symbolic_draft():
+        return draft.state, len(draft.writes)
+    cells = drafts[-1].cells
+    return {at: (cells[at].op, cells[at].args, cells[at].value) for at in drafts[-1].assigned}, drafts[-1]._time
 
 
 def effects() -> object:

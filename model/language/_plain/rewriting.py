@@ -8,6 +8,7 @@ import itertools
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, Final
 
+from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._plain.files import RUNTIME
 
 _FLOW: Final = "__flow__"
@@ -21,24 +22,35 @@ _OF_FUNCTIONS: Final[dict[type, tuple[str, str]]] = {
 }
 _REFUSED: Final[dict[type, tuple[str, str]]] = {
     ast.While: ("`while`", "Write `for` over a range, with `break`"),
-    ast.Try: ("`try`", "Test for the case with `if`"),
+    ast.Try: ("`try`", "Test for the case with `if`, or write d.get(key, default) or max(items, default=0)"),
     ast.Match: ("`match`", "Write `if` and `elif`"),
     ast.With: ("`with`", "Write `if condition:` for a conditional update"),
     ast.Raise: ("`raise`", "Write `assert condition`"),
     ast.DictComp: ("a dict comprehension", "Write a list of pairs, or assign to the state's entries in a loop"),
     ast.FunctionDef: ("a decorator", "Move the decorated function to the top level"),
-    ast.NamedExpr: ("`:=`", "Assign in a statement of its own"),
+    ast.AnnAssign: ("an annotation without a value", "Leave it out, or assign a value"),
+    ast.Assign: ("unpacking in a chained assignment", "Write two assignments"),
+}
+_LATE: Final = (ast.NamedExpr, "`:=` is not supported in this position", "Assign in a statement of its own")
+#: A part that runs later becomes a lambda, where `:=` would bind another name. Staging would bypass a special method.
+_NOT_WITHIN: Final[dict[type, tuple[Any, str, str]]] = {
+    **dict.fromkeys((ast.Lambda, ast.arguments), _LATE),
+    ast.ClassDef: (ast.FunctionDef | ast.Assign, "a plain class can only declare fields", "Move this out of it"),
 }
 #: These mean the same once their parts are rewritten.
 _KEPT: Final = (
     *(ast.Expr, ast.Pass, ast.Delete, ast.Import, ast.ImportFrom),
-    *(ast.Constant, ast.Name, ast.Tuple, ast.List, ast.JoinedStr),
+    *(ast.Constant, ast.Name, ast.Tuple, ast.List, ast.JoinedStr, ast.NamedExpr),
 )
 
 
-def rewritten(tree: ast.Module) -> ast.Module:
+def rewritten(tree: ast.Module, file: str) -> ast.Module:
     """A new tree, whose code needs the module `runtime` under the name `RUNTIME`."""
     made: ast.Module = _with_both_bodies(tree)
+    for scope in (each for each in ast.walk(made) if type(each) in _NOT_WITHIN):
+        kinds, what, instead = _NOT_WITHIN[type(scope)]
+        for node in (each for each in _in_scope(ast.iter_child_nodes(scope)) if isinstance(each, kinds)):
+            raise ModelError(what, where=SourceLocation(file, node.lineno), instead=instead)
     return ast.fix_missing_locations(made)
 
 
@@ -184,17 +196,21 @@ def _comprehension(item: ast.expr, clauses: list[ast.comprehension]) -> ast.expr
 
 
 def _unpacked(target: ast.expr, value: ast.expr) -> ast.expr:
-    return _call("fixed", value) if isinstance(target, ast.Tuple | ast.List) else value
+    if any(isinstance(each, ast.Starred) for each in ast.walk(target)):
+        return _call("unsupported", "`*` in a target", "Take [0] or [-1]")
+    return value if _shape(target) is None else _call("fixed", value, _shape(target))
+
+
+def _shape(target: ast.expr) -> tuple[Any, ...] | None:
+    return tuple(map(_shape, target.elts)) if isinstance(target, ast.Tuple | ast.List) else None
 
 
 def _statement(node: ast.stmt) -> ast.stmt | None:
     match node:
         case ast.Assign([target], value) | ast.AnnAssign(target, _, ast.expr() as value):
             return ast.Assign([_staged(target)], _unpacked(target, _staged(value)))
-        case ast.Assign(targets, value):
+        case ast.Assign(targets, value) if all(_shape(each) is None for each in targets):
             return ast.Assign([*map(_staged, targets)], _staged(value))
-        case ast.AnnAssign():
-            return ast.Pass()
         case ast.AugAssign(ast.Name(name) as target, operator, value):
             return ast.Assign([target], _call("augmented", _kind(operator), _name(name), _staged(value)))
         case ast.AugAssign(target, operator, value):

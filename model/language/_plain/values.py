@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from contextlib import suppress
 from functools import wraps
 from typing import Any, Final, NoReturn
@@ -10,12 +10,12 @@ from typing import Any, Final, NoReturn
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.composites import Composite
-from tidegauge.model.language._internal.containers import copy_of
+from tidegauge.model.language._internal.containers import MapValue, copy_of
 from tidegauge.model.language._internal.draft import Draft, drafts, symbolic_draft
 from tidegauge.model.language._internal.message_values import KindValue, MessageValue
 from tidegauge.model.language._internal.sets import SetValue
 from tidegauge.model.language._internal.sizeless import is_same, is_symbolic
-from tidegauge.model.language._plain.files import VALUE_CLASSES
+from tidegauge.model.language._plain.files import VALUE_CLASSES, is_rewritten
 from tidegauge.model.language._plain.paths import (
     DISABLED,
     both,
@@ -28,11 +28,11 @@ from tidegauge.model.language._plain.paths import (
     under,
 )
 from tidegauge.model.language._symbolic import terms as t
-from tidegauge.model.language.domains import INT, Option
+from tidegauge.model.language.domains import INT, Map, Option, Range, Record, Sequence
 from tidegauge.model.language.quantifiers import where
 from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
 
-_MOST_CASES: Final = 40
+_MOST_CASES: Final = 80
 _TEST_IT: Final = "Test it first, as in `x is not None and x > 0`"
 
 
@@ -53,10 +53,10 @@ class Either(Opaque):
 
     def __init__(self, test: Any, then: Any, otherwise: Any) -> None:
         self.test, self.then, self.otherwise = test, then, otherwise
-
-    def __iter__(self) -> Iterator[Any]:
-        value = present(self)
-        return iter(value) if isinstance(value, tuple | list) else self._refuse()
+        self.cases: int = sum(each.cases if isinstance(each, Either) else 1 for each in (then, otherwise))
+        if self.cases > _MOST_CASES:
+            instead = "Build a list with a comprehension, or keep a key and look it up later"
+            refuse(f"more than {_MOST_CASES} paths choose the object that a name stands for", instead)
 
 
 STAGED: Final = (Scalarlike, Composite, Opaque, KindValue, MessageValue)
@@ -106,6 +106,10 @@ def split(value: Any) -> tuple[Any, Any]:
         return value.test, value.otherwise
     if isinstance(value, Number) and _is_option(value):
         return decided(value == none), value + 0
+    if isinstance(value, SetValue | MapValue) and not is_symbolic(value):
+        keys = value._domain.element if isinstance(value, SetValue) else value._domain.key
+        if isinstance(keys, Option):
+            refuse("a key or a member of a set cannot be an Option", "Keep the case of None in a variable of its own")
     return False, value
 
 
@@ -209,27 +213,7 @@ def _merged_values(test: Any, one: Any, other: Any) -> Any:
     if _have_one_domain(one, other) or _have_one_domain(other, one):
         with suppress(ModelError):  # a name or a number that the domain lacks
             return _where(test, one, other)
-    ours, theirs = _cases(one), _cases(other)  # each is listed once, or a loop would double them in every turn
-    if len(ours | theirs) > _MOST_CASES:
-        refuse(f"a name may stand for more than {_MOST_CASES} objects here", "Keep a key in it, and look that up later")
-    if not any(isinstance(ours[key][1], Composite | str) for key in ours.keys() & theirs.keys()):
-        return Either(test, one, other)
-    *earlier, (_, made) = _joined_cases(test, ours, theirs).values()
-    for condition, value in reversed(earlier):
-        made = Either(condition, value, made)
-    return made
-
-
-def _cases(value: Any) -> dict[int, tuple[Any, Any]]:
-    """The objects that a value may be, by identity, each with its condition."""
-    if not isinstance(value, Either):
-        return {id(value): (True, value)}
-    return _joined_cases(value.test, _cases(value.then), _cases(value.otherwise))
-
-
-def _joined_cases(test: Any, *sides: dict[int, tuple[Any, Any]]) -> dict[int, tuple[Any, Any]]:
-    every = (sides[0] | sides[1]).items()
-    return {key: (merged(test, *(key in each and each[key][0] for each in sides)), value) for key, (_, value) in every}
+    return Either(test, one, other)
 
 
 def _have_one_domain(one: Any, other: Any) -> bool:
@@ -278,10 +262,46 @@ def for_the_state(value: Any) -> Any:
             return for_the_state(present(value))
         is_symbolic_number = symbolic_draft() and is_number(value.otherwise)
         return _where(value.test, -1 if is_symbolic_number else none, value.otherwise)
+    if callable(value) and not is_rewritten(value):
+        refuse("this function is not plain Python", "Call it, or pass a lambda")
     if isinstance(value, Opaque):
         value._refuse()
     parts = parts_of(value)
     return value if parts is None else with_parts(value, [*map(for_the_state, parts)])
+
+
+def stored(value: Any, domain: object, is_part: bool = False) -> Any:
+    """A value for a place of this domain. The language would take None and -1 for each other, at any depth."""
+    missing, rest = split(value := as_it_is(value))
+    match domain, rest:
+        case Record(fields=fields), dict():
+            return {name: stored(each, fields.get(name), is_part=True) for name, each in present(value).items()}
+        case Sequence(element), list():
+            return [stored(each, element) for each in present(value)]
+        case (Map(), dict()) | (Sequence(), tuple()):
+            refuse(f"a {type(rest).__name__} cannot be stored here", "Write a list, or assign and del single entries")
+        case Option(none=code), Number() | int():
+            instead = "Write `None if x == UNDEFINED else x`"
+            fail_if(both(negated(missing), rest + 0 == code), f"uses {code} in place of None", instead)
+        case Range(low=int(low)), _ if is_part and low >= 0:
+            return for_the_state(value)  # None is outside the range, which the step reports
+        case _, Composite() if not symbolic_draft():
+            _want_alike(rest._domain, domain)
+    return for_the_state(present(value) if isinstance(domain, Range) else value)
+
+
+def _want_alike(one: Any, other: Any) -> None:
+    """In containers of these domains, one code must not stand for two of None, a number and a missing key."""
+    match one, other:
+        case Record(), Record():
+            for name, each in one.fields.items():
+                _want_alike(each, other.fields.get(name))
+        case Sequence(), Sequence():
+            _want_alike(one.element, other.element)
+        case Map(), Map() if one._is_sparse == other._is_sparse:
+            _want_alike(one.value, other.value)
+        case (Map(), Map()) | (Option(), Range()) | (Range(), Option()):
+            refuse("only one of these containers is a Dict, or can hold None", "Declare both with the same domain")
 
 
 def is_concrete(value: Any) -> bool:
