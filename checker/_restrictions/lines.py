@@ -15,6 +15,7 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.draft import require
 from tidegauge.model.language._internal.meanings import INITIAL
 from tidegauge.model.language._internal.source_location import watched_by
+from tidegauge.model.language._plain.flow import Flow
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.text_files import read_bytes
 
@@ -42,13 +43,14 @@ def _behind_guards(stage: Callable[[], object], files: set[Path]) -> dict[Source
     found: dict[SourceLocation | None, SourceLocation] = {}
     is_users = cache(lambda file: Path(file).resolve() in files)
 
-    def place(frame: FrameType) -> SourceLocation:
-        return SourceLocation(frame.f_code.co_filename, frame.f_lineno)
+    def place(frame: FrameType, is_whole: bool = False) -> SourceLocation:
+        return SourceLocation(frame.f_code.co_filename, frame.f_code.co_firstlineno if is_whole else frame.f_lineno)
 
     def observe(frame: FrameType, event: str, _: object) -> None:
         caller = frame.f_back
         if event == "return" and is_users(frame.f_code.co_filename):
-            found[None] = place(frame)
+            # Plain Python stages every branch, so its last `return` need not be the one that blocks.
+            found[None] = place(frame, any(isinstance(each, Flow) for each in frame.f_locals.values()))
         elif event == "call" and caller:
             if is_users(caller.f_code.co_filename):
                 found[None] = place(caller)
@@ -62,11 +64,8 @@ def _behind_guards(stage: Callable[[], object], files: set[Path]) -> dict[Source
 
 def _mention(name: str, files: Sequence[Path]) -> SourceLocation:
     """No code runs for an action that is gone, or for a rule that is a number."""
-    lines = [
-        (path, at, text)
-        for path in files
-        for at, text in enumerate(read_bytes(path).decode(errors="replace").splitlines(), start=1)
-    ]
+    texts = {path: read_bytes(path).decode(errors="replace").splitlines() for path in files}
+    lines = [(path, at, text) for path in files for at, text in enumerate(texts[path], start=1)]
     patterns = (rf"[\"']{re.escape(name)}[\"']", r"\.(replace|override)\(", r"^def ")
     found = (SourceLocation(str(path), at) for each in patterns for path, at, text in lines if re.search(each, text))
     return next(found, SourceLocation(str(files[0]), 0))

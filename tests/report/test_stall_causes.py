@@ -54,3 +54,27 @@ model.after("fetch_nothing_if_matching", forget)"""
 def test_a_mechanism(code, line, text):
     design(code, tables=f'[expect]\n{NAME} = "holds"')
     assert_blames("mine.toml", f"mine.py:{line}", text)
+
+
+QUARANTINE = """from tidegauge.model.plain import *
+def crashed(state, replica): state.replicas[replica].suspect = True
+def appended(state, replica, offset): state.replicas[replica].suspect = False
+def may_join(state, leader, follower):
+    if state.replicas[follower].suspect:
+        return False
+    return True
+def install(model):
+    model.replica_variables(suspect=Bool())
+    model.on("crash", crashed)
+    model.on("append", appended)
+    model.override("isr_expansion", may_join)
+"""
+
+
+def test_neither_the_cure_nor_the_last_return_is_blamed():
+    design("pass", tables=f'[expect]\n{NAME} = "holds"')
+    Path("mine.py").write_text(QUARANTINE)
+    said = tidegauge("gate", "mine.toml", "--workers=1").unwrapped
+    assert "`if state.replicas[follower].suspect:` in mine.py:5" in said
+    assert "waiting for mine.py:3" in said
+    assert "mine.py:4 blocks" in said

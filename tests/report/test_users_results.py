@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from command_line import elsewhere, tidegauge
+from machine_edits import project
 from source_tree import ROOT
 
 from tidegauge.checker._decide.checklist import announced
@@ -233,3 +234,11 @@ def test_certify_shows_its_plan():
     observer._planned = plans.append
     assert not certify(load_spec("strong/policy-kip-101"), DEFAULTS, observer).is_proved
     assert ["".join(line[0] for line in each.splitlines()) for each in plans] == ["…·", "✗…"]
+
+
+@pytest.mark.slow
+def test_a_gate_says_that_a_sampled_trace_may_not_be_a_shortest_one():
+    project("quorum.eligible = set() if", "quorum.eligible = quorum.eligible - isr if")
+    gate = tidegauge("gate", "mine", "--workers=1")
+    assert gate.code == 1
+    assert "a shorter trace may exist" in gate.unwrapped

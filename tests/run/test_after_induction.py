@@ -14,7 +14,10 @@ from tidegauge.checker._decide.induction import certified
 from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
+from tidegauge.checker.report.check import check_report
+from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.text import text_of
 
 OPTIONS = Options(workers=1, method="auto", symmetry="off")
 
@@ -52,3 +55,7 @@ def test_the_cause_is_a_custom_step_and_the_false_lemmas_are_named():
     account = for_proof(spec, options, options.clock(SILENT)).pursue([certified, failed_step]).account
     assert account.counterexample.step.action == "grant_claim"
     assert {*account.false_lemmas} == {"UnreadIsrsShrink", "LeadersExpectEveryMember"}
+    unfinished = check(load_spec("two-phase-commit"), Options(workers=1, max_states=2))
+    for false in (account.false_lemmas, ()):
+        outcome = replace(unfinished, _account=replace(account, false_lemmas=false))
+        assert ("add a lemma" in text_of(check_report(load_spec("two-phase-commit"), outcome, {}, 200))) != bool(false)

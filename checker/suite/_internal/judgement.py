@@ -321,14 +321,14 @@ def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kin
     text = text if found.unexercised else f"{text} {scope_text(found._bounds)}".rstrip()
     text += ", by learned lemmas" * bool(found.method == PROOF and outcome._account.learned)
     expected = spec.expect.get(found.name)
-    if outcome._is_sampled(found.name) and not (expected and (expected.steps is None or expected._run)):
-        return Kind.INCONCLUSIVE, f"{text}, but a shorter trace may exist"
+    text += ", but a shorter trace may exist" * (is_sampled := outcome._is_sampled(found.name))
+    if is_sampled and not (expected and (expected.steps is None or expected._run)):
+        return Kind.INCONCLUSIVE, text
     if expected is None:
         return Kind.OPEN, text
     if steps == expected.steps or (expected._run and steps is not None) or (expected.steps and found._is_stall):
         return Kind.PASSED, text
-    kind = Kind.HOLDS if steps is None else Kind.VIOLATED if expected.steps is None else Kind.LENGTH
-    return kind, text
+    return Kind.HOLDS if steps is None else Kind.VIOLATED if expected.steps is None else Kind.LENGTH, text
 
 
 # Counts

@@ -157,7 +157,7 @@ def _custom_line(formula: Formula | None, state: State, usual: Usual) -> SourceL
 
 
 def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual) -> str:
-    """`fetch(follower=B), which is disabled by require(~own.failed) in mine.py:9, where replicas[B].failed = yes.`"""
+    """fetch(follower=B), which is disabled by `require(~own.failed)` in mine.py:9, where replicas[B].failed = yes."""
     protocol, (step, state, unmet, place) = runs.protocol, suspect
     now, before = dict(show_state(protocol, state)), [dict(show_state(protocol, each)) for each in history]
     cells = sorted({cell for each in unmet for cell in deciding(each, state)})
@@ -169,12 +169,10 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual)
     paths = sorted(dict.fromkeys(unit_of(str(protocol.cells[cell].path), now) for cell in cells), key=since)
     if len(paths) > _MOST_VALUES:
         paths = [*filter(since, paths)] or paths
-    values = [
-        f"{path} = {now[path]}" + f" (since step {since(path)})" * (0 < since(path) < len(before)) for path in paths
-    ]
+    values = [f"{at} = {now[at]}" + f" (since step {since(at)})" * (0 < since(at) < len(before)) for at in paths]
     found, own = f", where {listed(values[-_MOST_VALUES:])}" if values else "", usual.difference(step, state, place)
-    guard = f" by {re.sub(_HANDLER, _BODY, quoted(place))} in {place.portable}" if place and not own else ""
+    guard = f" by `{re.sub(_HANDLER, _BODY, quoted(place))}` in {place.portable}" if place and not own else ""
     assigned = listed(sorted(each.portable for each in lines if each and usual.is_users(each))[:_MOST_VALUES])
     kafka = "Kafka takes this step." if unmet and usual.after(step, state, state) else ""
     first = f"{step_text(protocol, step)}{', which is disabled' * bool(unmet)}{guard}{found}."
-    return " ".join(filter(None, (first, own or (assigned and f"Assigned in {assigned}."), kafka)))
+    return " ".join(filter(None, (first, own or (assigned and f"It may be waiting for {assigned} to run."), kafka)))
