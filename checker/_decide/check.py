@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Raises what `run.check` raises."""
     clock = options.clock(observer)
-    is_hopeful = all(each.steps is None for each in spec.expect.values())
+    is_hopeful = not options._needs_lengths and all(each.steps is None for each in spec.expect.values())
     if command.judges_idle and is_hopeful and traits_of(spec.protocol_source).edits():
         command = replace(command, may_stop_early=True)  # one counterexample fails a machine's gate
     if RECOVERABILITY not in spec.invariants or not isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):

@@ -73,8 +73,11 @@ def test_lemmas_about_a_new_variable_are_learned():
 @pytest.mark.slow
 def test_update_writes_an_expectation_that_was_a_default():
     project(*COMMIT_BELOW_MIN_ISR, spec=SMALL)
+    early = tidegauge("gate", "mine", "--invariant=Durability", "--workers=1")
+    assert (early.code, "shorter" in early.unwrapped) == (1, True)
     tidegauge("gate", "mine", "--update", "--yes", "--invariant=Durability", "--workers=1")
     assert load_spec(FILE).expect["Durability"].steps == 5
+    assert tidegauge("gate", "mine", "--invariant=Durability", "--workers=1").code == 0
 
 
 @pytest.mark.slow
