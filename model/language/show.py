@@ -240,12 +240,15 @@ def _said(
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
     """What a step is in a sequence diagram; by default a note with its sentence, over the individuals it names."""
     remark, is_edited = "", protocol._edited_step and protocol._edited_step(step, before, after)[0]
-    if protocol.action_named[step.action].draws is not None and not is_edited:
-        try:
-            return _said(protocol, step, before, after, "draws", telling.steps_drawn)
-        except ModelError as slip:
-            remark = f" ({telling.remark(slip)})"
     named = actors(protocol, step, before, after)
+    if protocol.action_named[step.action].draws is not None:
+        try:
+            usual = _said(protocol, step, before, after, "draws", telling.steps_drawn)
+            if not is_edited:
+                return usual
+            named = next((each.over for each in usual if isinstance(each, Note)), named)  # the controller, for one
+        except ModelError as slip:
+            remark = "" if is_edited else f" ({telling.remark(slip)})"
     return (Note(named, f"{_own_sentence(protocol, step, before, after)}{remark}"),)
 
 

@@ -22,6 +22,8 @@ from machine_edits import (
 
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker.spec import load_spec
+from tidegauge.model.language.evaluate import successors
+from tidegauge.model.language.show import drawn_step
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -178,3 +180,12 @@ def test_an_empty_file_is_told_what_it_lacks():
     Path(FILE).write_text("")
     for ended in (check(), tidegauge("check", "mine/machine.toml")):
         assert (ended.code, "replication" in ended.err) == (2, True)
+
+
+def test_an_edited_step_of_the_controller_is_drawn_in_its_lane():
+    project("change_isr(state, state.quorum.isr - {replica})\n\n", "pass\n\n", spec=SMALL)
+    protocol = load_spec(FILE).protocol()
+    start = protocol.initial[0]
+    step, end = next(each for each in successors(protocol, start) if each[0].action == "fence")
+    [note] = drawn_step(protocol, step, start, end)
+    assert (note.over, note.text.partition("(")[0]) == (("Controller",), "fence")
