@@ -159,6 +159,8 @@ def _advice(found: Certification, width: int) -> Iterator[Line]:
         advice = "There is a real counterexample. To see it in full:"
     elif _expected_violations(found):
         advice = "To see the counterexample that the spec expects:"
+    elif found.in_domains and all(each.status is Status.LIVENESS for each in found.unproved):
+        advice = "Only liveness is open. To check it within bounds:"
     else:
         advice = "A failed proof is not a violation. To search for a real counterexample:"
         if found.any_size and not found.counterexample and not found.stopped:
