@@ -58,6 +58,9 @@ class _Partition:
         self.fills_log = any(step.action in self.custom and named[step.action].fairness for step in writes)
         self.min_insync = self.quorum.min_insync if self.has("quorum.min_insync") else min_insync
         self.is_led = any_of((self.quorum.leader == each) & self.runs(each) for each in self.replicas)
+        # Asked about every step, so staged once.
+        self.roles = [(self.leads(name), self.stays(name), own.log.length) for name, own in self.replicas.items()]
+        self.serving = [(self.leads(at) & self.stays(at), ~_has_committed(own)) for at, own in self.replicas.items()]
 
     def runs(self, replica: Replica) -> Truth:
         return all_of(self.replicas[replica].up if self.has("replicas.up") else True)
@@ -172,10 +175,9 @@ class _Partition:
         action = self.protocol.action_named[step.action]
         if action._is_fault or not (action.fairness or action.name in self.custom):
             return ex.FALSE
-        harms = [] if restarts else [_changes(step, self.stays(each)) for each in self.replicas]
-        for each, own in self.replicas.items():  # dropping a write is no way to have committed the whole log
-            leads = self.leads(each)
-            harms.append(ex.conjunction((leads.expr, ex.less(_after(step, own.log.length), own.log.length.expr))))
+        harms = [] if restarts else [_changes(step, stays) for _, stays, _ in self.roles]
+        for leads, _, length in self.roles:  # dropping a write is no way to have committed the whole log
+            harms.append(ex.conjunction((leads.expr, ex.less(_after(step, length), length.expr))))
         if not action.fairness:
             budgets = filter(self.has, ("next_record", "crashes_left", "losses_left"))
             harms += [_changes(step, getattr(self.state, name)) for name in budgets]
@@ -188,8 +190,7 @@ class _Partition:
     def abandons(self, step: Step) -> Expr:
         """The step deposes a leader that has records to commit. That may be a cure, or the fate of every write,
         so it is treated like a bound: no proof uses it, and no state that allows it is stuck."""
-        serving = [(self.leads(name) & self.stays(name), own) for name, own in self.replicas.items()]
-        ends = (ex.conjunction(((one & ~_has_committed(own)).expr, _changes(step, one))) for one, own in serving)
+        ends = (ex.conjunction((one.expr, is_behind.expr, _changes(step, one))) for one, is_behind in self.serving)
         reassigns = step.action == "controller_alters_isr" and self.has("quorum.removed")
         return ex.FALSE if reassigns or step.action in _SHRINKING else ex.disjunction(ends)  # as Kafka itself does
 
