@@ -12,6 +12,7 @@ from machine_edits import (
     FLAG,
     JOIN_AT_LOG_END,
     JOIN_WHEN_READY,
+    NEXT,
     SMALL,
     WRITE_BELOW_MIN_ISR,
     WRONG,
@@ -136,6 +137,14 @@ def test_a_threshold_beyond_the_bounds_is_not_exercised(limit):
     assert found == ({f"machine.py:{line}"} if limit == 5 else set())
 
 
+def test_a_line_that_became_several_is_reported_with_all_of_them():
+    line = project(ACKNOWLEDGES, f"at = offset{NEXT}if at:{NEXT}    state.acknowledged[0] = at", spec=SMALL)
+    lines = load_spec(FILE).protocol_source.lines()
+    place = lines.behind("advance_high_watermark", [])
+    assert place.line == line
+    assert lines.change(place).endswith(f"{line} to {line + 2}")
+
+
 def test_a_renamed_variable_is_one_error():
     project()
     Path(FILE).write_text(Path(FILE).read_text(encoding="utf-8").replace("acknowledged", "acked"), encoding="utf-8")
@@ -157,6 +166,9 @@ def test_a_file_from_windows_is_the_same_machine(encoding):
     [
         (after("own.proposal.stands = False", "pass"), False),
         (("quorum = state.quorum\n", "quorum, min_insync = state.quorum, 5\n"), True),
+        (("change_isr(state: State, isr: set[Replica]", "change_isr(state, isr, min_insync=5"), True),
+        (("    # Invariants", "    lag, min_insync = 1, 5"), True),
+        (("    # Invariants", "    min_insync = LIMIT", "def number(", "LIMIT = 5\ndef number("), True),
     ],
 )
 def test_an_unedited_comparison_is_a_threshold_only_if_it_reads_an_edit(edit, is_threshold):

@@ -138,6 +138,14 @@ def test_a_misspelt_choice_is_noticed_in_a_handler():
         ("0 < len(state.log) - 1 < 3", True),
         ("state.done and state.first > 0 and state.first > 2", True),
         ("state.best is None or 0 < state.log[-1] < 2", False),
+        ("any(state.log[at] for at in range(4, len(state.log)))", True),
+        ("any(state.log[at] for at in range(len(state.log) - 5, -1, -1))", True),
+        ("any(at > 4 for at in range(len(state.log)))", True),
+        ("any(at == 4 for at in range(size))", True),
+        ("state.done and 0 < size < 10**30", True),
+        ("any(at > 4 for at, _ in enumerate(state.log))", True),
+        ("any(at > 0 and state.log[at - 1] for at in range(len(state.log)))", False),
+        ("any(at > 0 and state.log[at - 1] for at, _ in enumerate(state.log))", False),
     ],
 )
 def test_a_threshold_is_not_hidden_by_its_neighbours(condition, is_out_of_reach):

@@ -93,7 +93,7 @@ def test_turns_that_depend_on_each_other_need_bounds(body, tmp_path):
         *("s.n = sum(range(10**12))", "s.n = sorted(s.log)[0]", "s.flag = [x for x in s.log if x] == []"),
         "q = s.log\nfor k in range(99): q = s.queue if s.n == k % 3 else q",
         "for x in (y for y in s.log) if s.flag else None: pass",
-        "s.n = (None, 1).index(s.opt)",
+        *("s.n = (None, 1).index(s.opt)", "s.log = s.log.take(s.opt)", "s.log = s.log.drop(s.opt)"),
         *("_ = [iter(x + y for y in s.log) for x in (1, 2)]", "_ = [f for x in (1, 2) for f in [lambda: x]]"),
         *("xs = []\n@xs.append\ndef f(): pass", "s.flag = s.n.__class__ == int"),
         "for a in range(9000):\n    for b in range(9000): pass",

@@ -48,17 +48,23 @@ def _statement(owner: str, node: ast.stmt | ast.expr, parts: Sequence[ast.AST]) 
     text = " ".join((owner, type(node).__name__, *map(ast.dump, parts)))
     names = frozenset(each.id for each in inside if isinstance(each, ast.Name))
     binds = frozenset(each.id for each in inside if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store))
-    return _Statement(owner, text, range(node.lineno, last + 1), names, binds)
+    parameters = {each.arg for each in inside if isinstance(each, ast.arg)}
+    return _Statement(owner, text, range(node.lineno, last + 1), names, binds | parameters)
 
 
 class Lines:
     def __init__(self, path: Path, tree: ast.Module) -> None:
         self._file, self._own = str(path), list(_statements(tree.body))
+        functions = {each.name for each in ast.walk(tree) if isinstance(each, ast.FunctionDef)}
+        self._outside = {each.owner for each in self._own} - functions
         usual = list(_statements(ast.parse(ORIGINAL.read_bytes()).body))
         #: For each changed line of either file, the copy's statement. For a deleted one, that is the one before it.
         self._edits: dict[SourceLocation | None, _Statement] = {}
+        self._grown: list[range] = []  # lines that replace fewer statements, so that to quote one would mislead
         matcher = SequenceMatcher(None, [each.text for each in usual], [e.text for e in self._own], autojunk=False)
         for _, start, end, first, last in (each for each in matcher.get_opcodes() if each[0] != "equal"):
+            if 0 < end - start < last - first:
+                self._grown.append(range(self._own[first].lines.start, self._own[last - 1].lines.stop))
             for each in self._own[first:last]:
                 self._edits |= {SourceLocation(self._file, line): each for line in each.lines}
             for at, each in enumerate(usual[start:end], start=first):
@@ -89,16 +95,23 @@ class Lines:
         edit = [at for at, each in self._edits.items() if at and place.file == self._file and place.line in each.lines]
         code = [(at.file, at.source().partition("  #")[0]) for at in edit]
         old, new = (" ".join(text for file, text in code if file == one) for one in (str(ORIGINAL), self._file))
+        span = next((each for each in self._grown if place.line in each), range(0))
+        if old and len(span) > 1:
+            return f"replaces `{old}` with lines {span[0]} to {span[-1]}"
         if old:
             return f"replaces `{old}` with `{new}`" if new else f"deletes `{old}`"
         return f"adds `{new}`" if new else f"affects `{place.source()}`"
 
     def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
-        """Whether a line of these nested calls is edited, or reads what an edit defines."""
-        near = [each for each in self._own if any(line in each.lines for _, line, _ in calls)]
-        edits = (e in near or (e.owner == at.owner and e.binds & at.names) for e in self._edits.values() for at in near)
-        used = {name for each in near for name in each.names} - {each.owner for each in near}
-        return any(file != self._file for file, *_ in calls) or any(edits) or bool(self._used_by(used))
+        """Whether a line of these nested calls is edited, or reads what an edit defines, through any other names."""
+        found = new = {each for each in self._own if any(line in each.lines for _, line, _ in calls)}
+        callers = {each.owner for each in found}  # of these, only the lines that lead to the comparison count
+        while new:
+            names = {name for each in new for name in each.names} - callers
+            scopes = {each.owner for each in new} | self._outside
+            new = {e for e in self._own if e.owner in names or (e.owner in scopes and e.binds & names)} - found
+            found = found | new
+        return any(file != self._file for file, *_ in calls) or not found.isdisjoint(self._edits.values())
 
     def _used_by(self, names: set[str]) -> list[_Statement]:
         while not (found := [each for each in self._edits.values() if each.owner in names]):

@@ -54,6 +54,8 @@ _NO_KEY: Final = "uses a key that is not there", "Test it with `in` first, or wr
 _NO_INDEX: Final = "uses an index that is out of range", "Compare it with len(...) first"
 _UNSUPPORTED: Final = {
     "last": "Write items[-1]",
+    "take": "Write items[:n]",
+    "drop": "Write items[n:]",
     "copy": "Write copy_of(...), which also copies the entries",
     "members": "Loop over the set, or over its domain",
     "update": "Write |=",

@@ -12,6 +12,7 @@ from tidegauge.model.language._internal.containers import MapValue, SequenceValu
 from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.sets import SetValue, empty_set, full_set
 from tidegauge.model.language._internal.sizeless import is_symbolic
+from tidegauge.model.language._margins import compared
 from tidegauge.model.language._plain.files import VALUE_CLASSES
 from tidegauge.model.language._plain.items import (
     MISSING,
@@ -177,8 +178,8 @@ def _range(*given: Any) -> Any:
             over = t.node(t.Op.RANGE, Set(t.INTEGER), term_of(low), term_of(maximum(end, low + 1)))
             items = each_of(variables(over, None), lambda each: each < end)
         else:
-            possible = range(lift(low, t.INTEGER).low, lift(end, t.INTEGER).high)
-            items = each_of(items_of(possible), lambda each: both(low <= each, each < end))
+            first, past = compared(lift(low, t.INTEGER), "<", lift(end, t.INTEGER))  # the bounds may keep it empty
+            items = each_of(items_of(range(first.low, past.high)), lambda each: both(low <= each, each < end))
         return items if step == 1 else backwards(items)
 
     return Items("view", make)
