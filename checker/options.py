@@ -53,8 +53,8 @@ class Options:
     reduce_above: int = 1_000_000  # stored states; a smaller search is over before the proofs would be
     method: str | None = None  # `search`, `auto` or `quick`; by default the spec's
     _until: frozenset[str] = field(default=frozenset(), repr=False)  # the predicates that end a search once all are met
-    _needs_lengths: bool = field(default=False, repr=False)  # they are about to become expectations
     _origin: Mapping[str, Any] | None = field(default=None, compare=False, repr=False)  # for a checkpoint to record
+    _needs_lengths: bool = field(default=False, repr=False, kw_only=True)  # they are about to become expectations
 
     def __post_init__(self) -> None:
         if self.method not in (None, *METHODS):
