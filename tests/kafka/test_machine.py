@@ -131,8 +131,15 @@ def test_the_assumption_names_a_variable_that_survives_a_crash(is_reset):
 
 
 @pytest.mark.parametrize("limit", [1, 5])
-def test_a_threshold_beyond_the_bounds_is_not_exercised(limit):
-    line = project(ACKNOWLEDGES, f"if offset < {limit}: {ACKNOWLEDGES}", spec=SMALL)
+@pytest.mark.parametrize(
+    "start",
+    [
+        *("if offset < {}:", "if offset in range({}):", "if own.leader_epoch - {} not in own.epoch_cache:"),
+        *("own.log.truncate({});", "del own.log[offset + {} :];"),
+    ],
+)
+def test_a_threshold_beyond_the_bounds_is_not_exercised(start, limit):
+    line = project(ACKNOWLEDGES, f"{start.format(limit)} {ACKNOWLEDGES}", spec=SMALL)
     found = {each._threshold for each in out_of_reach(load_spec(FILE)).values()}
     assert found == ({f"machine.py:{line}"} if limit == 5 else set())
 

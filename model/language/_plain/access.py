@@ -11,7 +11,6 @@ from tidegauge.model.language._internal.containers import MapValue, RecordValue,
 from tidegauge.model.language._internal.draft import drafts
 from tidegauge.model.language._internal.sets import SetValue
 from tidegauge.model.language._internal.sizeless import is_symbolic
-from tidegauge.model.language._margins import compared
 from tidegauge.model.language._plain.files import VALUE_CLASSES
 from tidegauge.model.language._plain.functions import first_item
 from tidegauge.model.language._plain.items import Item, Items, backwards, entries_of, items_of, source_of
@@ -27,6 +26,7 @@ from tidegauge.model.language._plain.paths import (
     state_now,
     under,
 )
+from tidegauge.model.language._plain.thresholds import note_edges, note_threshold
 from tidegauge.model.language._plain.values import (
     Either,
     Opaque,
@@ -46,7 +46,6 @@ from tidegauge.model.language._plain.values import (
 from tidegauge.model.language._symbolic import terms as t
 from tidegauge.model.language._symbolic.scalars import term_of, wrap
 from tidegauge.model.language.domains import INT
-from tidegauge.model.language.expr import constant
 from tidegauge.model.language.quantifiers import maximum
 from tidegauge.model.language.scalars import Choice, Member, Scalarlike, none
 
@@ -121,6 +120,7 @@ def _entry(owner: Any, key: Any) -> Any:
     if is_concrete(key) or not isinstance(owner, dict | list | tuple):
         return owner[concrete(key)]
     keys = owner if isinstance(owner, dict) else range(-len(owner), len(owner))
+    note_edges(key, keys)
     return first_item([Item(owner[each], decided(equal(key, each))) for each in keys])
 
 
@@ -142,10 +142,9 @@ def _index(items: SequenceValue[Any], index: Any) -> Any:
 
 def _limit(items: SequenceValue[Any], limit: Any, default: Any) -> Any:
     """A limit of a slice, as a count from the start."""
-    if type(limit) is int and limit > 0 and not is_symbolic(items):
-        compared(constant(limit), "<", items.length.expr)  # a threshold, like `limit < len(items)`
     missing, number = split(limit)
     number = binary("Add", merged(missing, default, number), 0)
+    note_threshold(number, "<", items.length)
     return merged(number < 0, maximum(number + items.length, 0), number) if is_possible(number < 0) else number
 
 
@@ -266,6 +265,11 @@ def _add(items: Any, item: Any, /) -> None:
     add(stored(item, items._domain.element))
 
 
+def _truncate(items: SequenceValue[Any], to: Any) -> None:
+    note_threshold(to := binary("Add", to, 0), "<", items.length)
+    _changed(items).truncate(to)
+
+
 def _discard(members: SetValue, item: Any, /) -> None:
     if isinstance(item, Member) and decided(is_none(item)) is not True:
         _changed(members).remove(item)
@@ -295,6 +299,6 @@ _METHODS: Final[dict[Any, dict[str, Callable[..., Any]]]] = {
         "get": _get,
     },
     MapValue: {"pop": _pop},
-    SequenceValue: {"append": _add, "pop": _pop_element, "copy": copy_of},
+    SequenceValue: {"append": _add, "pop": _pop_element, "truncate": _truncate, "copy": copy_of},
     SetValue: {"add": _add, "discard": _discard, "remove": _remove, "copy": copy_of},
 }

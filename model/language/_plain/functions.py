@@ -182,7 +182,7 @@ def _range(*given: Any) -> Any:
             items = each_of(items_of(range(first.low, past.high)), lambda each: both(low <= each, each < end))
         return items if step == 1 else backwards(items)
 
-    return Items("view", make)
+    return Items("view", make, (low, end))
 
 
 def _iterator(values: Any, change: Callable[[list[Item]], list[Item]]) -> Items:

@@ -35,6 +35,7 @@ from tidegauge.model.language.scalars import Scalarlike, Truth, as_truth, none
 MOST_ITEMS: Final = 10_000
 MISSING: Final[Any] = object()
 USE_A_LIST: Final = "Make a list of it first, with list(...)"
+_Kind = Literal["list", "view", "iterator", "generator"]
 
 
 class Item(NamedTuple):
@@ -48,12 +49,11 @@ class Item(NamedTuple):
 
 
 class Items(Opaque):
-    """A list, a view or an iterator whose items depend on the state. `make` takes the site, as `items_of` does."""
+    """A list, a view or an iterator whose items depend on the state. `make` takes the site, as `items_of` does. A range
+    has its start and its end as `edges`."""
 
-    def __init__(
-        self, kind: Literal["list", "view", "iterator", "generator"], make: Callable[[Any], list[Item]]
-    ) -> None:
-        self.kind, self.make = kind, make
+    def __init__(self, kind: _Kind, make: Callable[[Any], list[Item]], edges: tuple[Any, ...] = ()) -> None:
+        self.kind, self.make, self.edges = kind, make, edges
         self.is_iterator = kind in ("iterator", "generator")
         self._unused_since = self.is_iterator and state_now()
 

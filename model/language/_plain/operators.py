@@ -12,10 +12,10 @@ from tidegauge.model.language._internal.containers import MapValue, RecordValue,
 from tidegauge.model.language._internal.draft import note_choice, symbolic_draft
 from tidegauge.model.language._internal.message_values import KindValue, MessageValue
 from tidegauge.model.language._internal.sets import SetValue, empty_set
-from tidegauge.model.language._margins import compared
 from tidegauge.model.language._plain.identity import RELATIONS
 from tidegauge.model.language._plain.items import Item, Items, as_list, expanded, has_any, items_of, mapped, quantify
 from tidegauge.model.language._plain.paths import DISABLED, both, decided, either, fail_if, negated, refuse, under
+from tidegauge.model.language._plain.thresholds import note_edges, note_threshold
 from tidegauge.model.language._plain.values import (
     STAGED,
     Either,
@@ -33,7 +33,6 @@ from tidegauge.model.language._plain.values import (
     split,
     stored,
 )
-from tidegauge.model.language.expr import constant
 from tidegauge.model.language.quantifiers import all_of
 from tidegauge.model.language.scalars import Member, Number, Scalarlike, Truth, none
 
@@ -137,9 +136,9 @@ def _is_list(value: object) -> bool:
 
 def compare(left: Any, name: str, operand: Callable[[], Any], *rest: Any) -> Any:
     right = operand()
-    if type(left) is type(right) is int and not symbolic_draft():  # a loop's index may have a threshold too
-        one, other = map(constant, (right, left) if name in ("Gt", "LtE") else (left, right))
-        compared(one, "==" if name in ("Eq", "NotEq") else "<", other)
+    if type(left) is type(right) is int:  # a loop's index may have a threshold too
+        one, other = (right, left) if name in ("Gt", "LtE") else (left, right)
+        note_threshold(one, "==" if name in ("Eq", "NotEq") else "<", other)
     if name in _POSITIVE:
         holds = negated(_TESTS[_POSITIVE[name]](left, right))
     else:
@@ -218,6 +217,7 @@ def contains(item: Any, items: Any) -> Any:
 
 @in_each_case
 def _contains(item: Any, items: Any) -> Any:
+    note_edges(item, items)
     if isinstance(items, str) or (is_concrete(items) and is_concrete(item) and isinstance(items, Collection)):
         return concrete(item) in items
     if isinstance(items, SetValue) and isinstance(item, Member | str) and decided(is_none(item)) is not True:

@@ -1,0 +1,34 @@
+"""The comparisons that an operation implies. For `_margins`, `x in range(5)` has the same threshold as `x < 5`."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from tidegauge.model.language._internal.containers import MapValue
+from tidegauge.model.language._internal.draft import symbolic_draft
+from tidegauge.model.language._margins import How, compared
+from tidegauge.model.language._plain.items import Items
+from tidegauge.model.language._plain.values import split
+from tidegauge.model.language.expr import constant
+from tidegauge.model.language.scalars import Number
+
+
+def note_threshold(left: Any, how: How, right: Any, operand: int = 0) -> None:
+    if not symbolic_draft() and all(type(each) is int or isinstance(each, Number) for each in (left, right)):
+        one, other = (constant(each) if type(each) is int else each.expr for each in (left, right))
+        compared(one, how, other, operand)
+
+
+def note_edges(item: Any, items: Any) -> None:
+    """Where `item in items` changes as the item grows."""
+    item, edges = split(item)[1], [*items.edges] if isinstance(items, Items) else []
+    if isinstance(items, range):
+        edges = [min(items[0], items[-1]), max(items[0], items[-1]) + 1] if items else []
+    elif isinstance(items, tuple | list | set | frozenset | dict):
+        numbers = {each for each in items if type(each) is int}
+        edges = sorted(numbers ^ {each + 1 for each in numbers})
+    elif isinstance(items, MapValue) and not symbolic_draft():
+        for key in items:
+            note_threshold(item, "==", key)
+    for operand, edge in enumerate(edges):
+        note_threshold(item, "<", edge, operand)
