@@ -35,6 +35,7 @@ from tidegauge.model.language._plain.items import (
 )
 from tidegauge.model.language._plain.operators import binary, equal, truth
 from tidegauge.model.language._plain.paths import both, fail_if, negated, refuse
+from tidegauge.model.language._plain.thresholds import note_reach
 from tidegauge.model.language._plain.values import (
     as_it_is,
     as_number,
@@ -167,7 +168,9 @@ def _sorted(values: Any, /, *, reverse: Any = False, key: Any = None) -> Any:
 def _range(*given: Any) -> Any:
     limits = [binary("Add", each, 0) for each in given]
     if all(map(_is_constant, limits)):
-        return range(*limits)
+        made = range(*limits)  # the bounds may keep it empty, or within its first stride
+        note_reach((made.stop - made.start) * (1 if made.step > 0 else -1), abs(made.step) + (abs(made.step) > 1))
+        return made
     start, stop, step = (0, *limits, 1) if len(limits) == 1 else (*limits, 1) if len(limits) == 2 else limits
     if (step := concrete(step)) not in (1, -1):
         refuse("a range that depends on the state has the step 1 or -1", "Skip the other numbers with `if`")

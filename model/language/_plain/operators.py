@@ -15,7 +15,7 @@ from tidegauge.model.language._internal.sets import SetValue, empty_set
 from tidegauge.model.language._plain.identity import RELATIONS
 from tidegauge.model.language._plain.items import Item, Items, as_list, expanded, has_any, items_of, mapped, quantify
 from tidegauge.model.language._plain.paths import DISABLED, both, decided, either, fail_if, negated, refuse, under
-from tidegauge.model.language._plain.thresholds import note_edges, note_threshold
+from tidegauge.model.language._plain.thresholds import note_edges, note_reach, note_threshold
 from tidegauge.model.language._plain.values import (
     STAGED,
     Either,
@@ -117,6 +117,8 @@ def _binary(name: str, left: Any, right: Any) -> Any:
     if name not in _OPERATORS:
         refuse("this operator is not supported in a function of the state", "Write it with !=, *, //, | or -")
     apply, pair = _OPERATORS[name], (left, right)
+    if name in ("FloorDiv", "Mod") and type(left) is type(right) is int:
+        note_reach(left, right)
     if is_number(left) and is_number(right):
         return apply(*pair) if name.startswith("Bit") else apply(*map(as_number, pair))
     if isinstance(left, SetValue) or isinstance(right, SetValue):

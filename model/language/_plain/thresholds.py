@@ -19,14 +19,20 @@ def note_threshold(left: Any, how: How, right: Any, operand: int = 0) -> None:
         compared(one, how, other, operand)
 
 
+def note_reach(number: int, limit: int) -> None:
+    """A Python number must reach this limit. It need not also fall short of it, since it may be a bound."""
+    for each in (number, min(number, limit - 1)):
+        note_threshold(each, "<", limit)
+
+
 def note_edges(item: Any, items: Any) -> None:
     """Where `item in items` changes as the item grows."""
     item, edges = split(item)[1], [*items.edges] if isinstance(items, Items) else []
     if isinstance(items, range):
-        edges = [min(items[0], items[-1]), max(items[0], items[-1]) + 1] if items else []
+        edges = [each + (items.step < 0) for each in (items.start, items.stop)]
     elif isinstance(items, tuple | list | set | frozenset | dict):
         numbers = {each for each in items if type(each) is int}
-        edges = sorted(numbers ^ {each + 1 for each in numbers})
+        edges = sorted(numbers ^ {each + 1 for each in numbers}, reverse=True)  # the top keeps its site as gaps close
     elif isinstance(items, MapValue) and not symbolic_draft():
         for key in items:
             note_threshold(item, "==", key)
