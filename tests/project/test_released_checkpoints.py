@@ -12,6 +12,7 @@ from checkpoint_identities import blamed, identity_of, named_in, write_released
 from command_line import tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker.explore._origin.spec_origin import as_begun
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.result import result_document
 from tidegauge.checker.run import check
@@ -129,9 +130,10 @@ def recorded_specs():
 
 @pytest.mark.parametrize(("name", "model", "packing", "steps"), list(recorded_specs()))
 def test_a_shipped_spec_keeps_its_model_or_names_the_correction(name, model, packing, steps):
-    today = identity_of(load_spec(name))
+    spec = load_spec(name)
+    write_released(Path("kept"), identity_of(spec) | {"model": model, "packing": packing}, steps)
+    today = identity_of(as_begun(spec, Path("kept")))
     if today["model"] == model:
         assert today["packing"] == packing
     else:
-        write_released(Path("kept"), today | {"model": model, "packing": packing}, steps)
         assert blamed(Path("kept"), today)[1]
