@@ -13,6 +13,7 @@ from tidegauge.checker.report._internal.suggestion import suggestion_lines
 from tidegauge.checker.report._proofs.caveats import idle_texts, learned_text
 from tidegauge.checker.report._proofs.induction import fitted, induction_document, induction_lines
 from tidegauge.checker.spec._internal.meaning import assuming, assumption_of, sizes_text, skipped
+from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.user_protocol import PROTOCOL
@@ -153,13 +154,18 @@ def _status(claim: Claim) -> str:
             return "liveness, which needs `tidegauge check`"
 
 
+def _is_only_liveness(found: Certification) -> bool:
+    is_untried = found.any_size and not (found.counterexample or found.obstacle or found.stopped)  # it had no goal
+    return bool(found.in_domains or is_untried) and {each.status for each in found.unproved} == {Status.LIVENESS}
+
+
 def _advice(found: Certification, width: int) -> Iterator[Line]:
     yield BLANK
     if any(each.status is Status.FALSE for each in found.invariants):
         advice = "There is a real counterexample. To see it in full:"
     elif _expected_violations(found):
         advice = "To see the counterexample that the spec expects:"
-    elif found.in_domains and all(each.status is Status.LIVENESS for each in found.unproved):
+    elif _is_only_liveness(found):
         advice = "Only liveness is open. To check it within bounds:"
     else:
         advice = "A failed proof is not a violation. To search for a real counterexample:"
@@ -187,8 +193,9 @@ def check_command(found: Certification) -> str:
     )
     words = ["tidegauge", "check", spec.name if is_shipped else str(spec.path)]
     written, is_custom = found.spec.written_source.bounds(), PROTOCOL in spec.model_document()
+    too_large = (*SIZES, *COUNTS) * _is_only_liveness(found)  # liveness needs every state in memory
     for name, value in spec.used_bounds().items() if found.search or found.searchable else ():
-        if value != written.get(name):
+        if value != written.get(name) and name not in too_large:
             words += ["--set", f"{name}={value}"] if is_custom else [option_of(name), str(value)]
     for name, rule in spec.changed_features.items():
         words += ["--set", f"{name}={rule}"]

@@ -64,13 +64,14 @@ def audited(text, size, theirs=None):
     return finite
 
 
-def certified(text, symbolic=None, **options):
+def certified(text, symbolic=None, diagnose=False, **options):
     """The whole proof, in the working directory. Only the Kafka model has a symbolic form, so one is supplied."""
     file = Path(f"own{len(list(Path().glob('own*.py')))}.py")
     file.write_text(_source(text), encoding="utf-8")
     form = staged(symbolic or text)
     names = [each.name for each in form.functions if each.role.value == "@invariant" and each.name != "Unselected"]
     spec = file.with_suffix(".toml")
-    spec.write_text(f'title = "t"\nprotocol = "{file}:tiny"\ninvariants = {names}\n', encoding="utf-8")
+    selected = f"invariants = {names}\n" + 'progress = ["Live"]' * ("always_reachable live" in text)
+    spec.write_text(f'title = "t"\nprotocol = "{file}:tiny"\n{selected}\n', encoding="utf-8")
     with mock.patch.object(all_sizes, "symbolic_form", return_value=(form, {"log_size": 1})):
-        return all_sizes.certify_all_sizes(load_spec(spec), Options(**{"cache": False} | options), diagnose=False)
+        return all_sizes.certify_all_sizes(load_spec(spec), Options(**{"cache": False} | options), diagnose=diagnose)

@@ -74,8 +74,8 @@ def certify_all_sizes(
             first, scope = attempt.small[0], Scope.of_any(lifted, found.spec)
             small = updated(found, attempt.protocol, first, [Inductive.of(*attempt.small, found.spec)])
             found = _for_all_sizes(small, (), attempt.failures)
-            mark = "✓" if small.in_domains and all(e.status is Status.LIVENESS for e in small.unproved) else "✗"
-            tell_plan(observer, f"{mark} Proof at small bounds\n… Proof for all sizes")
+            is_safe = small.in_domains and all(each.status is Status.LIVENESS for each in small.unproved)
+            tell_plan(observer, f"{'✓' if is_safe else '✗'} Proof at small bounds\n… Proof for all sizes")
             list(attempt.failed_steps())
             proofs = [Inductive.for_all_sizes(attempt.certificate, found.spec)] if attempt.certificate else []
             verdicts = (judged(scope, each, proofs) for proof in proofs for each in proof.goals)
@@ -85,7 +85,7 @@ def certify_all_sizes(
         inquiry = for_proof(found.spec, options, clock) if diagnose else None
         if inquiry and found.is_proved:
             found = with_actions(found, inquiry)
-        elif inquiry and not small.is_proved and {*inquiry.protocol.invariant_names} - {*holding}:
+        elif inquiry and not is_safe:
             found = found if attempt.lacks_lemmas else diagnosed(found, inquiry, first)
             found = found if is_hopeless(found) else with_refutations(found, inquiry.pursue(REFUTE))
     except KeyboardInterrupt as interruption:
