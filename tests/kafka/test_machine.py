@@ -78,7 +78,9 @@ def test_update_writes_an_expectation_that_was_a_default():
     project(*COMMIT_BELOW_MIN_ISR, spec=SMALL)
     early = tidegauge("gate", "mine", "--invariant=Durability", "--workers=1")
     assert (early.code, "shorter" in early.unwrapped) == (1, True)
-    tidegauge("gate", "mine", "--update", "--yes", "--invariant=Durability", "--workers=1")
+    update = ("gate", "mine", "--update", "--yes", "--invariant=Durability", "--workers=1")
+    assert "shortest lengths are written" in tidegauge(*update, "--max-states=20").unwrapped
+    tidegauge(*update)
     assert load_spec(FILE).expect["Durability"].steps == 5
     assert tidegauge("gate", "mine", "--invariant=Durability", "--workers=1").code == 0
 
