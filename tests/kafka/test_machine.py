@@ -174,6 +174,7 @@ def test_a_file_from_windows_is_the_same_machine(encoding):
     ("edit", "is_threshold"),
     [
         (after("own.proposal.stands = False", "pass"), False),
+        ((f"state.quorum.eligible.discard(replica){NEXT}require(", "require("), False),
         (("quorum = state.quorum\n", "quorum, min_insync = state.quorum, 5\n"), True),
         (("change_isr(state: State, isr: set[Replica]", "change_isr(state, isr, min_insync=5"), True),
         (("    # Invariants", "    lag, min_insync = 1, 5"), True),

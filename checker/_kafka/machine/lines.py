@@ -111,7 +111,8 @@ class Lines:
             scopes = {each.owner for each in new} | self._outside
             new = {e for e in self._own if e.owner in names or (e.owner in scopes and e.binds & names)} - found
             found = found | new
-        return any(file != self._file for file, *_ in calls) or not found.isdisjoint(self._edits.values())
+        places = (SourceLocation(self._file, each.lines.start) for each in found)
+        return any(file != self._file for file, *_ in calls) or any(map(self.is_edited, places))
 
     def _used_by(self, names: set[str]) -> list[_Statement]:
         while not (found := [each for each in self._edits.values() if each.owner in names]):
