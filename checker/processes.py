@@ -52,6 +52,7 @@ def available_cores() -> int:
 
 def processes_for(pieces: int, limit: int | None = None) -> int:
     """The number of processes to use for this many pieces of work."""
+    limit = 1 if multiprocessing.current_process().daemon else limit  # a worker may have no children
     return min(pieces, available_cores(), limit or _default_processes())
 
 

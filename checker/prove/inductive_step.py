@@ -12,7 +12,7 @@ from functools import cached_property, lru_cache
 from typing import Final, Self, TypeAlias
 
 from tidegauge.checker.limits import Lookout, limited, resident_memory
-from tidegauge.checker.processes import Team
+from tidegauge.checker.processes import Team, processes_for
 from tidegauge.checker.prove.answers import Proved, Refuted
 from tidegauge.checker.prove.circuit import Literal, TooWide
 from tidegauge.checker.prove.sat import Hypothesis, SatSolver
@@ -105,7 +105,7 @@ class StepPool:
 
     def __init__(self, problem: Problem, workers: int, *, now: Symbolic | None = None) -> None:
         self._local = _Checker(problem, now)
-        self._workers = min(workers, len(problem.steps))
+        self._workers = processes_for(len(problem.steps), workers)
         self._team = Team(_check_in_worker, float("inf"))
         self._asked: dict[_Question, int] = {}
         self._answers: dict[int, Failures] = {}

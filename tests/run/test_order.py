@@ -17,6 +17,8 @@ from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec.search import Candidate
+from tidegauge.checker.suite.gate import load_all, run_gate
 from tidegauge.checker.verdict import Verdict
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -95,3 +97,22 @@ def test_a_second_worker_proves_recovery_with_the_same_result(monkeypatch):
     monkeypatch.setattr(with_recovery, "processes_for", int)
     monkeypatch.delattr(with_recovery, "_decided")
     assert check(spec, replace(DEFAULTS, cache=False, workers=2)).invariants == alone
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("method", ["auto", "all-sizes"])
+def test_a_gate_takes_options_with_several_workers(method):
+    Path("own.toml").write_text(
+        f"""title = "Own"
+extends = "strong/policy-kip-279"
+method = "{method}"
+invariants = ["Agreement"]
+progress = ["Recoverability"]
+bounds = {{ replicas = 2 }}
+expect = {{ Agreement = "holds", Recoverability = "holds" }}
+"""
+    )
+    loaded = load_all([Candidate("own", Path("own.toml"))])
+    (found,) = run_gate(loaded, replace(DEFAULTS, cache=False, workers=2)).specs
+    assert found.outcome, found.findings
+    assert [each.verdict for each in found.outcome.invariants] == [Verdict.HOLDS] * 2

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 from tidegauge.checker.limits import Lookout, limited, resident_memory, room_for_depth
 from tidegauge.checker.observer import Observer
-from tidegauge.checker.processes import WorkResult, side_by_side
+from tidegauge.checker.processes import WorkResult, processes_for, side_by_side
 from tidegauge.checker.prove._all_sizes import formulas as f
 from tidegauge.checker.prove._all_sizes.finite import Circuits, Finite
 from tidegauge.checker.prove._all_sizes.formulas import Formula
@@ -202,7 +202,8 @@ class Induction:
         tries them last, so their number does not change the result."""
         tasks, size = [self._task(step, step in starts) for step in steps], ceil(len(steps) / _BATCHES)
         batches = [tasks[at : at + size] for at in range(0, len(tasks), size)]
-        is_shared = min(workers, len(batches)) > 1 and not self._on_refuted and _can_send(self._setting.small[1])
+        can_share = not self._on_refuted and _can_send(self._setting.small[1])
+        is_shared = can_share and processes_for(len(batches), workers) > 1
         leading = self._from_workers(batches, observer, workers) if is_shared else {}
         left = [at for at in range(len(tasks)) if at % size >= leading.get(at // size, 0)]
         for done, task in enumerate(tasks[: max(left, default=-1) + 1]):
