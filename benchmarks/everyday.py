@@ -5,6 +5,7 @@
 A series starts with an empty cache, and its commands share that cache. Each has one worker, and its result is checked.
 The two installations take turns several times a second, since a shared machine's speed drifts. CHECKOUT needs a .venv.
 The series `recovery`, `again`, `assess` and `readme` run only when named. `readme` has two workers and gives wall time.
+It has the commands of the README of 0.5.0, so that both installations can run them.
 """
 
 from __future__ import annotations
