@@ -193,8 +193,8 @@ def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahea
     """Find the lines where the lookups continue, and prefetch the states that they point to. If the home lines have not
     been prefetched yet, this does so, `ahead` candidates in advance.
 
-    Such a line is the first one, from the home line on, that has the candidate's tag or an empty slot. It stays right
-    while the batch is stored: slots are filled once and never emptied. A candidate whose tag is not there is given
+    Such a line is the home line, or the next one if that is full and lacks the candidate's tag. It stays right while
+    the batch is stored: slots are filled once and never emptied. A candidate whose tag is not in its home line is given
     row 0, so as to need no branch.
     """
     for i in range(min(ahead, size)):
@@ -205,17 +205,17 @@ def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahea
         hashed = read(batch.hashes, i)
         line = hashed >> table.shift
         found = compare(table.slots, line, hashed)
-        while found == EMPTY:
-            line = _after(table, line)
-            found = compare(table.slots, line, hashed)
         tags = found & _BYTE
         tagged = np.uint64(tags != EMPTY)
         slot = read(table.slots, line * _SLOTS + lowest(tags | _LAST_SLOT))
         row = (slot & INDEX & (EMPTY - tagged)) - tagged
+        line = line + np.uint64(found == EMPTY) & table.last
+        prefetch(table.slots, line * _SLOTS)  # to read it now would wait for memory
         write(batch.lines, i, line)
         write(batch.rows, i, row)
         write(batch.tagged, i, tagged)
         prefetch(rows.words, row * np.uint64(len(width)))
+        prefetch(rows.words, (row + ONE) * np.uint64(len(width)) - ONE)  # a row may span two lines
 
 
 @part
