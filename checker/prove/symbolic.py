@@ -6,13 +6,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import reduce
 from itertools import compress, count
-from operator import ne
+from operator import ne, or_
 from typing import Any, assert_never
 
 from tidegauge.checker.prove.circuit import FALSE, TRUE, Circuit, Integer, Literal, TooWide, constant, zero_or_one
 from tidegauge.checker.prove.normal_form import normal_form
 from tidegauge.model.language.domains import BOOL
-from tidegauge.model.language.expr import Expr, Op
+from tidegauge.model.language.expr import Expr, Op, walk
 from tidegauge.model.language.protocol import Cell, Update
 
 
@@ -44,7 +44,7 @@ class Symbolic:
         self.values = values
         self._parent = parent
         self._changed = sum(1 << number for number in self.differing(parent)) if parent else 0
-        self._reads: dict[Expr, int] = parent._reads if parent else {}
+        self._reads: dict[Expr, int] = parent._reads if parent else {}  # of each node, one bit a cell
         self._memo: dict[Expr, Any] = {}  # a literal for a condition, an integer for anything else
 
     @contextmanager
@@ -97,22 +97,22 @@ class Symbolic:
 
     def _lowered(self, root: Expr) -> Any:
         """A loop, because reading from a long sequence nests deeper than Python's stack."""
-        memo, parent, stack = self._memo, self._parent, [root]
+        memo, parent, reads = self._memo, self._parent, self._reads
         if root in memo:
             return memo[root]
-        if parent:
-            self._note_reads(root)
-        while stack:
-            node = stack.pop()
-            if node in memo:
-                continue
-            if parent and not self._reads[node] & self._changed:
-                memo[node] = parent._last_to_change(self._reads[node])._lowered(node)
-            elif missing := [arg for arg in node.args if arg not in memo]:
-                stack.append(node)
-                stack.extend(reversed(missing))
+        for node in walk([root], _known=reads) if parent and root not in reads else ():
+            reads[node] = 1 << node.value if node.op is Op.READ else reduce(or_, map(reads.__getitem__, node.args), 0)
+        stack = [(root, iter([root]))]
+        while root not in memo:
+            for arg in stack[-1][1]:
+                if arg not in memo:
+                    if not parent or reads[arg] & self._changed:
+                        stack.append((arg, iter(arg.args)))
+                        break
+                    memo[arg] = parent._memo.get(arg) or parent._last_to_change(reads[arg])._lowered(arg)
             else:
-                memo[node] = self._operation(node, [memo[arg] for arg in node.args])
+                if (node := stack.pop()[0]) not in memo:
+                    memo[node] = self._operation(node, [*map(memo.__getitem__, node.args)])
         return memo[root]
 
     def _last_to_change(self, cells: int) -> Symbolic:
@@ -120,21 +120,6 @@ class Symbolic:
         while state._parent and not state._changed & cells:
             state = state._parent
         return state
-
-    def _note_reads(self, root: Expr) -> None:
-        """Record for each node below `root` the cells that it reads, one bit a cell."""
-        reads, stack = self._reads, [root]
-        while stack:
-            node = stack.pop()
-            if node in reads:
-                continue
-            if missing := [arg for arg in node.args if arg not in reads]:
-                stack += (node, *missing)
-                continue
-            bits = 1 << node.value if node.op is Op.READ else 0
-            for arg in node.args:
-                bits |= reads[arg]
-            reads[node] = bits
 
     def _operation(self, expr: Expr, args: list[Any]) -> Literal | Integer:
         circuit = self.circuit

@@ -87,14 +87,9 @@ _nodes: WeakValueDictionary[_NodeKey, Expr] = WeakValueDictionary()
 
 @_remembered
 def _node(op: Op, args: tuple[Expr, ...], value: int, sort: str, low: int, high: int) -> Expr:
-    key = (op, args, value, sort, low, high)
-    known = _nodes.get(key)
-    if known is not None:
-        return known
     node = Expr()
-    node.op, node.args, node.value, node.sort, node.low, node.high = key
-    _nodes[key] = node
-    return node
+    node.op, node.args, node.value, node.sort, node.low, node.high = key = op, args, value, sort, low, high
+    return _nodes.setdefault(key, node)
 
 
 @_remembered
@@ -278,19 +273,20 @@ def forget() -> None:
         constructor.cache_clear()
 
 
-def walk(roots: Iterable[Expr]) -> Iterator[Expr]:
-    """Every node below the roots once, arguments before the nodes that use them."""
-    seen: set[Expr] = set()
+def walk(roots: Iterable[Expr], *, _known: dict[Expr, Any] | None = None) -> Iterator[Expr]:
+    """Every node below the roots once, arguments before the nodes that use them. It passes over those that are
+    `_known`, a table in which the caller enters each node that it gets."""
+    seen = {} if _known is None else _known
     stack: list[tuple[Expr | None, Iterator[Expr]]] = [(None, iter(list(roots)))]
     while stack:
         for arg in stack[-1][1]:
             if arg not in seen:
-                seen.add(arg)
                 stack.append((arg, iter(arg.args)))
                 break
         else:
             if (node := stack.pop()[0]) is not None:
                 yield node
+                seen.setdefault(node)
 
 
 def shifted(roots: Iterable[Expr], by: int) -> dict[Expr, Expr]:

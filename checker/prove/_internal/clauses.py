@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Sequence
+from operator import neg
 
 from tidegauge.checker.prove.circuit import AND, IF, Circuit, Integer, Literal
 from tidegauge.model.language.protocol import State
@@ -55,18 +56,18 @@ def implied(circuit: Circuit, roots: Iterable[Literal], done: set[Literal]) -> l
         if (literal := stack.pop()) in done:
             continue
         done.add(literal)
-        kind, *args = circuit.gates[abs(literal)]
-        if kind == IF:
-            condition, then, otherwise = args if literal > 0 else (args[0], -args[1], -args[2])
+        gate = circuit.gates[abs(literal)]
+        if gate[0] == IF:
+            condition, then, otherwise = gate[1:] if literal > 0 else (gate[1], -gate[2], -gate[3])
             clauses += (-literal, -condition, then), (-literal, condition, otherwise), (-literal, then, otherwise)
             stack += condition, -condition, then, otherwise
         elif literal > 0:
-            clauses += [(-literal, arg) for arg in args]
-            stack += args
-        elif kind == AND:
-            opposites = [-arg for arg in args]
-            clauses.append((-literal, *opposites))
-            stack += opposites
+            for arg in gate[1:]:
+                clauses.append((-literal, arg))
+                stack.append(arg)
+        elif gate[0] == AND:
+            clauses.append(clause := (-literal, *map(neg, gate[1:])))
+            stack += clause[1:]
         else:  # an input always implies its argument
             stack.append(-literal)
     return clauses
