@@ -5,6 +5,7 @@ import re
 import runpy
 import textwrap
 from itertools import product
+from typing import NamedTuple
 
 import numpy as np
 import pytest
@@ -66,6 +67,11 @@ def test_conversions_and_memory(written, kind):
         assert array.tolist() == [9, expected, 9]
 
 
+class Pair(NamedTuple):
+    x: int
+    y: int
+
+
 @part
 def ordered(a, b):
     if a > b:
@@ -88,10 +94,11 @@ def ordered(a, b):
         "if a < 0:\n  return 1\nelif a and b or b > 2:\n  x = 2\nelse:\n  x = 3\nreturn x",
         "return (a or b) and (b - 1 and a - 1 or 7)",
         "pair = ordered(a, b)\nreturn 100 * pair[0] + 10 * ordered(b, 2)[1] + a + len(pair)",
+        "old = Pair(a, b)\nnew = old._replace(y=a * b)\nreturn 10000 * new.x + 100 * new.y + old.y",
     ],
 )
 def test_control_flow(written, body, level):
-    function = written(body, ordered=ordered)
+    function = written(body, ordered=ordered, Pair=Pair)
     compiled = native(function, 0, 0, level=level)
     for a, b in product(range(-3, 8), repeat=2):
         assert compiled(a, b) == function(a, b) % 2**64, (a, b)
@@ -120,6 +127,7 @@ def test_effects_happen_as_often_and_in_the_same_order(written):
         *(f"return {each}" for each in ("a.real", "missing", "f(a, b)", "pow(a, b)", "min(a, b, c)", "(a, b)[c]")),
         *(f"return {each}" for each in (2**64, "plain(a, b, c)", "ordered(a)", "ordered(a, b=b)", "(a,) + (b,)")),
         *(f"for i in {each}: pass" for each in ("a", "range(a, b, c)", "range(a, b, -1)", "range(a, np.uint64(b))")),
+        *(f"return {each}.x" for each in ("a._replace(x=b)", "Pair(a, b)._replace(z=b)", "Pair(a, b)._replace(**a)")),
         "a = np.uint64(b)",
         "a, b = a, b, c",
         "assert a",
@@ -134,7 +142,7 @@ def test_effects_happen_as_often_and_in_the_same_order(written):
 def test_refused_with_file_and_line(written, body):
     line = 3 if "\nreturn" in body else 2
     with pytest.raises(TypeError, match=re.escape(f"kernel.py:{line}:")):
-        text_of({written(body, ordered=ordered, plain=in_python): (0, 0)})
+        text_of({written(body, ordered=ordered, Pair=Pair, plain=in_python): (0, 0)})
 
 
 def test_the_released_names_need_no_numba(written):

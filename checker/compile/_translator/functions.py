@@ -305,6 +305,9 @@ class _Frame:
                     self.jump(after)
                 self.enter(after)
                 return self.load(after)
+            case ast.Call(ast.Attribute(base, "_replace"), [], [ast.keyword(str(name), value)]):
+                if name in getattr(owner := self.evaluate(base), "_fields", ()):
+                    return owner._replace(**{name: self.evaluate(value)})
             case ast.Call(callee, arguments, []):
                 return self.call(self.evaluate(callee), [self.evaluate(each) for each in arguments])
         raise TypeError(f"kernels do not support `{ast.unparse(node)}`")

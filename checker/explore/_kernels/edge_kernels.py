@@ -23,34 +23,21 @@ from tidegauge.checker.explore._kernels.intrinsics import (
     write_32,
 )
 from tidegauge.checker.explore._kernels.kernels import (
+    AHEAD,
     EMPTY,
     INDEX,
-    NONE,
     ONE,
     are_equal,
-    ask_for_home,
+    as_candidates,
     canonicalise,
     examples,
     find_state,
-    hash_of,
     prefetch_rows,
 )
 from tidegauge.checker.explore.core.arrays import Choice, Links, Ways
 
 _EIGHT: Final = 8  # bytes of a word
 _read_8, _write_8 = memory(8)
-
-
-@part
-def _ask(functions: Any, table: Any, batch: Any, size: Any) -> None:
-    """Canonicalise and hash the successors of a batch, and prefetch their home lines."""
-    width, words = functions.width, np.uint64(len(functions.width))
-    canonicalise(functions, batch, size)
-    for i in range(size):
-        candidate = np.uint64(i)
-        hashed = hash_of(batch.words, candidate * words, width)
-        write(batch.hashes, candidate, hashed)
-        ask_for_home(table, hashed)
 
 
 @part
@@ -84,8 +71,8 @@ def find_edges(
                 write_32(batch.parents, np.uint64(size + i), first)
             size += more
             first += 1
-        _ask(functions, table, batch, size)
-        prefetch_rows(table, rows, batch, size, width, NONE)
+        canonicalise(functions, batch, size)
+        prefetch_rows(table, rows, as_candidates(batch, batch.words, size, width), size, width, AHEAD)
         for i in range(size):
             candidate, place = np.uint64(i), np.uint64(done)
             parent = np.uint64(read_32(batch.parents, candidate))

@@ -73,6 +73,8 @@ _BYTE: Final = np.uint64(2**8 - 1)
 _LAST_SLOT: Final = np.uint64(2**7)
 _RECENT: Final = np.uint64(64 - RECENT_BITS)
 NONE: Final = np.int64(0)
+AHEAD: Final = np.int64(32)  # states ahead of the one that is looked up or entered, whose home line is prefetched
+SOON: Final = np.uint64(24)  # words ahead in buckets and the frontier: another thread may have had that memory last
 # Odd numbers without a pattern: the fractions of the golden ratio, of the square root of 3 and of the square root of 5.
 _SEED: Final = np.uint64(0x9E3779B97F4A7C15)
 _MIX: Final = np.uint64(0xBB67AE8584CAA73B)
@@ -169,20 +171,35 @@ def _generate(functions: Any, table: Any, batch: Any, count: Any) -> Any:
 
 
 @part
-def _fill(functions: Any, rows: Any, batch: Any, count: Any, cursor: Any, end: Any, most: Any) -> Any:
-    """Add to `count` successors those of the rows from the cursor on, until there are `most`; the row expanded last may
-    add more. Returns their number, the next row to expand, and -1 or the faulty step in that row."""
-    size_of_state = len(functions.width) * 8
-    while cursor < end and count < most:
-        state, successors = rows.words + cursor * size_of_state, batch.words + count * size_of_state
-        more = call_expand(functions.expand, state, successors, batch.steps + count * 2)
+def fill(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: Any, most: Any) -> Any:
+    """Add to `count` successors those of the states from `first` on, until there are `most`; the last state may add
+    more. Without `expand` each state is its own successor.
+
+    Returns how many there are, the next state to expand, and -1 or the faulty step in that state.
+    """
+    width, more = functions.width, 1
+    while first < end and count < most:
+        state, place = states + first * len(width) * 8, batch.words + count * len(width) * 8
+        prefetch(state, SOON)
+        if functions.expand == 0:
+            copy_state(state, EMPTY, place, EMPTY, width)
+        else:
+            more = call_expand(functions.expand, state, place, batch.steps + count * 2)
         if more < 0:
-            return count, cursor, -more - 1
+            return count, first, -more - 1
         for i in range(more):
-            write_32(batch.parents, count + i, cursor)
+            write_32(batch.parents, count + i, first)
         count += more
-        cursor += 1
-    return count, cursor, -1
+        first += 1
+    return count, first, -1
+
+
+@part
+def as_candidates(batch: Any, words: Any, count: Any, width: Any) -> Any:
+    """The batch with this many states at an address as its candidates."""
+    for i in range(count):
+        write(batch.hashes, i, hash_of(words, np.uint64(i * len(width)), width))
+    return batch._replace(words=words)
 
 
 # From candidates to new states
@@ -333,7 +350,7 @@ def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most:
     while given > 0 or cursor < end:
         if np.int64(read(tally.registers, COUNT)) + batch.longest > table.most:
             return CROWDED
-        place, cursor, faulty = _fill(functions, rows, batch, given, cursor, end, most)
+        place, cursor, faulty = fill(functions, rows.words, batch, given, cursor, end, most)
         size = _generate(functions, table, batch, place)
         if not _settle(functions, table, rows, batch, size, place, tally):
             return FULL

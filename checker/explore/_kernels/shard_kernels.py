@@ -16,8 +16,6 @@ import numpy as np
 
 from tidegauge.checker.compile._translator.functions import kernel, part
 from tidegauge.checker.explore._kernels.intrinsics import (
-    call_expand,
-    prefetch,
     prefetch_to_write,
     read,
     read_16,
@@ -27,22 +25,25 @@ from tidegauge.checker.explore._kernels.intrinsics import (
     write_32,
 )
 from tidegauge.checker.explore._kernels.kernels import (
+    AHEAD,
     EMPTY,
     HALF,
     INDEX,
-    NONE,
     ONE,
+    SOON,
+    as_candidates,
     ask_for_home,
     canonicalise,
     copy_state,
     count_steps,
     enter_state,
+    fill,
     hash_of,
     judge_states,
     keep_new,
     seen_recently,
 )
-from tidegauge.checker.explore.core.arrays import COUNT, CURSOR, FAULTY, NO_PARENT, Batch
+from tidegauge.checker.explore.core.arrays import COUNT, CURSOR, FAULTY, NO_PARENT
 
 _LAST_OF_ALL: Final = np.uint32(NO_PARENT)
 # Where an origin has the step and the shard, above the parent.
@@ -58,12 +59,6 @@ _NEW_COUNT: Final = np.uint64(4)
 _NEW: Final = np.uint64(5)
 _FIELDS: Final = np.uint64(6)
 _HALF_WORD: Final = np.uint64(4)  # bytes of a response
-
-_AHEAD: Final = np.int64(32)
-"""How many states ahead of the one that is looked up, or entered into a table, its home line is prefetched."""
-
-_SOON: Final = np.uint64(24)
-"""How many words ahead buckets and the frontier are prefetched: another thread may have had that memory last."""
 
 
 @part
@@ -81,7 +76,7 @@ def _post(functions: Any, batch: Any, outbox: Any, size: Any, fullest: Any, coun
         place = read(outbox.filled, owner)
         target = (owner * outbox.room + place) * words
         copy_state(batch.words, start, outbox.words, target, width)
-        prefetch_to_write(outbox.words, target + _SOON)
+        prefetch_to_write(outbox.words, target + SOON)
         parent = np.uint64(before) + np.uint64(read_32(batch.parents, i))
         write(outbox.origins, last, parent | np.uint64(read_16(batch.steps, i)) << _STEP | owner << _OWNER)
         new = ONE - np.uint64(seen_recently(batch, hashed, start, width))
@@ -89,32 +84,6 @@ def _post(functions: Any, batch: Any, outbox: Any, size: Any, fullest: Any, coun
         fullest = max(fullest, place + new)
         last += new
     return np.int64(last), fullest
-
-
-@part
-def _successors(functions: Any, frontier: Any, batch: Any, first: Any, end: Any, most: Any) -> Any:
-    """Fill the batch with the successors of states from `first` on until there are `most`; the last state may add more.
-    Without `expand` each state is its own successor.
-
-    Returns how many there are, the next state to expand, and -1 or the faulty step in that state.
-    """
-    width, count, faulty = functions.width, NONE, -1
-    while first < end and count < most:
-        state, place = frontier + first * len(width) * 8, batch.words + count * len(width) * 8
-        prefetch(frontier, np.uint64(first * len(width)) + _SOON)
-        if functions.expand != 0:
-            more = call_expand(functions.expand, state, place, batch.steps + count * 2)
-        else:
-            copy_state(state, EMPTY, place, EMPTY, width)
-            more = 1
-        if more < 0:
-            faulty = -more - 1
-            break
-        for i in range(more):
-            write_32(batch.parents, count + i, first)
-        count += more
-        first += 1
-    return count, first, faulty
 
 
 @kernel
@@ -130,7 +99,7 @@ def expand(
     for shard in range(outbox.shards):
         fullest = max(fullest, read(outbox.filled, shard))
     while first < end and faulty < 0 and size < outbox.most and fullest + np.uint64(batch.longest) <= outbox.room:
-        count, first, faulty = _successors(functions, frontier, batch, first, end, most)
+        count, first, faulty = fill(functions, frontier, batch, 0, first, end, most)
         canonicalise(functions, batch, count)
         size, fullest = _post(functions, batch, outbox, size, fullest, count, before)
         count_steps(batch, count, tally)
@@ -141,35 +110,15 @@ def expand(
 
 
 @part
-def _candidates(batch: Any, words: Any, given: Any, width: Any) -> Any:
-    """This many states at an address as the candidates of a batch."""
-    for i in range(given):
-        write(batch.hashes, i, hash_of(words, np.uint64(i * len(width)), width))
-    return Batch(
-        batch.steps,
-        words,
-        batch.parents,
-        batch.places,
-        batch.hashes,
-        batch.lines,
-        batch.rows,
-        batch.tagged,
-        batch.fresh,
-        batch.recent,
-        batch.longest,
-    )
-
-
-@part
 def _insert(functions: Any, table: Any, rows: Any, batch: Any, bucket: Any, news: Any, most: Any, tally: Any) -> Any:
     """Keep what is new in one of the buckets; returns how many states that are. `news` is where their places go."""
     width, listed = functions.width, EMPTY
     words, place, end = np.int64(read(bucket, EMPTY)), np.int64(read(bucket, _FIRST)), np.int64(read(bucket, _END))
     while place < end:
         given = min(most, end - place)
-        candidates = _candidates(batch, words + place * len(width) * 8, given, width)
+        candidates = as_candidates(batch, words + place * len(width) * 8, given, width)
         first = read(tally.registers, COUNT)
-        keep_new(table, rows, candidates, given, width, _AHEAD, tally)
+        keep_new(table, rows, candidates, given, width, AHEAD, tally)
         last = read(tally.registers, COUNT)
         judge_states(functions, rows, first, last, tally)
         for i in range(last - first):
@@ -237,6 +186,6 @@ def index(functions: Any, table: Any, words: Any, first: Any, end: Any) -> Any:
     width, size = functions.width, np.uint64(len(functions.width))
     for i in range(first, end):
         row = np.uint64(i)
-        ask_for_home(table, hash_of(words, min(row + np.uint64(_AHEAD), np.uint64(end) - ONE) * size, width))
+        ask_for_home(table, hash_of(words, min(row + np.uint64(AHEAD), np.uint64(end) - ONE) * size, width))
         enter_state(table, (hash_of(words, row * size, width) & ~INDEX) | (row + ONE), EMPTY, table.last + ONE)
     return 0
