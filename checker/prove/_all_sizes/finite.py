@@ -174,11 +174,10 @@ class Finite(Circuits):
         if theirs:
             pairs = zip(self._values(ours.after), self.now.after(theirs.updates).values, strict=True)
             same += [make.implies(guard, make.equal(a, b)) for a, b in pairs if a != b]
-        is_sound = [
-            self(ours.has_no_error),
-            make.implies(guard, self(self.system.in_domains(ours.after, self._numbers))),
-        ]
-        return solver.prove(make.all_of(same), is_sound) == Proved()
+        if solver.prove(claim := make.all_of(same)) == Proved():  # usual, and the assumptions take long to state
+            return True
+        in_domains = make.implies(guard, self(self.system.in_domains(ours.after, self._numbers)))
+        return solver.prove(claim, [self(ours.has_no_error), in_domains]) == Proved()
 
     def _instances(self, step: Step) -> Iterator[tuple[tuple[int, ...], Step]]:
         choices: list[Sequence[int]] = []

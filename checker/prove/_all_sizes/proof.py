@@ -126,8 +126,9 @@ class _Goals:
 class _Prover:
     """What consecutive questions share. `premises` are those that each claim has needed."""
 
-    def __init__(self, setting: _Setting, finite: Circuits, context: Context) -> None:
-        self.claims, self.in_domains, self.finite, self.context = setting.claims, setting.in_domains, finite, context
+    def __init__(self, setting: _Setting, context: Context) -> None:
+        self.claims, self.in_domains, self.context = setting.claims, setting.in_domains, context
+        self.finite = Circuits(*setting.small)  # the audit's would depend on what the cache had
         self.symmetry = Symmetry(setting.scalarsets, [self.in_domains, *self.claims.values()])
         self.premises: dict[str, set[Formula]] = {}
 
@@ -143,7 +144,7 @@ class _Prover:
 
 def _leading(setting: _Setting, batch: Sequence[_Task], on_refuted: Callable[[str], None] | None = None) -> int:
     """How many tasks a new prover proves, from the first on. One that fails after others is tried again alone."""
-    prover = _Prover(setting, Circuits(*setting.small), Context(setting.seed, on_refuted))
+    prover = _Prover(setting, Context(setting.seed, on_refuted))
     for done, task in enumerate(batch):
         if any(prover.failures(task)) and not (done and _leading(setting, [task], on_refuted)):
             return done
@@ -164,7 +165,7 @@ class Induction:
         self._claims = {each.name: system.holds(each) for each in claims}
         small, scalarsets = (system.before, protocol.cells, finite.sizes), protocol.scalarsets if symmetry else ()
         self._setting = _Setting(self._claims, system.in_domains(system.before), scalarsets, small, context.seed)
-        self._prover = _Prover(self._setting, finite, context)
+        self._prover = _Prover(self._setting, context)
         self.steps = self._prover.symmetry.representatives([each.closed() for each in system.steps])
 
     def implies(self, goal: Predicate) -> bool:
@@ -188,8 +189,7 @@ class Induction:
         keys = {step: stored.key(given, step in starts, step.meaning) for step in steps}
         new = [step for step in steps if self._on_refuted or keys[step] not in stored]
         attempt, failure = partial(self._failures, starts=starts, observer=observer, workers=workers), None
-        is_cold = new == steps
-        if is_cold or (new and any(attempt(_Prover(setting, Circuits(*setting.small), Context(setting.seed)), new))):
+        if new == steps or (new and any(attempt(_Prover(setting, Context(setting.seed)), new))):
             for failure in attempt(self._prover, steps):
                 yield failure
         for step in () if failure else new:

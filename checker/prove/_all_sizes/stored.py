@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from hashlib import sha256
-from typing import Final
+from typing import Any, Final, cast
 
 from tidegauge.checker.cache import Cache, code_hash, key_of, version_of
 from tidegauge.checker.prove._all_sizes.formulas import Formula
-from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.expr import Expr, walk
 
 _KIND: Final = "obligations"
 
 
 class Stored:
     def __init__(self, cache: Cache) -> None:
-        self._cache, self._digests = cache, dict[Formula | Expr, str]()
+        self._cache, self._digests = cache, dict[Any, str]()
         self._prover = key_of(code_hash(f"{__package__}.attempt"), version_of("z3-solver"), version_of("python-sat"))
 
     def __contains__(self, key: str) -> bool:
@@ -34,13 +35,10 @@ class Stored:
             part = [*part, *part.values()]
         return f"[{','.join(map(self._text, part))}]" if isinstance(part, list) else repr(part)
 
-    def _digest(self, root: Formula | Expr) -> str:
-        digests, stack = self._digests, [root]
-        while stack:
-            if missing := [arg for arg in stack[-1].args if arg not in digests]:
-                stack += missing
-            elif (node := stack.pop()) not in digests:
-                kind = node.kind.value if isinstance(node, Formula) else node.op.value
-                text = f"{kind} {node.sort} {self._text(node.value)} {[digests[arg] for arg in node.args]}"
-                digests[node] = sha256(text.encode()).hexdigest()[:32]
+    def _digest(self, root: Any) -> str:
+        digests = self._digests
+        for node in cast(Iterator[Formula | Expr], walk([root], _known=digests)):
+            kind = node.kind.value if isinstance(node, Formula) else node.op.value
+            text = f"{kind} {node.sort} {self._text(node.value)} {[digests[arg] for arg in node.args]}"
+            digests[node] = sha256(text.encode()).hexdigest()[:32]
         return digests[root]
