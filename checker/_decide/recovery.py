@@ -77,6 +77,10 @@ class Roomy:
         return key_of(code_hash(__name__), self.protocol.content_hash)
 
     @property
+    def was_fruitless(self) -> bool:
+        return bool(recall(self.inquiry.options.kept(), key_of(self.exact_key, "look"), bool))
+
+    @property
     def lasting_key(self) -> str:
         """Survives edits to the spec and its code."""
         return key_of(code_hash(__name__), *(str(each.resolve()) for each in self.spec.files))
@@ -127,17 +131,17 @@ def recalled_plans(inquiry: Inquiry) -> Iterator[Evidence]:
 
 
 def stuck_state(inquiry: Inquiry) -> Iterator[Evidence]:
+    """After a fruitless look, a proof needs only its samples."""
     roomy = inquiry.shared(Roomy)
-    if roomy.is_open and (trace := roomy.engine.stall()):
+    if roomy.is_open and (trace := roomy.engine.stall(searches=not roomy.was_fruitless)):
         yield from roomy.refutation(trace)
 
 
 def look(inquiry: Inquiry) -> Iterator[Evidence]:
     """Where no proof is to follow, a fruitless search need not be repeated."""
-    roomy, cache = inquiry.shared(Roomy), inquiry.options.kept()
-    if not recall(cache, key := key_of(roomy.exact_key, "look"), bool):
+    if not (roomy := inquiry.shared(Roomy)).was_fruitless:
         yield from stuck_state(inquiry)
-        remember(cache, key, roomy.is_open)
+        remember(inquiry.options.kept(), key_of(roomy.exact_key, "look"), roomy.is_open)
 
 
 def planning(inquiry: Inquiry) -> Iterator[Evidence]:

@@ -57,7 +57,7 @@ class Engine:
             if self._work > _MOST_WORK:
                 raise GaveUp
 
-    def stall(self) -> Trace | None:
+    def stall(self, searches: bool = True) -> Trace | None:
         """A trace to a stuck state, if the samples lead to one."""
         try:
             with self._clock.phase("looking for a stuck state"):
@@ -66,9 +66,8 @@ class Engine:
                     benign = Benign(self._system, clause)
                     self._stalls[benign] = Stalls(self._system, samples.walker, benign)
                 batches = chain([Batch.of(samples.initial)], samples.renew(_SAMPLED))
-                return next(
-                    filter(None, (each.among(batch) for batch in batches for each in self._stalls.values())), None
-                )
+                found = (each.among(batch, searches) for batch in batches for each in self._stalls.values())
+                return next(filter(None, found), None)
         except (GaveUp, RecursionError) as error:
             raise Unproved("the model is too large to look for a stuck state") from error
 

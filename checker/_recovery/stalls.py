@@ -44,10 +44,10 @@ class Stalls:
         pairs = zip(self._system.protocol.action_named[step.action].parameters, step.arguments, strict=True)
         return step.action, *(code for each, code in pairs if each.domain.sort != INT)
 
-    def among(self, batch: Batch) -> Trace | None:
-        if self._benign.qualifies.on(batch.table).any():
-            self.qualifying = True
-        runs = [(start, steps, self._shortened(start, steps)) for start, steps in islice(self._runs(batch), _SHORTENED)]
+    def among(self, batch: Batch, searches: bool = True) -> Trace | None:
+        self.qualifying |= bool(self._benign.qualifies.on(batch.table).any())
+        found = islice(self._runs(batch), _SHORTENED if searches else 0)
+        runs = [(start, steps, self._shortened(start, steps)) for start, steps in found]
         tried = sorted(((start, each) for start, *both in runs for each in both), key=lambda run: len(run[1]))
         return next(filter(None, (self._confirmed(*run) for run in tried)), None)
 
