@@ -4,7 +4,7 @@
 
 A series starts with an empty cache, and its commands share that cache. Each has one worker, and its result is checked.
 The two installations take turns several times a second, since a shared machine's speed drifts. CHECKOUT needs a .venv.
-The series `recovery`, `again`, `assess` and `readme` run only when named. `readme` has two workers and gives wall time.
+The series `recovery`, `again`, `assess` and `readme` run only when named. `readme` uses every core and gives wall time.
 It has the commands of the README of 0.5.0, so that both installations can run them.
 """
 
@@ -85,7 +85,7 @@ SERIES = EVERYDAY | {
 }
 
 
-def turns(python: str, folder: Path, case: Case, workers: int) -> Generator[Cost | None, None, None]:
+def turns(python: str, folder: Path, case: Case, is_serial: bool) -> Generator[Cost | None, None, None]:
     """Runs the command for one turn at a time, and yields its cost after the last."""
     if case.edit:
         path, (old, new) = folder / case.edit[0], case.edit[1:]
@@ -93,7 +93,7 @@ def turns(python: str, folder: Path, case: Case, workers: int) -> Generator[Cost
             sys.exit(f"{case.edit[0]} lacks {old!r}")
         path.write_text(path.read_text().replace(old, new))
     line = [python, "-m", "tidegauge.checker.cli", *case.command.split()]
-    line += [] if case.name in ("export", "new") else [f"--workers={workers}"]
+    line += ["--workers=1"] * (is_serial and case.name != "export")
     settings = os.environ | {"TIDEGAUGE_CACHE_DIR": f"{folder}/cache", "PYTHONDONTWRITEBYTECODE": "", "PYTHONPATH": ""}
     with (folder / "output").open("w") as output:
         process = subprocess.Popen(line, cwd=folder, env=settings, stdout=output, stderr=output, process_group=0)
@@ -144,10 +144,10 @@ def main() -> None:
     for name in given.series or EVERYDAY:
         with TemporaryDirectory(prefix="tidegauge-bench-") as top:
             folders = [shutil.copytree(ROOT / "tests/data/everyday", Path(top, str(n))) for n in range(len(pythons))]
-            workers = 2 if name == "readme" else 1
+            is_serial = name != "readme"
             for case in SERIES[name]:
-                found = costs([turns(*each, case, workers) for each in zip(pythons, folders, strict=True)])
-                ours, *others = (each.cpu if workers == 1 else each.wall for each in found)
+                found = costs([turns(*each, case, is_serial) for each in zip(pythons, folders, strict=True)])
+                ours, *others = (each.cpu if is_serial else each.wall for each in found)
                 ratios += [each / ours for each in others if name in EVERYDAY]
                 beside = "".join(f"{each:9.1f}{each / ours:10.2f}" for each in others)
                 print(f"{case.name:12}{found[0].mebibytes:6.0f}{ours:9.1f}{beside}", flush=True)

@@ -22,18 +22,18 @@ if TYPE_CHECKING:
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Raises what `run.check` raises."""
     clock = options.clock(observer)
-    is_hopeful = not options._needs_lengths and all(each.steps is None for each in spec.expect.values())
+    is_hopeful = spec._is_hopeful and not options._needs_lengths
     if command.judges_idle and is_hopeful and traits_of(spec.protocol_source).edits():
         command = replace(command, may_stop_early=True)  # one counterexample fails a machine's gate
     if RECOVERABILITY not in spec.invariants or not isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
         return _by_its_method(spec, options, clock, command)
-    from tidegauge.checker._decide.with_recovery import meanwhile, with_recovery, without_recovery
+    from tidegauge.checker._decide.with_recovery import meanwhile, proved_alone, with_recovery, without_recovery
 
     try:
         rest = without_recovery(spec, options, clock)
     except KeyboardInterrupt as interruption:
         return cut_short(spec.invariants, interruption, clock)
-    with meanwhile(spec, options) as team:
+    with meanwhile(proved_alone, spec, options, helps=len(spec.invariants) > 1) as team:
         outcome = _by_its_method(*rest, clock, replace(command, later=(RECOVERABILITY,)))
         return with_recovery(spec, outcome, options, clock, command, team)
 

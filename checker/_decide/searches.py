@@ -133,7 +133,8 @@ def full_search(inquiry: Inquiry) -> Iterator[Evidence]:
 def first_look(inquiry: Inquiry) -> Iterator[Evidence]:
     """Counterexamples, until every invariant has one, in a model that is known to be large."""
     most, names = inquiry.options.max_states or FIRST_STATES, frozenset(inquiry.protocol.invariant_names)
-    options = replace(inquiry.options, max_states=most, _until=names)
+    workers = max(1, inquiry.options.workers - (most <= FIRST_STATES))  # a second worker may need a core meanwhile
+    options = replace(inquiry.options, max_states=most, workers=workers, _until=names)
     if not recall(options.kept(), key := inquiry.key(__name__, most, "in vain"), bool):
         inquiry.searched, found = _searched(inquiry, inquiry.watched, options)
         yield from found

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import replace
 from math import inf
+from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._decide.bounded import needing_search
@@ -16,6 +17,7 @@ from tidegauge.checker._decide.plans import CHECK, Command
 from tidegauge.checker._decide.recovery import RECOVERY, Roomy, look
 from tidegauge.checker._decide.sizes.question import Question
 from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker._internal.cgroup import has_room_for_workers
 from tidegauge.checker._internal.notes import tell_so_far
 from tidegauge.checker._recovery.certificate import Unproved
 from tidegauge.checker.exercise import with_thresholds
@@ -29,6 +31,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed, steps_text
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.model._internal.seen import READ, files_read
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, TidegaugeError, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
@@ -53,22 +56,22 @@ def without_recovery(spec: Spec, options: Options, clock: Clock) -> tuple[Spec, 
 
 
 @contextmanager
-def meanwhile(spec: Spec, options: Options) -> Iterator[Team]:
-    """A second worker starts on the proof, unless it would have to share a memory limit."""
-    team, is_hopeful = Team(_proved, inf), all(each.steps is None for each in spec.expect.values())
+def meanwhile(work: Callable[[Spec, Options], object], spec: Spec, options: Options, helps: bool) -> Iterator[Team]:
+    """A second worker starts on what comes last, unless it would have to share scarce memory."""
+    team, helps = Team(work, inf), helps and spec._is_hopeful and not options.memory_limit
     try:
-        if is_hopeful and processes_for(options.workers) > 1 and spec.invariants[1:] and not options.memory_limit:
+        if helps and processes_for(options.workers) > 1 and has_room_for_workers():
             team.begin(0, (spec, replace(options, workers=1)))
         yield team
     finally:
         team.kill()
 
 
-def _proved(spec: Spec, options: Options) -> InvariantOutcome | None:
-    """Anything but a proof is left for the first process to find again and report."""
-    with suppress(TidegaugeError, Unproved):
+def proved_alone(spec: Spec, options: Options) -> tuple[InvariantOutcome, set[tuple[Path, bytes]]] | None:
+    """In a second worker, with the files that it read. Anything but a proof is left for the first to find again."""
+    with suppress(TidegaugeError, Unproved), files_read() as files:
         found = _decided(_alone(spec, options, clock := options.clock(Stoppable())), RECOVERY, options, clock)
-        return found if found.verdict is Verdict.HOLDS else None
+        return (found, files) if found.verdict is Verdict.HOLDS else None
     return None
 
 
@@ -84,11 +87,14 @@ def with_recovery(
     announce_last(RECOVERABILITY, outcome, clock.observer)
     is_listed = RECOVERABILITY in spec.expect and spec.expect[RECOVERABILITY]._run and not options.method
     try:
-        own, proved = _alone(spec, options, clock), None
+        own, proved, files = _alone(spec, options, clock), None, ()
         with clock.phase("proving recovery"):
+            if team.busy and command.tests_vacuity:
+                out_of_reach(own)  # its staging is kept, and the wait is idle
             while team.busy:
                 want_time()
-                proved = next((result.value for _, result in team.finished()), None)
+                proved, files = next((result.value for _, result in team.finished()), None) or (None, ())
+        READ.get(set()).update(files)  # a gate keeps its result only while these are unchanged
         found = proved or _decided(own, [listed_runs] if is_listed else RECOVERY, options, clock)
         with clock.phase("staging", to_the_end=found.trace is not None):
             missing = out_of_reach(own) if command.tests_vacuity and not found.trace else {}

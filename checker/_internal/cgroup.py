@@ -44,6 +44,11 @@ def spare_memory() -> int | None:
     return min((group.free - min(group.limit // 10, _MOST_RESERVE) for group in limited_groups()), default=None)
 
 
+def has_room_for_workers() -> bool:
+    """For those that only save time. They must not fill a container, since that would end a check."""
+    return all(group.free > 2**31 for group in limited_groups())
+
+
 def cpu_quota() -> int | None:
     """The CPU time allowed, in cores, rounded up; none without a quota."""
     quotas = []

@@ -85,7 +85,7 @@ def standing_specs(names: tuple[str, ...], model: ModelChoice, options: Options 
 
 def _stands(spec: Spec) -> bool:
     """Mutants are searched without reductions, so the unreduced size must be known."""
-    return bool(spec.expect and spec.counts) and all(expected.steps is None for expected in spec.expect.values())
+    return bool(spec.expect and spec.counts) and spec._is_hopeful
 
 
 def _size(spec: Spec) -> float:

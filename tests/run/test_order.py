@@ -95,6 +95,7 @@ def test_a_second_worker_proves_recovery_with_the_same_result(monkeypatch):
     )
     alone = check(spec, replace(DEFAULTS, cache=False)).invariants
     monkeypatch.setattr(with_recovery, "processes_for", int)
+    monkeypatch.setattr(with_recovery, "has_room_for_workers", lambda: True)
     monkeypatch.delattr(with_recovery, "_decided")
     assert check(spec, replace(DEFAULTS, cache=False, workers=2)).invariants == alone
 

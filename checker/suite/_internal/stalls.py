@@ -39,7 +39,7 @@ def with_stalls(gate: Gate, options: Options, observer: Observer, stopped: Calla
 
 def _is_unasked(spec: Spec) -> bool:
     """A spec that expects a violation is known to be broken."""
-    if not spec.protocol_source.code or spec.section or any(each.steps for each in spec.expect.values()):
+    if not spec.protocol_source.code or spec.section or not spec._is_hopeful:
         return False
     return RECOVERABILITY in spec.vocabulary()._on_request and RECOVERABILITY not in spec.document.data.get(
         PROGRESS, ()

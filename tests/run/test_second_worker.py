@@ -1,0 +1,188 @@
+"""A second worker starts on what a check asks last. It saves time, and changes nothing else."""
+
+import json
+import os
+import shutil
+import signal
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import started, tidegauge
+from process_work import eventually
+from source_tree import ROOT
+
+from tidegauge.checker import processes
+from tidegauge.checker._decide import with_recovery
+from tidegauge.checker._decide.sizes import answer
+from tidegauge.checker._internal import cgroup
+from tidegauge.checker._recovery.engine import Engine
+from tidegauge.checker._recovery.stalls import Stalls
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.prove._all_sizes.finite import Finite
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.suite import gate
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model._internal.seen import files_read
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+TWO = replace(DEFAULTS, workers=2)
+POLICIES = ROOT / "tests/data/policies"
+#: It loads a file only with the spare epochs of a proof of recovery.
+LOADER = """
+from tidegauge.model.kafka._extension.loader import load_policy
+def install(model):
+    def leads(state, leader):
+        if model.bounds.epochs > 2:
+            load_policy("other.py")
+    model.on("become_leader", leads)
+"""
+RECOVERS = """
+extends = "releases/kafka-4.4-fixed"
+invariants = ["Agreement"]
+progress = ["Recoverability"]
+bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2 }
+"""
+
+
+@pytest.fixture(autouse=True)
+def machine(tmp_path, monkeypatch):
+    """With four cores, an empty cache, and so many GiB free in a container, if it is given a number."""
+    monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "cache"))
+    monkeypatch.setattr(processes, "usable_cores", lambda: 4)
+    groups = []
+    for module in (cgroup, processes):
+        monkeypatch.setattr(module, "limited_groups", lambda: groups)
+    return lambda free: groups.extend([cgroup.GroupMemory(2**34, free * 2**30, 0)] if free else [])
+
+
+def own(text):
+    Path("own.toml").write_text(text)
+    return load_spec(Path("own.toml"))
+
+
+@pytest.mark.parametrize(
+    ("kinds", "options", "free", "expected"),
+    [
+        ("hv", {}, None, [4, 1]),
+        ("vhvh", {}, 8, [1, 2, 1, 2]),
+        ("hhh", {}, None, [1, 1, 1]),
+        ("hhhhh", {}, None, [1] * 5),
+        ("vv", {}, None, [1, 1]),
+        ("hv", {"processes": 4}, None, [1, 1]),
+        ("hv", {"memory_limit": 2**33}, None, [1, 1]),
+        ("hv", {}, 1, [1, 1]),
+    ],
+)
+def test_the_specs_that_should_hold_share_the_cores_of_a_gate(kinds, options, free, expected, machine):
+    machine(free)
+    specs = {"h": load_spec("published/kip-320"), "v": load_spec("published/truncate-to-high-watermark")}
+    pieces = gate._with_workers([specs[each] for each in kinds], replace(DEFAULTS, **options))
+    assert [each.workers for _, each in pieces] == expected
+
+
+@pytest.mark.parametrize(
+    ("name", "options", "free", "starts"),
+    [
+        ("kip-320", TWO, None, True),
+        ("kip-320", TWO, 8, True),
+        ("kip-320", TWO, 1, False),
+        ("kip-320", DEFAULTS, None, False),
+        ("kip-320", replace(TWO, memory_limit=2**33), None, False),
+        ("truncate-to-high-watermark", TWO, None, False),
+    ],
+)
+def test_it_starts_only_where_it_costs_nothing(name, options, free, starts, machine, monkeypatch):
+    machine(free)
+    begun = []
+    monkeypatch.setattr(processes.Team, "begin", lambda _team, _number, piece: begun.append(piece[1].workers))
+    with with_recovery.meanwhile(print, load_spec(f"published/{name}"), options, helps=True):
+        assert begun == [1] * starts
+
+
+def test_a_rehearsal_reports_nothing(capfd):
+    policy = (POLICIES / "rewritten.py").read_text()
+    Path("policy.py").write_text(f"{policy}\nprint('loaded')")
+    spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
+    capfd.readouterr()
+    Path("policy.py").write_text(f"{policy}\nprint('loaded')\n1 / 0")
+    answer._rehearse(spec, DEFAULTS)
+    assert capfd.readouterr() == ("", "")
+
+
+@pytest.mark.slow
+def test_after_a_rehearsal_nothing_is_audited_or_looked_for_again(monkeypatch):
+    shutil.copy(POLICIES / "rewritten.py", "policy.py")
+    spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
+    answer._rehearse(spec, DEFAULTS)
+    monkeypatch.delattr(Finite, "_agrees")
+    monkeypatch.delattr(Engine, "stall")
+    assert tidegauge("check", "--policy=policy.py", "--workers=1").code == 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["at_most_two.py", "asks_forever.py"])
+def test_a_wrong_policy_gets_the_same_report(name):
+    alone, shared = (tidegauge("check", f"--policy={POLICIES / name}", f"--workers={each}") for each in (1, 2))
+    assert (shared.code, shared.out) == (1, alone.out)
+
+
+@pytest.mark.slow
+def test_the_files_that_it_reads_count_as_read(monkeypatch):
+    Path("loader.py").write_text(LOADER)
+    Path("other.py").write_text("from tidegauge.model.kafka.truncation.policies.kip_279 import cut")
+    spec = own(f'mechanisms = ["loader.py"]{RECOVERS}')
+    monkeypatch.delattr(with_recovery, "_decided")  # so that only the other process can prove it
+    monkeypatch.setattr("tidegauge.checker._decide.outcomes.out_of_reach", lambda *_: {})  # it stages more epochs too
+    monkeypatch.setattr(with_recovery, "out_of_reach", lambda _: {})
+    with files_read() as files:
+        assert check(spec, TWO).invariants[-1].verdict is Verdict.HOLDS
+    assert "other.py" in {path.name for path, _ in files}
+
+
+@pytest.mark.slow
+def test_a_proof_does_not_repeat_a_fruitless_look(monkeypatch):
+    spec = own(RECOVERS)
+    expected = check(spec, replace(DEFAULTS, cache=False)).invariants
+    assert with_recovery.stall_in(spec, DEFAULTS, DEFAULTS.clock(SILENT)) is None
+    monkeypatch.setattr(Stalls, "_runs", lambda *_: map(pytest.fail, ["searched again"]))
+    assert check(spec, DEFAULTS).invariants == expected
+
+
+@pytest.mark.slow
+def test_a_gate_gives_the_same_result_with_one_process():
+    own(f'{RECOVERS}expect = {{ Agreement = "holds", Recoverability = "holds" }}')
+    ended = [tidegauge("gate", "own.toml", "--no-cache", "--json=-", *flags) for flags in ([], ["--workers=1"])]
+    shared, alone = (json.loads(each.out)["specs"][0]["findings"] for each in ended)
+    assert ([each.code for each in ended], shared) == ([0, 0], alone)
+
+
+def processes_in(group):
+    """The parent of each one that is alive."""
+    found = {}
+    for path in Path("/proc").glob("[0-9]*/stat"):
+        with suppress(OSError, ValueError):  # it has just ended
+            state, parent, own_group = path.read_text().rpartition(")")[2].split()[:3]
+            found |= {int(path.parent.name): int(parent)} if int(own_group) == group and state != "Z" else {}
+    return found
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not Path("/proc").is_dir(), reason="reads Linux's list of processes")
+@pytest.mark.parametrize("how", [signal.SIGINT, signal.SIGKILL])
+def test_no_worker_of_a_worker_outlives_the_gate(how):
+    assert tidegauge("new", "own").code == 0
+    with started("gate", "own", process_group=0) as process:
+
+        def is_nested():
+            parents = processes_in(process.pid)
+            return any(parents.get(parent) == process.pid for parent in parents.values())
+
+        assert eventually(is_nested) or cgroup.usable_cores() == 1
+        os.kill(process.pid, how)
+        process.communicate(timeout=60)
+    assert eventually(lambda: not processes_in(process.pid))
