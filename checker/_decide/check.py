@@ -13,6 +13,9 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.verdict import InconclusiveReason, ReasonKind
+from tidegauge.model._internal.seen import READ
+from tidegauge.model._internal.switches import switched
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 if TYPE_CHECKING:
@@ -21,7 +24,14 @@ if TYPE_CHECKING:
 
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Raises what `run.check` raises."""
-    clock = options.clock(observer)
+    with switched(READ, READ.get(set())) as files:
+        outcome = _of_all_properties(spec, options, options.clock(observer), command)
+    for path in sorted(path for path, _ in files - dict(files).items()):  # each part may hold of another version
+        return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, f"{path} changed meanwhile; check again."))
+    return outcome
+
+
+def _of_all_properties(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
     is_hopeful = spec._is_hopeful and not options._needs_lengths
     if command.judges_idle and is_hopeful and traits_of(spec.protocol_source).edits():
         command = replace(command, may_stop_early=True)  # one counterexample fails a machine's gate

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from contextlib import redirect_stderr, suppress
 from dataclasses import replace
-from io import StringIO
 from typing import Final
 
 from tidegauge.checker._decide.bounded import at_own_bounds, needing_search
 from tidegauge.checker._decide.checklist import Stages, announced
 from tidegauge.checker._decide.outcomes import outcome_of
-from tidegauge.checker._decide.plans import CHECK, FIRST_LOOK, Command
+from tidegauge.checker._decide.plans import FIRST_LOOK, Command
 from tidegauge.checker._decide.sizes.growth import (
     all_sizes_induction,
     first_search,
@@ -21,14 +19,11 @@ from tidegauge.checker._decide.sizes.growth import (
     with_few_replicas,
 )
 from tidegauge.checker._decide.sizes.liveness import liveness
-from tidegauge.checker._decide.sizes.proof import SMALL, attempt_at
 from tidegauge.checker._decide.sizes.question import LIMITS, Question
-from tidegauge.checker._decide.with_recovery import meanwhile, stall_in
 from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import Clock, Stoppable
+from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
 from tidegauge.checker.outcome import InvariantOutcome, Outcome, unfinished
-from tidegauge.checker.prove._all_sizes.solver import Context
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed
@@ -58,20 +53,10 @@ def at_chosen_bounds(spec: Spec, options: Options, clock: Clock, command: Comman
         return _live(question.pursue([liveness])) if is_free else at_own_bounds(spec, options, clock, command)
     is_plain = not (spec.queries or options.method or needing_search(options))
     if is_plain and spec.method == SIZELESS:
-        helps = options.cache and options.workers > 1 + len(command.later)  # a later stage has a worker already
-        with meanwhile(_rehearse, replace(spec, invariants=tuple(safety)), options, helps):
-            return _outcome(question.pursue(announced(ALL_SIZES, clock.observer, _stages(question), command.later)))
+        return _outcome(question.pursue(announced(ALL_SIZES, clock.observer, _stages(question), command.later)))
     if is_plain and spec._is_unsized and (question.pursue(LONGER_LOGS).is_refuted or question.limit):
         return _outcome(question)
     return _bounded(question, is_plain and command.may_stop_early and not (spec.unbounded or spec._is_unsized))
-
-
-def _rehearse(spec: Spec, options: Options) -> None:
-    """Only fills the cache, with the audit and the look for a stuck state. The first process reports any error."""
-    question = Question(spec, spec.invariants, (), options, clock := options.clock(Stoppable()), CHECK)
-    with suppress(Exception), redirect_stderr(StringIO()):
-        attempt_at(question.at(SMALL), question.lifted, options, clock, Context())
-        stall_in(spec, options, clock)
 
 
 def _stages(question: Question) -> Stages:
