@@ -1,10 +1,11 @@
-"""`Recoverability` beside a spec's other properties. It has an inquiry of its own, after theirs."""
+"""`Recoverability` beside a spec's other properties. It has an inquiry of its own, after theirs or meanwhile."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, redirect_stderr, suppress
 from dataclasses import replace
+from io import StringIO
 from math import inf
 from pathlib import Path
 from typing import Final
@@ -15,6 +16,7 @@ from tidegauge.checker._decide.inquiry import Inquiry, Method
 from tidegauge.checker._decide.known_runs import listed_runs
 from tidegauge.checker._decide.plans import CHECK, Command
 from tidegauge.checker._decide.recovery import RECOVERY, Roomy, look
+from tidegauge.checker._decide.sizes.proof import SMALL, attempt_at
 from tidegauge.checker._decide.sizes.question import Question
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._internal.cgroup import has_room_for_workers
@@ -26,12 +28,13 @@ from tidegauge.checker.observer import Clock, Stoppable
 from tidegauge.checker.options import AUTO, Options
 from tidegauge.checker.outcome import InvariantOutcome, Outcome
 from tidegauge.checker.processes import Team, processes_for
+from tidegauge.checker.prove._all_sizes.solver import Context
 from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed, steps_text
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
-from tidegauge.model._internal.seen import READ, files_read
+from tidegauge.model._internal.seen import READ, files_read, warn
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, TidegaugeError, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
@@ -67,12 +70,23 @@ def meanwhile(work: Callable[[Spec, Options], object], spec: Spec, options: Opti
         team.kill()
 
 
-def proved_alone(spec: Spec, options: Options) -> tuple[InvariantOutcome, set[tuple[Path, bytes]]] | None:
-    """In a second worker, with the files that it read. Anything but a proof is left for the first to find again."""
-    with suppress(TidegaugeError, Unproved), files_read() as files:
-        found = _decided(_alone(spec, options, clock := options.clock(Stoppable())), RECOVERY, options, clock)
-        return (found, files) if found.verdict is Verdict.HOLDS else None
-    return None
+def rehearse(spec: Spec, options: Options) -> None:
+    """Only fills the cache, with the audit and the look for a stuck state. The first process reports any error."""
+    question = Question(spec, spec.invariants, (), options, clock := options.clock(Stoppable()), CHECK)
+    with suppress(Exception), redirect_stderr(StringIO()):
+        attempt_at(question.at(SMALL), question.lifted, options, clock, Context())
+        stall_in(spec, options, clock)
+
+
+def proved_alone(spec: Spec, options: Options) -> tuple[InvariantOutcome | Unproved | None, set[tuple[Path, bytes]]]:
+    """With the files that it read. A trace, an error or a warning is left for the first process to find again."""
+    with suppress(TidegaugeError), files_read() as files, redirect_stderr(StringIO()):
+        try:
+            found = _decided(_alone(spec, options, clock := options.clock(Stoppable())), RECOVERY, options, clock)
+        except Unproved as failure:
+            return failure, files
+        return (found if found.verdict is Verdict.HOLDS else None), files
+    return None, set()
 
 
 def with_recovery(
@@ -89,12 +103,15 @@ def with_recovery(
     try:
         own, proved, files = _alone(spec, options, clock), None, ()
         with clock.phase("proving recovery"):
+            warn(Inquiry.of(own, options, clock).shared(Roomy).protocol._cautions if team.busy else ())  # the worker's
             if team.busy and command.tests_vacuity:
                 out_of_reach(own)  # its staging is kept, and the wait is idle
             while team.busy:
                 want_time()
                 proved, files = next((result.value for _, result in team.finished()), None) or (None, ())
         READ.get(set()).update(files)  # a gate keeps its result only while these are unchanged
+        if isinstance(proved, Unproved):
+            raise proved
         found = proved or _decided(own, [listed_runs] if is_listed else RECOVERY, options, clock)
         with clock.phase("staging", to_the_end=found.trace is not None):
             missing = out_of_reach(own) if command.tests_vacuity and not found.trace else {}

@@ -78,6 +78,7 @@ class Engine:
 
     def sketch(self, given: InductionCertificate, earlier: Sketch) -> Sketch | Trace:
         """After `stall`: a proof to check, or a stuck state that the samples missed."""
+        self._work = self._look_at = 0  # the work so far depends on the cache
         with self._clock.phase("planning recovery"):
             try:
                 return self._climbed(given, earlier)

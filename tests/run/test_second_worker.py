@@ -1,6 +1,5 @@
 """A second worker starts on what a check asks last. It saves time, and changes nothing else."""
 
-import json
 import os
 import shutil
 import signal
@@ -15,7 +14,7 @@ from source_tree import ROOT
 
 from tidegauge.checker import processes
 from tidegauge.checker._decide import with_recovery
-from tidegauge.checker._decide.sizes import answer
+from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._internal import cgroup
 from tidegauge.checker._recovery.engine import Engine
 from tidegauge.checker._recovery.stalls import Stalls
@@ -25,8 +24,9 @@ from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.suite import gate
+from tidegauge.checker.suite._internal.judgement import SpecResult
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model._internal.seen import files_read
+from tidegauge.model._internal.seen import files_read, warned_lines
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -40,6 +40,15 @@ def install(model):
         if model.bounds.epochs > 2:
             load_policy("other.py")
     model.on("become_leader", leads)
+"""
+WARNED = "isr = state.replicas[leader].isr\n            isr |= isr"
+SAVED = """
+extends = "strong/policy-kip-279"
+invariants = ["Agreement"]
+reachable = []
+method = "search"
+bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2 }
+features = { truncation = "policy.py" }
 """
 RECOVERS = """
 extends = "releases/kafka-4.4-fixed"
@@ -110,7 +119,7 @@ def test_a_rehearsal_reports_nothing(capfd):
     spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
     capfd.readouterr()
     Path("policy.py").write_text(f"{policy}\nprint('loaded')\n1 / 0")
-    answer._rehearse(spec, DEFAULTS)
+    with_recovery.rehearse(spec, DEFAULTS)
     assert capfd.readouterr() == ("", "")
 
 
@@ -118,7 +127,7 @@ def test_a_rehearsal_reports_nothing(capfd):
 def test_after_a_rehearsal_nothing_is_audited_or_looked_for_again(monkeypatch):
     shutil.copy(POLICIES / "rewritten.py", "policy.py")
     spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
-    answer._rehearse(spec, DEFAULTS)
+    with_recovery.rehearse(spec, DEFAULTS)
     monkeypatch.delattr(Finite, "_agrees")
     monkeypatch.delattr(Engine, "stall")
     assert tidegauge("check", "--policy=policy.py", "--workers=1").code == 0
@@ -154,35 +163,59 @@ def test_a_proof_does_not_repeat_a_fruitless_look(monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_gate_gives_the_same_result_with_one_process():
-    own(f'{RECOVERS}expect = {{ Agreement = "holds", Recoverability = "holds" }}')
-    ended = [tidegauge("gate", "own.toml", "--no-cache", "--json=-", *flags) for flags in ([], ["--workers=1"])]
-    shared, alone = (json.loads(each.out)["specs"][0]["findings"] for each in ended)
-    assert ([each.code for each in ended], shared) == ([0, 0], alone)
+def test_its_failed_proof_is_not_repeated_nor_is_a_warning(monkeypatch, capfd):
+    Path("loader.py").write_text(LOADER.replace('load_policy("other.py")', WARNED))
+    spec = own(f'mechanisms = ["loader.py"]{RECOVERS}')
+    alone = check(spec, replace(DEFAULTS, cache=False))
+    warned_lines.clear()
+    capfd.readouterr()
+    monkeypatch.delattr(with_recovery, "_decided")
+    shared = check(spec, TWO)
+    assert (shared.verdict, shared.reasons) == (Verdict.INCONCLUSIVE, alone.reasons)
+    assert ([each.line for each in warned_lines], capfd.readouterr().err) == ([7], "")
 
 
-def processes_in(group):
+@pytest.mark.parametrize("command", ["check", "gate"])
+def test_a_file_that_is_saved_meanwhile_leaves_the_result_open(command, monkeypatch):
+    def save_first(*arguments):
+        Path("policy.py").write_text(f"{policy}\n# saved")
+        return out_of_reach(*arguments)
+
+    Path("policy.py").write_text(policy := (POLICIES / "rewritten.py").read_text())
+    spec = own(SAVED)
+
+    def verdict():
+        return (check(spec) if command == "check" else gate.check_one(spec, DEFAULTS).result.outcome).verdict
+
+    monkeypatch.setattr("tidegauge.checker._decide.outcomes.out_of_reach", save_first)
+    assert [verdict(), verdict()] == [Verdict.INCONCLUSIVE, Verdict.HOLDS]
+
+
+def test_the_proofs_of_a_gate_keep_its_limit_on_processes(monkeypatch):
+    limits, spec = [], load_spec("two-phase-commit")
+    monkeypatch.setattr(gate, "side_by_side", lambda *given: limits.append(given[5]))
+    gate._with_proofs([SpecResult("own", "own.toml", (), spec=spec)], replace(DEFAULTS, processes=1), SILENT, bool)
+    assert limits == [1]
+
+
+def workers_in(group):
     """The parent of each one that is alive."""
     found = {}
-    for path in Path("/proc").glob("[0-9]*/stat"):
+    for path in Path("/proc").glob("[0-9]*"):
         with suppress(OSError, ValueError):  # it has just ended
-            state, parent, own_group = path.read_text().rpartition(")")[2].split()[:3]
-            found |= {int(path.parent.name): int(parent)} if int(own_group) == group and state != "Z" else {}
+            _, parent, own_group = (path / "stat").read_text().rpartition(")")[2].split()[:3]
+            if int(own_group) == group and b"spawn_main" in (path / "cmdline").read_bytes():
+                found[int(path.name)] = int(parent)
     return found
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not Path("/proc").is_dir(), reason="reads Linux's list of processes")
+@pytest.mark.skipif(not Path("/proc").is_dir() or cgroup.usable_cores() < 2, reason="needs Linux and two cores")
 @pytest.mark.parametrize("how", [signal.SIGINT, signal.SIGKILL])
-def test_no_worker_of_a_worker_outlives_the_gate(how):
+def test_a_worker_of_a_gate_starts_one_that_ends_with_it(how):
     assert tidegauge("new", "own").code == 0
     with started("gate", "own", process_group=0) as process:
-
-        def is_nested():
-            parents = processes_in(process.pid)
-            return any(parents.get(parent) == process.pid for parent in parents.values())
-
-        assert eventually(is_nested) or cgroup.usable_cores() == 1
+        assert eventually(lambda: {*workers_in(process.pid).values()} & {*workers_in(process.pid)})
         os.kill(process.pid, how)
-        process.communicate(timeout=60)
-    assert eventually(lambda: not processes_in(process.pid))
+        assert eventually(lambda: not workers_in(process.pid), seconds=8)
+        process.communicate()

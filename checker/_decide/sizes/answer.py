@@ -20,6 +20,7 @@ from tidegauge.checker._decide.sizes.growth import (
 )
 from tidegauge.checker._decide.sizes.liveness import liveness
 from tidegauge.checker._decide.sizes.question import LIMITS, Question
+from tidegauge.checker._decide.with_recovery import meanwhile, rehearse
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
@@ -53,7 +54,9 @@ def at_chosen_bounds(spec: Spec, options: Options, clock: Clock, command: Comman
         return _live(question.pursue([liveness])) if is_free else at_own_bounds(spec, options, clock, command)
     is_plain = not (spec.queries or options.method or needing_search(options))
     if is_plain and spec.method == SIZELESS:
-        return _outcome(question.pursue(announced(ALL_SIZES, clock.observer, _stages(question), command.later)))
+        helps = options.cache and options.workers > 1 + len(command.later)  # a later stage has a worker already
+        with meanwhile(rehearse, replace(spec, invariants=tuple(safety)), options, helps):
+            return _outcome(question.pursue(announced(ALL_SIZES, clock.observer, _stages(question), command.later)))
     if is_plain and spec._is_unsized and (question.pursue(LONGER_LOGS).is_refuted or question.limit):
         return _outcome(question)
     return _bounded(question, is_plain and command.may_stop_early and not (spec.unbounded or spec._is_unsized))
