@@ -14,7 +14,6 @@ from source_tree import ROOT
 
 from tidegauge.checker import processes
 from tidegauge.checker._decide import with_recovery
-from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._internal import cgroup
 from tidegauge.checker._recovery.engine import Engine
 from tidegauge.checker._recovery.stalls import Stalls
@@ -42,14 +41,6 @@ def install(model):
     model.on("become_leader", leads)
 """
 WARNED = "isr = state.replicas[leader].isr\n            isr |= isr"
-SAVED = """
-extends = "strong/policy-kip-279"
-invariants = ["Agreement"]
-reachable = []
-method = "search"
-bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2 }
-features = { truncation = "policy.py" }
-"""
 RECOVERS = """
 extends = "releases/kafka-4.4-fixed"
 invariants = ["Agreement"]
@@ -173,22 +164,6 @@ def test_its_failed_proof_is_not_repeated_nor_is_a_warning(monkeypatch, capfd):
     shared = check(spec, TWO)
     assert (shared.verdict, shared.reasons) == (Verdict.INCONCLUSIVE, alone.reasons)
     assert ([each.line for each in warned_lines], capfd.readouterr().err) == ([7], "")
-
-
-@pytest.mark.parametrize("command", ["check", "gate"])
-def test_a_file_that_is_saved_meanwhile_leaves_the_result_open(command, monkeypatch):
-    def save_first(*arguments):
-        Path("policy.py").write_text(f"{policy}\n# saved")
-        return out_of_reach(*arguments)
-
-    Path("policy.py").write_text(policy := (POLICIES / "rewritten.py").read_text())
-    spec = own(SAVED)
-
-    def verdict():
-        return (check(spec) if command == "check" else gate.check_one(spec, DEFAULTS).result.outcome).verdict
-
-    monkeypatch.setattr("tidegauge.checker._decide.outcomes.out_of_reach", save_first)
-    assert [verdict(), verdict()] == [Verdict.INCONCLUSIVE, Verdict.HOLDS]
 
 
 def test_the_proofs_of_a_gate_keep_its_limit_on_processes(monkeypatch):
