@@ -48,11 +48,11 @@ def test_a_file_that_is_saved_meanwhile_leaves_the_result_open(command, monkeypa
     assert [verdict(), verdict()] == [Verdict.INCONCLUSIVE, Verdict.HOLDS]
 
 
-@pytest.mark.parametrize("stage", ["_checked", "_with_proofs"])
-def test_a_save_after_a_stage_of_the_gate_is_no_pass_and_no_update(stage, monkeypatch):
+@pytest.mark.parametrize(("stage", "line"), [("_checked", "#"), ("_with_proofs", "def (")], ids=["valid", "broken"])
+def test_a_save_after_a_stage_of_the_gate_is_no_pass_and_no_update(stage, line, monkeypatch):
     def then_save(*arguments):
         found = original(*arguments)
-        Path("policy.py").write_text(f"{policy}\n# saved")
+        Path("policy.py").write_text(f"{policy}\n{line}")
         return found
 
     Path("policy.py").write_text(policy := (POLICIES / "rewritten.py").read_text())
