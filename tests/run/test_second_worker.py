@@ -25,19 +25,18 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.checker.suite import gate
 from tidegauge.checker.suite._internal.judgement import SpecResult
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model._internal.seen import files_read, warned_lines
+from tidegauge.model._internal.seen import warned_lines
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 TWO = replace(DEFAULTS, workers=2)
 POLICIES = ROOT / "tests/data/policies"
-#: It loads a file only with the spare epochs of a proof of recovery.
-LOADER = """
-from tidegauge.model.kafka._extension.loader import load_policy
+#: Its lines run only with the spare epochs of a proof of recovery.
+HANDLER = """
 def install(model):
     def leads(state, leader):
         if model.bounds.epochs > 2:
-            load_policy("other.py")
+            {}
     model.on("become_leader", leads)
 """
 WARNED = "isr = state.replicas[leader].isr\n            isr |= isr"
@@ -133,15 +132,19 @@ def test_a_wrong_policy_gets_the_same_report(name):
 
 @pytest.mark.slow
 def test_the_files_that_it_reads_count_as_read(monkeypatch):
-    Path("loader.py").write_text(LOADER)
-    Path("other.py").write_text("from tidegauge.model.kafka.truncation.policies.kip_279 import cut")
-    spec = own(f'mechanisms = ["loader.py"]{RECOVERS}')
-    monkeypatch.delattr(with_recovery, "_decided")  # so that only the other process can prove it
-    monkeypatch.setattr("tidegauge.checker._decide.outcomes.out_of_reach", lambda *_: {})  # it stages more epochs too
-    monkeypatch.setattr(with_recovery, "out_of_reach", lambda _: {})
-    with files_read() as files:
-        assert check(spec, TWO).invariants[-1].verdict is Verdict.HOLDS
-    assert "other.py" in {path.name for path, _ in files}
+    """Only the second worker sees this save."""
+
+    def with_another_version(team, *piece):
+        Path("handler.py").write_text(f"{text}\n# saved")
+        begin(team, *piece)
+        assert team.busy[0].connection.poll(300)
+        Path("handler.py").write_text(text)
+
+    Path("handler.py").write_text(text := HANDLER.format("pass"))
+    spec, begin = own(f'mechanisms = ["handler.py"]{RECOVERS}'), processes.Team.begin
+    monkeypatch.setattr(processes.Team, "begin", with_another_version)
+    outcome = check(spec, TWO)
+    assert (outcome.verdict, {each.verdict for each in outcome.invariants}) == (Verdict.INCONCLUSIVE, {Verdict.HOLDS})
 
 
 @pytest.mark.slow
@@ -155,15 +158,15 @@ def test_a_proof_does_not_repeat_a_fruitless_look(monkeypatch):
 
 @pytest.mark.slow
 def test_its_failed_proof_is_not_repeated_nor_is_a_warning(monkeypatch, capfd):
-    Path("loader.py").write_text(LOADER.replace('load_policy("other.py")', WARNED))
-    spec = own(f'mechanisms = ["loader.py"]{RECOVERS}')
+    Path("handler.py").write_text(HANDLER.format(WARNED))
+    spec = own(f'mechanisms = ["handler.py"]{RECOVERS}')
     alone = check(spec, replace(DEFAULTS, cache=False))
     warned_lines.clear()
     capfd.readouterr()
     monkeypatch.delattr(with_recovery, "_decided")
     shared = check(spec, TWO)
     assert (shared.verdict, shared.reasons) == (Verdict.INCONCLUSIVE, alone.reasons)
-    assert ([each.line for each in warned_lines], capfd.readouterr().err) == ([7], "")
+    assert ([each.line for each in warned_lines], capfd.readouterr().err) == ([6], "")
 
 
 def test_the_proofs_of_a_gate_keep_its_limit_on_processes(monkeypatch):
