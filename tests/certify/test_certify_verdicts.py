@@ -206,7 +206,7 @@ def test_the_gate_proves_what_has_no_key(monkeypatch):
     ids=["answers", "dies"],
 )
 def test_the_gate_judges_each_spec_by_its_own_proof(ending, kinds, monkeypatch):
-    def in_this_process(work, pieces, _stopped, done, _deadline):
+    def in_this_process(work, pieces, _stopped, done, _deadline, _limit):
         for number, piece in enumerate(pieces):
             done(number, WorkResult(work(*piece)) if ending == "answers" else WorkResult(None, -9))
 
