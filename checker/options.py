@@ -29,7 +29,8 @@ class Options:
     is large enough, and find what one worker would. With a folder `scratch` a search keeps its states there, and
     continues where the memory limit would end it; so it does with `checkpoint`, and can be resumed with `resume`.
     `cluster` is the address of a Ray cluster that searches instead, `auto` for the one that runs here, or the number of
-    members of a cluster to start. Without `reductions`, symmetry is the only reduction.
+    members of a cluster to start (`local` for one with every core). Without `reductions`, symmetry is the only
+    reduction.
 
     The time runs from when the options are made, and is one for all that is done with them. `deadline` is when it is
     up, on the monotonic clock, which the processes of a machine share."""

@@ -12,6 +12,7 @@ import shutil
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator
@@ -19,12 +20,14 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, ClassVar
 
+import psutil
 import pytest
 from command_line import LARGE, CommandExit, driven, elsewhere, started, tidegauge, without_progress
 from outcomes import timeless
 
 from tidegauge.checker.explore import breadth_first
 from tidegauge.checker.explore.cluster import coordinator as cluster
+from tidegauge.checker.explore.cluster.proxy import ON_LOOPBACK
 from tidegauge.checker.observer import Observer, Progress
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
@@ -160,13 +163,13 @@ def findings(found: Outcome) -> tuple[Any, ...]:
 
 
 class TestOneMachine(WithRay):
-    @pytest.mark.parametrize("members", [1, 2, 4])
+    @pytest.mark.parametrize("members", ["1", "2", "4", "local"])
     def test_finds_what_one_core_finds(
-        self, members: int, whole: tuple[int, str, dict[str, str]], tmp_path: Path
+        self, members: str, whole: tuple[int, str, dict[str, str]], tmp_path: Path
     ) -> None:
         """To the last number and step, without a word of Ray's, and nothing is left of it."""
         before = set(Path(tempfile.gettempdir()).glob("tidegauge-*"))
-        ended = driven(AS_IF_LARGE, *VIOLATES, "--cluster", str(members), "--json", "-")
+        ended = driven(AS_IF_LARGE, *VIOLATES, "--cluster", members, "--json", "-")
         assert results(ended, tmp_path) == whole
         assert not without_progress(ended.err)
         assert set(Path(tempfile.gettempdir()).glob("tidegauge-*")) <= before
@@ -258,7 +261,8 @@ def _machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("RAY_AUTH_TOKEN", PASSWORD)
         patch.setenv("RAY_worker_niceness", "0")
-        for name, value in private_home(tmp_path_factory.mktemp("home")).items():
+        patch.setattr("ray._private.ray_constants.ENABLE_RAY_CLUSTER", False)  # too late for ON_LOOPBACK here
+        for name, value in (private_home(tmp_path_factory.mktemp("home")) | ON_LOOPBACK).items():
             patch.setenv(name, value)
         made = Cluster(initialize_head=True, head_node_args={"num_cpus": 0, "include_dashboard": False})
         try:
@@ -269,7 +273,37 @@ def _machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
             made.shutdown()
 
 
+#: What the installed Ray makes of its environment. This sends nothing.
+AS_RAY_READS_IT = """
+import os, requests
+from ray._common.usage import usage_lib
+from ray._private.accelerators.tpu import TPUAcceleratorManager
+from ray._private.ray_constants import ENABLE_RAY_CLUSTER
+
+assert not ENABLE_RAY_CLUSTER
+assert not usage_lib.usage_stats_enabled()
+assert TPUAcceleratorManager.get_current_process_visible_accelerator_ids() == []
+usage_lib.get_cloud_from_metadata_requests = lambda: "asked"
+assert usage_lib.get_cluster_config_to_report(os.path.expanduser("~/ray_bootstrap_config.yaml")).cloud_provider is None
+try:
+    requests.Request("POST", usage_lib._usage_stats_report_url()).prepare()
+except requests.exceptions.MissingSchema:
+    pass
+else:
+    raise AssertionError("the report has an address")
+"""
+
+
 class TestSeveralMachines(WithRay):
+    def test_are_set_up_to_contact_nothing(self, machines: Any) -> None:
+        """The head's dashboard process is the one that would report."""
+        (dashboard,) = machines.head_node.all_processes["dashboard"]
+        environment = psutil.Process(dashboard.process.pid).environ()
+        command = [sys.executable, "-c", AS_RAY_READS_IT]
+        ended = subprocess.run(command, env=environment, capture_output=True, text=True)
+        assert ended.returncode == 0, ended.stderr
+        assert machines.address.startswith("127.0.0.1:")
+
     def test_find_what_one_core_finds(self, machines: Any) -> None:
         assert findings(check(SPEC, Options(cluster=machines.address))) == findings(check(SPEC))
 

@@ -36,6 +36,8 @@ SECONDS_TO_LEAVE: Final = 20.0
 SOCKETS_VARIABLE: Final = "TIDEGAUGE_SOCKET_DIR"
 #: The path of a Unix socket may have 103 bytes on macOS (107 on Linux), and Ray appends up to 64.
 LONGEST_SOCKET_FOLDER: Final = 103 - 64
+#: On any system, this keeps Ray on loopback, where it needs no DNS to find its address. Ray reads it on import.
+ON_LOOPBACK: Final = {"RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0"}
 
 
 class Reply(NamedTuple):
@@ -117,6 +119,13 @@ class ClusterProxy:
             del error  # or it would hold on to everything that it comes through
 
 
+def starts_cluster(where: str) -> bool:
+    """Whether this is a request for a new cluster. Ray replaces `auto` with `RAY_ADDRESS`, which may say `local`."""
+    if where.isdecimal():
+        return int(where) > 0
+    return (os.environ.get("RAY_ADDRESS") if where == "auto" else where) == "local"
+
+
 @contextmanager
 def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
     """A cluster as long as this lasts. `engine` is a module with a function `serve`, which gets a connection and
@@ -129,9 +138,10 @@ def carried(engine: str, where: str) -> Iterator[ClusterProxy]:
     fits = len(os.fsencode(folder)) <= LONGEST_SOCKET_FOLDER
     sockets = folder if fits else tempfile.mkdtemp(prefix="tidegauge-", dir="/tmp")
     command = [sys.executable, "-c", f"from {__name__} import begin; begin()", engine, where, str(theirs.fileno())]
+    inherited = os.environ | (ON_LOOPBACK if starts_cluster(where) else {})
     process = subprocess.Popen(
         command,
-        env={**os.environ, "PYTHONPATH": os.pathsep.join(sys.path), "TMPDIR": folder, SOCKETS_VARIABLE: sockets},
+        env={**inherited, "PYTHONPATH": os.pathsep.join(sys.path), "TMPDIR": folder, SOCKETS_VARIABLE: sockets},
         pass_fds=[theirs.fileno()],
         stdin=subprocess.DEVNULL,
         stdout=subprocess.DEVNULL,

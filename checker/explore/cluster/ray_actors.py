@@ -27,7 +27,7 @@ from tidegauge.checker.cache import DIRECTORY_VARIABLE, user_cache
 from tidegauge.checker.explore.cluster.coordinator import MemberLostError, Parcels
 from tidegauge.checker.explore.cluster.member import Member
 from tidegauge.checker.explore.cluster.member_config import MemberConfig
-from tidegauge.checker.explore.cluster.proxy import SOCKETS_VARIABLE, Reply, answer
+from tidegauge.checker.explore.cluster.proxy import SOCKETS_VARIABLE, Reply, answer, starts_cluster
 from tidegauge.model.errors import MissingError
 
 STORE_BYTES: Final = 300 * 2**20
@@ -183,8 +183,8 @@ def serve(connection: Connection, where: str) -> None:
 @contextlib.contextmanager
 def _connected(where: str) -> Iterator[RayCluster]:
     """The cluster at an address, or one that is running here for `auto`, with a member for each of its machines; for a
-    number a cluster of our own with this many members, here, which ends with the block. Raises `MissingError` if there
-    is none."""
+    number a cluster of our own with this many members, here, which ends with the block; for `local` likewise, with one
+    member that has every core. Raises `MissingError` if there is none."""
     own = int(where) if where.isdecimal() else 0
     try:
         _connect(where, own)
@@ -199,29 +199,35 @@ def _connected(where: str) -> Iterator[RayCluster]:
 
 def _connect(where: str, own: int) -> None:
     ours: dict[str, Any] = {}
-    if own:
+    if starts_cluster(where):
         if tuple(map(int, ray.__version__.split(".")[:2])) < OLDEST_RAY:
             what = f"Ray {ray.__version__} would start a cluster without authentication"
             raise MissingError(what, instead="Upgrade it: pip install 'ray[client]>=2.59'")
-        ours = {"num_cpus": own, "object_store_memory": STORE_BYTES, "include_dashboard": False}
+        ours = {"num_cpus": own or None, "object_store_memory": STORE_BYTES, "include_dashboard": False}
         ours["_temp_dir"] = os.environ.get(SOCKETS_VARIABLE) or tempfile.gettempdir()
         os.environ["RAY_AUTH_TOKEN"] = secrets.token_hex(32)  # else Ray makes one, and leaves it in the user's home
         os.environ.setdefault("RAY_worker_niceness", "0")  # else whatever else runs here comes first
         os.environ.update(private_home(Path(tempfile.mkdtemp())))
     try:
         _require_listener(where)
-        ray.init(address="local" if own else where, **ours)
+        ray.init(address="local" if ours else where, **ours)
     except (ConnectionError, OSError, RuntimeError, ValueError, RayError) as error:
-        what = "Ray cannot be started here" if own else f"the Ray cluster {where} cannot be used"
+        what = "Ray cannot be started here" if ours else f"the Ray cluster {where} cannot be used"
         raise MissingError(f"{what}: {_first_line(error)}") from error
 
 
 def private_home(folder: Path) -> dict[str, str]:
-    """The environment for a local head node. Even with usage statistics off, Ray 2.61 queries the cloud providers'
-    metadata addresses unless it finds this file in its home directory."""
+    """The environment for local nodes that contact nothing else. Even with usage statistics off, Ray 2.61 queries the
+    cloud providers' metadata addresses unless it finds this file in its home directory."""
     (folder / "ray_bootstrap_config.yaml").write_text("{}\n", encoding="utf-8")
     cache = user_cache().directory or folder
-    return {"HOME": str(folder), DIRECTORY_VARIABLE: str(cache), "RAY_USAGE_STATS_ENABLED": "0"}
+    return {
+        "HOME": str(folder),
+        DIRECTORY_VARIABLE: str(cache),
+        "RAY_USAGE_STATS_ENABLED": "0",
+        "RAY_USAGE_STATS_REPORT_URL": "",  # else a head that `ray.init` did not start reports that they are off
+        "TPU_VISIBLE_CHIPS": "",  # else a node with TPUs asks Google's metadata server about them
+    }
 
 
 def _require_listener(where: str) -> None:
