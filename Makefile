@@ -75,9 +75,10 @@ test-thorough: $(INSTALLED) ## what CI leaves out: all mutants, all feature pair
 	$(PYTEST) -n $(WORKERS) -m thorough $(ARGS)
 
 # Ray is 70 MB, so who does not want it does not get it.
-test-cluster: $(INSTALLED) ## searches on a Ray cluster of this machine, and installs Ray for that
+test-cluster: $(INSTALLED) ## installs Ray, and searches on it in a network namespace with only loopback (needs Linux)
+	@bash .ci/loopback true
 	@$(PIP) install --constraint constraints.txt --no-build-isolation --editable '.[ray]' || { echo "$(NO_PACKAGES)" >&2; exit 1; }
-	$(SERIAL_PYTEST) -m "cluster and not thorough" -r s $(ARGS)
+	bash .ci/loopback $(SERIAL_PYTEST) -m "cluster and not thorough" -r s $(ARGS)
 
 test-kafka: $(INSTALLED) ## Kafka's own classes and brokers against the model (Maven fetches them; skipped without a JDK)
 	$(SERIAL_PYTEST) -m "kafka and not thorough" --ignore=$(UPSTREAM) -r s $(ARGS)

@@ -14,6 +14,7 @@ import command_line
 import pytest
 from browser import Browser, running_browser
 from hypothesis import settings
+from loopback import pytest_runtest_setup  # noqa: F401  # a hook
 from required_tests import pytest_addoption, pytest_configure  # noqa: F401  # hooks
 from slow import pytest_collection_modifyitems, pytest_ignore_collect  # noqa: F401  # hooks
 from source_tree import ROOT
