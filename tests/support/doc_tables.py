@@ -270,10 +270,15 @@ OTHER_FAULTS = {
     "kafka-model.md#clients": """
         Stale validation | a new consumer rewinds | a deposed leader | model | no
         Retried batches | duplicates or reordering | several batches in flight, or a deletion | model | no""",
-    "recovery.md#what-it-means-for-kafka": """
-        Cleared candidates | no leader | min ISR or ELR is set while offline | classes | in other patches
+    "recovery.md#hidden-records": """
+        Lowered min ISR | records stay hidden | a lower min ISR, a stopped broker and an idle leader | cluster | no
+        Awaited follower | records stay hidden | a rejoining follower dies, and writes stop | cluster | no""",
+    "recovery.md#no-leader": """
+        Cleared candidates | no leader | min ISR or ELR is changed while offline | classes | in other patches
         Late disk report | no leader until a rebalance | the only ISR member reports a new disk last | classes | no""",
 }
+#: The releases of those that were examined on more than 4.3.1.
+EXAMINED = {"recovery.md#hidden-records": "4.3.1, 4.3.2, 4.4.0"}
 PARTLY_PATCHED = ("dropped-directory", "raised-min-isr", "abandoned-future-log", "unflushed-restart", "trimmed-epoch")
 
 
@@ -286,7 +291,7 @@ def losses():
         rows.append((f"[`{name}`](#{name})", affected(bug)[0], effect, bug.failures, bug.evidence.level, patch))
     for section, lines in OTHER_FAULTS.items():
         for name, *cells in (line.strip().split(" | ") for line in lines.strip().splitlines()):
-            rows.append((f"[{name}]({section})", "4.3.1", *cells))
+            rows.append((f"[{name}]({section})", EXAMINED.get(section, "4.3.1"), *cells))
     return table(("Fault", "Releases", "Effect", "Needs", "Evidence", "Patch"), rows)
 
 

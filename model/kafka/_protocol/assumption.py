@@ -85,7 +85,7 @@ def few_recover(state: State) -> None:
 
 
 def isr_has_min_isr(state: State) -> None:
-    """Clause 2. Setting min ISR empties the ELR, even if the value stays the same."""
+    """Clause 2. Setting min ISR empties the ELR, unless a topic's own setting is repeated, which needs no step."""
     if features.has_clauses:
         _assume(state, "min-isr", state.quorum.isr.size >= _min_isr(state))
         few_recover(state)

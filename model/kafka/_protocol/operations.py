@@ -243,7 +243,8 @@ def delete_log_late(state: State, replica: Replica, epoch: Epoch) -> None:
 
 @action(describe=text.describe_set_min_insync, draws=text.draw_set_min_insync)
 def set_min_insync(state: State, value: MinInsync) -> None:
-    """The topic gets a value, even the same, and the controller forgets the ELR and the last known leader."""
+    """The controller forgets the ELR and the last known leader. The same value stands for a topic's first setting or
+    a repeated cluster default."""
     quorum, epoch, is_rise = state.quorum, state.quorum.leader_epoch, state.quorum.min_insync < value
     quorum.min_insync = value
     if features.has_elr:
