@@ -63,7 +63,8 @@ class Effects:
 
     def __init__(self, now: Symbolic, clause: Clause) -> None:
         self._known: dict[Plan, Symbolic] = {(): now}
-        self._benign = {step.number: (step, ex.conjunction((step.enabled, counts))) for step, counts in clause.benign}
+        benign = clause.for_proofs.benign
+        self._benign = {step.number: (step, ex.conjunction((step.enabled, counts))) for step, counts in benign}
 
     def after(self, plan: Plan) -> Symbolic:
         if plan not in self._known:

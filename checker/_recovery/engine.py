@@ -27,12 +27,18 @@ from tidegauge.checker.prove.induction import InductionCertificate
 from tidegauge.checker.search import fault_after
 from tidegauge.checker.trace.trace import WALK, Trace, replay
 from tidegauge.checker.verdict import Stopped
+from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol
 
 #: Blocks of 256 samples.
 _SAMPLED: Final = 512
 #: A unit is about one question to the solver, or a hundred states of a search.
 _MOST_WORK: Final = 150_000
+_UNKNOWN: Final = "but the reason may be a bound, a limit, or that no proof deposes a leader with uncommitted records"
+_DOUBT: Final = (
+    "unless {} uses the variables of a broker that is down, or appends an uncounted record. If the step is that "
+    "broker's, add require(own.up). If not, use them only while it is up, or keep them in the controller"
+)
 
 
 class Engine:
@@ -90,7 +96,8 @@ class Engine:
         system.assume(given)
         milestones = [each for benign in self._stalls for each in benign.clause.milestones]
         ladder = Ladder(system, Atoms(system, [each.expr for each in (*protocol.lemmas, *milestones)]))
-        for at, benign in enumerate(self._stalls):
+        planners = {Benign(system, e.clause.for_proofs) if e.clause.doubts else e: e for e in self._stalls}
+        for at, benign in enumerate(planners):
             effects = Effects(system.now, benign.clause)
             for number in range(len(benign.clause.milestones)):
                 rungs[at, number] = Rung(ladder.ledger, benign, effects, number, known.get((at, number), ()))
@@ -104,11 +111,11 @@ class Engine:
             raise fault_after(replay(protocol, WALK, *ladder.samples.walker.run_to(*violated.args))) from None
         except NoPlan as failure:
             rung, sample = failure.args
-            if trace := self._stalls[rung.benign].at(*ladder.samples.walker.run_to(sample)):
+            if trace := self._stalls[planners[rung.benign]].at(*ladder.samples.walker.run_to(sample)):
                 return trace
-            why = f"from some state {rung.missed}, but the reason may be a bound, a limit, or that no proof"
-            why += " deposes a leader that has uncommitted records"
-            raise Unproved(why) from None
+            step = rung.doubted(sample.bits, planners[rung.benign])
+            why = _DOUBT.format(step_text(protocol, step)) if step else _UNKNOWN
+            raise Unproved(f"from some state {rung.missed}, {why}") from None
         needed = ladder.ledger.needed
         written = [each.clauses() for each in needed if each.name and each not in ladder.ledger.goals]
         lemmas = learned(protocol, [each.clauses() for each in needed if not each.name], written)

@@ -20,7 +20,7 @@ from tidegauge.checker._recovery.benign import Benign, column
 from tidegauge.checker._recovery.certificate import Effects, Plan, recovery_of, rung
 from tidegauge.checker.prove.circuit import TRUE, Literal
 from tidegauge.model.language.expr import FALSE
-from tidegauge.model.language.protocol import Condition
+from tidegauge.model.language.protocol import Condition, Step
 
 #: The states of a search for a plan: from a state that may be unreachable, and from a sample.
 _FROM_MODEL: Final = 3_000
@@ -70,6 +70,14 @@ class Rung(Obligations):
                 self.solver.require([fails])
                 self._limit += len(self.solver.gates) - size
         return bool(plan)
+
+    def doubted(self, state: Array, hopeful: Benign) -> Step | None:
+        """The first step that only `hopeful` has, on its way up from a state without a plan."""
+        for number in hopeful.search(state, self.climbed, _FROM_SAMPLE).plan or () if hopeful.clause.doubts else ():
+            if not self.benign.moves[number].test.at(state)[0]:
+                return hopeful.moves[number].step
+            state = hopeful.follow(state, [number])
+        return None
 
     def _climbs(self, state: Array, plan: Plan) -> bool:
         return bool(self.climbed.at(self.benign.follow(state, plan))[0])

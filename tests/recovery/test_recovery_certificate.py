@@ -61,6 +61,7 @@ WRONG = {
     "fault": {"plans": PLANS | {(0, 1): [(JUMP,)]}},
     "disabled": {"top": 1},
     "unfair": {"counts": SPENT},
+    "doubtful": {"doubts": {RISE: SPENT}},
     "falls-back": {"goals": (ex.negate(TWO), TWO), "qualifies": ex.conjunction((ONE, ex.negate(TWO)))},
     "escapes": {"top": 1, "qualifies": ex.negate(ONE)},
     "no-room": {"has_room": ex.negate(SPENT)},
@@ -99,6 +100,13 @@ def test_a_state_is_stuck_if_it_qualifies_and_no_benign_run_recovers():
     assert set(stall(top=1).states) == {(0, 0), (0, 1), (1, 0), (1, 1)}
     assert stall(counts=ex.FALSE)
     assert stall() is stall(counts=SPENT) is stall(top=1, qualifies=ONE) is None
+
+
+def test_a_waived_condition_no_longer_blocks_a_step():
+    runs = stall(top=1).runs
+    rise = runs.protocol.steps[RISE]
+    assert rise not in runs.enabled((1, 0))
+    assert rise in runs.enabled((1, 0), waived=[rise.enabled])
 
 
 def test_a_bound_or_a_limit_makes_no_stall(monkeypatch):

@@ -27,9 +27,10 @@ def after(old, new):
     return old, f"{old}; {new}"
 
 
-def new_action(body):
-    head = f"    @action\n    def extra(state: State, replica: Replica) -> None:{NEXT}own = state.replicas[replica]"
-    return "    actions = [", f"{head}{NEXT}require(own.up); {body}\n\n    actions = [extra,"
+def new_action(body, guard="own.up", name="extra", mark="@action"):
+    own = f"{NEXT}own = state.replicas[replica]" * ("own" in guard + body)
+    head = f"    {mark}\n    def {name}(state: State, replica: Replica) -> None:{own}"
+    return "    actions = [", f"{head}{NEXT}require({guard}); {body}\n\n    actions = [{name},"
 
 
 def project(*edits, spec=None):

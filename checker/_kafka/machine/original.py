@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
 from dataclasses import replace
 from functools import lru_cache
 from typing import Final, NamedTuple
@@ -14,9 +13,8 @@ from tidegauge.checker.spec.toml_file import load_document
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
-from tidegauge.model.language._internal.step_invariants import substitution
+from tidegauge.model.language._internal.twins import Twins
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Condition, Protocol, State, Step
 from tidegauge.model.replication import replication
 
@@ -35,12 +33,6 @@ def _original(on_fetch: bool, **bounds: int) -> Protocol:
     return replication(load_policy(POLICY), fencing=True, on_fetch=on_fetch, **bounds)
 
 
-def moved(roots: Iterable[Expr], source: Protocol, target: Protocol) -> Callable[[Expr], Expr]:
-    """Rewrites these expressions of one protocol for the cells of another."""
-    reads = {cell.path: cell.read() for cell in target.cells}
-    return substitution(roots, {cell.number: reads[cell.path] for cell in source.cells}).__getitem__
-
-
 class Departure(NamedTuple):
     """The original lacks a step, has a guard that is `unmet`, or gives some cells other `values`."""
 
@@ -49,24 +41,17 @@ class Departure(NamedTuple):
     values: tuple[tuple[int, int], ...] = ()
 
 
-class Pair:
+class Pair(Twins):
     """Raises `ModelError` unless the copy has every variable of the original, with its domain."""
 
     def __init__(self, copy: Protocol, bounds: dict[str, int], place: SourceLocation | None) -> None:
         on_fetch = "fetch_diverging" in copy.action_named and "ask_and_truncate" not in copy.action_named
         self.copy, self.kafka = copy, full_model(Bounds(**bounds), on_fetch)
-        self.original = _original(on_fetch, **bounds)
+        super().__init__(copy, _original(on_fetch, **bounds))
         #: The copy's number for each cell of the original.
         self.shared = _shared(self.original, copy, place)
-        self.moved = moved(self.original.expressions(), self.original, copy)
-        self._steps = {(each.action, each.arguments): self._on_copy(each) for each in self.original.steps}
-        self.edited = {each.action for each in copy.steps if _meaning(each) != _meaning(self.twin(each))}
+        self.edited = {each.action for each in copy.steps if self.is_custom(each)}
         self.added = [cell for cell in copy.cells if cell.number not in self.shared]
-
-    def twin(self, step: Step) -> Step | None:
-        """The original's step, on the cells of the copy, whose action may have further parameters."""
-        action = self.original.action_named.get(step.action)
-        return self._steps.get((step.action, step.arguments[: len(action.parameters)])) if action else None
 
     def departure(self, step: Step, before: State, after: State) -> Departure | None:
         """None if the original does the same to its variables. A new step that leaves them alone is no departure."""
@@ -77,15 +62,6 @@ class Pair:
         values |= {each.cell: int(evaluate(each.value, before)) for each in (twin.updates if twin else ())}
         other = tuple((cell, value) for cell, value in values.items() if value != after[cell])
         return Departure(twin, values=other) if other else None
-
-    def _on_copy(self, step: Step) -> Step:
-        guard = tuple(Condition(self.moved(each.expr), each.place) for each in step.guard)
-        updates = tuple(replace(e, cell=self.shared[e.cell], value=self.moved(e.value)) for e in step.updates)
-        return replace(step, guard=guard, updates=updates)
-
-
-def _meaning(step: Step | None) -> object:
-    return step and (step.enabled, {each.cell: each.value for each in step.updates})
 
 
 def _shared(original: Protocol, copy: Protocol, place: SourceLocation | None) -> list[int]:

@@ -7,8 +7,9 @@ from dataclasses import replace
 from functools import cache, partial
 from typing import Final, TypeVar
 
-from tidegauge.checker._kafka.machine.original import Pair, moved
+from tidegauge.checker._kafka.machine.original import Pair
 from tidegauge.checker.text import listed
+from tidegauge.checker.trace._internal.stuck import conjuncts
 from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka._display.lanes import lanes
@@ -17,9 +18,11 @@ from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
 from tidegauge.model.kafka._staging.build import assemble, marked
 from tidegauge.model.kafka._staging.whereabouts import whereabouts
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+from tidegauge.model.language._internal.twins import moved
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.marks import Role
-from tidegauge.model.language.protocol import Action, Predicate, Protocol, State, Step, Update
+from tidegauge.model.language.protocol import Action, Cell, Predicate, Protocol, State, Step, Update
 from tidegauge.model.language.show import differences
 from tidegauge.model.language.staging import adding
 
@@ -43,6 +46,7 @@ def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
     custom = {".".join(cell.path._variable.split(".")[:depth]) for cell in pair.added for depth in (1, 2)}
     custom -= {".".join(cell.path._variable.split(".")[:depth]) for cell in kafka.cells for depth in (1, 2)}
     actions = {_short(each.name): each for each in kafka.actions}
+    recoverable = partial(kafka._on_request[RECOVERABILITY], added=custom, twins=lambda: pair)
 
     def own(predicates: tuple[_Named, ...]) -> tuple[_Named, ...]:
         return tuple(each for each in predicates if each.name not in ours)
@@ -62,9 +66,9 @@ def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
         _records=cache(partial(whereabouts, copy, model.record, model.rules)),
         _in_flight=partial(in_flight, custom=custom),
         _edited_step=partial(_edited_step, pair),
-        _on_request=kafka._on_request,
+        _on_request={**kafka._on_request, RECOVERABILITY: recoverable},
         _context=kafka._context,
-        _assumes=kafka._assumes + _durable(pair),
+        _assumes=_assumptions(pair, kafka._assumes),
     )
     witness = [each for each in marked(model, Role.WITNESS) if each.name == WITNESS]
     whole = adding(bare, [*marked(model, Role.LEMMA), *witness], model.rules)._including(MAIN)
@@ -80,13 +84,29 @@ def _short(action: str) -> str:
     return action.removesuffix("_if_matching")
 
 
-def _durable(pair: Pair) -> str:
+def _assumptions(pair: Pair, usual: str) -> str:
     """To leave a broker's new variable out of `lose_power` is easy, and claims that it is flushed at once."""
-    left = {(each.cell, each.value) for step in pair.copy.steps if step.action == "lose_power" for each in step.updates}
-    lost = {cell for cell, value in left if value.is_constant and sum(cell == other for other, _ in left) == 1}
-    kept = (cell for cell in pair.added if cell.number not in lost and cell.domain.size > 1)
-    names = dict.fromkeys(cell.path._variable for cell in kept)
-    return f", and that a crash keeps {listed([*names])}" if names else ""
+    copy = pair.copy
+    recovering = {cell.number for cell in copy.cells if cell.path._variable == "recovering"}
+
+    def limits(step: Step | None) -> set[ex.Expr]:
+        return {each for each in conjuncts(step.enabled) if recovering & {*ex.cells_read(each)}} if step else set()
+
+    effects = ((step, {copy.cells[each.cell].path.names: each.value for each in step.updates}) for step in copy.steps)
+    crashes = [(step, effect) for step, effect in effects if step.action == "lose_power" or ("crashes_left",) in effect]
+    kafkas = {each for step, _ in crashes for each in limits(pair.twin(step))}
+    if not all(limits(step) & kafkas for step, _ in crashes if pair.is_custom(step)):
+        limited = listed([*dict.fromkeys(step.action for step, _ in crashes if limits(step))])
+        usual = limited and f"a condition on the recovering brokers limits {limited}"
+
+    def survives(cell: Cell) -> bool:
+        """Unless every crash of its broker, or of any if it has none, sets it to one constant."""
+        own = [effect for _, effect in crashes if ("replicas", *cell.path.names[1:2], "up") in effect]
+        left = {effect.get(cell.path.names, cell.read()) for effect in own or (each for _, each in crashes)}
+        return len(left) > 1 or not all(each.is_constant for each in left)
+
+    kept = listed([*dict.fromkeys(cell.path._variable for cell in pair.added if survives(cell))])
+    return ", and that ".join(filter(None, (usual, kept and f"a crash keeps {kept}")))
 
 
 def _with_visible(copy: Protocol, kafka: Protocol) -> Protocol:

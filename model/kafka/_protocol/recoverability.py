@@ -9,19 +9,23 @@ excuse its own stall. It serves any protocol that has Kafka's variables.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator
+from collections import defaultdict
+from collections.abc import Callable, Iterator
 from dataclasses import replace
-from functools import partial
+from functools import cached_property, partial
+from itertools import product
 from typing import Any, Final, TypeAlias
 
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka._protocol.leader import has_unread
+from tidegauge.model.kafka._protocol.stopped_brokers import Broker
 from tidegauge.model.kafka.core.state import Replica
-from tidegauge.model.language import Truth, all_of, any_of, implies, reachable, where
+from tidegauge.model.language import Truth, all_of, any_of, implies, minimum, reachable, where
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Clause, Recovery
 from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.model.language._internal.twins import Twins
 from tidegauge.model.language.domains import Field
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula, Shape
@@ -32,7 +36,8 @@ _Milestones: TypeAlias = Iterator[tuple[str, Truth]]
 
 _SUMMARY: Final = "Once faults stop, the partition can get a leader, a full ISR with equal logs, and a committed write."
 _CAVEATS: Final = {
-    "advance_high_watermark": "Unlike in Kafka, a leader commits unprompted.",
+    "advance_high_watermark": "Unlike in Kafka, a leader commits unprompted: with a broker down, Kafka may hide "
+    "records until the next write.",
     "elect_when_possible": "It assumes that elect_when_possible runs, for which Kafka may need its periodic rebalance.",
 }
 #: By an action of theirs, the features that the definition does not cover.
@@ -44,23 +49,29 @@ _SHRINKING: Final = {"controller_shrinks_isr", "fence_member"}
 class _Partition:
     """A symbolic state and the protocol's steps. Features show in which variables there are."""
 
-    def __init__(self, protocol: Protocol, state: Any, min_insync: int, host: Protocol, added: Collection[str]) -> None:
+    def __init__(
+        self, protocol: Protocol, state: Any, min_insync: int, host: Protocol, added: set[str], twins: Twins | None
+    ) -> None:
         self.protocol, self.state, self.quorum, self.replicas = protocol, state, state.quorum, state.replicas
         paths = ([part.name for part in cell.path.parts if isinstance(part, Field)] for cell in host.cells)
-        self.has = ({".".join(names[:2]) for names in paths} - set(added)).__contains__
-        self.custom = tuple(
-            each.name for each in protocol.actions if _is_custom(host.action_named.get(each.name, each))
-        )
-        named = protocol.action_named
+        self.has = ({".".join(names[:2]) for names in paths} - added).__contains__
+        named, self.kafkas = protocol.action_named, (twins.original if twins else host).action_named
+        self.own = tuple(e.name for e in protocol.actions if _is_own(e, self.kafkas.get(e.name) if twins else None))
+        self.twin = twins.twin if twins else lambda step: None if step.action in self.own else step
+        self.added, self.custom = added, [step for step in protocol.steps if twins and twins.is_custom(step)]
         writes = [step for step in protocol.steps if self.may_write(step) and not named[step.action]._is_fault]
-        # A design's own record, such as a marker, is no client's write, unless it has replaced those.
-        self.writes = [step for step in writes if step.action == "write" or step.action not in self.custom] or writes
-        self.fills_log = any(step.action in self.custom and named[step.action].fairness for step in writes)
+        self.writes = [*filter(self.is_clients, writes)]
+        self.fills_log = any(named[step.action].fairness for step in writes)
         self.min_insync = self.quorum.min_insync if self.has("quorum.min_insync") else min_insync
         self.is_led = any_of((self.quorum.leader == each) & self.runs(each) for each in self.replicas)
+        self.shrinking = [e for e in protocol.steps if self.has_own_epoch(e) and self.shrinks(e) is not ex.FALSE]
+        # Where a shrink starts an epoch, its leader stays the leader, so no step may drop its records meanwhile.
+        cuts = any(self.departs(step, own.log.length) for step in self.custom for own in self.replicas.values())
+        spans_epochs = self.shrinking or (cuts and any(map(self.keeps_leader, protocol.steps)))
+        leads = self.is_in_office if spans_epochs else self.leads
         # Asked about every step, so staged once.
-        self.roles = [(self.leads(name), self.stays(name), own.log.length) for name, own in self.replicas.items()]
-        self.serving = [(self.leads(at) & self.stays(at), ~_has_committed(own)) for at, own in self.replicas.items()]
+        self.roles = [(leads(name), self.stays(name), own.log.length) for name, own in self.replicas.items()]
+        self.serving = [(leads(at) & self.stays(at), ~_has_committed(own)) for at, own in self.replicas.items()]
 
     def runs(self, replica: Replica) -> Truth:
         return all_of(self.replicas[replica].up if self.has("replicas.up") else True)
@@ -74,9 +85,11 @@ class _Partition:
     def takes_part(self, replica: Replica) -> Truth:
         return self.stays(replica) & ~self.is_in("removed", replica)
 
+    def is_in_office(self, replica: Replica) -> Truth:
+        return all_of(self.quorum.leader == replica, self.replicas[replica].leader == replica)
+
     def leads(self, replica: Replica) -> Truth:
-        own, quorum = self.replicas[replica], self.quorum
-        return all_of(quorum.leader == replica, own.leader == replica, own.leader_epoch == quorum.leader_epoch)
+        return all_of(self.is_in_office(replica), self.replicas[replica].leader_epoch == self.quorum.leader_epoch)
 
     def can_do_without_stopped(self) -> Truth:
         return all_of(
@@ -173,7 +186,7 @@ class _Partition:
     def counts(self, step: Step, restarts: bool) -> Expr:
         """A fair step counts. So does an unmarked custom one, unless it acts like a fault, an operator or a client."""
         action = self.protocol.action_named[step.action]
-        if action._is_fault or not (action.fairness or action.name in self.custom):
+        if action._is_fault or not (action.fairness or action.name in self.own):
             return ex.FALSE
         harms = [] if restarts else [_changes(step, stays) for _, stays, _ in self.roles]
         for leads, _, length in self.roles:  # dropping a write is no way to have committed the whole log
@@ -191,8 +204,50 @@ class _Partition:
         """The step deposes a leader that has records to commit. That may be a cure, or the fate of every write,
         so it is treated like a bound: no proof uses it, and no state that allows it is stuck."""
         ends = (ex.conjunction((one.expr, is_behind.expr, _changes(step, one))) for one, is_behind in self.serving)
+        is_kafkas = self.keeps_leader(step) and not any(self.departs(step, one) for one, _ in self.serving)
+        return ex.FALSE if is_kafkas else ex.disjunction(ends)
+
+    def keeps_leader(self, step: Step) -> bool:
+        """Whether its twin is a reassignment or an ISR shrink of Kafka's, which starts an epoch and costs no write."""
         reassigns = step.action == "controller_alters_isr" and self.has("quorum.removed")
-        return ex.FALSE if reassigns or step.action in _SHRINKING else ex.disjunction(ends)  # as Kafka itself does
+        return (reassigns or step.action in _SHRINKING) and self.twin(step) is not None
+
+    def departs(self, step: Step, value: Any) -> bool:
+        return _after(step, value) is not (_after(twin, value) if (twin := self.twin(step)) else value.expr)
+
+    def has_own_epoch(self, step: Step) -> bool:
+        """The elections that the model adds for a custom rule have no twin, but their epochs are Kafka's."""
+        return (step.action in self.own or bool(self.twin(step))) and self.departs(step, self.state.next_epoch)
+
+    def shrinks(self, step: Step, *members: Replica) -> Expr:
+        """One of these, by default any replica, leaves the ISR in a new epoch of the same leader."""
+        isr = (self.quorum.isr.has(each) for each in members or self.replicas)
+        leaves = ex.disjunction(ex.conjunction((each.expr, _changes(step, each))) for each in isr)
+        return ex.conjunction(
+            (leaves, _rises(step, self.state.next_epoch), ex.negate(_changes(step, self.quorum.leader)))
+        )
+
+    def is_clients(self, step: Step) -> bool:
+        """Of a step that appends. A design's own record, such as a marker, is no client's, unless it has no `write`."""
+        if step.action == "write" or (twin := self.twin(step)) is None:
+            return step.action == "write" or (
+                step.action not in self.kafkas and "write" not in self.protocol.action_named
+            )
+        return self.may_write(twin)
+
+    @cached_property
+    def doubts(self) -> dict[int, Expr]:
+        """Where a custom step may be a stopped broker's, or fills a log unnoticed, which would excuse any write."""
+        lengths, found = [length for *_, length in self.roles], defaultdict[int, list[Expr]](list)
+        for step, log in product(() if self.fills_log else self.custom, lengths):
+            found[step.number].append(ex.conjunction(ex.less(each.expr, _after(step, log)) for each in lengths))
+        for name, own in self.replicas.items() if self.custom and self.has("replicas.up") else ():
+            broker = Broker(self.protocol, str(name), self.added)
+            # Kafka's own steps, too, could run on a stopped broker that keeps its role.
+            keeps_role = any(self.departs(step, each) for step in self.custom for each in (own.up, own.leader))
+            for step in self.protocol.steps if keeps_role else self.custom:
+                found[step.number].append(broker.acts_while_down(step, self.twin(step)))
+        return {number: doubt for number, each in found.items() if (doubt := ex.disjunction(each)) is not ex.FALSE}
 
     def may_write(self, step: Step) -> bool:
         return _changes(step, self.state.next_record) is not ex.FALSE
@@ -218,10 +273,16 @@ class _Partition:
         """Whether the bounds leave enough to recover in, and the most that this takes. A low estimate costs a proof."""
         named, epoch = self.protocol.action_named, self.state.next_epoch
         fair = [step for step in self.protocol.steps if named[step.action].fairness]
-        steps_down = any(step.action in self.custom and _changes(step, epoch) is not ex.FALSE for step in fair)
+        own = (e for e in fair if e.action in self.own or (self.has_own_epoch(e) and e not in self.shrinking))
+        steps_down = any(_changes(step, epoch) is not ex.FALSE for step in own)
         needed = where(self.is_led, 0, where(self.quorum.leader.is_none, 1, 2)) + int(steps_down)
-        if named.keys() & _SHRINKING:
+        if named.keys() & self.kafkas.keys() & _SHRINKING:
             needed += self.quorum.isr.filter(lambda each: ~self.runs(each) & (self.quorum.leader != each)).size
+        # A shrink counts only while it is due, or else the state after it would lack room again.
+        if due := [(e, ex.disjunction((e.enabled, self.at_bound(e)))) for e in fair if e in self.shrinking]:
+            leaving = ([(e.fair_where, can, self.shrinks(e, one)) for e, can in due] for one in self.replicas)
+            counted = (Truth(Formula(Shape.STEPS, ex.disjunction(map(ex.conjunction, each)))) for each in leaving)
+            needed += minimum(sum(where(each, 1, 0) for each in counted), len(self.roles) - 1)
         has_room, spare = epoch + needed <= epoch.expr.high, {"epochs": needed.expr.high}
         if any(map(self.may_write, fair)):
             return has_room & self.record_fits(), spare | {"records": 1, "log_size": 1}
@@ -238,9 +299,11 @@ class _Partition:
         benign = tuple((step, ex.conjunction((counts, ex.negate(self.abandons(step))))) for step, counts in benign)
         milestones = tuple(each for each in wanted if each.expr is not ex.TRUE)
         marked = {each.name for each in self.protocol.actions if each.fairness or each._is_fault}
-        unmarked = tuple(step for step in self.protocol.steps if step.action in {*self.custom} - marked and restarts)
+        unmarked = tuple(step for step in self.protocol.steps if step.action in {*self.own} - marked and restarts)
         writes = tuple((step, self.grows_leader(step)) for step in self.writes)
-        return Clause(milestones, benign, qualifies.expr, ex.disjunction(unknown), setting, writes, unmarked)
+        return Clause(
+            milestones, benign, qualifies.expr, ex.disjunction(unknown), setting, writes, unmarked, self.doubts
+        )
 
     def recovery(self) -> Recovery:
         whole = self.clause(True, all_of(), "Even if faults stop")
@@ -251,22 +314,24 @@ class _Partition:
             clauses=(whole, degraded),
             has_room=has_room.expr,
             spare=tuple(spare.items()),
-            custom=self.custom,
+            custom=self.own,
             caveats=tuple(_CAVEATS.items()),
         )
 
 
-def with_recoverability(protocol: Protocol, min_insync: int, host: Protocol, added: Collection[str]) -> Protocol:
-    """The protocol has the variables of `host`, a Kafka model, and of those a design has `added` some.
+def with_recoverability(
+    protocol: Protocol, min_insync: int, host: Protocol, added: set[str], twins: Callable[[], Twins] | None = None
+) -> Protocol:
+    """The protocol has the variables of `host`, a Kafka model, and a design has `added` some and gives its `twins`.
     Raises `UsageError` for a feature that the definition does not cover."""
     for feature, why in (each for action, each in _UNCOVERED.items() if action in protocol.action_named):
         instead = f'Set {feature} = "none", or leave {RECOVERABILITY} out'
         raise UsageError(f"{RECOVERABILITY} does not cover the feature {feature}", why=why, instead=instead)
-    staged: list[Recovery] = []
+    staged, matched = list[Recovery](), twins() if twins else None  # that stages a protocol, which a property cannot
 
     @reachable
     def recoverability(state: Any) -> Truth:
-        staged.append(staged[0] if staged else _Partition(protocol, state, min_insync, host, added).recovery())
+        staged.append(staged[0] if staged else _Partition(protocol, state, min_insync, host, added, matched).recovery())
         return all_of()
 
     stagers = adding(replace(protocol, steps=(), invariants=(), witnesses=(), progress=()), [recoverability])._stagers
@@ -275,9 +340,10 @@ def with_recoverability(protocol: Protocol, min_insync: int, host: Protocol, add
     return replace(protocol, progress=(*protocol.progress, recovery), _stagers=stagers)
 
 
-def _is_custom(action: Action) -> bool:
-    """The language's own actions lose and duplicate messages."""
-    return not (action.place and action.place.portable.startswith(("model/kafka/", "model/language/")))
+def _is_own(action: Action, kafkas: Action | None) -> bool:
+    """Whether its fairness is the user's claim. An edit keeps Kafka's, as does an unmarked replacement of a fault."""
+    is_shipped = action.place and action.place.portable.startswith(("model/kafka/", "model/language/"))
+    return not (is_shipped or action._is_copied or (kafkas and not (kafkas.fairness or action.fairness)))
 
 
 def _same(variable: str, _: Replica, own: Any, leader: Any) -> Truth:

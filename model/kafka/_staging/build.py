@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import asdict, replace
 from functools import cache, lru_cache, partial
 from itertools import chain
@@ -10,13 +11,14 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.model._internal.switches import AS_IN_0_4
+from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka._assembly.features import MODULES
 from tidegauge.model.kafka._assembly.initial import want_possible
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
 from tidegauge.model.kafka._extension.assembly import SHIPPED_VARIABLES, Model, Structural
 from tidegauge.model.kafka._extension.context import SELECTED
-from tidegauge.model.kafka._extension.features import Choices
+from tidegauge.model.kafka._extension.features import Choices, is_user_rule
 from tidegauge.model.kafka._extension.loader import FUNCTIONS, is_custom
 from tidegauge.model.kafka._extension.order import PROPERTY_ORDER, in_order
 from tidegauge.model.kafka._extension.released import adopt_variables
@@ -34,9 +36,10 @@ from tidegauge.model.kafka._staging.whereabouts import whereabouts
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.core.initial import Initial
 from tidegauge.model.kafka.registry import SHIPPED_FEATURES
-from tidegauge.model.kafka.variant import Variant
+from tidegauge.model.kafka.variant import NAMED_VARIANTS, Variant
 from tidegauge.model.language import Protocol, protocol
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
+from tidegauge.model.language._internal.twins import Twins
 from tidegauge.model.language.domains import Domain
 from tidegauge.model.language.marks import ActionFunction, PredicateFunction, Role
 from tidegauge.model.language.protocol import Predicate
@@ -65,10 +68,22 @@ def fitting(
         assembled = partial(assemble, rules, bounds, initial, mechanisms, settings)
         staged = stage(assembled())
         require_no_bypass(rules, keep, assembled, staged)
+        if mechanisms or any(map(is_user_rule, asdict(rules).values())):  # a policy sees only its own broker
+            recoverable = partial(staged._on_request[RECOVERABILITY], twins=partial(_twins, staged, rules, bounds))
+            staged = replace(staged, _on_request={**staged._on_request, RECOVERABILITY: recoverable})
         return replace(staged, _replaced=tuple(sorted(asdict(rules).items() - asdict(variant).items())))
 
     staged, fallback = first_fitting(variant, keep, attempt)
     return replace(staged, _conflict=fallback)
+
+
+def _twins(design: Protocol, rules: Variant, bounds: Bounds) -> Twins:
+    """Beside the model without custom code. In place of a user's rule, that has Kafka's, or else any that fits."""
+    for name, feature in SHIPPED_FEATURES.items():
+        for choice in (getattr(NAMED_VARIANTS["kraft/kafka-4"], name), *feature.choices):
+            with suppress(UsageError):
+                rules = replace(rules, **{name: choice}) if feature._is_custom(getattr(rules, name)) else rules
+    return Twins(design, staged_once(rules, bounds, None))
 
 
 def assemble(

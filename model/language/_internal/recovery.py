@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final
 
-from tidegauge.model.language.expr import FALSE, TRUE, Expr, conjunction
+from tidegauge.model.language.expr import FALSE, TRUE, Expr, conjunction, negate
 from tidegauge.model.language.parts import LivenessProperty, Predicate, Step
 
 RECOVERABILITY: Final = "Recoverability"
@@ -30,10 +30,18 @@ class Clause:
     writes: tuple[tuple[Step, Expr], ...] = ()
     #: For reports: the custom steps that could count in more states if they were fair.
     unmarked: tuple[Step, ...] = ()
+    #: By its number, where a real system may not take a benign step. No proof uses it there, and no state that it helps
+    #: is stuck. This follows from the steps, so it is no part of the content hash.
+    doubts: Mapping[int, Expr] = field(default_factory=dict)
 
     @cached_property
     def goal(self) -> Expr:
         return conjunction(each.expr for each in self.milestones)
+
+    @cached_property
+    def for_proofs(self) -> Clause:
+        sure = tuple((e, conjunction((when, negate(self.doubts.get(e.number, FALSE))))) for e, when in self.benign)
+        return replace(self, benign=sure, doubts={}) if self.doubts else self
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,0 +1,70 @@
+"""Where a step uses a broker that is down. No proof of recovery takes it there, so this file is trusted."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from typing import Final
+
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.messages import SENDER, networks
+from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.model.language.expr import Expr, Op
+from tidegauge.model.language.protocol import Cell, Protocol, Step
+
+#: The messages that the model stores with the broker that has sent them, or that is to receive them.
+_SENT: Final = ("proposal", "late_fetch", "further_fetches")
+_AWAITED: Final = ("isr_response", "answers", "fetched_log")
+
+
+class Broker:
+    """No step names its actor, so it counts as a broker's where it uses the broker's variables, or sends in its name.
+    An entry for it in a variable of the design's own, such as `held[B]`, may be its variable too."""
+
+    def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
+        own = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
+        self.up, self.leader = (next(cell for cell in own if own[cell] == each) for each in ("up", "leader"))
+        self._cells, nets = protocol.cells, networks(protocol.variables)
+        self._own = {cell.number for cell in own if own[cell] not in ("up", *_SENT, *_AWAITED)}
+        self._sent, self._entries = {cell.number for cell in own if own[cell] in _SENT}, set[int]()
+        for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
+            if variable in nets and (SENDER, name) in zip(nets[variable]._kinds[rest[0]].keys, rest[1:], strict=False):
+                self._sent.add(number)
+            elif variable in added and variable not in nets and name in rest[:1]:
+                self._entries.add(number)
+
+    def acts_while_down(self, step: Step, twin: Step | None) -> Expr:
+        """Apart from its restart. Where the twin runs too, what that uses does not count: it may be the controller."""
+        after = next((each.value for each in step.updates if each.cell == self.up.number), self.up.read())
+        uses = self._uses(step, self._own | self._entries, self._sent)
+        if twin:
+            usual = {at for each in twin.expressions() for at in ex.cells_read(each)} | {e.cell for e in twin.updates}
+            # Most of the original's guards rely on a crash to reset `leader`, in place of reading `up`.
+            as_crashed = substituted(twin.enabled, {self.leader.number: _lowest(self.leader)})
+            is_usual = ex.conjunction(each for each in (twin.enabled, as_crashed) if each is not step.enabled)
+            uses = ex.choose(is_usual, self._uses(step, self._own - usual, self._sent - usual), uses)
+        return ex.conjunction((ex.negate(self.up.read()), ex.negate(after), uses))
+
+    def _uses(self, step: Step, own: Collection[int], sent: Collection[int]) -> Expr:
+        found = _dependence([step.enabled, *(each.value for each in step.updates if each.cell not in own)], own)
+        for cell, value in ((self._cells[e.cell], e.value) for e in step.updates if e.cell in own or e.cell in sent):
+            is_unsent = ex.TRUE if cell.number in own else ex.equal(cell.read(), _lowest(cell))
+            found.append(ex.conjunction((is_unsent, ex.negate(ex.equal(value, cell.read())))))
+        return ex.disjunction(found)
+
+
+def _lowest(cell: Cell) -> Expr:
+    return ex.constant(cell.domain.low, cell.domain.sort)
+
+
+def _dependence(roots: list[Expr], cells: Collection[int]) -> list[Expr]:
+    """For each root, where its value may depend on these cells: `not up or ready` does not where `up` is false."""
+    found: dict[Expr, Expr] = {}
+    for node in ex.walk(roots):
+        parts = [found[each] for each in node.args]
+        found[node] = ex.truth(node.value in cells) if node.op is Op.READ else ex.disjunction(parts)
+        if node.op is Op.IF:
+            found[node] = ex.disjunction((parts[0], ex.choose(node.args[0], *parts[1:])))
+        elif node.op in (Op.AND, Op.OR) and found[node] is not ex.FALSE:
+            neutral = [each if node.op is Op.AND else ex.negate(each) for each in node.args]
+            found[node] = ex.conjunction((found[node], *map(ex.disjunction, zip(parts, neutral, strict=True))))
+    return [found[each] for each in roots]

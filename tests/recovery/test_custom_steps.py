@@ -1,0 +1,245 @@
+"""Recovery judges a step by what it does: who takes it, whose record it appends, and which epochs it starts."""
+
+import pytest
+from machine_edits import FLAG, NEXT, SMALL, after, new_action, project
+from slow import every
+from stalls import BARRED, NAME, design, pardon, recovery
+
+from tidegauge.checker.options import Options
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model.language.evaluate import apply, evaluate, step_text
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+LEASE = ("fenced=Set(Replica),", "fenced=Set(Replica), lease=Bool(),")
+RELEASES = "state.quorum.lease = not state.quorum.lease"
+MARKS = "require(not own.log.is_full, state.next_record < records); append(own, state.next_record, own.leader_epoch)"
+ALTERS = "change_isr(state, state.replicas[leader].proposal.isr)"
+SHRINKS = f"shrinks = bool(state.quorum.isr - state.replicas[leader].proposal.isr); {ALTERS}{NEXT}if shrinks: "
+EPOCH_ON_SHRINK = (ALTERS, f"{SHRINKS}announce_leader(state, leader)")
+FENCES = f"require(state.quorum.leader != replica){NEXT}expire_session(state, replica)"
+NOTES = "Messages(note=Record(sender=Replica))"
+CRASH = "lose_power(replica=B, kept=0)"
+WRITE, SHRINK = "write(leader=A)", "propose_shrink(leader=A, follower=B)"
+
+
+def machine(*edits, bounds=SMALL):
+    project(*edits, spec=bounds)
+    return load_spec("mine/machine.py").changed(invariants=[NAME])
+
+
+def proofs_may_take(spec, *run):
+    """Whether a proof may take the last step of a run that A leads."""
+    protocol = spec.protocol()
+    steps, state = {step_text(protocol, step): step for step in protocol.steps}, protocol.initial[0]
+    for step in map(steps.__getitem__, run):
+        assert evaluate(step.enabled, state), step_text(protocol, step)
+        before, state = state, apply(protocol, step, state)
+    return any(each is step and evaluate(counts, before) for each, counts in goal(spec).clauses[0].for_proofs.benign)
+
+
+def goal(spec):
+    return spec.protocol().progress[-1]
+
+
+def extra(body, guard="True"):
+    return (*LEASE, *FLAG, *new_action(body, guard)), (CRASH, "extra(replica=B)")
+
+
+#: The edit, and a run that ends with a step while B is down.
+OF_THE_STOPPED = {
+    "guard": extra(RELEASES, "own.leader != replica"),
+    "value": extra("state.quorum.lease = own.flag"),
+    "branch": extra("state.quorum.eligible = {replica} if own.flag else state.quorum.isr"),
+    "assignment": extra("own.flag = True"),
+    "request": extra("own.proposal = record(isr={replica}, stands=True)"),
+    "entry": (
+        ('"quorum": ', '"held": Set(Replica), "quorum": ', *new_action("state.held.add(replica)", "True")),
+        (CRASH, "extra(replica=B)"),
+    ),
+    "message": (
+        (
+            '"quorum": ',
+            f'"net": {NOTES}, "quorum": ',
+            "from itertools",
+            "from tidegauge.model.language import Messages\nfrom itertools",
+            *new_action("state.net.note.send(sender=replica)", "True"),
+        ),
+        (CRASH, "extra(replica=B)"),
+    ),
+    "edited": ((*FLAG, *after(FENCES, "state.replicas[replica].flag = True")), (CRASH, "fence(replica=B)")),
+    "relaxed": (
+        ("require(own.up, state.requests", "require(state.requests"),
+        (CRASH, "follow(follower=B, leader=A, epoch=0)"),
+    ),
+    "kept-role": (('"up", "leader", "leader_epoch", ', '"up", '), (CRASH, "fetch_nothing(follower=B, leader=A)")),
+}
+OF_OTHERS = {
+    "controller": extra(RELEASES),
+    "up": extra(RELEASES, "not own.up"),
+    "if-up": extra(f"{RELEASES}{NEXT}if own.up: own.flag = True", "not own.up or own.flag"),
+    "value-if-up": extra("state.quorum.lease = own.flag if own.up else state.quorum.leader is None"),
+    "no-change": extra(f"{RELEASES}; own.flag = False"),
+    "request-in-flight": extra(RELEASES, "not own.proposal.stands"),
+    "edited": ((*LEASE, *after(FENCES, RELEASES)), (CRASH, "fence(replica=B)")),
+    "entry-in-an-edit": (
+        ('"quorum": ', '"held": Set(Replica), "quorum": ', *after(FENCES, "state.held.add(replica)")),
+        (CRASH, "fence(replica=B)"),
+    ),
+    "restart": (
+        (*FLAG, "own.up, own.registration = True,", "own.flag = True; own.up, own.registration = True,"),
+        (CRASH, "fence(replica=B)", "register_uncleanly(replica=B)"),
+    ),
+    "running": (OF_THE_STOPPED["assignment"][0], (CRASH, "extra(replica=A)")),
+}
+
+
+@pytest.mark.parametrize("case", OF_THE_STOPPED)
+def test_no_proof_takes_a_step_of_a_stopped_broker(case):
+    edit, run = OF_THE_STOPPED[case]
+    assert not proofs_may_take(machine(*edit), *run)
+
+
+@pytest.mark.parametrize("case", every(2, OF_OTHERS))
+def test_a_proof_may_take_the_steps_of_others(case):
+    edit, run = OF_OTHERS[case]
+    assert proofs_may_take(machine(*edit), *run)
+
+
+@pytest.mark.parametrize("is_guarded", [False, True])
+def test_a_handler_is_judged_alike(is_guarded):
+    clears = f"own = state.replicas[replica]\n    own.barred = {'own.barred & ~own.up' if is_guarded else False}"
+    code = f'{BARRED}def clear(state, replica):\n    {clears}\nmodel.after("fence", clear)'
+    assert proofs_may_take(design(code), CRASH, "fence(replica=B)") == is_guarded
+
+
+def test_a_rule_is_judged_alike(tmp_path):
+    rule = "def ours(state, replica):\n    return all_of(own.log.is_empty for own in state.replicas.values())\n"
+    (tmp_path / "rule.py").write_text(f"from tidegauge.model.language import *\n{rule}")
+    spec = design(variant="kraft/kafka-4", tables='[features]\nelection = "rule.py:ours"')
+    assert "elect_when_possible" in {spec.protocol().steps[each].action for each in goal(spec).clauses[0].doubts}
+
+
+def leased(guard):
+    """The leader needs a lease, which a stopped broker may hold."""
+    takes = new_action(
+        "state.quorum.lease = replica", "is_current_leader(state, replica), state.quorum.lease is None", "take"
+    )
+    releases = new_action("state.quorum.lease = None", f"state.quorum.lease == replica, {guard}", "release")
+    needs = after("state.next_record < records)", "require(state.quorum.lease == leader)")
+    edits = "fenced=Set(Replica),", "fenced=Set(Replica), lease=Option(Replica),", *needs, *takes, *releases
+    return machine(*edits, bounds=SMALL.replace("replicas = 2", "replicas = 3"))
+
+
+@pytest.mark.slow
+def test_a_doubt_is_inconclusive_and_names_the_step():
+    outcome = check(leased("own.leader != replica"), Options(workers=1))
+    assert outcome.verdict is Verdict.INCONCLUSIVE
+    assert "release(" in outcome.reasons[0].text
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("guard", "verdict"),
+    [("own.up, own.leader != replica", Verdict.VIOLATED), ("state.quorum.leader != replica", Verdict.HOLDS)],
+)
+def test_a_guard_decides_the_doubt(guard, verdict):
+    assert recovery(leased(guard)).verdict is verdict
+
+
+def test_a_needless_step_of_a_stopped_broker_costs_no_proof():
+    spec = design(pardon())
+    assert goal(spec).clauses[0].doubts
+    assert recovery(spec).verdict is Verdict.HOLDS
+
+
+# Whose write it is
+
+NO_OP = ("require(len(own.log) == len(source.log))", f"{MARKS.replace('own', 'source')}; state.next_record += 1")
+MARKER = new_action(f"{MARKS}; state.next_record += 1", "own.leader == replica")
+NO_WRITE = ("become_leader, write, ", "become_leader, ", "@action\n    def write", "def write")
+CLIENTS = {
+    "edited-original": (NO_OP, {"write"}),
+    "new": (MARKER, {"write"}),
+    "disabled-write": ((*MARKER, "len(own.isr) >= min_insync, not own.log.is_full", "False"), set()),
+    "no-write": ((*NO_OP, *MARKER, *NO_WRITE), {"extra"}),
+}
+
+
+@pytest.mark.parametrize("case", CLIENTS)
+def test_which_write_is_a_clients(case):
+    edit, clients = CLIENTS[case]
+    assert {step.action for step, _ in goal(machine(*edit)).clauses[0].writes} == clients
+
+
+def test_a_handlers_record_is_no_clients_but_a_batch_is():
+    code = 'def note(state, leader):\n    write_record(state, leader)\nmodel.after("advance_high_watermark", note)'
+    spec = design(code, tables='[features]\nbatches = "up-to-two"', records=2, log_size=2)
+    assert {step.action for step, _ in goal(spec).clauses[0].writes} == {"write", "write_batch"}
+
+
+def test_an_edited_step_that_fills_the_log_excuses_no_write():
+    spec = machine(*NO_OP, "len(own.isr) >= min_insync, not own.log.is_full", "own.truncating, not own.log.is_full")
+    protocol = spec.protocol()
+    no_op = next(step for step in protocol.steps if step_text(protocol, step) == "fetch_nothing(follower=B, leader=A)")
+    full = apply(protocol, no_op, apply(protocol, no_op, protocol.initial[0]))
+    assert not evaluate(goal(spec).clauses[0].milestones[-1].expr, full)
+
+
+def test_no_proof_fills_the_log_with_uncounted_records():
+    spec = machine(*new_action("append(own, 0, own.leader_epoch)", "own.leader == replica, not own.log.is_full"))
+    assert not proofs_may_take(spec, "extra(replica=A)")
+
+
+def test_a_proof_may_copy_records():
+    spec = machine(
+        *new_action("own.log = state.replicas[state.quorum.leader].log", "own.up, state.quorum.leader is not None")
+    )
+    assert proofs_may_take(spec, WRITE, "extra(replica=B)")
+
+
+def test_a_replaced_operation_is_no_cure_either():
+    spec = design("""
+    usual = model.get("elect_preferred")
+    @action
+    def elect_preferred(state, replica: Replica):
+        usual(state, replica)
+    model.replace(usual, elect_preferred)
+    """)
+    assert "elect_preferred" not in {step.action for step, _ in goal(spec).clauses[0].benign}
+
+
+# Epochs
+
+
+def test_an_isr_shrink_may_start_an_epoch_under_uncommitted_records():
+    assert proofs_may_take(machine(*EPOCH_ON_SHRINK), WRITE, SHRINK, "controller_alters_isr(leader=A)")
+
+
+DEPOSES = "require(state.quorum.leader != replica); change_isr(state, {replica}); elect(state, replica)"
+
+
+@pytest.mark.parametrize("body", [DEPOSES, "announce_leader(state, state.quorum.leader)"], ids=["elects", "no-shrink"])
+def test_the_name_of_a_shrink_is_no_exemption(body):
+    spec = machine(*new_action(body, name="fence_member", mark='@action(fair="weak")'))
+    assert proofs_may_take(spec, "fence_member(replica=B)")
+    assert not proofs_may_take(spec, WRITE, "fence_member(replica=B)")
+
+
+def test_a_leader_cannot_drop_its_records_after_such_a_shrink():
+    drops = after("state.requests[epoch].isr = set()", "truncate(own, own.high_watermark)")
+    run = WRITE, SHRINK, "controller_alters_isr(leader=A)", "become_leader(leader=A, epoch=1)"
+    assert not proofs_may_take(machine(*EPOCH_ON_SHRINK, *drops), *run)
+
+
+@pytest.mark.parametrize("line", [FENCES, "own.isr = state.quorum.isr"], ids=["shrink", "other"])
+def test_an_edit_that_starts_an_epoch_gets_a_spare_one(line):
+    spec = machine(*after(f"{NEXT}{line}", "announce_leader(state, state.quorum.leader)"))
+    assert dict(goal(spec).spare)["epochs"] == 3
+
+
+@pytest.mark.slow
+def test_a_design_with_an_epoch_for_each_shrink_recovers():
+    assert recovery(machine(*EPOCH_ON_SHRINK)).verdict is Verdict.HOLDS
