@@ -89,7 +89,9 @@ class _Pair:
     def _effects(self, twin: Step, step: Step) -> Iterator[Difference]:
         left, right = self._old.after(step.updates).values, self._now.after(twin.updates).values
         circuit = self._now.circuit
-        both = circuit.all_of((self._old.holds(step.enabled), self._now.holds(twin.enabled)))
+        # A model error is signalled in the cells that it depends on, and the check reports it.
+        works = (-self._now.holds(error) for each in twin.updates for error, _ in each.errors)
+        both = circuit.all_of((self._old.holds(step.enabled), self._now.holds(twin.enabled), *works))
         for a, b in self._shared.items():
             if left[a] == right[b] or not self._is_possible(both, differs := -circuit.equal(left[a], right[b])):
                 continue

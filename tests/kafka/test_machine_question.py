@@ -22,6 +22,7 @@ from tidegauge.checker._kafka.machine.question import weakenings
 from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker._restrictions.steps import weakened
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.model.errors import ModelError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -29,8 +30,12 @@ pytestmark = pytest.mark.usefixtures("elsewhere")
 WRITES = "append(own, state.next_record, own.leader_epoch)"
 CRASHES = "require(state.crashes_left > 0); state.crashes_left -= 1; own.up = False; state.recovering.add(replica)"
 APPENDS = "require(own.leader == replica, not own.log.is_full, state.next_record < records); " + WRITES
+ENTERS = "enter_epoch(state, own, leader, epoch)\n        own.isr,"
 LEADS = "state.requests[epoch].isr = set()"
 NOTES_LOSS = (*FLAG, "truncate(own, kept)", "own.flag = kept < len(own.log); truncate(own, kept)")
+FORGETS = 'reset(own, "proposal")'
+REPLAYS = "is_decided or own.isr != state.quorum.isr"
+LIMIT = "require(len(state.recovering) < min_insync)"
 NAMED_FIRST = "require(state.requests[0].leader == replica)"
 
 #: The first name to declare, and the edit.
@@ -79,10 +84,54 @@ HIDDEN = {
     "spends-epochs": ("extra:quorum.leader", new_action("announce_leader(state, replica); state.next_epoch = epochs")),
     "forges-request": ("extra:quorum.leader", new_action("state.requests[0].leader = replica")),
     "crash-notes-its-loss": ("lose_power:replicas.flag", NOTES_LOSS),
+    "new-crash-saves": (
+        "extra:replicas.flag",
+        (*FLAG, *new_action(f"own.flag = own.truncating; {CRASHES}; own.truncating = False")),
+    ),
+    "times-out": ("extra:replicas.proposal", new_action(f"require(own.proposal.stands); {FORGETS}")),
+    "all-time-out": ("extra:replicas.proposal", new_action(f"pass{NEXT}for own in state.replicas.values(): {FORGETS}")),
+    "times-out-and-reverts": (
+        "extra:replicas.proposal",
+        new_action(f"require(own.isr != state.quorum.isr); {FORGETS}"),
+    ),
+    "rewrites-request": ("extra:replicas.proposal", new_action("own.proposal.isr = own.isr")),
+    "replays-early": ("leader_replays_partition:replicas.proposal", (REPLAYS, f"{REPLAYS} or own.up")),
+    "replaces-request": (
+        "propose_shrink:replicas.proposal",
+        (", not own.proposal.isr)", ", len(isr) < len(own.isr) or not own.proposal.isr)"),
+    ),
+    "leads-again": (
+        "become_leader:replicas.proposal",
+        (
+            ENTERS,
+            f"if own.leader == leader and own.leader_epoch == epoch: own.leader_epoch = None{NEXT}{ENTERS}",
+        ),
+    ),
+    "rewrites-announcement": (
+        "extra:requests.isr",
+        new_action("state.requests[state.next_epoch - 1].isr = state.quorum.isr", "state.next_epoch > 0"),
+    ),
+    "unfences-the-dead": ("extra:quorum.fenced", new_action("state.quorum.fenced.discard(replica)", "True")),
+    "another-crash": (
+        "lose_power:replicas.registration",
+        (
+            "own.up, kept <= len(own.log), ",
+            "own.up, ",
+            "lossy = 1",
+            f"if kept > len(own.log): own.registration = None{NEXT}lossy = 1",
+        ),
+    ),
 }
 HARMLESS = {
     "new-election": new_action("elect(state, replica); enter_epoch(state, own, replica, state.next_epoch - 1)"),
     "resigns": new_action("own.leader = None"),
+    "new-partition-epoch": new_action(f"change_isr(state, state.quorum.isr); {FORGETS}"),
+    "drops-a-refused-request": new_action(f"require(own.proposal.isr & state.quorum.fenced); {FORGETS}"),
+    "drops-an-outdated-request": new_action(f"require(not own.proposal.stands); {FORGETS}"),
+    "extends-the-replay": (*FLAG, *after(f"{REPLAYS})", "own.flag = True")),
+    "appoints-again": new_action(
+        f"require(own.leader != replica, {NAMED_FIRST[8:-1]}, own.leader_epoch == 0); own.leader = replica"
+    ),
     "reads-what-survives": (*FLAG, *after("truncate(own, kept)", "own.flag = own.flag and own.high_watermark > 0")),
     "weaker-guard": WRITE_BELOW_MIN_ISR,
     "new-variable": (*FLAG, *after("truncate(own, kept)", "own.flag = True")),
@@ -131,8 +180,9 @@ def test_the_original_obeys_the_rules():
     source = load_spec("mine/machine.py").protocol_source
     pair = Pair(source.pair().copy, source.size, None)
     assert not pair.edited
-    pair.edited = set(pair.copy.action_named)
-    assert weakened(pair.copy, weakenings(pair, source.lines())) == []
+    pair.edited, pair.twin = set(pair.copy.action_named), lambda _: None
+    found = [each.name for each in weakened(pair.copy, weakenings(pair, source.lines()))]
+    assert found == ["leader_replays_partition:replicas.proposal"]  # under an outdated ISR, when no request stands
 
 
 @pytest.mark.parametrize("declared", ["advance_high_watermark", "advance_high_watermark:acknowledged"])
@@ -146,10 +196,53 @@ def test_a_new_variable_can_be_declared():
     assert design().undeclared == []
 
 
-@pytest.mark.parametrize("code", ["own.flag = own.flag and len(own.log) > 0", "own.flag = kept > 0"])
-def test_a_variable_that_a_crash_only_adjusts_is_assumed_to_survive(code):
-    project(*FLAG, *after("truncate(own, kept)", code), spec=SMALL)
-    assert "replicas.flag" in load_spec("mine/machine.py").protocol()._assumes
+ADJUSTED = {
+    "by-the-log": "own.flag = own.flag and len(own.log) > 0",
+    "by-the-loss": "own.flag = kept > 0",
+    "toggled": "own.flag = not own.flag",
+    "sometimes": f"pass{NEXT}if kept == 0: own.flag = False",
+    "on-others": f"pass{NEXT}for each in set(Replica) - {{replica}}: state.replicas[each].flag = False",
+}
+
+
+@pytest.mark.parametrize("name", ADJUSTED)
+def test_a_variable_that_a_crash_only_adjusts_is_assumed_to_survive(name):
+    project(*FLAG, *after("truncate(own, kept)", ADJUSTED[name]), spec=SMALL)
+    assert "replicas.flag" in assumption_of(load_spec("mine/machine.py"))
+
+
+def test_every_kind_of_crash_must_reset_a_variable():
+    project(*FLAG, *after("truncate(own, kept)", "own.flag = False"), *new_action(CRASHES), spec=SMALL)
+    assert "replicas.flag" in assumption_of(load_spec("mine/machine.py"))
+
+
+#: Whether the usual assumption is stated, and whether any is.
+LIMITED = {
+    "edited-elsewhere": (("truncate(own, kept)", "truncate(own, 0)"), True, True),
+    "new-crash-with-it": (new_action(f"{CRASHES}; {LIMIT}"), True, True),
+    "deleted": ((LIMIT, "pass"), False, False),
+    "weaker": ((LIMIT, LIMIT.replace("min_insync", "min_insync or kept == len(own.log)")), False, True),
+    "new-crash-without-it": (new_action(CRASHES), False, True),
+}
+
+
+@pytest.mark.parametrize("name", LIMITED)
+def test_the_assumption_on_crashes_is_that_of_the_copy(name):
+    edit, is_usual, is_stated = LIMITED[name]
+    project(*edit, spec=SMALL)
+    stated = assumption_of(load_spec("mine/machine.py"))
+    assert (stated == assumption_of(load_spec("strong/policy-kip-279")), bool(stated)) == (is_usual, is_stated)
+
+
+def test_a_variable_that_only_signals_a_model_error_has_no_other_effect():
+    copies = f"pass{NEXT}if len(own.log) >= source.epoch_start: own.synced = own.leader_epoch"
+    project(
+        "up=Bool(),",
+        "up=Bool(), synced=Epoch,",
+        *after("source.positions[follower] = len(own.log)", copies),
+        spec=SMALL,
+    )
+    assert design().effects == {}
 
 
 def test_the_main_properties_are_ours():

@@ -7,6 +7,7 @@ new ones and those that the original would refuse. Each is decided over all stat
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import starmap
 from typing import Any, Final, cast
 
 from tidegauge.checker._kafka.machine.lines import Lines
@@ -119,6 +120,37 @@ def leaders_are_elected(state: Any, after: Any) -> Truth:
     return all_of(implies(new[each].leader == each, may_lead(each, old[each], new[each].leader_epoch)) for each in old)
 
 
+def isr_requests_stay_in_flight(state: Any, after: Any) -> Truth:
+    """A sender cannot take a request back. It ends with a new partition epoch, a refusal, or its sender's epoch."""
+    old, new = state.quorum, after.quorum
+    brokers = [(state.replicas[each], after.replicas[each]) for each in state.replicas]
+    # The machine has no partition epoch: `change_isr` outdates every request, and a sender may learn of that at once.
+    forgotten = sum(where(own.proposal.isr == then.proposal.isr, 0, 1) for own, then in brokers)
+    outdates_all = all_of(forgotten <= 1, *(~then.proposal.stands for _, then in brokers))
+
+    def stays(own: Any, then: Any) -> Truth:
+        request, is_gone = own.proposal, (own.up & ~then.up) | (own.leader_epoch < then.leader_epoch)
+        is_decided = (request.isr == new.isr) | request.isr.any(old.fenced.has)
+        return any_of(~request.stands, request.isr.is_empty, then.proposal == request, is_gone, is_decided)
+
+    return any_of(
+        old.isr != new.isr, old.leader_epoch != new.leader_epoch, outdates_all, all_of(starmap(stays, brokers))
+    )
+
+
+def announcements_stay_in_flight(state: Any, after: Any) -> Truth:
+    def is_read(epoch: Any) -> Truth:
+        return any_of((own.leader == each) & (own.leader_epoch == epoch) for each, own in after.replicas.items())
+
+    kept = ((at, after.requests[at].isr == state.requests[at].isr) for at in state.requests)
+    return all_of(any_of(is_kept, state.next_epoch <= at, is_read(at)) for at, is_kept in kept)
+
+
+def only_running_brokers_are_unfenced(state: Any, after: Any) -> Truth:
+    old, new = state.quorum.fenced, after.quorum.fenced
+    return all_of(implies(old.has(each) & ~new.has(each), after.replicas[each].up) for each in state.replicas)
+
+
 #: Each with the variable to declare, and what an action does that breaks it.
 RULES: Final = {
     commits_are_acknowledged: ("acknowledged", "commit a record without acknowledging it"),
@@ -130,6 +162,9 @@ RULES: Final = {
     records_are_counted: ("next_record", "use up a record that no leader appends"),
     elections_are_announced: ("quorum.leader", "change the leader or its epoch other than as announce_leader does"),
     leaders_are_elected: ("replicas.leader", "make a broker lead without an election, which Durability may not see"),
+    isr_requests_stay_in_flight: ("replicas.proposal", "drop or alter an ISR request that is in flight"),
+    announcements_stay_in_flight: ("requests.isr", "alter what the controller has announced to a new leader"),
+    only_running_brokers_are_unfenced: ("quorum.fenced", "unfence a broker that is down"),
 }
 
 
@@ -139,7 +174,7 @@ def declared_as(cell: Cell) -> str:
 
 
 def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
-    """The original's steps obey the rules, so only edited actions are looked at."""
+    """The original's steps break the rules only in unreachable states. There, a copy may do so too."""
     copy = pair.copy
     rules = protocol("rules", variables=copy.variables, actions=[], invariants=[invariant(each) for each in RULES])
     for usual, cell in enumerate(copy.cells[at] for at in pair.shared):
@@ -148,7 +183,8 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
             yield Weakening(START, name, f"set another initial value of {name}", lines.behind("initial", []), ex.TRUE)
     for step in (each for each in copy.steps if each.action in pair.edited):
         twin = pair.twin(step)
-        broken = (cast("StepInvariant", each).violation(step) for each in rules.invariants)
+        violations = (cast("StepInvariant", each).violation for each in rules.invariants)
+        broken = (ex.conjunction((each(step), ex.negate(each(twin)) if twin else ex.TRUE)) for each in violations)
         found = [(*said, states) for said, states in zip(RULES.values(), broken, strict=True)]
         for name, what, states in (*(_changes(pair, step, twin) if twin else ()), *found, *_saves(pair, step)):
             cells = [cell.number for cell in copy.cells if declared_as(cell) == name]
@@ -159,7 +195,7 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
 def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.Expr]]:
     own, usual = ({each.cell: each.value for each in one.updates} for one in (step, twin))
     works = (ex.negate(error) for each in step.updates for error, _ in each.errors)  # a check reports model errors
-    both = ex.conjunction((step.enabled, twin.enabled, *works))
+    both = ex.conjunction((step.enabled, ex.TRUE if step.action == "lose_power" else twin.enabled, *works))
     for cell in (pair.copy.cells[at] for at in pair.shared if own.get(at) is not usual.get(at)):
         new, old = own.get(cell.number, cell.read()), usual.get(cell.number, cell.read())
         name, harm = cell.path._variable, ex.TRUE
@@ -171,8 +207,6 @@ def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.
             why = "which holds what the producer sent"
         elif name == "acknowledged":  # a step may commit more records than the original's, but not fewer
             why, harm = "which may then lack a record", ex.equal(new, ex.constant(cell.domain.low))
-        elif name == "replicas.proposal.stands":
-            why, harm = "which stands for a request in flight", old
         else:
             continue
         states = ex.conjunction((both, ex.negate(ex.equal(new, old)), harm))
@@ -182,7 +216,7 @@ def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.
 def _saves(pair: Pair, step: Step) -> Iterator[tuple[str, str, ex.Expr]]:
     """No code runs in a crash, so what it leaves in a new variable can depend only on what survives it."""
     cells, left = pair.copy.cells, {each.cell: each.value for each in step.updates if each.cell in pair.shared}
-    if step.action == "lose_power" or any(cells[at].path._variable == "losses_left" for at in left):
+    if step.action == "lose_power" or any(cells[at].path._variable in _OF_CRASHES[:2] for at in left):
         for each in (each for each in step.updates if each.cell not in left):
             name, same = declared_as(cells[each.cell]), ex.equal(each.value, substituted(each.value, left))
             yield name, f"save in {name} what the crash destroys", ex.conjunction((step.enabled, ex.negate(same)))
