@@ -111,11 +111,13 @@ class Protocol:
     #: The mechanisms of properties that are added later without any.
     _context: Mapping[str, object] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: Adds an invariant that is staged only if it is selected, and so is no part of the content hash until then.
-    _on_request: Mapping[str, Callable[[Protocol], Protocol]] = field(
+    _on_request: Mapping[str, Callable[..., Protocol]] = field(
         default_factory=dict, compare=False, repr=False, kw_only=True
     )
     #: Completes "assuming that …", if the steps leave out runs that an operator must rule out.
     _assumes: str = field(default="", compare=False, repr=False, kw_only=True)
+    #: The cells that `initial` assigns, if only their lowest value.
+    _initialised: frozenset[int] = field(default=frozenset(), compare=False, repr=False, kw_only=True)
     #: Stages the declared reductions on first use. Like lemmas, they are no part of the content hash.
     reductions: Callable[[], Declared] | None = field(default=None, compare=False, repr=False)
     #: Only of a reduced protocol: guarded updates that are applied to every state, in order, before it is stored.

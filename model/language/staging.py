@@ -84,6 +84,7 @@ class _Stage:
     has_after: bool = False  # the function is also given the state after a step, as further cells
     cautions: dict[Caution, None] = field(default_factory=dict)
     margins: dict[str, Margins] = field(default_factory=dict)
+    initialised: set[int] = field(default_factory=set)
     only: Container[str] | None = None  # the steps to stage, as traces name them; by default all
 
     def draft(self, shows_gaps: bool = False) -> Draft:
@@ -160,6 +161,7 @@ def protocol(
         reductions=_reductions(stage, list(reductions)),
         _meanings=checked_meanings(variables, meanings or {}),
         _stagers=_stagers(stage, [*lemmas, *terminal, *actions, *invariants, *witnesses, *progress], initial),
+        _initialised=frozenset(stage.initialised),
         _cautions=tuple(stage.cautions),
         _margins=stage.margins,
     )
@@ -483,6 +485,7 @@ def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...
             _check_reads(stage, stage.blank(shows_gaps=True), function, parameters, arguments)
         if is_possible:
             states[_initial_state(stage, draft)] = None
+            stage.initialised.update(draft.assigned)
     return tuple(states)
 
 

@@ -113,7 +113,8 @@ def heading(gate: Gate) -> str:
 
 def notes(gate: Gate) -> Iterator[str]:
     """What was left out, and what qualifies the good verdicts."""
-    yield from (f"Skipped (hidden or not a spec): {file}" for file in gate.skipped)
+    why = "hidden or not a spec", "a machine that no spec names"
+    yield from (f"Skipped ({why[file.lower().endswith('.py')]}): {file}" for file in gate.skipped)
     passed = [each.outcome for each in gate.specs if each.outcome and not each.surprises]
     if missing := [found.unexercised for outcome in passed for found in outcome.invariants if found.unexercised]:
         bounds = " or ".join(dict.fromkeys(each.bound for each in missing if each.bound))

@@ -47,7 +47,7 @@ def want_nothing_hidden(name: str) -> None:
             logging.getLogger("tidegauge").warning(text, name, full, path)
 
 
-def toml_files(folder: Path) -> Iterator[Path]:
+def toml_files(folder: Path, suffix: str = SUFFIX) -> Iterator[Path]:
     """Follows links. Hidden folders, such as environments and those of version control, are not searched."""
     seen: set[str] = set()
     pending = [folder]
@@ -59,7 +59,7 @@ def toml_files(folder: Path) -> Iterator[Path]:
             seen.add(os.path.realpath(root))
             folders[:] = sorted(name for name in folders if not name.startswith(".") and name != "node_modules")
             pending += [Path(root, name) for name in folders if Path(root, name).is_symlink()]
-            yield from (Path(root, name) for name in files if name.lower().endswith(SUFFIX))
+            yield from (Path(root, name) for name in files if name.lower().endswith(suffix))
 
 
 def _refuse_unreadable(error: OSError) -> NoReturn:

@@ -77,7 +77,7 @@ PRECEDENCE: Final = (
 
 
 #: The notices that `--strict` fails on.
-_STRICT: Final = (Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED, Kind.MISNAMED, Kind.UNHANDLED)
+_STRICT: Final = (Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED, Kind.MISNAMED, Kind.UNHANDLED, Kind.UNEXERCISED)
 #: What further notices become under `--strict`, if the spec has the key `restricts`.
 _WITH_RESTRICTS: Final = {
     Kind.RESTRICTED: Kind.RESTRICTED,

@@ -11,12 +11,15 @@ from pathlib import Path
 
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult
 from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.step_invariants import substituted
 from tidegauge.model.text_files import read_text
 
-_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED)
+_KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERCISED)
 
 
 def unused_by(spec: Spec) -> list[Finding]:
@@ -63,22 +66,47 @@ def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
         for name, text, where, is_used in traits_of(spec.protocol_source).offers():
             if not _is_shipped(Path(where.file)):
                 yield Finding(About.SPEC, name, Kind.UNUSED, text, where), is_used
+        with sized_for_proofs(), prints_aside():
+            variables = [*_variables(spec.window())]
+        yield from variables
     for path in (each for each in spec.code if not _is_shipped(each)):
         with suppress(TidegaugeError, SyntaxError):
-            for lost, why in _lost(ast.parse(read_text(path, fallback="latin-1"))):
+            for lost, kind, why in _lost(ast.parse(read_text(path, fallback="latin-1"))):
                 text, place = f"{lost.name} is not checked: {why}.", SourceLocation(str(path), lost.lineno)
-                yield Finding(About.SPEC, f"def {lost.name}", Kind.UNUSED, text, place), False
+                yield Finding(About.SPEC, f"def {lost.name}", kind, text, place), False
 
 
-def _lost(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, str]]:
-    """Functions that nothing can call, each with the reason. A decorator may have kept one."""
+def _variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
+    """For each new variable that a step reads and `initial` does not assign, the notice and whether it can change."""
+    if (plain := traits_of(spec.protocol_source).without_code(spec.document)) is None:
+        return
+    design, shipped = spec.protocol_source.protocol(), {cell.path._variable for cell in plain.protocol().cells}
+    steps = [step for step in design.steps if step.action not in spec.never_enabled]
+    for name in dict.fromkeys(cell.path._variable for cell in design.cells if cell.path._variable not in shipped):
+        start = {e.number: ex.constant(e.domain.low, e.domain.sort) for e in design.cells if e.path._variable == name}
+        uses = (e for s in steps for e in (s.enabled, *(each.value for each in s.updates if each.cell not in start)))
+        if not start.keys() & design._initialised and any(
+            e.op is ex.Op.READ and e.value in start for e in ex.walk(uses)
+        ):
+            sets = ((step, each) for step in steps for each in step.updates if each.cell in start)
+            changes = (ex.conjunction((s.enabled, ex.negate(ex.equal(e.value, start[e.cell])))) for s, e in sets)
+            text = f"{name} is read, but no step changes it. Change it, or assign it in the initial state."
+            notice = Finding(About.SPEC, name, Kind.UNEXERCISED, text, SourceLocation(str(spec.code[0]), 0))
+            yield notice, substituted(ex.disjunction(changes), start) is not ex.FALSE
+
+
+def _lost(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, Kind, str]]:
+    """Functions that nothing can call, each with the reason. Two of one name both count only if each is put to use."""
     for scope in (each for each in ast.walk(tree) if isinstance(each, ast.Module | ast.FunctionDef)):
         functions = [each for each in scope.body if isinstance(each, ast.FunctionDef)]
-        reads = [each for each in ast.walk(scope) if isinstance(each, ast.Name)]
-        for one in (each for each in functions if not each.decorator_list):
-            lines = [each.lineno for each in reads if each.id == one.name]
+        late = {node for each in functions for part in each.body for node in ast.walk(part)}
+        reads, is_inner = [each for each in ast.walk(scope) if isinstance(each, ast.Name)], scope is not tree
+        for one in (e for e in functions if e.name != "_" and "overload" not in map(ast.unparse, e.decorator_list)):
+            uses = {each for each in reads if each.id == one.name}
             again = next((each for each in functions if each.name == one.name and each.lineno > one.lineno), None)
-            if again and all(line > again.lineno for line in lines):
-                yield one, f"line {again.lineno} defines it again. Merge the two, or rename one"
-            elif not lines and isinstance(scope, ast.FunctionDef):
-                yield one, f"{scope.name} neither uses nor returns it"
+            early = {each for each in uses - late if again and one.lineno < each.lineno <= again.lineno}
+            if again and (not early or (is_inner and early == uses)):
+                dropped, other = (again, one) if early else (one, again)
+                yield dropped, Kind.MISNAMED, f"line {other.lineno} defines it too. Merge the two, or rename one"
+            elif not (uses or one.decorator_list) and isinstance(scope, ast.FunctionDef):
+                yield one, Kind.UNUSED, f"{scope.name} neither uses nor returns it"
