@@ -2,12 +2,16 @@
 
 import json
 import pickle
+import subprocess
+import sys
 import tarfile
 from dataclasses import replace
 from importlib import import_module
+from itertools import permutations
 
 import pytest
-from released_stars import recorded, star
+from plain_programs import loaded
+from released_stars import star
 from source_tree import ROOT
 
 from tidegauge.checker.analysis.equivalents import load_equivalents, shipped_file
@@ -15,6 +19,7 @@ from tidegauge.checker.analysis.mutant_results import MutantResult, MutantStatus
 from tidegauge.checker.analysis.mutation import _explained
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.spec import load_spec
+from tidegauge.model import replication
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Model, kafka
 from tidegauge.model.kafka.protocol import assemble
@@ -48,16 +53,36 @@ def test_a_star_import_replaces_only_names_that_it_always_bound(module, later, f
     assert (own[later], callable(own[first]), callable(star(module)[later])) == (None, True, True)
 
 
-@pytest.mark.parametrize(
-    "prefix",
-    [f"{KAFKA}.mechanisms.failures", f"{KAFKA}.core", f"{KAFKA}.protocol", pytest.param("tidegauge", marks=THOROUGH)],
-)
-def test_a_star_import_keeps_every_name(prefix):
-    modules = {name: each for name, each in recorded().items() if name.startswith(prefix) and ".ray_" not in name}
-    lost = [(module, name) for module, names in modules.items() for name in names.keys() - star(module).keys()]
-    assert modules
-    # What a module imported from numba is there only if numba is installed.
-    assert [(module, name) for module, name in lost if "numba" not in (name, modules[module][name][0][:5])] == []
+LOST = """
+from released_stars import recorded, star
+for module, names in recorded().items():
+    if ".ray_" not in module:  # what a module took from Ray or numba is there only if that is installed
+        for name in names.keys() - star(module).keys() - {"numba"}:
+            if not names[name][0].startswith("numba"):
+                print(module, name)
+"""
+
+
+@pytest.mark.smoke
+def test_a_star_import_keeps_every_name():
+    """A new process, since the names of the first release adapt today's classes."""
+    done = subprocess.run([sys.executable, "-c", LOST], cwd=ROOT / "tests/support", capture_output=True, text=True)
+    assert (done.returncode, done.stdout) == (0, ""), done.stderr
+
+
+@pytest.mark.parametrize("dialect", ["", "from tidegauge.model.plain import Bool\n"])
+def test_a_star_import_of_the_small_machine_gives_a_users_file_both_dialects(dialect, tmp_path):
+    (path := tmp_path / "own.py").write_text(f"{dialect}from tidegauge.model.replication import *\n")
+    wanted = star("tidegauge.model.language") | star("tidegauge.model.plain")
+    wanted |= {"replication": replication.replication, "number": replication.number, "permutations": permutations}
+    found = loaded(path)
+    assert [name for name in wanted if name[0] != "_" and found.get(name) is not wanted[name]] == []
+
+
+def test_a_star_import_of_the_small_machine_keeps_own_names_that_a_release_lacked(tmp_path):
+    (path := tmp_path / "own.py").write_text("count = latest = Bool = 7\nfrom tidegauge.model.replication import *\n")
+    found = loaded(path)
+    assert (found["count"], found["latest"], found["Bool"]) == (7, 7, replication.Bool)
 
 
 def test_a_star_import_does_both_in_a_mechanism(tmp_path):

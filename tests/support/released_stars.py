@@ -32,7 +32,8 @@ def origins(path):
     for node in ast.parse(path.read_bytes()).body:
         for each in node.names if isinstance(node, ast.Import | ast.ImportFrom) else ():
             origin = (getattr(node, "module", None) or "-").replace("tidegauge.", ".")
-            found[each.asname or each.name.partition(".")[0]] = f"{origin}/{each.name}" if each.asname else origin
+            names = star(node.module) if each.name == "*" else [each.asname or each.name.partition(".")[0]]
+            found |= dict.fromkeys(names, f"{origin}/{each.name}" if each.asname else origin)
     return found
 
 

@@ -1,4 +1,4 @@
-"""Functions of private modules of 0.3.0, which its public modules imported and so passed on."""
+"""Functions of private modules of earlier releases, which their public modules imported and so passed on."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from functools import partial, reduce
 from typing import Any
 
+from tidegauge.model._internal.switches import AS_IN_0_4, switched
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka._extension.context import with_rules
 from tidegauge.model.kafka._extension.handlers import NOTIFY
@@ -16,6 +17,8 @@ from tidegauge.model.kafka._staging.whereabouts import whereabouts as _whereabou
 from tidegauge.model.language import copy_of, declares
 from tidegauge.model.language._internal.draft import draft_of
 from tidegauge.model.language.marks import Function
+
+as_in_0_4 = partial(switched, AS_IN_0_4)
 
 
 def notifies(*bundles: str) -> Callable[[Function], Function]:
