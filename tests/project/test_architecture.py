@@ -113,6 +113,7 @@ LONGEST_FUNCTION = 60
 # "path" or "path:function", with the reason why splitting it would make it worse.
 LONG_FOR_A_REASON = {
     "model/replication.py:replication": "a specification: short definitions that share their bounds",
+    "tests/data/releases/45f1759e/machine/machine.py:replication": "a released copy of it",
     "tests/data/learning/nats-old-term/raft.py:raft": "a specification, as above",
 }
 

@@ -82,6 +82,7 @@ def test_a_checkpoint_resumes_to_the_result_of_the_release_or_names_the_correcti
         *(pytest.param("13c8ed7a", each, marks=THOROUGH) for each in ("careful-reduced", "own-commit-reduced")),
         ("2b5f52e4", "replication-plain"),
         pytest.param("2b5f52e4", "careful-plain", marks=THOROUGH),
+        ("45f1759e", "machine-plain"),
     ],
 )
 def test_a_checkpoint_that_records_its_spec_resumes_to_its_result(release, name):

@@ -26,7 +26,8 @@ from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.evaluate import step_text
 
 FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = "84beac0", "8675894", "4490167", "2d996a79", "13c8ed7a", "2b5f52e4"
-BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH}  # their archives have only what changed
+SEVENTH = "45f1759e"
+BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH, SEVENTH: SIXTH}  # their archives have only what changed
 THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 
 pytestmark = [
@@ -63,6 +64,7 @@ def python(*arguments):
         pytest.param(FOURTH, 188, marks=THOROUGH),
         pytest.param(FIFTH, 212, marks=THOROUGH),
         pytest.param(SIXTH, 218, marks=THOROUGH),
+        pytest.param(SEVENTH, 223, marks=THOROUGH),
     ],
 )
 def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
@@ -74,7 +76,7 @@ def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
 
 
 def test_every_shipped_spec_and_counterexample_keeps_its_name(released):
-    folder = released / SIXTH
+    folder = released / SEVENTH
     names = {f"{path.parent.name}/{path.stem}" for path in folder.glob("specs/*/*.toml")}
     assert names - set(shipped_specs()) == set()
     assert all(trace_path(path.stem).name == path.name for path in folder.glob("counterexamples/*"))
@@ -106,6 +108,7 @@ def test_every_trace_opens_whole(released, release, pattern, count):
         pytest.param(FOURTH, "*", 16, marks=THOROUGH),
         pytest.param(FIFTH, "*", 21, marks=THOROUGH),
         pytest.param(SIXTH, "*", 4, marks=THOROUGH),
+        pytest.param(SEVENTH, "*", 1, marks=pytest.mark.slow),
     ],
 )
 def test_every_compact_trace_opens_whole(released, release, pattern, count):
@@ -134,6 +137,7 @@ def test_every_compact_trace_opens_whole(released, release, pattern, count):
         pytest.param(FIFTH, "*", 6, marks=THOROUGH),
         pytest.param(SIXTH, "strong-*", 3, marks=THOROUGH),
         (SIXTH, "examples-replication-*", 3),
+        pytest.param(SEVENTH, "*", 2, marks=pytest.mark.slow),
     ],
 )
 def test_every_full_trace_opens_whole(released, release, pattern, count):
@@ -157,6 +161,16 @@ def test_a_trace_of_a_design_that_commits_by_itself_opens_whole(released):
     assert tidegauge("export", str(folder / "trace.json"), *arguments).code == 0
     stored, again = (json.loads(path.read_bytes()) for path in (folder / "trace.json", Path("again.json")))
     assert stored["steps"][-1]["action"] == "commit_by_quorum"
+    assert (again["steps"], again["states"]) == (stored["steps"], stored["states"])
+
+
+@pytest.mark.parametrize("name", ["edited/trace.json", "query.json"])
+def test_a_trace_of_a_machine_opens_whole(released, name):
+    path = released / SEVENTH / "machines" / name
+    project = path.parent if "/" in name else ROOT / "tests/data/releases" / SEVENTH / "machine"
+    arguments = ("--spec", str(project / "machine.toml"), "--format", "json", "-o", "again.json")
+    assert tidegauge("export", str(path), *arguments).code == 0
+    stored, again = (json.loads(each.read_bytes()) for each in (path, Path("again.json")))
     assert (again["steps"], again["states"]) == (stored["steps"], stored["states"])
 
 
@@ -184,6 +198,7 @@ def test_there_is_a_record_of_every_kind_of_document(released, release, more):
         (FIFTH, "all-sizes"),
         (SIXTH, "crashes"),
         (SIXTH, "policy"),
+        *((SEVENTH, name) for name in ("policy", "recovery", "machine", "machine-edited")),
         *((FOURTH, name) for name in ("lab", "fuzz", "fuzz-against", "overview", "all-sizes")),
     ],
 )
@@ -264,7 +279,7 @@ def test_the_overview_keeps_its_rows_and_cells(released, is_checked, monkeypatch
         *(pytest.param(each, marks=THOROUGH) for each in ("rule", "mechanism")),
     ],
 )
-@pytest.mark.parametrize("release", [FOURTH, *(pytest.param(each, marks=THOROUGH) for each in (FIFTH, SIXTH))])
+@pytest.mark.parametrize("release", [FOURTH, *(pytest.param(each, marks=THOROUGH) for each in (FIFTH, SIXTH, SEVENTH))])
 def test_the_projects_that_new_made_pass(released, release, name, monkeypatch):
     monkeypatch.chdir(released / release / "projects" / name)
     ended = tidegauge("gate", ".", "--workers", "1")

@@ -13,6 +13,7 @@ from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 RECORDS = ROOT / "tests/data/releases"
 THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 FAST = ("published/kip-279", "brokers/kip-279", "kraft/kafka-4-messages", "policies/truncation", "kraft/kip-966")
+FAST += ("examples/replication", "recovery/kip-279-recovers")
 
 
 def rows(name):
@@ -46,11 +47,12 @@ def test_a_shipped_spec_keeps_its_model_and_layout(name, model, packing):
 @pytest.mark.parametrize(
     ("name", "model", "packing"),
     [
-        pytest.param(*row[:3], id=row[0], marks=[] if row[0] == "examples/replication" else THOROUGH)
-        for row in rows("2b5f52e4/specs.txt")
+        pytest.param(*row[:3], id=row[0], marks=[] if row[0] in FAST else THOROUGH)
+        for release in ("2b5f52e4", "45f1759e")
+        for row in rows(f"{release}/specs.txt")
     ],
 )
-def test_a_spec_that_2b5f52e4_added_or_corrected_keeps_its_model_and_layout(name, model, packing):
+def test_a_spec_that_a_later_release_added_or_corrected_keeps_its_model_and_layout(name, model, packing):
     today = identity_of(load_spec(name))
     assert (today["model"], today["packing"]) == (model, packing)
 

@@ -1,0 +1,55 @@
+"""`model/replication.py` is frozen: stored copies are compared with it, and would be blamed for any change."""
+
+import ast
+import shutil
+from hashlib import sha256
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from source_tree import ROOT
+
+from tidegauge.checker._kafka.machine.lines import ORIGINAL, Lines
+from tidegauge.checker._kafka.new.start import start_machine
+from tidegauge.model.errors import SourceLocation
+from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.replication import replication
+
+RECORD = ROOT / "tests/data/releases/45f1759e"
+COPY = RECORD / "machine/machine.py"
+ROWS = [line.split() for line in (RECORD / "machines.txt").read_text(encoding="utf-8").splitlines()]
+BOUNDS = ("replicas", "log_size", "records", "epochs", "crashes", "losses", "min_insync")
+
+
+def test_its_functions_keep_their_text():
+    text = ORIGINAL.read_text(encoding="utf-8")
+    found = (ast.get_source_segment(text, each) for each in ast.parse(text).body if isinstance(each, ast.FunctionDef))
+    digest = sha256("\n".join(found).encode()).hexdigest()
+    assert digest == "972ba01bdbd3666ca6087fc9e66681c462d35f506b9fbfa575f7052bc069bdd1"
+
+
+@pytest.mark.parametrize(("policy", "fencing", "on_fetch", "bounds", "expected"), ROWS)
+def test_it_keeps_its_content_hashes(policy, fencing, on_fetch, bounds, expected):
+    sizes = dict(zip(BOUNDS, map(int, bounds.split(",")), strict=True))
+    staged = replication(load_policy(policy), fencing=fencing == "1", on_fetch=on_fetch == "1", **sizes)
+    assert staged.content_hash == expected
+
+
+def test_a_new_copy_has_the_code_of_a_released_one(tmp_path):
+    start_machine(tmp_path / "mine")
+    new, old = (each.read_text(encoding="utf-8").split('"""', 2)[2] for each in (tmp_path / "mine/machine.py", COPY))
+    assert new == old
+
+
+def test_no_line_of_a_released_copy_counts_as_edited():
+    text = COPY.read_text(encoding="utf-8")
+    lines = Lines(COPY, ast.parse(text))
+    assert [at for at in range(text.count("\n") + 1) if lines.is_edited(SourceLocation(str(COPY), at))] == []
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("elsewhere")
+def test_the_released_project_passes_the_strict_gate():
+    shutil.copytree(COPY.parent, Path("mine"))
+    ended = tidegauge("gate", "mine", "--strict", "--workers", "1", "--memory-limit", "2G")
+    assert ended.code == 0, ended.out
