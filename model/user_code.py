@@ -54,9 +54,9 @@ class Kind:
     imports_files: bool = False
 
 
-#: The bytes of a file, and the levels of its syntax tree. A plain one is rewritten, which multiplies both.
+#: The bytes of a file, and the levels of a plain one's syntax tree. Its rewriting multiplies both.
 _LARGEST, _LARGEST_PLAIN = 2_000_000, 200_000
-_DEEPEST, _DEEPEST_PLAIN = 450, 80
+_DEEPEST_PLAIN = 80
 
 _LANGUAGE: Final = "tidegauge.model.language"
 _KAFKA: Final = "tidegauge.model.kafka"
@@ -100,7 +100,10 @@ def parsed(path: Path, kind: Kind, text: bytes | None = None) -> ast.Module:
     from tidegauge.compat._user_files import CurrentImports
 
     tree = _tree(path, kind, content(path, kind) if text is None else text)
-    ast.fix_missing_locations(CurrentImports(path).visit(tree))
+    try:
+        ast.fix_missing_locations(CurrentImports(path).visit(tree))
+    except RecursionError:  # the only limit of the explicit dialect, whose conditions may be generated
+        _refuse_depth(kind, SourceLocation(str(path), 0))
     own_names = _defined_names(tree)
     for node in ast.walk(tree):
         _want_harmless(path, kind, node)
@@ -224,11 +227,15 @@ def _tree(path: Path, kind: Kind, text: bytes) -> ast.Module:
         raise ModelError(what, where=SourceLocation(str(path), error.lineno or 0)) from error
     except (ValueError, RecursionError, MemoryError) as error:  # NUL bytes, or nested far too deep
         raise ModelError(f"the {kind.name} cannot be parsed as Python", where=where) from error
-    level: list[ast.AST] = [tree]
-    for _ in range(_DEEPEST_PLAIN if is_plain(tree) else _DEEPEST):
+    level: list[ast.AST] = [tree] if is_plain(tree) else []
+    for _ in range(_DEEPEST_PLAIN):
         where = next((SourceLocation(str(path), each.lineno) for each in level if hasattr(each, "lineno")), where)
         if not (level := [part for each in level for part in ast.iter_child_nodes(each)]):
             return tree
+    return _refuse_depth(kind, where)
+
+
+def _refuse_depth(kind: Kind, where: SourceLocation) -> NoReturn:
     raise ModelError(f"the {kind.name} is nested too deeply", where=where, instead="Split this into smaller parts")
 
 

@@ -251,7 +251,7 @@ def test_a_file_may_be_saved_on_windows(encoding, tmp_path):
     [
         lambda: program("s.n = 1\n" * 50_000),
         lambda: "x = 1\n" * 1_000_000,
-        lambda: program("s.n = " + "1 + " * 600 + "1").removeprefix(HEAD),
+        lambda: program("s.n = " + "1 + " * 40_000 + "1").removeprefix(HEAD),
         lambda: program("s.n = " + "1 + " * 40_000 + "1"),
         lambda: program("s.n = " + "(" * 5_000 + ")" * 5_000),
         lambda: program("s.n = " + "lambda: " * 200 + "1"),

@@ -178,6 +178,17 @@ def test_conditions_and_choices_may_be_very_deep(levels: str) -> None:
     assert "Small is violated in 3 steps" in ended.unwrapped
 
 
+@pytest.mark.parametrize("more", ["", "assert levels is not None"])
+@pytest.mark.parametrize(("terms", "code"), [(470, 0), pytest.param(1_000, 0, marks=pytest.mark.slow), (20_000, 2)])
+def test_only_python_limits_the_depth_of_a_generated_condition(terms: int, code: int, more: str) -> None:
+    """A file with `is` is rewritten."""
+    listed = "|".join(f"(state.total == {each % 8})" for each in range(terms))
+    text = DEEP.replace("return result", f"return {listed}").replace("levels=1000):", f"levels=0):\n    {more}")
+    Path("mine.py").write_text(text, encoding="utf-8")
+    Path("mine.toml").write_text(SPEC, encoding="utf-8")
+    assert tidegauge("check", "mine.toml", "--workers", "1").code == code
+
+
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
