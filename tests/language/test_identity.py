@@ -47,6 +47,13 @@ def spec_with(body, folder):
         "return (lambda given: given is None)(s.holder)",
         "match s.holder:\n        case None: return True",
         "match 1, s.flag:\n        case 1, False: return True",
+        "known = s.holder; return known is None",
+        "known = {}.get(0); return s.holder is known",
+        "known = {}.get(0); known = s.flag; return known is True",
+        "missing = lambda value: value is None; return missing(None) & missing(s.holder)",
+        "known = {}.get(0); return (lambda known: known is None)(None) & (lambda known: known is None)(s.holder)",
+        "known = {}.get(0); return any(known is None for known in [s.holder])",
+        "def other(): known = {}.get(0); return known\n    other(); known = s.holder; return known is None",
     ],
 )
 def test_identity_that_depends_on_the_state_is_refused(body, tmp_path):
@@ -83,3 +90,51 @@ def test_an_ambiguity_makes_a_strict_gate_inconclusive_also_from_the_cache(body,
     spec = spec_with(body, tmp_path)
     runs = [tidegauge("gate", str(spec), "--workers", "1", *flags) for flags in (["--strict"], [], ["--strict"])]
     assert [each.code for each in runs] == [3, 0, 3]
+
+
+FOLD = "best = None\n    for each in (s.holder, s.holder): best = each if best is None else best\n    "
+MEMO = "memo = {}\n    for _ in range(2):\n        "
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        f"{FOLD}return best is not None",
+        f"{MEMO}known = memo.get(0); memo[0] = s.holder if known is None else known\n    return known is not None",
+        f"{MEMO}if (known := memo.get(0)) is None: memo[0] = s.holder\n    return None is not known",
+        "best, other = None, 0; best = s.holder; return best is not None",
+        "best = {}.get(0); best = s.n - 2; return best is not None",
+        "best = None; best = s.holder; return (lambda: best is not None)()",
+        "b = s.n\n    def put(x):\n        nonlocal b; b = x\n    put(None); put(s.holder); return b is not None",
+        "def kept(memo):\n        known = memo.get(0); return known is None\n    return kept({}) > kept({0: s.holder})",
+        "return len([each for each in (None, s.holder) if each is not None]) == 1",
+        "best = None; best = s.holder\n    match best:\n        case None: return False\n    return True",
+    ],
+)
+def test_a_local_that_has_held_none_keeps_pythons_meaning_with_a_warning(body, tmp_path):
+    staged = load_spec(spec_with(body, tmp_path)).protocol()
+    assert (staged.invariants[0].expr.low, {each.is_ambiguity for each in staged._cautions}) == (1, {False})
+
+
+def test_that_warning_passes_a_strict_gate(tmp_path, caplog):
+    spec = spec_with(f"{FOLD}return best is not None", tmp_path)
+    ended = tidegauge("gate", str(spec), "--workers", "1", "--strict")
+    assert ended.code == 0
+    assert "helper.py:4" in ended.err + caplog.text
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        "given = None; given = s.holder; return given is not None",
+        "known = s.holder\n    if not clients: known = None\n    return known is not None",
+        "known = None; known = s.holder; return (known is not None) & (given is not None)",
+    ],
+)
+def test_a_parameter_or_a_local_that_has_not_held_none_stays_ambiguous(body, tmp_path):
+    assert any(each.is_ambiguity for each in load_spec(spec_with(body, tmp_path)).protocol()._cautions)
+
+
+def test_a_long_condition_needs_no_more_stack_for_its_check(tmp_path):
+    body = "return " + " | ".join(["(absent is None)", *["s.flag"] * 400])
+    assert load_spec(spec_with(body, tmp_path)).protocol().invariants[0].expr.low == 1

@@ -237,10 +237,10 @@ def require(*conditions: Any) -> None:
         drafts[-1].require(as_truth(condition))
 
 
-def note_ambiguity(text: str) -> None:
+def note_ambiguity(text: str, *, only_warns: bool = False) -> None:
     """The user's line runs with Python's meaning, which may not be the intended one."""
     if drafts and not drafts[-1].is_symbolic and (place := here()):
-        drafts[-1]._ambiguities.append(Caution(place, text, is_ambiguity=True))
+        drafts[-1]._ambiguities.append(Caution(place, text, is_ambiguity=not only_warns))
 
 
 def current_draft() -> Draft | None:

@@ -15,6 +15,5 @@ def compiled(tree: ast.Module, file: str, namespace: dict[str, Any]) -> CodeType
 
         tree, namespace[RUNTIME] = rewriting.rewritten(tree, file), runtime
     else:
-        tree = identity.with_checked_identity(tree)
-        namespace.update(identity.NAMES)
+        tree = identity.with_checked_identity(tree, namespace)
     return compile(tree, file, "exec", dont_inherit=True)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import ast
 import operator
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
-from copy import deepcopy
-from dataclasses import dataclass
+from copy import copy
+from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
@@ -34,19 +34,32 @@ _NEVER_SAME: Final = (
     "a value of the state is never the Python object None, True or False. To compare values, write ==. To mark a "
     "missing value, use an object of your own."
 )
+_SCOPES: Final = (ast.FunctionDef, ast.Lambda, ast.ClassDef, ast.GeneratorExp, ast.ListComp, ast.SetComp, ast.DictComp)
 
 
-def _check(one: Any, other: Any, has_sentinel: bool = False) -> None:
+@dataclass
+class _Local:
+    """A local variable, over all calls of its function."""
+
+    has_held_none: bool = False
+
+    def note(self, value: object) -> None:
+        self.has_held_none |= value is None
+
+
+def _check(one: _Operand, other: _Operand) -> None:
     """Refuse two objects that may stand for the same value. Ordinary staging runs first, and knows the domains."""
-    if one is other or symbolic_draft():
+    if one.value is other.value or symbolic_draft():
         return
-    for value, mark in ((one, other), (other, one)):
+    has_sentinel = one.has_sentinel or other.has_sentinel
+    for value, local, mark in ((one.value, one.local, other.value), (other.value, other.local, one.value)):
+        is_marker = mark is None and local is not None and local.has_held_none  # for "no value yet"
         if _may_equal(value, none if mark is None else mark):
-            if not (has_sentinel and isinstance(mark, bool | None)):
+            if not (is_marker or (has_sentinel and isinstance(mark, bool | None))):
                 raise ModelError("`is` compares Python objects, not symbolic values", where=here(), instead=_INSTEAD)
-            note_ambiguity(_NEVER_SAME)
+            note_ambiguity(_NEVER_SAME, only_warns=is_marker)
         elif isinstance(value, Number) and value.expr.low < 0 and (mark is none or (mark is None and not has_sentinel)):
-            note_ambiguity(_NEVER_SAME)  # it may have been computed from an option
+            note_ambiguity(_NEVER_SAME, only_warns=is_marker)  # it may have been computed from an option
 
 
 def _may_equal(value: Any, mark: Any) -> bool:
@@ -62,92 +75,123 @@ class _Operand:
 
     __hash__: Any = None
 
-    def __init__(self, value: object, relation: str, has_sentinel: bool) -> None:
-        self.value, self.relation, self.has_sentinel = value, relation, has_sentinel
+    def __init__(self, value: object, relation: str, has_sentinel: bool = False, local: _Local | None = None) -> None:
+        self.value, self.relation, self.has_sentinel, self.local = value, relation, has_sentinel, local
+        if local:
+            local.note(value)
 
     def __eq__(self, right: Any) -> Any:
         if right.relation in ("Is", "IsNot"):
-            _check(self.value, right.value, self.has_sentinel or right.has_sentinel)
+            _check(self, right)
         return RELATIONS[right.relation](self.value, right.value)
 
 
 class _Singleton(type):
     """`case None` runs as a class pattern."""
 
-    operand: _Operand
+    value: object
+    subject: tuple[bool, _Local | None]
 
     def __instancecheck__(cls, value: object) -> bool:
-        return bool(_Operand(value, "", False) == cls.operand)
+        return bool(_Operand(value, "", *cls.subject) == _Operand(cls.value, "Is"))
 
 
 def _checked(function: object) -> object:
     relation = next((name for name in ("Is", "IsNot") if RELATIONS[name] is function), "")
-    return (lambda one, other: _Operand(one, "", False) == _Operand(other, relation, False)) if relation else function
+    return (lambda one, other: _Operand(one, "") == _Operand(other, relation)) if relation else function
 
 
 def _is_read(node: Any, names: set[str]) -> bool:
     return getattr(node, "attr", getattr(node, "id", "")) in names and isinstance(node.ctx, ast.Load)
 
 
-#: What the rewritten code refers to.
-NAMES: Final = {"__operand__": _Operand, "__checked__": _checked} | {
-    f"__{each}_{has_sentinel}__": _Singleton("", (), {"operand": _Operand(each, "Is", has_sentinel)})
-    for each in (None, True, False)
-    for has_sentinel in (False, True)
-}
-
-
-def with_checked_identity(tree: ast.Module) -> ast.Module:
+def with_checked_identity(tree: ast.Module, namespace: dict[str, Any]) -> ast.Module:
+    """A copy, made without recursion: a generated condition may be thousands of levels deep. What its code refers to
+    is added to the namespace."""
     nodes, names = list(ast.walk(tree)), {"is_", "is_not"}
     names |= {each.asname for each in nodes if isinstance(each, ast.alias) and each.asname and each.name in names}
-    if any(isinstance(each, ast.Is | ast.IsNot | ast.MatchSingleton) or _is_read(each, names) for each in nodes):
-        tree = ast.fix_missing_locations(_Rewriting(names).visit(deepcopy(tree)))
-    return tree
+    if not any(isinstance(each, ast.Is | ast.IsNot | ast.MatchSingleton) or _is_read(each, names) for each in nodes):
+        return tree
+    scopes: dict[ast.AST, _Scope] = {tree: _Scope(namespace, names, {})}
+    for node in nodes:
+        scopes |= dict.fromkeys(ast.iter_child_nodes(node), scopes[node].inside(node))
+    made: dict[Any, Any] = {}
+    for node in reversed(nodes):
+        new = copy(node)
+        for name, part in ast.iter_fields(node):
+            setattr(new, name, [made.get(e, e) for e in part] if isinstance(part, list) else made.get(part, part))
+        made[node] = scopes[node].rewritten(new)
+    return ast.fix_missing_locations(made[tree])  # type: ignore[no-any-return]  # a module
 
 
-@dataclass
-class _Rewriting(ast.NodeTransformer):
-    _operators: set[str]  # the names that `operator.is_` and `is_not` may have
-    _with_sentinel: frozenset[str] = frozenset()  # the names in sight that a default or `=` sets to a singleton
-    _subject = ""
+def _assigned(node: ast.AST) -> Iterator[str]:
+    """The names that a node binds in its own scope."""
+    parts, outer = list(ast.iter_child_nodes(node)), set()
+    for each in parts:
+        outer |= set(each.names if isinstance(each, ast.Global | ast.Nonlocal) else ())
+        parts += () if isinstance(each, _SCOPES) else ast.iter_child_nodes(each)
+        if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store) and each.id not in outer:
+            yield each.id
 
-    def visit(self, node: ast.AST) -> Any:
-        made = super().visit(node)
-        return ast.Call(ast.Name("__checked__", ast.Load()), [made], []) if _is_read(node, self._operators) else made
 
-    def visit_FunctionDef(self, node: Any) -> ast.AST:
-        outer, given = self._with_sentinel, node.args
+@dataclass(frozen=True)
+class _Scope:
+    namespace: dict[str, Any]
+    operators: set[str]  # the names that `operator.is_` and `is_not` may have
+    variables: dict[str, _Local | None]  # those in sight; None for a parameter
+    with_sentinel: frozenset[str] = frozenset()  # the names in sight that a default or `=` sets to a singleton
+    subject: str = ""
+
+    def inside(self, node: Any) -> _Scope:
+        if isinstance(node, ast.Match):
+            return replace(self, subject=_variable(node.subject))
+        if not isinstance(node, _SCOPES):
+            return self
+        variables = self.variables | {name: _Local() for name in _assigned(node)}
+        if not isinstance(node, ast.FunctionDef | ast.Lambda):
+            return replace(self, variables=variables)
+        given = node.args
         names = [each.arg for each in (*given.posonlyargs, *given.args, *given.kwonlyargs)]
         values = [*zip(names[::-1], [*given.defaults, *given.kw_defaults][::-1], strict=False)]
         for each in (each for each in ast.walk(node) if isinstance(each, ast.Assign | ast.AnnAssign)):
             targets = each.targets if isinstance(each, ast.Assign) else [each.target]
             values += [(target.id, each.value) for target in targets if isinstance(target, ast.Name)]
         marked = {name for name, each in values if isinstance(getattr(each, "value", 0), bool | None)}
-        self._with_sentinel = outer - {*names} | marked
-        self.generic_visit(node)
-        self._with_sentinel = outer
-        return node  # type: ignore[no-any-return]  # a function or a lambda
+        return replace(
+            self, variables=variables | dict.fromkeys(names), with_sentinel=self.with_sentinel - {*names} | marked
+        )
 
-    def visit_Lambda(self, node: ast.Lambda) -> ast.AST:
-        return self.visit_FunctionDef(node)
-
-    def visit_Compare(self, node: ast.Compare) -> ast.AST:
-        self.generic_visit(node)
-        if any(isinstance(each, ast.Is | ast.IsNot) for each in node.ops):
-            node.left, *node.comparators = map(self._operand, (node.left, *node.comparators), (None, *node.ops))
-            node.ops = [ast.Eq() for _ in node.ops]
+    def rewritten(self, node: ast.AST) -> ast.AST:
+        match node:
+            case ast.Compare(ops=ops) if any(isinstance(each, ast.Is | ast.IsNot) for each in ops):
+                node.left, *node.comparators = map(self._operand, (node.left, *node.comparators), (None, *ops))
+                node.ops = [ast.Eq() for _ in ops]
+            case ast.MatchSingleton(value=value):
+                made = _Singleton("", (), {"value": value, "subject": self._history(self.subject)})
+                return ast.copy_location(ast.MatchClass(self._named(made), [], [], []), node)
+            case ast.Assign() | ast.AnnAssign(value=ast.expr()):
+                targets = node.targets if isinstance(node, ast.Assign) else [node.target]
+                names = _assigned(ast.Tuple([*targets]))  # a := in the value may not have run
+                held = ((self.variables.get(name), ast.Name(name, ast.Load())) for name in names)
+                notes = [ast.Expr(self._call(local.note, name)) for local, name in held if local]
+                return ast.copy_location(ast.If(ast.Constant(True), [node, *notes], []), node) if notes else node
+            case ast.Name() | ast.Attribute() if _is_read(node, self.operators):
+                return self._call(_checked, node)
         return node
+
+    def _history(self, name: str) -> tuple[bool, _Local | None]:
+        return name in self.with_sentinel, self.variables.get(name)
 
     def _operand(self, node: ast.expr, relation: object) -> ast.expr:
-        more = ast.Constant(type(relation).__name__), ast.Constant(getattr(node, "id", "") in self._with_sentinel)
-        return ast.Call(ast.Name("__operand__", ast.Load()), [node, *more], [])
+        return self._call(_Operand, node, *map(self._named, (type(relation).__name__, *self._history(_variable(node)))))
 
-    def visit_Match(self, node: ast.Match) -> ast.AST:
-        outer, self._subject = self._subject, getattr(node.subject, "id", "")
-        self.generic_visit(node)
-        self._subject = outer
-        return node
+    def _call(self, function: object, *arguments: ast.expr) -> ast.expr:
+        return ast.Call(self._named(function), list(arguments), [])
 
-    def visit_MatchSingleton(self, node: ast.MatchSingleton) -> ast.AST:
-        name = ast.Name(f"__{node.value}_{self._subject in self._with_sentinel}__", ast.Load())
-        return ast.copy_location(ast.MatchClass(name, [], [], []), node)
+    def _named(self, value: object) -> ast.expr:
+        self.namespace[name := f"__identity_{len(self.namespace)}__"] = value
+        return ast.Name(name, ast.Load())
+
+
+def _variable(node: ast.expr) -> str:
+    return getattr(node.target if isinstance(node, ast.NamedExpr) else node, "id", "")
