@@ -57,6 +57,12 @@ def test_value_and_sign(written, expression, left, right):
         assert (compiled(a, b, 0), compiled(a, b, 1)) == (expected, signed and expected >= 2**63), (a, b)
 
 
+@pytest.mark.parametrize("number", [2**63 - 1, 2**63, 2**64 - 1])
+def test_a_literal_is_unsigned_if_it_needs_the_top_bit(written, number):
+    compiled = native(written(f"return {number} >> a"), 0, 0)
+    assert compiled(1, 0) == number >> 1
+
+
 @pytest.mark.parametrize("kind", [f"{sign}int{bits}" for sign in ("", "u") for bits in (8, 16, 32, 64)])
 def test_conversions_and_memory(written, kind):
     body = f"if c:\n  return np.{kind}(a)\nat(b)[1] = a - 1\nat(b)[1] += 1\nreturn at(b)[1]"

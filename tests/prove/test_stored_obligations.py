@@ -89,6 +89,15 @@ def test_another_prover_starts_afresh(change, tmp_path, asked, monkeypatch):
     assert len(asked) == 6
 
 
+@pytest.mark.parametrize("solver", ["z3-solver", "python-sat"])
+def test_an_upgrade_of_either_solver_starts_afresh(solver, tmp_path, asked, monkeypatch):
+    failures(TWO, Cache(tmp_path))
+    before, installed = asked.copy(), stored.version_of
+    monkeypatch.setattr(stored, "version_of", lambda name: "other" if name == solver else installed(name))
+    failures(TWO, Cache(tmp_path))
+    assert asked == before * 2 != []
+
+
 def audit(ours, theirs, cache, size=3):
     system, ordinary = System(staged(ours), cache), staged(theirs, size)
     finite = Finite(system, ordinary, {"log_size": size})
