@@ -20,6 +20,7 @@ from tidegauge.checker.text import cut
 from tidegauge.model import language
 from tidegauge.model.errors import ModelError, UsageError, nearest
 from tidegauge.model.language._internal.messages import Messages
+from tidegauge.model.language._plain.queries import HOOKS, DictUses
 from tidegauge.model.language.domains import Domain, Map, Record, Sequence
 from tidegauge.model.language.formula import Formula
 from tidegauge.model.language.lacking import NoCondition, call_text
@@ -130,8 +131,8 @@ class _Text:
             self._want_sense(node)
             self._want_harmless(node, bound)
         self._note_columns(tree)
-        Metered().visit(module)
-        namespace: dict[str, Any] = {"__builtins__": {}, **self.scope, **Budget().hooks()}
+        DictUses().visit(Metered().visit(module))
+        namespace: dict[str, Any] = {"__builtins__": {}, **self.scope, **Budget().hooks(), **HOOKS}
         exec(compile(module, self.file, "exec", dont_inherit=True), namespace)
         made: Callable[[Any], Any] = namespace["condition"]
         return made

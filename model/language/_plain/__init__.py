@@ -8,5 +8,5 @@ Both stagings run that body. It keeps Python's meaning by four rules:
 3. No Python object changes, so running both sides has no effect but on the state (`access`, `calls`).
 4. Where Python would raise, a step has a model error, and a property is refused (`paths.fail_if`).
 
-Whatever is not known to keep that meaning is refused. `identity` serves the other files.
+Whatever is not known to keep that meaning is refused. `identity` serves the other files, and `queries` the queries.
 """
