@@ -2,21 +2,16 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from tidegauge.checker._decide.bounded import at_own_bounds
-from tidegauge.checker._decide.outcomes import cut_short
+from tidegauge.checker._decide.driver import run_groups
 from tidegauge.checker._decide.plans import Command
-from tidegauge.checker.observer import Clock, Observer
+from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
-from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind
 from tidegauge.model._internal.seen import READ
 from tidegauge.model._internal.switches import switched
-from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 if TYPE_CHECKING:
     from tidegauge.checker.spec import Spec
@@ -25,32 +20,7 @@ if TYPE_CHECKING:
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Raises what `run.check` raises."""
     with switched(READ, READ.get(set())) as files:
-        outcome = _of_all_properties(spec, options, options.clock(observer), command)
+        outcome = run_groups(spec, options, options.clock(observer), command)
     for path in sorted(path for path, _ in files - dict(files).items()):  # each part may hold of another version
         return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, f"{path} changed meanwhile; check again."))
     return outcome
-
-
-def _of_all_properties(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
-    is_hopeful = spec._is_hopeful and not options._needs_lengths
-    if command.judges_idle and is_hopeful and traits_of(spec.protocol_source).edits():
-        command = replace(command, may_stop_early=True)  # one counterexample fails a machine's gate
-    if RECOVERABILITY not in spec.invariants or not isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
-        return _by_its_method(spec, options, clock, command)
-    from tidegauge.checker._decide.with_recovery import meanwhile, proved_alone, with_recovery, without_recovery
-
-    try:
-        rest = without_recovery(spec, options, clock)
-    except KeyboardInterrupt as interruption:
-        return cut_short(spec.invariants, interruption, clock)
-    with meanwhile(proved_alone, spec, options, helps=len(spec.invariants) > 1) as team:
-        outcome = _by_its_method(*rest, clock, replace(command, later=(RECOVERABILITY,)))
-        return with_recovery(spec, outcome, options, clock, command, team)
-
-
-def _by_its_method(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
-    if spec.document.data.get("method") != SIZELESS:
-        return at_own_bounds(spec, options, clock, command)
-    from tidegauge.checker._decide.sizes.answer import at_chosen_bounds
-
-    return at_chosen_bounds(spec, options, clock, command)
