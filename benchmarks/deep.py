@@ -38,8 +38,11 @@ WITHOUT_KNOWN_RUNS = """
 import importlib.util
 from tidegauge.checker.cli import main
 if importlib.util.find_spec("tidegauge.checker._decide"):
-    from tidegauge.checker._decide.plans import CHECK, QUICK, known_runs
-    object.__setattr__(CHECK, "quick", [each for each in QUICK if each is not known_runs])
+    from tidegauge.checker._decide import plans
+    if hasattr(plans, "bounded"):
+        plans.known_runs.known_runs = lambda check: ()
+    else:
+        object.__setattr__(plans.CHECK, "quick", [each for each in plans.QUICK if each is not plans.known_runs])
 main()
 """
 

@@ -4,8 +4,9 @@
 
 A series starts with an empty cache, and its commands share that cache. Each has one worker, and its result is checked.
 The two installations take turns several times a second, since a shared machine's speed drifts. CHECKOUT needs a .venv.
-The series `recovery`, `again`, `assess` and `readme` run only when named. `readme` uses every core and gives wall time.
-It has the commands of the README of 0.5.0, so that both installations can run them.
+The series `machine`, `recovery`, `again`, `assess` and `readme` run only when named. `machine` is the tutorial's loop,
+on the project that 0.6.0 wrote. `readme` uses every core and gives wall time. It has the commands of the README of
+0.5.0, so that both installations can run them.
 """
 
 from __future__ import annotations
@@ -77,7 +78,27 @@ EVERYDAY = {
 }
 ASSESS = "assess --kafka 4.3 --set replication.factor=3 --set min.insync.replicas=2"
 OWN = [Case("new", "new own"), Case("policy", "check --policy own/policy.py"), Case("gate", "gate own --strict")]
+JOINS = ">= max(own.high_watermark, own.epoch_start))"
+LOSES, STALLS, JOINS_AT_END = ">= own.high_watermark)", JOINS.replace(">=", ">"), ">= len(own.log))"
+RECOVERS = f"{PROVED}.*Recoverability holds, proved"
+MACHINE = Case("unedited", "check machine/machine.py", 0, RECOVERS)
+MACHINES_GATE = Case("gate", "gate machine --strict", edit=("machine/machine.toml", "[]", '["propose_expansion"]'))
+
+
+def rejoining(name: str, old: str, new: str, code: int, says: str) -> Case:
+    """The machine with another rule for joining the ISR."""
+    return Case(name, MACHINE.command, code, says, ("machine/machine.py", f"[follower]) {old}", f"[follower]) {new}"))
+
+
 SERIES = EVERYDAY | {
+    "machine": [
+        MACHINE,
+        rejoining("loses", JOINS, LOSES, 1, "Durability is violated"),
+        rejoining("stalls", LOSES, STALLS, 1, "Recoverability is violated"),
+        rejoining("right", STALLS, JOINS_AT_END, 0, RECOVERS),
+        MACHINES_GATE,
+        MACHINES_GATE._replace(name="gate-again", edit=None),
+    ],
     "recovery": [Case("recovery", "check right.toml --invariant Recoverability", 0, "Recoverability holds")],
     "again": [Case("policy", "check --policy mine/policy.py"), GATE, GATE._replace(name="gate-again")],
     "assess": [Case("assess", ASSESS), Case("assess-again", ASSESS)],
@@ -144,11 +165,13 @@ def main() -> None:
     for name in given.series or EVERYDAY:
         with TemporaryDirectory(prefix="tidegauge-bench-") as top:
             folders = [shutil.copytree(ROOT / "tests/data/everyday", Path(top, str(n))) for n in range(len(pythons))]
+            for folder in folders:
+                shutil.copytree(ROOT / "tests/data/releases/45f1759e/machine", folder / "machine")
             is_serial = name != "readme"
             for case in SERIES[name]:
                 found = costs([turns(*each, case, is_serial) for each in zip(pythons, folders, strict=True)])
                 ours, *others = (each.cpu if is_serial else each.wall for each in found)
-                ratios += [each / ours for each in others if name in EVERYDAY]
+                ratios += [each / ours for each in others if name in (*EVERYDAY, "machine")]
                 beside = "".join(f"{each:9.1f}{each / ours:10.2f}" for each in others)
                 print(f"{case.name:12}{found[0].mebibytes:6.0f}{ours:9.1f}{beside}", flush=True)
     if ratios:

@@ -8,12 +8,13 @@ from typing import Any, Final
 from tidegauge.checker._internal.sliced import Sliced
 
 LISTED: Final = "the steps that the spec lists"
+LAST: Final = "the last counterexample, which still fails"
 KNOWN: Final = "a known counterexample"
 
 
 @dataclass(frozen=True)
 class Account:
-    replayed: str = ""  # `LISTED` or `KNOWN`, if the counterexample needed no search
+    replayed: str = ""  # `LISTED`, `LAST` or `KNOWN`, if the counterexample needed no search
     sliced: Sliced | None = None
     learned: int = 0  # the number of learned lemmas that the proof has
     failure: str = ""  # a sentence on the step that induction failed on

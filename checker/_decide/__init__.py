@@ -1,2 +1,1 @@
-"""The one way to a verdict. A method yields evidence (`evidence.py`), a command is a list of methods (`plans.py`), and
-`evidence.judged` turns evidence into a verdict. `Outcome` and `Certification` are views of that."""
+"""The one way to a verdict. Start with `plans.py`, which says what runs when."""

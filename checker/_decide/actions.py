@@ -5,14 +5,16 @@ Searches see most actions run. Induction is asked to show that the others never 
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections import Counter
+from collections.abc import Container, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
+from random import Random
 from typing import Final
 
-from tidegauge.checker._decide.deep import BRIEFLY
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.known_runs import stored_actions
-from tidegauge.checker._decide.searches import affordable, if_complete
+from tidegauge.checker._decide.searches import if_complete
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._evidence.verdict import Evidence, Exhausted
 from tidegauge.checker._restrictions.design import design_of
@@ -24,28 +26,32 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model.errors import ModelFault
+from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.expr import disjunction, negate
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 MOST_STATES: Final = 500_000
+#: The steps of all walks, and of each.
+_WALKED, _WALK = 400, 40
 
 
 @dataclass
-class Survey:
+class ActionCoverage:
     """The actions in question. An `optional` one is named if it is not seen, but it is no fault if it never runs."""
 
-    inquiry: Inquiry
+    check: BoundedCheck
     names: Sequence[str] = ()
     optional: Sequence[str] = ()
 
     @property
     def seen(self) -> tuple[str, ...]:
-        return tuple(filter(self.inquiry.taken.__contains__, self.names))
+        return tuple(filter(self.check.taken.__contains__, self.names))
 
     @property
     def idle(self) -> tuple[str, ...]:
-        verdict = self.inquiry.verdict
+        verdict = self.check.verdict
         return tuple(name for name in self._missing if verdict(self.disabled(name)).verdict is Verdict.HOLDS)
 
     @property
@@ -59,94 +65,111 @@ class Survey:
 
     @property
     def _missing(self) -> list[str]:
-        excused = {*self.inquiry.taken, *self.optional}
+        excused = {*self.check.taken, *self.optional}
         return [name for name in self.names if name not in excused]
 
     def disabled(self, action: str) -> Predicate:
         """The invariant that it is."""
-        each = [step.enabled for step in self.inquiry.protocol.steps if step.action == action]
+        each = [step.enabled for step in self.check.protocol.steps if step.action == action]
         return Predicate(f"{action} is never enabled", Formula(Shape.ATOM, negate(disjunction(each))), None, "")
 
 
-def actions(inquiry: Inquiry) -> Iterator[Evidence]:
-    """Of those that run custom code, if anything may be proved, and those that the user declares never enabled, if
-    that is judged."""
-    spec, protocol, survey = inquiry.spec, inquiry.whole, inquiry.shared(Survey)
-    if spec is None or not inquiry.tests_vacuity:
+def actions(check: BoundedCheck, states: int) -> Iterator[Evidence]:
+    """Looks for those that run custom code, if anything may be proved, and for those that the user declares never
+    enabled, if that is judged. The width search may take so many states."""
+    spec, protocol, coverage = check.spec, check.whole, check.shared(ActionCoverage)
+    if spec is None or not check.command.tests_vacuity:
         return
     # The list of a shipped spec is no claim of the user's: it only excuses actions in the specs that extend it.
-    claimed = () if inquiry.allowed_idle or spec.document._is_shipped("never_enabled") else spec.never_enabled
-    may_prove = inquiry.needs_proof or {*inquiry.protocol.invariant_names} - inquiry.expected_violated
+    claimed = () if check.allowed_idle or spec.document._is_shipped("never_enabled") else spec.never_enabled
+    may_prove = check.needs_proof or {*check.protocol.invariant_names} - check.expected_violated
     if may_prove and spec.protocol_source.code:
-        yield stored_actions(inquiry)
-    names = [*claimed, *(_touched(inquiry, spec) if may_prove else ())]
+        yield stored_actions(check)
+    names = [*claimed, *(_unseen_custom_actions(check, spec) if may_prove else ())]
     with_steps = {step.action for step in protocol.steps}.intersection(names)
-    yield Exhausted(inquiry.scope, [survey.disabled(name) for name in names if name not in with_steps])
-    if with_steps - inquiry.taken and inquiry.is_searchable:
-        yield from _sought(inquiry, with_steps)
+    yield Exhausted(check.scope, [coverage.disabled(name) for name in names if name not in with_steps])
+    if with_steps - check.taken and may_prove and spec.protocol_source.code:
+        yield _walked(check, with_steps, min(states, _WALKED))
+    if with_steps - check.taken and check.is_searchable:
+        yield from _sought(check, with_steps, states)
     shipped = {each.name for each in protocol.actions if each.place and each.place.is_ours}
     excused = {name for name in with_steps | shipped.intersection(names) if not protocol.action_named[name].possible}
-    survey.names = names
-    survey.optional = sorted(excused - {*claimed, *traits_of(spec.protocol_source).restricted_actions()})
+    coverage.names = names
+    coverage.optional = sorted(excused - {*claimed, *traits_of(spec.protocol_source).restricted_actions()})
 
 
-def actions_after_learning(inquiry: Inquiry) -> Iterator[Evidence]:
+def actions_after_learning(check: BoundedCheck, states: int) -> Iterator[Evidence]:
     """Learned lemmas have spared a search that would also have decided the open actions. In the gate it has no
     budget, unless the spec states `quick` and declares none of them never enabled."""
-    spec, survey = inquiry.spec, inquiry.shared(Survey)
-    if spec and inquiry.account.learned and survey.goals and not inquiry.provable:
-        is_claimed = any(name in spec.never_enabled for name in survey.unseen)
-        is_needed = inquiry.judges_idle and (is_claimed or spec.method != QUICK)
-        yield from if_complete(inquiry, inquiry.options.max_states if is_needed else max(1, affordable(inquiry)))
+    spec, coverage = check.spec, check.shared(ActionCoverage)
+    if spec and check.account.learned and coverage.goals and not check.provable:
+        is_claimed = any(name in spec.never_enabled for name in coverage.unseen)
+        is_needed = check.command.judges_idle and (is_claimed or spec.method != QUICK)
+        yield from if_complete(check, check.options.max_states if is_needed else max(1, states))
 
 
-def _touched(inquiry: Inquiry, spec: Spec) -> list[str]:
+def _unseen_custom_actions(check: BoundedCheck, spec: Spec) -> list[str]:
     if traits_of(spec.protocol_source).is_shipped and not spec.protocol_source.code:
         return []
-    from tidegauge.checker._show.calls import runs_custom_code
-
-    protocol = inquiry.whole
-    names = [each.name for each in protocol.actions if each.name not in {*spec.never_enabled, *inquiry.taken}]
-    with inquiry.clock.phase("staging"), prints_aside():
+    protocol = check.whole
+    names = [each.name for each in protocol.actions if each.name not in {*spec.never_enabled, *check.taken}]
+    with check.clock.phase("staging"), prints_aside():
         # A changed variable of Kafka can disable an action that has no custom code.
         watches_all = names and RESTRICTS in spec.document.data and bool(design_of(spec).effects)
         usual = {each.name for each in protocol.actions if each.possible and watches_all}
-        return [name for name in names if name in usual or runs_custom_code(protocol._stagers.get(name))]
+        wanted = usual.union(custom_actions(protocol, {*names} - usual))
+    return [name for name in names if name in wanted]
 
 
-def custom_actions(protocol: Protocol) -> list[str]:
+def custom_actions(protocol: Protocol, among: Container[str] | None = None) -> list[str]:
     """Those that the user defines, and then those that run the user's code."""
     from tidegauge.checker._show.calls import runs_custom_code
 
-    own = [each.name for each in protocol.actions if each.place and not each.place.is_ours]
-    others = (each.name for each in protocol.actions if each.name not in own)
+    wanted = [each for each in protocol.actions if among is None or each.name in among]
+    own = [each.name for each in wanted if each.place and not each.place.is_ours]
+    others = (each.name for each in wanted if each.name not in own)
     return [*own, *(name for name in others if runs_custom_code(protocol._stagers.get(name)))]
 
 
-def _sought(inquiry: Inquiry, wanted: set[str]) -> Iterator[Evidence]:
+def _walked(check: BoundedCheck, wanted: set[str], steps: int) -> Evidence:
+    """Walks with the evaluator, and prefers rarely used actions. That usually sees all, and needs no compiler."""
+    protocol, dice, uses, seen = check.protocol, Random(0), Counter[str](), check.taken
+    with check.clock.phase("looking for actions"), suppress(ModelFault):
+        for _ in range(steps // _WALK):
+            state = protocol.initial[0]
+            for _ in range(_WALK):
+                if not (wanted - seen and (moves := [*successors(protocol, state)])):
+                    break
+                seen |= {step.action for step, _ in moves}
+                step, state = min(moves, key=lambda each: dice.random() * (1 + uses[each[0].action]))
+                uses[step.action] += 1
+    return check.ran(seen)
+
+
+def _sought(check: BoundedCheck, wanted: set[str], states: int) -> Iterator[Evidence]:
     """The result is stored, since a dead action costs the whole budget."""
-    cache, missing = inquiry.options.kept(), wanted - inquiry.taken
-    key = inquiry.key(__name__, BRIEFLY, MOST_STATES, *sorted(missing))
-    taken, is_complete = recall(cache, key, tuple) or _taken(inquiry, missing)
+    cache, missing = check.options.kept(), wanted - check.taken
+    key = check.key(__name__, states, MOST_STATES, *sorted(missing))
+    taken, is_complete = recall(cache, key, tuple) or _taken(check, missing, states)
     remember(cache, key, (taken, is_complete))
-    yield inquiry.ran(taken)
+    yield check.ran(taken)
     if is_complete:
-        yield Exhausted(inquiry.scope, [inquiry.shared(Survey).disabled(name) for name in missing - taken])
+        yield Exhausted(check.scope, [check.shared(ActionCoverage).disabled(name) for name in missing - taken])
 
 
-def _taken(inquiry: Inquiry, wanted: set[str]) -> tuple[set[str], bool]:
+def _taken(check: BoundedCheck, wanted: set[str], states: int) -> tuple[set[str], bool]:
     """Actions that can run, and whether no others can. Its searches are its own, whatever was searched before."""
     from tidegauge.checker._width.search import Width
 
-    options = replace(inquiry.options, max_states=MOST_STATES, depth=None, workers=1, scratch=None)
-    width = Width(inquiry.prepared, options, inquiry.clock)
-    if not (inquiry.opening and inquiry.opening.explored.complete):
-        width.advance(BRIEFLY, actions=wanted)
+    options = replace(check.options, max_states=MOST_STATES, depth=None, workers=1, scratch=None)
+    width = Width(check.prepared, options, check.clock)
+    if not (check.short_search and check.short_search.counts.explored.complete):
+        width.advance(states, actions=wanted)
     if wanted <= width.taken:
         return width.taken, False
-    with inquiry.clock.phase("looking for actions", minds_memory=True):
-        found = inquiry.prepared.search(options, inquiry.clock.observer).exploration
+    with check.clock.phase("looking for actions", minds_memory=True):
+        found = check.prepared.search(options, check.clock.observer).exploration
     if found.stopped in (Stopped.INTERRUPTED, Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT):
         raise LimitReached(found.stopped, "looking for actions")
-    taken = {name for name, count in by_action(inquiry.protocol, found.steps_taken).items() if count}
+    taken = {name for name, count in by_action(check.protocol, found.steps_taken).items() if count}
     return width.taken | taken, found.complete

@@ -5,14 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from tidegauge.checker._decide.checklist import Stages, announced
-from tidegauge.checker._decide.deep import witnesses
-from tidegauge.checker._decide.induction import induction
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.bounded_check import BoundedCheck
+from tidegauge.checker._decide.checklist import Checklist
+from tidegauge.checker._decide.group import Command
 from tidegauge.checker._decide.known_runs import listed_runs
 from tidegauge.checker._decide.outcomes import cut_short, outcome_of, replayed_outcome
-from tidegauge.checker._decide.plans import Command
-from tidegauge.checker._decide.searches import full_search
 from tidegauge.checker.explore._origin.spec_origin import as_begun
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
@@ -22,22 +20,30 @@ from tidegauge.checker.reduced._internal.advice import advised
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed
 from tidegauge.model.errors import ModelFault, UsageError
-from tidegauge.model.language._internal.recovery import Recovery
+from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
+    from tidegauge.checker._decide.recovery import RecoveryCheck
     from tidegauge.checker.spec import Spec
 
+_STAGES = (
+    "No short counterexample",
+    "Proof within bounds, or a deep counterexample",
+    "Search for whatever is still open",
+)
 
-def at_own_bounds(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
+
+def at_own_bounds(
+    spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None = None
+) -> Outcome:
     if (begun := as_begun(spec, options.resume)) is not spec:
-        return replace(at_own_bounds(begun, options, clock, command), _spec=begun)
+        return replace(at_own_bounds(begun, options, clock, command, recovery), _spec=begun)
     try:
-        inquiry = Inquiry.of(spec, with_method(spec, options, command), clock)
-        if _has_runs(spec, inquiry.protocol) and not (options.method or needing_search(options)):
-            return replayed_outcome(inquiry.pursue([listed_runs]), QUICK)
-        inquiry.allowed_idle = () if command.judges_idle else spec.never_enabled
-        outcome = advised(spec, answered(inquiry, command))
+        check = BoundedCheck.of(spec, with_method(spec, options, command), clock, command)
+        if _has_runs(spec, check.protocol) and not (options.method or needing_search(options)):
+            return replayed_outcome(check.run_plan([listed_runs(check)]), QUICK)
+        outcome = advised(spec, run_bounded_plan(replace(check, recovery=recovery)))
     except LimitReached as limit:
         return cut_short(spec.invariants, limit, clock)
     except ModelFault as fault:
@@ -53,30 +59,24 @@ def _has_runs(spec: Spec, protocol: Protocol) -> bool:
     return listed and not (spec.queries or protocol.progress or spec.document.data.get("method") == SEARCH)
 
 
-def answered(inquiry: Inquiry, command: Command) -> Outcome:
-    """Raises `UsageError` for options that do not go together."""
-    options, protocol, method = inquiry.options, inquiry.protocol, inquiry.options.method or SEARCH
+def run_bounded_plan(check: BoundedCheck) -> Outcome:
+    """Runs it under the method that fits. Raises `UsageError` for options that do not go together."""
+    options, protocol, method = check.options, check.protocol, check.options.method or SEARCH
     if method != SEARCH:
         require_compatible(options)
-    if inquiry.spec and inquiry.spec.unbounded:  # a proof would be about the window only
+    if check.spec and check.spec.unbounded:  # a proof would be about the window only
         method = SEARCH
     elif method == QUICK and (
-        not (protocol.invariants or protocol.progress) or inquiry.sought
+        not (protocol.invariants or protocol.progress) or check.sought
     ):  # shortest traces are wanted
         method = AUTO
-    options = replace(_for_progress(protocol, options), method=method)
-    inquiry = replace(inquiry, options=options, tests_vacuity=command.tests_vacuity, judges_idle=command.judges_idle)
-    inquiry.needs_shortest = method == AUTO and command.compares_lengths
-    plan = {SEARCH: [full_search], AUTO: command.auto, QUICK: command.quick}[method]
-    stages: Stages = {
-        plan[0]: ("No short counterexample", lambda: not inquiry.refuted),
-        induction: ("Proof within bounds, or a deep counterexample", lambda: not inquiry.unproved),
-        witnesses: ("Search for whatever is still open", lambda: True),
-    }
-    inquiry.pursue(plan if method == SEARCH else announced(plan, inquiry.clock.observer, stages, command.later))
-    if method == SEARCH and inquiry.limit and not isinstance(inquiry.limit, LimitReached):
-        raise inquiry.limit  # Ctrl-C before there was anything to report
-    return outcome_of(inquiry, method)
+    check = replace(check, options=replace(_for_progress(protocol, options), method=method))
+    if method != SEARCH:
+        check.stages = Checklist(check.clock.observer, *_STAGES, *[RECOVERABILITY] * bool(check.recovery))
+    check.run_plan(plans.bounded(check))
+    if method == SEARCH and check.limit and not isinstance(check.limit, LimitReached):
+        raise check.limit  # Ctrl-C before there was anything to report
+    return outcome_of(check, method)
 
 
 def with_method(spec: Spec, options: Options, command: Command) -> Options:

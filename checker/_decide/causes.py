@@ -7,9 +7,9 @@ from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._decide.actions import custom_actions
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.induction import Proof
-from tidegauge.checker._decide.inquiry import Inquiry
-from tidegauge.checker._decide.learning import Lessons
+from tidegauge.checker._decide.learning import LemmaLearning
 from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker._internal.notes import tell_so_far
 from tidegauge.checker.spec.protocol_source import prints_aside
@@ -23,24 +23,24 @@ if TYPE_CHECKING:
     from tidegauge.checker.prove.induction import Dropped, InductionCertificate
 
 
-def failed_step(inquiry: Inquiry) -> Iterator[Evidence]:
+def failed_step(check: BoundedCheck) -> Iterator[Evidence]:
     """Shows at once where induction failed, since what follows may take minutes."""
-    if cause := _cause(inquiry):
-        inquiry.note(failure=_failure(inquiry, cause))
-    if cause and (inquiry.is_large or inquiry.needs_proof) and (given := inquiry.shared(Proof).failed()):
+    if cause := _cause(check):
+        check.note(failure=_failure(check, cause))
+    if cause and (check.is_large or check.needs_proof) and (given := check.shared(Proof).failed()):
         from tidegauge.checker._learn.refutation import refuted
         from tidegauge.checker.certify.diagnosis import counterexample
         from tidegauge.checker.prove.circuit import TooWide
 
-        whole, shown = inquiry.whole, None
+        whole, shown = check.whole, None
         lost = [each for each in whole.lemmas if each.name not in given.names and each.place and each.place.is_ours]
-        with suppress(TooWide), inquiry.clock.phase("finding the cause"), prints_aside():
-            inquiry.note(false_lemmas=tuple(refuted(whole, lost, given, inquiry.options.kept())) if lost else ())
+        with suppress(TooWide), check.clock.phase("finding the cause"), prints_aside():
+            check.note(false_lemmas=tuple(refuted(whole, lost, given, check.options.kept())) if lost else ())
             cause = _in_custom_code(whole, given, cause) if lost else cause
             shown = counterexample(whole, cause)
-        inquiry.note(failure=_failure(inquiry, cause), counterexample=shown)
-        for line in (inquiry.account.failure, *(_lines(shown) if shown else ()), "Looking for a bug and for lemmas."):
-            tell_so_far(inquiry.clock.observer, line)
+        check.note(failure=_failure(check, cause), counterexample=shown)
+        for line in (check.account.failure, *(_lines(shown) if shown else ()), "Looking for a bug and for lemmas."):
+            tell_so_far(check.clock.observer, line)
     yield from ()
 
 
@@ -73,36 +73,36 @@ def _by_owner(protocol: Protocol, old: State, new: State) -> Iterator[str]:
     return (f"  {owner}{', '.join(some)}" for owner, some in values.items())
 
 
-def diagnosis(inquiry: Inquiry) -> Iterator[Evidence]:
+def diagnosis(check: BoundedCheck) -> Iterator[Evidence]:
     """The counterexample to induction: the one nearest to a reachable state if the learner knows it, else a small
     one."""
-    if cause := _cause(inquiry):
+    if cause := _cause(check):
         from tidegauge.checker.certify.diagnosis import counterexample
 
-        lessons = inquiry.shared(Lessons)
-        nearest, lessons.learner = lessons.learner and lessons.learner.nearest(), None  # a search may need its memory
-        with inquiry.clock.phase("minimising"):
-            shown = counterexample(inquiry.whole, nearest or cause, _as_it_is=nearest is not None)
-        inquiry.note(failure=_failure(inquiry, nearest or cause), counterexample=shown)
+        state = check.shared(LemmaLearning)
+        nearest, state.learner = state.learner and state.learner.nearest(), None  # a search may need its memory
+        with check.clock.phase("minimising"):
+            shown = counterexample(check.whole, nearest or cause, _as_it_is=nearest is not None)
+        check.note(failure=_failure(check, nearest or cause), counterexample=shown)
     yield from ()
 
 
-def _cause(inquiry: Inquiry) -> Dropped | None:
-    will_be_searched = (inquiry.opening.explored.complete if inquiry.opening else True) and not inquiry.needs_proof
-    if will_be_searched or not inquiry.provable or (certificate := inquiry.shared(Proof).failed()) is None:
+def _cause(check: BoundedCheck) -> Dropped | None:
+    will_be_searched = (not check.short_search or check.short_search.counts.explored.complete) and not check.needs_proof
+    if will_be_searched or not check.provable or (certificate := check.shared(Proof).failed()) is None:
         return None
     from tidegauge.checker.certify.diagnosis import root_cause
 
-    return root_cause(certificate, inquiry.whole.lemmas, inquiry.provable)
+    return root_cause(certificate, check.whole.lemmas, check.provable)
 
 
-def _failure(inquiry: Inquiry, cause: Dropped) -> str:
-    if inquiry.has_fault:
-        return inquiry.account.failure
+def _failure(check: BoundedCheck, cause: Dropped) -> str:
+    if check.has_fault:
+        return check.account.failure
     if cause.step is None:
         return f"Induction fails: {cause.name} is false initially."
-    step = step_text(inquiry.whole, inquiry.whole.steps[cause.step])
+    step = step_text(check.whole, check.whole.steps[cause.step])
     claim = f"that {cause.name}" if cause.name[0].islower() and " " in cause.name else cause.name
-    false = inquiry.account.false_lemmas
+    false = check.account.false_lemmas
     refuted = f" A run refutes {listed(false)}, which no added lemma can repair." if false else ""
     return f"Induction fails: {step} is not shown to preserve {claim}.{refuted}"

@@ -1,31 +1,27 @@
-"""A plan as the stages that a waiting user sees. Nothing here affects a verdict."""
+"""The stages of a plan as a waiting user sees them. Nothing here affects a verdict."""
 
 from __future__ import annotations
-
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import TypeVar
 
 from tidegauge.checker._internal.notes import tell_plan
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.verdict import Verdict
 
-Stages = Mapping[object, tuple[str, Callable[[], object]]]
-_Method = TypeVar("_Method")
 
+class Checklist:
+    """Shows itself at once, unless it has no titles."""
 
-def announced(
-    plan: Sequence[_Method], observer: object, stages: Stages, later: Sequence[str] = ()
-) -> Iterator[_Method]:
-    """The plan's methods. `stages` has those that begin a stage, with its title and a test of its success."""
-    ahead = [stages[each] for each in plan if each in stages] + [(title, bool) for title in later]
-    past: list[str] = []
-    current = None
-    for method in plan:
-        if method in stages:
-            past += [f"{'✓' if current[1]() else '✗'} {current[0]}"] if current else []
-            current, *ahead = ahead
-            tell_plan(observer, "\n".join((*past, f"… {current[0]}", *(f"· {title}" for title, _ in ahead))))
-        yield method
+    def __init__(self, observer: object = None, *titles: str) -> None:
+        self._observer, self._past, self._ahead = observer, list[str](), list(titles)
+        self._show()
+
+    def next(self, has_passed: object) -> None:
+        self._past += [f"{'✓' if has_passed else '✗'} {title}" for title in self._ahead[:1]]
+        del self._ahead[:1]
+        self._show()
+
+    def _show(self) -> None:
+        if ahead := [f"{'·' if at else '…'} {title}" for at, title in enumerate(self._ahead)]:
+            tell_plan(self._observer, "\n".join((*self._past, *ahead)))
 
 
 def announce_last(title: str, so_far: Outcome, observer: object) -> None:

@@ -1,4 +1,4 @@
-"""An inquiry as a `Certification`, at fixed bounds or as the first part of a proof for all sizes."""
+"""A check as a `Certification`, at fixed bounds or as the first part of a proof for all sizes."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from contextlib import suppress
 from dataclasses import replace
 
 from tidegauge.checker._decide import plans
-from tidegauge.checker._decide.actions import Survey
+from tidegauge.checker._decide.actions import ActionCoverage
+from tidegauge.checker._decide.bounded_check import BoundedCheck, fits_a_search
 from tidegauge.checker._decide.induction import Proof
-from tidegauge.checker._decide.inquiry import Inquiry, fits_a_search
-from tidegauge.checker._decide.learning import Lessons
+from tidegauge.checker._decide.learning import LemmaLearning
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Evidence, Inductive, judged
@@ -36,12 +36,14 @@ def want_no_audit(options: Options) -> None:
         raise UsageError("--symmetry=audit compares two searches", instead="Use --no-symmetry to check every step")
 
 
-def for_proof(spec: Spec, options: Options, clock: Clock) -> Inquiry:
+def for_proof(spec: Spec, options: Options, clock: Clock) -> BoundedCheck:
     """Like `quick`, it ends at the first counterexample."""
     with clock.phase("staging"), sized_for_proofs(), prints_aside():
         whole = spec.full_protocol()
         _, protocol = whole.lemmas, replace(whole.selecting(spec.invariants, ()), progress=())
-    return Inquiry(protocol, whole, spec, replace(options, method=QUICK), clock, spec.never_enabled, needs_proof=True)
+    return BoundedCheck(
+        protocol, whole, spec, replace(options, method=QUICK), clock, spec.never_enabled, needs_proof=True
+    )
 
 
 def certify_within_bounds(
@@ -59,47 +61,47 @@ def certify_within_bounds(
         return replace(found, stopped=reason_of(interruption))
 
 
-def certification(found: Certification, inquiry: Inquiry, diagnose: bool) -> Certification:
+def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> Certification:
     """The diagnosis comes between a short attempt and a long one, which it may show to be useless."""
-    tell_plan(inquiry.clock.observer, "… Proof within bounds\n· If it fails: the cause, and a longer attempt")
-    if (certificate := inquiry.pursue(plans.DIAGNOSE if diagnose else plans.CERTIFY).shared(Proof).certificate) is None:
-        return with_refutations(found, inquiry)
+    tell_plan(check.clock.observer, "… Proof within bounds\n· If it fails: the cause, and a longer attempt")
+    if (certificate := check.run_plan(plans.certify(check, diagnose)).shared(Proof).certificate) is None:
+        return with_refutations(found, check)
 
     def with_evidence() -> Certification:
-        return _with_limit(updated(found, inquiry.whole, certificate, inquiry.evidence), inquiry)
+        return _with_limit(updated(found, check.whole, certificate, check.evidence), check)
 
     failed = with_evidence()
-    if diagnose and not failed.is_proved and (inquiry.unproved or not inquiry.protocol.invariants):
-        tell_plan(inquiry.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
-        failed = diagnosed(failed, inquiry, certificate)
+    if diagnose and not failed.is_proved and (check.unproved or not check.protocol.invariants):
+        tell_plan(check.clock.observer, "✗ Proof within bounds\n… The cause, and a longer attempt")
+        failed = diagnosed(failed, check, certificate)
     if not is_hopeless(failed):
-        inquiry.pursue(plans.CERTIFY_FURTHER if diagnose else plans.LONG_TURNS)
-    if inquiry.unproved or not inquiry.protocol.invariants:
+        check.run_plan(plans.certify_further(check) if diagnose else plans.long_turns(check))
+    if check.unproved or not check.protocol.invariants:
         if not diagnose:
             return with_evidence()
-        shown = None if failed._refutation else inquiry.account.counterexample
-        return with_refutations(replace(failed, counterexample=shown) if shown else failed, inquiry)
-    found = replace(with_evidence(), _learned=inquiry.account.learned)
-    if diagnose and found.spec.code and (lessons := inquiry.shared(Lessons)).learned:
+        shown = None if failed._refutation else check.account.counterexample
+        return with_refutations(replace(failed, counterexample=shown) if shown else failed, check)
+    found = replace(with_evidence(), _learned=check.account.learned)
+    if diagnose and found.spec.code and (state := check.shared(LemmaLearning)).learned:
         from tidegauge.checker._learn.source import suggestion
 
-        given = found.spec, inquiry.whole, lessons.learned, certificate, inquiry.options, inquiry.clock
-        with suppress(KeyboardInterrupt), inquiry.clock.phase("writing lemmas"):  # the proof stands without it
-            found = replace(found, suggestion=suggestion(*given, lessons.certificate))
-    return with_actions(found, inquiry) if diagnose else found
+        given = found.spec, check.whole, state.learned, certificate, check.options, check.clock
+        with suppress(KeyboardInterrupt), check.clock.phase("writing lemmas"):  # the proof stands without it
+            found = replace(found, suggestion=suggestion(*given, state.certificate))
+    return with_actions(found, check) if diagnose else found
 
 
-def diagnosed(found: Certification, inquiry: Inquiry, certificate: InductionCertificate) -> Certification:
+def diagnosed(found: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
     """With the cause of a failed proof, as far as the limits allow."""
-    protocol, clock = inquiry.whole, inquiry.clock
+    protocol, clock = check.whole, check.clock
     try:
-        if cause := root_cause(certificate, protocol.lemmas, inquiry.protocol.invariants):
+        if cause := root_cause(certificate, protocol.lemmas, check.protocol.invariants):
             found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause, _as_it_is=True))
         if cause and not found.stopped:
             with clock.phase("minimising"):
                 found = replace(found, counterexample=counterexample(protocol, cause))
             with clock.phase("small search", to_the_end=True):  # which keeps to the limits by itself
-                found = tested(found, inquiry.options, clock.observer)
+                found = tested(found, check.options, clock.observer)
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
     return found
@@ -110,36 +112,36 @@ def is_hopeless(found: Certification) -> bool:
     return is_false or bool(found.stopped or (found.search and found.search.fault))
 
 
-def with_refutations(found: Certification, inquiry: Inquiry) -> Certification:
+def with_refutations(found: Certification, check: BoundedCheck) -> Certification:
     """Those that the small search has missed."""
-    traces = {each.name: inquiry.trace_to(each) for each in inquiry.refuted}
+    traces = {each.name: check.trace_to(each) for each in check.refuted}
     is_new = bool(traces) and not any(each.trace for each in found.invariants)
     claims = (
         replace(each, status=Status.FALSE, trace=traces[each.name]) if is_new and each.name in traces else each
         for each in found.invariants
     )
-    return _with_limit(replace(found, invariants=tuple(claims), _is_deep=is_new), inquiry)
+    return _with_limit(replace(found, invariants=tuple(claims), _is_deep=is_new), check)
 
 
-def with_actions(found: Certification, inquiry: Inquiry) -> Certification:
+def with_actions(found: Certification, check: BoundedCheck) -> Certification:
     """With the thresholds of custom code that are out of reach, and its actions that never run. At other bounds than
     the proof's, those are only not seen."""
-    spec, is_exact = found.spec, inquiry.is_searchable and not found.any_size
+    spec, is_exact = found.spec, check.is_searchable and not found.any_size
     if not spec.code:
         return found
-    with inquiry.clock.phase("staging", to_the_end=True):
+    with check.clock.phase("staging", to_the_end=True):
         missing = out_of_reach(spec, {*spec.all_bounds()} - {*found.any_size})
         found = replace(found, _thresholds=tuple(f"{name} {each.text}." for name, each in missing.items()))
-    if not inquiry.is_searchable and spec.written_source:
+    if not check.is_searchable and spec.written_source:
         with suppress(ModelError, SpecError, UsageError):
-            inquiry = for_proof(spec._resized(spec.written_source.used_bounds()), inquiry.options, inquiry.clock)
-    survey = inquiry.pursue(plans.ACTIONS).shared(Survey)
-    idle, unseen = (survey.idle, survey.unseen) if is_exact else ((), survey.idle + survey.unseen)
-    return _with_limit(replace(found, _idle=idle, _unseen=unseen), inquiry)
+            check = for_proof(spec._resized(spec.written_source.used_bounds()), check.options, check.clock)
+    coverage = check.run_plan(plans.idle_actions(check)).shared(ActionCoverage)
+    idle, unseen = (coverage.idle, coverage.unseen) if is_exact else ((), coverage.idle + coverage.unseen)
+    return _with_limit(replace(found, _idle=idle, _unseen=unseen), check)
 
 
-def _with_limit(found: Certification, inquiry: Inquiry) -> Certification:
-    return replace(found, stopped=reason_of(inquiry.limit)) if inquiry.limit else found
+def _with_limit(found: Certification, check: BoundedCheck) -> Certification:
+    return replace(found, stopped=reason_of(check.limit)) if check.limit else found
 
 
 def updated(

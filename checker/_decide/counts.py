@@ -7,7 +7,7 @@ from dataclasses import replace
 from math import factorial, prod
 from typing import TYPE_CHECKING
 
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker.audit import audit
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Clock
@@ -27,9 +27,9 @@ if TYPE_CHECKING:
     from tidegauge.checker.prove.prover import SymmetryReport
 
 
-def summary_of(inquiry: Inquiry, search: Search, report: SymmetryReport | None) -> Outcome:
+def summary_of(check: BoundedCheck, search: Search, report: SymmetryReport | None) -> Outcome:
     """It has no verdicts and no witnesses. Runs the audit and counts coverage, if the options ask for that."""
-    options, clock, protocol, exploration = inquiry.options, inquiry.clock, search.protocol, search.exploration
+    options, clock, protocol, exploration = check.options, check.clock, search.protocol, search.exploration
     group = report.certificate.group if report else Group()
     audited = audit(search, group, options, clock) if options.symmetry == "audit" and report else ""
     outcome = Outcome(
@@ -37,9 +37,9 @@ def summary_of(inquiry: Inquiry, search: Search, report: SymmetryReport | None) 
         symmetry=_symmetry_used(protocol, report, options, audited),
         invariants=(),
         witnesses={},
-        never_enabled=_never_enabled(protocol, exploration, inquiry.allowed_idle),
+        never_enabled=_never_enabled(protocol, exploration, check.allowed_idle),
         reservations=(audited,) if isinstance(audited, InconclusiveReason) else (),
-        sought=inquiry.sought,
+        sought=check.sought,
         reductions=search.reduced.certificate.results if isinstance(search, ReducedSearch) else (),
     )
     if not options.coverage or exploration.fault is not None:

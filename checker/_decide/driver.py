@@ -1,4 +1,4 @@
-"""Runs the plans of a spec's properties."""
+"""Splits a spec's properties into groups, runs the plan of each, and joins the results."""
 
 from __future__ import annotations
 
@@ -6,8 +6,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._decide.bounded import at_own_bounds
+from tidegauge.checker._decide.group import Command
+from tidegauge.checker._decide.last_counterexample import keep_counterexample
 from tidegauge.checker._decide.outcomes import cut_short
-from tidegauge.checker._decide.plans import Command
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
@@ -16,6 +17,7 @@ from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 if TYPE_CHECKING:
+    from tidegauge.checker._decide.recovery import RecoveryCheck
     from tidegauge.checker.spec import Spec
 
 
@@ -23,22 +25,31 @@ def run_groups(spec: Spec, options: Options, clock: Clock, command: Command) -> 
     is_hopeful = spec._is_hopeful and not options._needs_lengths
     if command.judges_idle and is_hopeful and traits_of(spec.protocol_source).edits():
         command = replace(command, may_stop_early=True)  # one counterexample fails a machine's gate
-    if RECOVERABILITY not in spec.invariants or not isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery):
-        return _by_its_method(spec, options, clock, command)
-    from tidegauge.checker._decide.with_recovery import meanwhile, proved_alone, with_recovery, without_recovery
+    recovers = RECOVERABILITY in spec.invariants and isinstance(spec.vocabulary().predicates[RECOVERABILITY], Recovery)
+    outcome = (_with_recovery if recovers else _others)(spec, options, clock, command)
+    if command.replays_last:
+        keep_counterexample(spec, options, outcome)
+    return outcome
+
+
+def _with_recovery(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
+    from tidegauge.checker._decide.background import background_worker, prove_recovery
+    from tidegauge.checker._decide.recovery import RecoveryCheck
+    from tidegauge.checker._decide.with_recovery import with_recovery, without_recovery
 
     try:
-        rest = without_recovery(spec, options, clock)
+        rest, recovery = without_recovery(spec, options, clock), RecoveryCheck(spec, options, clock, command)
     except KeyboardInterrupt as interruption:
         return cut_short(spec.invariants, interruption, clock)
-    with meanwhile(proved_alone, spec, options, helps=len(spec.invariants) > 1) as team:
-        outcome = _by_its_method(*rest, clock, replace(command, later=(RECOVERABILITY,)))
-        return with_recovery(spec, outcome, options, clock, command, team)
+    with background_worker(prove_recovery, spec, options, helps=len(spec.invariants) > 1) as team:
+        return with_recovery(_others(*rest, clock, command, recovery), recovery, team)
 
 
-def _by_its_method(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
+def _others(
+    spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None = None
+) -> Outcome:
     if spec.document.data.get("method") != SIZELESS:
-        return at_own_bounds(spec, options, clock, command)
+        return at_own_bounds(spec, options, clock, command, recovery)
     from tidegauge.checker._decide.sizes.answer import at_chosen_bounds
 
-    return at_chosen_bounds(spec, options, clock, command)
+    return at_chosen_bounds(spec, options, clock, command, recovery)

@@ -9,7 +9,7 @@ from itertools import chain, islice
 from typing import Final
 
 from tidegauge.checker._account import KNOWN, LISTED
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.replayer import Replayer, Run, recast, run_of, without_needless_steps
 from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker.options import QUICK
@@ -23,9 +23,9 @@ from tidegauge.model.language.evaluate import Memo, enabled
 _MOST_CASTS: Final = 20
 
 
-def listed_runs(inquiry: Inquiry) -> Iterator[Evidence]:
+def listed_runs(check: BoundedCheck) -> Iterator[Evidence]:
     """Raises `SpecError` for a run that is no counterexample as it stands."""
-    spec, protocol, traces = inquiry.spec, inquiry.protocol, []
+    spec, protocol, traces = check.spec, check.protocol, []
     assert spec is not None
     for each in (*protocol.invariants, *protocol.progress):
         try:
@@ -34,54 +34,61 @@ def listed_runs(inquiry: Inquiry) -> Iterator[Evidence]:
             what = f"the listed steps are no counterexample to {each.name}: {str(error).rstrip('.')}"
             instead = "To search for another, run `tidegauge check --method quick`"
             raise SpecError(what, where=spec.place_of(each.name), instead=instead) from error
-    inquiry.note(replayed=LISTED)
-    yield from along(inquiry, traces, QUICK)
+    check.note(replayed=LISTED)
+    yield from along(check, traces, QUICK)
 
 
-def along(inquiry: Inquiry, traces: Sequence[Trace], method: str) -> Iterator[Evidence]:
+def along(check: BoundedCheck, traces: Sequence[Trace], method: str) -> Iterator[Evidence]:
     """These counterexamples, with the witnesses and actions on their way."""
-    for each in (*traces, *Replayer(inquiry.protocol).traces(map(run_of, traces), inquiry.protocol.witnesses)):
-        yield inquiry.reached(each, method)
-    yield inquiry.ran({step.action for trace in traces for step in trace.steps})
+    for each in (*traces, *Replayer(check.protocol).traces(map(run_of, traces), check.protocol.witnesses)):
+        yield check.reached(each, method)
+    yield check.ran({step.action for trace in traces for step in trace.steps})
 
 
-def known_runs(inquiry: Inquiry) -> Iterator[Evidence]:
+def known_runs(check: BoundedCheck) -> Iterator[Evidence]:
     """The runs that the spec's files list, also for other rules and numbers of replicas, and the shipped ones."""
-    spec, depth = inquiry.spec, inquiry.options.depth
-    if not (goals := inquiry.refutable) or (inquiry.is_shipped and not inquiry.expected_violated):
+    spec, depth = check.spec, check.options.depth
+    if not (goals := check.refutable):
         return
     expected = spec.document.data.get(EXPECT, {}).values() if spec else ()
     own = [tuple(each[VIOLATED_BY]) for each in expected if isinstance(each, dict) and VIOLATED_BY in each]
     replicas = spec.all_bounds().get("replicas", 0) if spec else 0
     adapted = [each for run in own for each in islice(recast(run, replicas), _MOST_CASTS)]
-    with inquiry.clock.phase("replaying"):
-        replayer = Replayer(inquiry.protocol)
+    with check.clock.phase("replaying"):
+        replayer = Replayer(check.protocol)
         as_they_are = (replayer.traces(runs, goals) for runs in (own, stored_runs()))
         trace = next(chain(*as_they_are, replayer.traces([*own, *adapted], goals, skips=True)), None)
         trace = trace and without_needless_steps(trace)
     if trace and trace.steps and (depth is None or len(trace.steps) < depth):
-        inquiry.note(replayed=KNOWN)
-        yield inquiry.reached(trace, QUICK)
+        check.note(replayed=KNOWN)
+        yield check.reached(trace, QUICK)
 
 
-def stored_witnesses(inquiry: Inquiry) -> list[Evidence]:
+def reach_witnesses(check: BoundedCheck) -> bool:
+    """Whether the shipped runs reach all of them."""
+    with check.clock.phase("replaying"):
+        protocol = check.with_coverage_goals
+        return len([*Replayer(protocol).traces(stored_runs(), protocol.witnesses)]) == len(protocol.witnesses)
+
+
+def stored_witnesses(check: BoundedCheck) -> list[Evidence]:
     """Shipped counterexamples pass through acknowledgements, failovers and conflicting logs before they go wrong, so a
     safe protocol usually reaches its witnesses along them."""
-    with inquiry.clock.phase("replaying"):
-        traces = Replayer(inquiry.watched).traces(stored_runs(), goals) if (goals := inquiry.unreached) else ()
-        return [inquiry.reached(each, QUICK) for each in traces]
+    with check.clock.phase("replaying"):
+        traces = Replayer(check.with_coverage_goals).traces(stored_runs(), goals) if (goals := check.unreached) else ()
+        return [check.reached(each, QUICK) for each in traces]
 
 
-def stored_actions(inquiry: Inquiry) -> Evidence:
+def stored_actions(check: BoundedCheck) -> Evidence:
     """Those that are enabled along the shipped runs, and so need no search."""
-    with inquiry.clock.phase("replaying"):
-        points = [*chain.from_iterable(map(Replayer(inquiry.protocol).follow, stored_runs()))]
-        seen = inquiry.taken.union(each.steps[-1].action for each in points if each.steps)
+    with check.clock.phase("replaying"):
+        points = [*chain.from_iterable(map(Replayer(check.protocol).follow, stored_runs()))]
+        seen = check.taken.union(each.steps[-1].action for each in points if each.steps)
         for state in {each.state for each in points}:
             memo: Memo = {}
-            left = [step for step in inquiry.protocol.steps if step.action not in seen]
+            left = [step for step in check.protocol.steps if step.action not in seen]
             seen |= {step.action for step in left if enabled(step, state, memo)}
-    return inquiry.ran(seen)
+    return check.ran(seen)
 
 
 @cache

@@ -11,10 +11,10 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
-from tidegauge.checker._decide.actions import Survey
+from tidegauge.checker._decide.actions import ActionCoverage
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.deep import sampled
 from tidegauge.checker._decide.induction import Proof
-from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._evidence.verdict import Evidence, Inductive
 from tidegauge.checker.cache import code_hash, key_of
@@ -29,10 +29,10 @@ if TYPE_CHECKING:
 
 
 @dataclass
-class Lessons:
+class LemmaLearning:
     """The learner works on the goals with these `names`. What it has `learned` is confirmed by the `certificate`."""
 
-    inquiry: Inquiry
+    check: BoundedCheck
     names: Sequence[str] = ()
     learner: Learner | None = None
     learned: Learned | None = None
@@ -41,21 +41,21 @@ class Lessons:
     @property
     def goals(self) -> list[Predicate]:
         """None where a search decides them: in a small model, or because liveness needs every state anyway."""
-        inquiry = self.inquiry
-        is_needed = inquiry.needs_proof or (inquiry.is_large and not inquiry.protocol.progress)
-        return inquiry.provable if is_needed and inquiry.refutable and not inquiry.has_fault else []
+        check = self.check
+        is_needed = check.needs_proof or (check.is_large and not check.protocol.progress)
+        return check.provable if is_needed and check.refutable and not check.has_fault else []
 
     @cached_property
     def exact_key(self) -> str:
         """Has all that decides whether learning is reached, so that a second run gives the result of the first."""
-        inquiry, options = self.inquiry, self.inquiry.options
-        steering = inquiry.needs_proof, options.method, options.max_states, options.depth, options.reductions
-        return key_of(code_hash(__name__), inquiry.shared(Proof).key(inquiry.whole), str(steering))
+        check, options = self.check, self.check.options
+        steering = check.needs_proof, options.method, options.max_states, options.depth, options.reductions
+        return key_of(code_hash(__name__), check.shared(Proof).key(check.whole), str(steering))
 
     @property
     def lasting_key(self) -> str:
         """Survives edits to the spec and its code."""
-        spec = self.inquiry.spec
+        spec = self.check.spec
         return key_of(code_hash(__name__), str(spec.path.resolve()) if spec and spec.path else self.exact_key)
 
     def release(self) -> bool:
@@ -64,7 +64,7 @@ class Lessons:
         return is_paused
 
     def strongest(self) -> InductionCertificate | None:
-        return self.certificate or self.inquiry.shared(Proof).failed()
+        return self.certificate or self.check.shared(Proof).failed()
 
     def confirm(
         self, given: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool]
@@ -73,83 +73,83 @@ class Lessons:
         from tidegauge.checker.prove._internal.rounds import confirmed
         from tidegauge.checker.prove.circuit import TooWide
 
-        inquiry, goals = self.inquiry, self.goals
-        claims = [*goals, *inquiry.shared(Survey).goals]
+        check, goals = self.check, self.goals
+        claims = [*goals, *check.shared(ActionCoverage).goals]
         try:
-            certificate = confirmed(inquiry.whole, claims, given, learned.lemmas, inquiry.options, inquiry.clock)
+            certificate = confirmed(check.whole, claims, given, learned.lemmas, check.options, check.clock)
         except TooWide:
             return
-        found = Inductive.of(certificate, inquiry.whole, inquiry.spec)
+        found = Inductive.of(certificate, check.whole, check.spec)
         if found.in_domains and enough(map(found.covers, goals)):
             self.learned, self.certificate, self.learner = learned, certificate, None
-            inquiry.note(learned=len(learned.new or learned.lemmas))
+            check.note(learned=len(learned.new or learned.lemmas))
             for key in (self.exact_key, self.lasting_key):
-                remember(inquiry.options.kept(), key, learned.stored)
+                remember(check.options.kept(), key, learned.stored)
             yield found
 
 
-def recalled_lemmas(inquiry: Inquiry) -> Iterator[Evidence]:
+def recalled_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
     """Those that an earlier run has learned for this very question."""
-    lessons = inquiry.shared(Lessons)
-    stored = recall(inquiry.options.kept(), lessons.exact_key, dict) if lessons.goals else None
-    if stored and (given := inquiry.shared(Proof).failed()):
+    state = check.shared(LemmaLearning)
+    stored = recall(check.options.kept(), state.exact_key, dict) if state.goals else None
+    if stored and (given := check.shared(Proof).failed()):
         from tidegauge.checker._learn.lemmas import restored
 
-        yield from lessons.confirm(given, restored(inquiry.whole, stored), any)
+        yield from state.confirm(given, restored(check.whole, stored), any)
 
 
-def learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
+def learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
     """Continues up to this much work in all. It starts again when a goal turns out to be false."""
-    lessons, options = inquiry.shared(Lessons), inquiry.options
-    if not (goals := lessons.goals) or (given := inquiry.shared(Proof).failed()) is None:
+    state, options = check.shared(LemmaLearning), check.options
+    if not (goals := state.goals) or (given := check.shared(Proof).failed()) is None:
         return
     from tidegauge.checker._learn.learner import Learner
     from tidegauge.checker.prove.circuit import TooWide
 
-    inquiry.make_room(keep=lessons)
-    if lessons.names != (names := [each.name for each in goals]):
-        guesses = recall(options.kept(), lessons.lasting_key, dict)
+    check.make_room(keep=state)
+    if state.names != (names := [each.name for each in goals]):
+        guesses = recall(options.kept(), state.lasting_key, dict)
         unproved = [each for each in goals if each.name not in given.names]
-        lessons.names, lessons.learner = names, Learner(inquiry.whole, unproved, given, options, inquiry.clock, guesses)
+        state.names, state.learner = names, Learner(check.whole, unproved, given, options, check.clock, guesses)
     with suppress(TooWide):
         for _ in "a repair", "a whole proof":
-            if lessons.learner is None or (found := lessons.learner.advance(work)) is None:
+            if state.learner is None or (found := state.learner.advance(work)) is None:
                 return
             if not isinstance(found, Trace):
-                yield from lessons.confirm(given, found, all)
+                yield from state.confirm(given, found, all)
                 continue
-            lessons.learner = None
-            yield from sampled(inquiry, found) if options.depth is None or len(found.steps) < options.depth else ()
+            state.learner = None
+            yield from sampled(check, found) if options.depth is None or len(found.steps) < options.depth else ()
 
 
-def idle_learning(inquiry: Inquiry, work: int) -> Iterator[Evidence]:
+def idle_learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
     """After a proof, tries to learn why each action that was not seen never runs."""
-    survey, is_spared = inquiry.shared(Survey), inquiry.account.learned or not inquiry.unproved
-    if inquiry.provable or not is_spared or not survey.goals:
+    coverage, is_spared = check.shared(ActionCoverage), check.account.learned or not check.unproved
+    if check.provable or not is_spared or not coverage.goals:
         return
     from tidegauge.checker.prove.circuit import TooWide
 
-    for name in (name for name in survey.unseen if name not in survey.optional):
+    for name in (name for name in coverage.unseen if name not in coverage.optional):
         with suppress(TooWide):
-            yield from _whether_idle(inquiry, name, work)
+            yield from _whether_idle(check, name, work)
 
 
-def _whether_idle(inquiry: Inquiry, action: str, work: int) -> Iterator[Evidence]:
+def _whether_idle(check: BoundedCheck, action: str, work: int) -> Iterator[Evidence]:
     """The store has whether a sample enables it, and else the lemmas, if any were found."""
     from tidegauge.checker._learn.learner import Learner
     from tidegauge.checker._learn.lemmas import Learned, restored
     from tidegauge.checker.prove._internal.rounds import confirmed
 
-    lessons, whole, options = inquiry.shared(Lessons), inquiry.whole, inquiry.options
-    goal, key = inquiry.shared(Survey).disabled(action), key_of(lessons.exact_key, action, str(work))
+    state, whole, options = check.shared(LemmaLearning), check.whole, check.options
+    goal, key = check.shared(ActionCoverage).disabled(action), key_of(state.exact_key, action, str(work))
     runs, stored = (known := recall(options.kept(), key, tuple)) or (False, None)
-    if known is None and (given := lessons.strongest()):
-        found = Learner(replace(whole, lemma_sources=()), [goal], given, options, inquiry.clock).advance(work)
+    if known is None and (given := state.strongest()):
+        found = Learner(replace(whole, lemma_sources=()), [goal], given, options, check.clock).advance(work)
         runs = isinstance(found, Trace) and not evaluate(goal.expr, found.states[-1])
         stored = found.stored if isinstance(found, Learned) else None
         remember(options.kept(), key, (runs, stored))
     if runs:
-        yield inquiry.ran([action])
-    elif stored and (given := lessons.strongest()):
-        certificate = confirmed(whole, [goal], given, restored(whole, stored).lemmas, options, inquiry.clock)
-        yield Inductive.of(certificate, whole, inquiry.spec)
+        yield check.ran([action])
+    elif stored and (given := state.strongest()):
+        certificate = confirmed(whole, [goal], given, restored(whole, stored).lemmas, options, check.clock)
+        yield Inductive.of(certificate, whole, check.spec)

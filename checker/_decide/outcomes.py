@@ -1,12 +1,12 @@
-"""An inquiry as an `Outcome`."""
+"""A check as an `Outcome`."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
 
-from tidegauge.checker._decide.actions import Survey
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.actions import ActionCoverage
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker.exercise import with_exercise, with_thresholds
 from tidegauge.checker.limits import LimitReached
@@ -20,74 +20,74 @@ from tidegauge.model.language.expr import FALSE, TRUE
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
 
-def outcome_of(inquiry: Inquiry, method: str) -> Outcome:
+def outcome_of(check: BoundedCheck, method: str) -> Outcome:
     """Raises a model error that a search has met, unless there is a counterexample too."""
-    thresholds = _thresholds(inquiry)
-    protocol, survey, outcome = inquiry.protocol, inquiry.shared(Survey), _extent(inquiry)
+    thresholds = _thresholds(check)
+    protocol, coverage, outcome = check.protocol, check.shared(ActionCoverage), _extent(check)
     properties = (*protocol.invariants, *protocol.progress)
-    has_looked = not inquiry.limit and (inquiry.searched or not inquiry.refuted)
-    traces = {each.name: inquiry.trace_to(each) for each in inquiry.watched.witnesses if has_looked}
+    has_looked = not check.limit and (check.searched or not (check.refuted or check.is_stuck))
+    traces = {each.name: check.trace_to(each) for each in check.with_coverage_goals.witnesses if has_looked}
     outcome = replace(
         outcome,
-        invariants=tuple(map(inquiry.verdict, properties)),
+        invariants=tuple(map(check.verdict, properties)),
         witnesses={name: len(trace.steps) if trace else None for name, trace in traces.items()},
         reached=tuple(filter(None, traces.values())),
         never_written=_never_written(protocol),
         cannot_fail=tuple(each.name for each in properties if _cannot_fail(each)),
         method=method,
-        _account=inquiry.account,
+        _account=check.account,
     )
-    if inquiry.needs_shortest and (long := [each.name for each in outcome.invariants if each.method == QUICK]):
+    if check.needs_shortest and (long := [each.name for each in outcome.invariants if each.method == QUICK]):
         unsure = InvariantOutcome("", Verdict.INCONCLUSIVE, remark="no shortest counterexample found")
         left = (replace(unsure, name=each.name) if each.name in long else each for each in outcome.invariants)
         advice = f"`tidegauge check --method quick` finds a counterexample to {listed(long)}, but no shortest one."
         outcome = replace(outcome, invariants=tuple(left), _advice=advice)
-    if not inquiry.provable or inquiry.refuted:
-        outcome = replace(outcome, _account=replace(inquiry.account, failure="", counterexample=None))
+    if not check.provable or check.refuted or check.is_stuck:
+        outcome = replace(outcome, _account=replace(check.account, failure="", counterexample=None))
     if not outcome.explored.complete:  # a complete search knows better
-        outcome = replace(outcome, never_enabled=survey.idle, _seen=survey.seen, _unseen=survey.unseen)
-    outcome = with_thresholds(with_exercise(outcome, protocol, inquiry.watched), thresholds)
-    return (replace(outcome, _spec=inquiry.spec) if inquiry.scope.is_chosen else outcome).or_fault()
+        outcome = replace(outcome, never_enabled=coverage.idle, _seen=coverage.seen, _unseen=coverage.unseen)
+    outcome = with_thresholds(with_exercise(outcome, protocol, check.with_coverage_goals), thresholds)
+    return (replace(outcome, _spec=check.spec) if check.scope.is_chosen else outcome).or_fault()
 
 
-def _thresholds(inquiry: Inquiry) -> dict[str, Exercise]:
-    verdicts = (inquiry.verdict(each).verdict for each in (*inquiry.protocol.invariants, *inquiry.protocol.progress))
-    if inquiry.spec and inquiry.spec.code and inquiry.tests_vacuity and not inquiry.limit and Verdict.HOLDS in verdicts:
+def _thresholds(check: BoundedCheck) -> dict[str, Exercise]:
+    verdicts = (check.verdict(each).verdict for each in (*check.protocol.invariants, *check.protocol.progress))
+    if check.spec and check.spec.code and check.command.tests_vacuity and not check.limit and Verdict.HOLDS in verdicts:
         try:
-            with inquiry.clock.phase("staging"):
-                return out_of_reach(inquiry.spec, inquiry.limiting)
+            with check.clock.phase("staging"):
+                return out_of_reach(check.spec, check.limiting)
         except KeyboardInterrupt as interruption:
-            inquiry.limit = interruption
+            check.limit = interruption
     return {}
 
 
-def _extent(inquiry: Inquiry) -> Outcome:
+def _extent(check: BoundedCheck) -> Outcome:
     """How much was explored, and why no more."""
-    if inquiry.limit:
-        return cut_short((), inquiry.limit, inquiry.clock)
-    if inquiry.searched:
-        return replace(inquiry.searched, phases=inquiry.clock.seconds)
-    if not inquiry.refuted:
-        return unfinished((), Stopped.SETTLED, phases=inquiry.clock.seconds)
-    counts = inquiry.opening or unfinished((), Stopped.FIRST_FOUND)
+    if check.limit:
+        return cut_short((), check.limit, check.clock)
+    if check.searched:
+        return replace(check.searched, phases=check.clock.seconds)
+    if not check.refuted:
+        return unfinished((), Stopped.REFUTED if check.is_stuck else Stopped.SETTLED, phases=check.clock.seconds)
+    counts = check.short_search.counts if check.short_search else unfinished((), Stopped.FIRST_FOUND)
     explored = replace(counts.explored, stopped=Stopped.FIRST_FOUND, steps_taken={})
-    return replace(counts, explored=explored, phases=inquiry.clock.seconds)
+    return replace(counts, explored=explored, phases=check.clock.seconds)
 
 
-def replayed_outcome(inquiry: Inquiry, method: str) -> Outcome:
-    """Of an inquiry that was given a counterexample for each invariant, and has explored nothing else."""
-    protocol, declared = inquiry.protocol, inquiry.spec.never_enabled if inquiry.spec and method == QUICK else ()
-    if inquiry.limit:
-        return cut_short(protocol.invariant_names, inquiry.limit, inquiry.clock)
-    traces = {each.name: inquiry.trace_to(each) for each in protocol.witnesses}
+def replayed_outcome(check: BoundedCheck, method: str) -> Outcome:
+    """Of a check that was given a counterexample for each invariant, and has explored nothing else."""
+    protocol, declared = check.protocol, check.spec.never_enabled if check.spec and method == QUICK else ()
+    if check.limit:
+        return cut_short(protocol.invariant_names, check.limit, check.clock)
+    traces = {each.name: check.trace_to(each) for each in protocol.witnesses}
     return replace(
         unfinished((), Stopped.SETTLED),
-        invariants=tuple(map(inquiry.verdict, protocol.invariants)),
+        invariants=tuple(map(check.verdict, protocol.invariants)),
         witnesses={name: len(trace.steps) if trace else None for name, trace in traces.items()},
         method=method,
-        _seen=tuple(name for name in declared if name in inquiry.taken),
-        _unseen=tuple(name for name in declared if name not in inquiry.taken),
-        _account=inquiry.account,
+        _seen=tuple(name for name in declared if name in check.taken),
+        _unseen=tuple(name for name in declared if name not in check.taken),
+        _account=check.account,
     )
 
 

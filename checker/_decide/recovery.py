@@ -1,166 +1,219 @@
-"""The methods that decide `Recoverability`. They work in a roomy protocol: the spec's own, with spare epochs."""
+"""The group that decides `Recoverability`. It works in a *roomy* protocol: the spec's own, with spare epochs."""
 
 from __future__ import annotations
 
 import gc
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Final
 
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.bounded_check import BoundedCheck
+from tidegauge.checker._decide.group import Command, Group, Plan
+from tidegauge.checker._decide.replayer import run_of
+from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, AllSizesCheck
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Evidence, Reached, Recovers, judged
 from tidegauge.checker._learn.lemmas import restored
-from tidegauge.checker._recovery.certificate import Unproved, certify, recovery_of
+from tidegauge.checker._recovery.certificate import Unproved, certify, recovery_of, uncovered
 from tidegauge.checker._recovery.sketch import Sketch
 from tidegauge.checker.cache import code_hash, key_of
-from tidegauge.checker.options import QUICK
+from tidegauge.checker.observer import Clock
+from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.outcome import InvariantOutcome
 from tidegauge.checker.prove._internal.rounds import confirmed, prove_as_asked
+from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.prove.induction import InductionCertificate
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.trace import Trace, compact
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model.errors import TraceError, UsageError
+from tidegauge.model.errors import ModelError, ModelFault, SpecError, TraceError, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
-from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
     from tidegauge.checker._recovery.engine import Engine
 
+_MOST_RECORDS: Final = 6
+#: Whatever cuts a search for a stuck state short is no finding.
+_FAILURES: Final = (Unproved, TooWide, ModelError, ModelFault, SpecError, UsageError)
+
+
+def with_chosen_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
+    """Chooses those that the spec leaves open. Logs are longer than any number in the user's code, if affordable."""
+    if spec.method != SIZELESS and not spec._is_unsized:
+        return spec
+    check = AllSizesCheck(spec, (), options, clock, Command())
+    size = min(max(SMALL["records"], check.largest_number + 2), _MOST_RECORDS)
+    bounds = SMALL | {"log_size": size, "records": size}  # fewer records or crashes hide known stalls
+    return replace(spec._resized({name: bounds[name] for name in check.lifted}), method=AUTO, _is_unsized=False)
+
 
 @dataclass
-class Roomy:
-    """`beyond` is a stuck state that needs the spare epochs, and so no evidence about the inquiry's own bounds."""
+class RecoveryCheck(Group):
+    """Nothing is staged until a method runs. The methods raise `Unproved` and `TooWide`."""
 
-    inquiry: Inquiry
-    beyond: Reached | None = None
+    spec: Spec
+    options: Options
+    clock: Clock
+    command: Command = field(default_factory=Command)
+    #: A stuck state that needs the spare epochs, and so is no evidence about the spec's own bounds.
+    _beyond: Reached | None = field(default=None, init=False)
 
     @cached_property
-    def spec(self) -> Spec:
-        spec = self.inquiry.spec
-        assert spec is not None
-        bounds, spare = spec.all_bounds(), dict(recovery_of(self.inquiry.protocol).spare)
+    def own(self) -> BoundedCheck:
+        spec = with_chosen_bounds(replace(self.spec, invariants=(), queries=()), self.options, self.clock)
+        spec = replace(spec, invariants=(RECOVERABILITY,), reachable=())
+        return BoundedCheck.of(spec, self.options, self.clock, self.command)
+
+    @cached_property
+    def _roomy_spec(self) -> Spec:
+        spec = self.own.spec or self.spec
+        bounds, spare = spec.all_bounds(), dict(recovery_of(self.own.protocol).spare)
         for name in (name for name in spare if name not in bounds):
             what = f"{RECOVERABILITY} needs to raise the bound {name}, which this protocol lacks"
             raise UsageError(what, instead="Use a spec of the Kafka model, with custom mechanisms")
         return spec._resized({name: bounds[name] + more for name, more in spare.items()})
 
     @cached_property
-    def protocol(self) -> Protocol:
-        with self.inquiry.clock.phase("staging"), sized_for_proofs():
-            return self.spec.protocol()
+    def roomy(self) -> Protocol:
+        with self.clock.phase("staging"), sized_for_proofs():
+            return self._roomy_spec.protocol()
 
     @cached_property
-    def engine(self) -> Engine:
-        return self._engine_for(self.protocol)
-
-    def _engine_for(self, protocol: Protocol) -> Engine:
+    def _engine(self) -> Engine:
         from tidegauge.checker._recovery.engine import Engine
 
-        return Engine(protocol, self.inquiry.options, self.inquiry.clock)
+        return Engine(self.roomy, self.options, self.clock, searches=not self._was_fruitless)
 
     @cached_property
-    def lemmas(self) -> InductionCertificate:
-        with self.inquiry.clock.phase("proving lemmas"), prints_aside():
-            return prove_as_asked(
-                self.protocol, self.protocol.lemmas, self.inquiry.options, self.inquiry.clock.observer
-            )
+    def _lemmas(self) -> InductionCertificate:
+        with self.clock.phase("proving lemmas"), prints_aside():
+            return prove_as_asked(self.roomy, self.roomy.lemmas, self.options, self.clock.observer)
 
     @cached_property
-    def exact_key(self) -> str:
-        return key_of(code_hash(__name__), self.protocol.content_hash)
+    def _refusal(self) -> str:
+        with self.clock.phase("proving recovery"):
+            return uncovered(self.own.protocol, self.roomy, self._lemmas)
+
+    @cached_property
+    def _exact_key(self) -> str:
+        return key_of(code_hash(__name__), self.roomy.content_hash)
 
     @property
-    def was_fruitless(self) -> bool:
-        return bool(recall(self.inquiry.options.kept(), key_of(self.exact_key, "look"), bool))
-
-    @property
-    def lasting_key(self) -> str:
+    def _lasting_key(self) -> str:
         """Survives edits to the spec and its code."""
         return key_of(code_hash(__name__), *(str(each.resolve()) for each in self.spec.files))
 
-    def verdict(self) -> InvariantOutcome:
-        """It always states its bounds."""
-        if found := self.beyond:
-            return judged(replace(found.scope, is_chosen=True), found.goals[0], [found])
-        inquiry = self.inquiry
-        return judged(replace(inquiry.scope, is_chosen=True), recovery_of(inquiry.protocol), inquiry.evidence)
+    @property
+    def _was_fruitless(self) -> bool:
+        return bool(recall(self.options.kept(), key_of(self._exact_key, "look"), bool))
+
+    # What is known
 
     @property
-    def is_open(self) -> bool:
-        return self.verdict().verdict is Verdict.INCONCLUSIVE
+    def is_over(self) -> bool:
+        return bool(self.evidence or self._beyond) and self._verdict().verdict is not Verdict.INCONCLUSIVE
 
-    def proof(self, sketch: Sketch) -> Recovers:
-        """Raises `Unproved`."""
-        inquiry, roomy, lemmas = self.inquiry, self.protocol, self.lemmas
+    @property
+    def is_refuted(self) -> bool:
+        return self.is_over and self._verdict().verdict is Verdict.VIOLATED
+
+    @property
+    def may_end_all(self) -> bool:
+        """Whether a stuck state spares the check of the other properties."""
+        return self.command.may_stop_early and self.spec._is_hopeful
+
+    def _verdict(self) -> InvariantOutcome:
+        if found := self._beyond:
+            return judged(replace(found.scope, is_chosen=True), found.goals[0], [found])
+        return judged(replace(self.own.scope, is_chosen=True), recovery_of(self.own.protocol), self.evidence)
+
+    def result(self) -> InvariantOutcome:
+        """Gives the verdict with its bounds, or raises the limit that has left it open."""
+        if self.limit and not self.is_over:
+            raise self.limit
+        return self._verdict()
+
+    # Methods
+
+    def interjected(self, plan: Callable[[], Plan]) -> Iterator[Evidence]:
+        """Runs a plan early, as a method of the invariants. Any failure is left for the group's own turn."""
+        try:
+            yield from self.meanwhile(plan())
+        except _FAILURES:
+            vars(self).pop("_engine", None)
+
+    def stored_proof(self) -> Iterator[Evidence]:
+        if sketch := recall(self.options.kept(), self._exact_key, Sketch):
+            with suppress(Unproved):
+                yield self._proof(sketch)
+
+    def stuck_state(self, batches: int | None = None) -> Iterator[Evidence]:
+        """Continues the search among sampled states, by default to its end."""
+        if trace := self._engine.stall(batches):
+            yield from self._refutation(trace)
+
+    def look(self) -> Iterator[Evidence]:
+        """Makes the whole search, unless an earlier run has made it in vain."""
+        if not self._was_fruitless:
+            yield from self.stuck_state()
+            remember(self.options.kept(), key_of(self._exact_key, "look"), not self.is_over)
+
+    def earlier_sketch(self) -> Iterator[Evidence]:
+        """Checks it only where a run without the store would give the same verdict."""
+        earlier = recall(self.options.kept(), self._lasting_key, Sketch)
+        if earlier and self._engine.has_qualifying and not self._refusal:
+            with suppress(Unproved):
+                yield self._proof(replace(earlier, has_qualifying=True))
+
+    def require_coverage(self) -> None:
+        if self._refusal:
+            raise Unproved(self._refusal)
+
+    def new_sketch(self) -> Iterator[Evidence]:
+        """Searches for one, starting from the earlier one. This may also find a stuck state that the samples missed."""
+        has_qualifying, earlier = self._engine.has_qualifying, recall(self.options.kept(), self._lasting_key, Sketch)
+        found = self._engine.sketch(self._lemmas, earlier or Sketch())
+        del self._engine
+        gc.collect()  # the engine's parts refer to each other, and the checker needs their memory
+        if isinstance(found, Trace):
+            yield from self._refutation(found)
+        else:
+            yield self._proof(replace(found, has_qualifying=has_qualifying))
+
+    def _proof(self, sketch: Sketch) -> Recovers:
+        roomy, lemmas, cache = self.roomy, self._lemmas, self.options.kept()
         if learned := restored(roomy, sketch.lemmas).lemmas:
-            lemmas = confirmed(roomy, (), lemmas, learned, inquiry.options, inquiry.clock)
-        with inquiry.clock.phase("proving recovery"):
-            certificate = certify(inquiry.protocol, roomy, lemmas, sketch.plans_in(roomy))
-        for key in (self.exact_key, self.lasting_key):
-            remember(inquiry.options.kept(), key, sketch)
-        return Recovers.of(certificate, inquiry.spec, sketch.has_qualifying)
+            lemmas = confirmed(roomy, (), lemmas, learned, self.options, self.clock)
+        with self.clock.phase("proving recovery"):
+            certificate = certify(self.own.protocol, roomy, lemmas, sketch.plans_in(roomy), cache)
+        for key in (self._exact_key, self._lasting_key):
+            remember(cache, key, sketch)
+        return Recovers.of(certificate, self.own.spec, sketch.has_qualifying)
 
-    def replayed(self, trace: Trace) -> Trace | None:
-        own, start = self.inquiry.protocol, self.protocol.initial.index(trace.states[0])
-        steps = [step_text(self.protocol, step) for step in trace.steps]
-        with suppress(TraceError), self.inquiry.clock.phase("replaying"):
-            return compact.replayed({"start": start, "steps": steps}, own, recovery_of(own))
-        return None
+    def _refutation(self, trace: Trace) -> Iterator[Evidence]:
+        """Finds the stuck state within the spec's own bounds too, if possible."""
+        from tidegauge.checker._recovery.engine import Engine
 
-    def refutation(self, trace: Trace) -> Iterator[Evidence]:
-        """Within the spec's own bounds, if possible."""
-        self.beyond = Reached(Scope.of(trace.protocol, self.spec), (trace.predicate,), trace, QUICK)
-        if own := self.replayed(trace) or self._engine_for(self.inquiry.protocol).stall():
-            self.beyond = None
-            yield self.inquiry.reached(own, QUICK)
-
-
-def recalled_plans(inquiry: Inquiry) -> Iterator[Evidence]:
-    """Those of an earlier run on this very protocol. They are checked again."""
-    roomy = inquiry.shared(Roomy)
-    if sketch := recall(inquiry.options.kept(), roomy.exact_key, Sketch):
-        with suppress(Unproved):
-            yield roomy.proof(sketch)
+        self._beyond = Reached(Scope.of(trace.protocol, self._roomy_spec), (trace.predicate,), trace, QUICK)
+        own, within = self.own.protocol, None
+        run = {"start": self.roomy.initial.index(trace.states[0]), "steps": list(run_of(trace))}
+        with suppress(TraceError), self.clock.phase("replaying"):
+            within = compact.replayed(run, own, recovery_of(own))
+        if within := within or Engine(own, self.options, self.clock).stall():
+            self._beyond = None
+            yield self.own.reached(within, QUICK)
 
 
-def stuck_state(inquiry: Inquiry) -> Iterator[Evidence]:
-    """After a fruitless look, a proof needs only its samples."""
-    roomy = inquiry.shared(Roomy)
-    if roomy.is_open and (trace := roomy.engine.stall(searches=not roomy.was_fruitless)):
-        yield from roomy.refutation(trace)
-
-
-def look(inquiry: Inquiry) -> Iterator[Evidence]:
-    """Where no proof is to follow, a fruitless search need not be repeated."""
-    if not (roomy := inquiry.shared(Roomy)).was_fruitless:
-        yield from stuck_state(inquiry)
-        remember(inquiry.options.kept(), key_of(roomy.exact_key, "look"), roomy.is_open)
-
-
-def planning(inquiry: Inquiry) -> Iterator[Evidence]:
-    """After an edit, the stored plans often still do, and otherwise most of them."""
-    if not (roomy := inquiry.shared(Roomy)).is_open:
-        return
-    has_qualifying = roomy.engine.has_qualifying
-    if earlier := recall(inquiry.options.kept(), roomy.lasting_key, Sketch):
-        with suppress(Unproved):
-            yield roomy.proof(replace(earlier, has_qualifying=has_qualifying))
-            return
-    found = roomy.engine.sketch(roomy.lemmas, earlier or Sketch())
-    del roomy.engine
-    gc.collect()  # the engine's parts refer to each other, and the checker needs their memory
-    if isinstance(found, Trace):
-        yield from roomy.refutation(found)
-    else:
-        yield roomy.proof(replace(found, has_qualifying=has_qualifying))
-
-
-#: Its methods raise `Unproved` and `TooWide`.
-RECOVERY: Final = (recalled_plans, stuck_state, planning)
+def stall_in(spec: Spec, options: Options, clock: Clock) -> InvariantOutcome | None:
+    """Searches for a stuck state in a spec that has not asked for one."""
+    with suppress(KeyboardInterrupt, *_FAILURES):
+        if RECOVERABILITY in spec.vocabulary()._on_request:
+            check = RecoveryCheck(spec.window(), options, clock)
+            return check.result() if check.run_plan([check.look()]).is_refuted else None
+    return None

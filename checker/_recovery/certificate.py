@@ -11,6 +11,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import InitVar, dataclass
 from typing import Final, TypeAlias
 
+from tidegauge.checker.cache import NO_CACHE, Cache, code_hash, key_of, version_of
+from tidegauge.checker.prove._internal.step_cache import Digests
 from tidegauge.checker.prove.answers import Proved
 from tidegauge.checker.prove.circuit import TRUE, Integer, Literal, constant
 from tidegauge.checker.prove.induction import InductionCertificate
@@ -27,6 +29,7 @@ Plan: TypeAlias = tuple[int, ...]
 #: By the numbers of the clause and the rung.
 Plans: TypeAlias = Mapping[tuple[int, int], Sequence[Plan]]
 _ISSUER: Final = object()
+_KIND: Final = "rungs"
 
 
 class Unproved(Exception):
@@ -81,23 +84,39 @@ class Effects:
         return self._known[plan]
 
 
-def certify(protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate, plans: Plans) -> RecoveryCertificate:
-    """Raises `Unproved` and `TooWide`."""
-    lemmas.require_for(roomy)
+def certify(
+    protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate, plans: Plans, cache: Cache = NO_CACHE
+) -> RecoveryCertificate:
+    """Checks the plans of each rung, unless the cache has that very obligation. Raises `Unproved` and `TooWide`."""
     if not lemmas.in_domains:
         raise Unproved("a step may assign a value outside its domain")
-    _require_covered(protocol, roomy, lemmas.invariant)
+    if why := uncovered(protocol, roomy, lemmas):
+        raise Unproved(why)
     recovery, now, used = recovery_of(roomy), arbitrary(roomy.cells), set[str]()
-    invariant = now.holds(lemmas.invariant)
+    invariant, digest = now.holds(lemmas.invariant), Digests(roomy.cells)
     hypothesis = Hypothesis(now.circuit, [invariant])
     for at, clause in enumerate(recovery.clauses):
+        moves = {
+            step.number: digest.of_step(
+                ex.conjunction((step.enabled, counts)), {each.cell: each.value for each in step.updates}
+            )
+            for step, counts in clause.for_proofs.benign
+        }
         for number, milestone in enumerate(clause.milestones):
             (start, target), own = rung(recovery, clause, number), plans.get((at, number), ())
-            with now.scratch():
-                effects, here = Effects(now, clause), now.holds(start)
-                climbs = now.circuit.any_of([effects.after(plan).holds(target) for plan in own])
-                if not (hypothesis.confirms(here, [climbs], BUDGET) or _follows(now, [invariant, here], climbs)):
-                    raise Unproved(f"the plans do not rule out that {milestone.summary}")
+            obligation = (
+                digest.of(lemmas.invariant),
+                digest.of(start),
+                digest.of(target),
+                [[*map(moves.get, plan)] for plan in own],
+            )
+            if not cache.load(_KIND, key := key_of(code_hash(__name__), version_of("python-sat"), repr(obligation))):
+                with now.scratch():
+                    effects, here = Effects(now, clause), now.holds(start)
+                    climbs = now.circuit.any_of([effects.after(plan).holds(target) for plan in own])
+                    if not (hypothesis.confirms(here, [climbs], BUDGET) or _follows(now, [invariant, here], climbs)):
+                        raise Unproved(f"the plans do not rule out that {milestone.summary}")
+                cache.store(_KIND, key, b"climbs")
             used.update(roomy.steps[step].action for plan in own for step in plan)
     return RecoveryCertificate(protocol, recovery_of(protocol), frozenset(used), _ISSUER)
 
@@ -108,14 +127,15 @@ def _follows(now: Symbolic, premises: Sequence[Literal], claim: Literal) -> bool
         return solver.prove(claim) == Proved()
 
 
-def _require_covered(protocol: Protocol, roomy: Protocol, invariant: Expr) -> None:
-    """Each run of the protocol is one of the roomy protocol, whose further cells stay as they began, and has room
-    there. Custom code that reads a bound could break that."""
+def uncovered(protocol: Protocol, roomy: Protocol, lemmas: InductionCertificate) -> str:
+    """Says why not, unless each run of the protocol is one of the roomy protocol, whose further cells stay as they
+    began, and has room there. Custom code that reads a bound could break that."""
+    lemmas.require_for(roomy)
     own = {str(cell.path): cell.number for cell in protocol.cells}
     sources = [(own.get(str(cell.path)), roomy.initial[0][cell.number]) for cell in roomy.cells]
     starts = {tuple(idle if at is None else state[at] for at, idle in sources) for state in protocol.initial}
     if not starts <= set(roomy.initial):
-        raise Unproved("spare epochs change the initial state")
+        return "spare epochs change the initial state"
 
     def embedded(state: Symbolic) -> Symbolic:
         values = (constant(idle) if at is None else state.values[at] for at, idle in sources)
@@ -124,12 +144,18 @@ def _require_covered(protocol: Protocol, roomy: Protocol, invariant: Expr) -> No
     small, twins = arbitrary(protocol.cells), {step_text(roomy, step): step for step in roomy.steps}
     large, circuit = embedded(small), small.circuit
     with SatSolver(small) as solver:
-        solver.assume(large.holds(invariant))
+        solver.assume(large.holds(lemmas.invariant))
         if solver.prove(large.holds(recovery_of(roomy).has_room)) != Proved():
-            raise Unproved("some states have too few spare epochs to recover in")
+            return "some states have too few spare epochs to recover in"
         for step in protocol.steps:
             same, after = -TRUE, small.after(step.updates)
             if twin := twins.get(step_text(protocol, step)):
                 same = circuit.both(large.holds(twin.enabled), large.after(twin.updates).same_state(embedded(after)))
-            if solver.prove(circuit.both(same, after.in_domains()), [small.holds(step.enabled)]) != Proved():
-                raise Unproved(f"spare epochs change what {step.action} does, so a proof would leave states out")
+            # Model errors are ruled out by the lemmas of a proof, which may have yet to be learned.
+            premises = [small.holds(step.enabled), TRUE if lemmas.in_domains else after.in_domains()]
+            if solver.prove(circuit.both(same, after.in_domains()), premises) != Proved():
+                place = protocol.action_named[step.action].place
+                line = f" ({place.portable})" if place and not place.is_ours else ""
+                why = f"spare bounds change what {step.action} does{line}, so a proof would leave states out"
+                return f"{why}. Test a bound with require, and not with if"
+    return ""

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections import deque
+from collections.abc import Iterator
 from functools import cached_property
-from itertools import chain
+from itertools import chain, islice
 from typing import Final
 
 from tidegauge.checker._learn.atoms import Atoms
@@ -42,11 +43,13 @@ _DOUBT: Final = (
 
 
 class Engine:
-    """For a protocol that has `Recoverability`. Its methods raise `LimitReached`, `TooWide` and `Unproved`."""
+    """For a protocol that has `Recoverability`. Its methods raise `LimitReached`, `TooWide` and `Unproved`. Without
+    `searches`, it only draws the samples of a search for a stuck state, which a proof needs."""
 
-    def __init__(self, protocol: Protocol, options: Options, clock: Clock) -> None:
+    def __init__(self, protocol: Protocol, options: Options, clock: Clock, searches: bool = True) -> None:
         self._protocol, self._options, self._clock, self._work, self._look_at = protocol, options, clock, 0, 0
         self._stalls: dict[Benign, Stalls] = {}
+        self._found = self._in_batches(searches)
 
     @cached_property
     def _system(self) -> System:
@@ -63,17 +66,19 @@ class Engine:
             if self._work > _MOST_WORK:
                 raise GaveUp
 
-    def stall(self, searches: bool = True) -> Trace | None:
-        """A trace to a stuck state, if the samples lead to one."""
+    def _in_batches(self, searches: bool) -> Iterator[Trace | None]:
+        samples = Pool(self._system)
+        for clause in recovery_of(self._protocol).clauses:
+            benign = Benign(self._system, clause)
+            self._stalls[benign] = Stalls(self._system, samples.walker, benign)
+        for batch in chain([Batch.of(samples.initial)], samples.renew(_SAMPLED)):
+            yield next(filter(None, (each.among(batch, searches) for each in self._stalls.values())), None)
+
+    def stall(self, batches: int | None = None) -> Trace | None:
+        """Continues to look for a trace to a stuck state, in so many batches of samples or in all that are left."""
         try:
             with self._clock.phase("looking for a stuck state"):
-                samples = Pool(self._system)
-                for clause in recovery_of(self._protocol).clauses:
-                    benign = Benign(self._system, clause)
-                    self._stalls[benign] = Stalls(self._system, samples.walker, benign)
-                batches = chain([Batch.of(samples.initial)], samples.renew(_SAMPLED))
-                found = (each.among(batch, searches) for batch in batches for each in self._stalls.values())
-                return next(filter(None, found), None)
+                return next(filter(None, islice(self._found, batches)), None)
         except (GaveUp, RecursionError) as error:
             raise Unproved("the model is too large to look for a stuck state") from error
 

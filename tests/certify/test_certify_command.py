@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from command_line import elsewhere, schema, tidegauge
 
-from tidegauge.checker._decide.learning import Lessons
+from tidegauge.checker._decide.learning import LemmaLearning
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.prove.induction import prove_inductive
@@ -45,7 +45,7 @@ def _folder(tmp_path, tmp_path_factory, monkeypatch):
 
 @pytest.fixture
 def _no_learning(monkeypatch):
-    monkeypatch.setattr(Lessons, "goals", [])
+    monkeypatch.setattr(LemmaLearning, "goals", [])
 
 
 def project(claim, more=""):

@@ -2,7 +2,6 @@
 
 import random
 from dataclasses import replace
-from functools import partial
 
 import pytest
 from mutant_models import mutated
@@ -88,5 +87,5 @@ def test_no_expected_violation_is_proved_by_planted_lemmas(name, monkeypatch):
     planted, asked = learned(whole, [[at_rest], *([each.expr] for each in goals)]), []
     monkeypatch.setattr(Learner, "advance", lambda *_: asked.append("learner") or planted)
     monkeypatch.setattr(learning, "recall", lambda *_: planted.stored)
-    inquiry.pursue([certified, learning.recalled_lemmas, partial(learning.learning, work=1)])
+    inquiry.run_plan([certified(inquiry), learning.recalled_lemmas(inquiry), learning.learning(inquiry, work=1)])
     assert (inquiry.unproved, bool(asked)) == (goals, bool(goals))

@@ -7,7 +7,7 @@ import pytest
 from tiny_protocols import cases, never_refute, source
 
 from tidegauge.checker._decide import claims
-from tidegauge.checker._decide.learning import Lessons
+from tidegauge.checker._decide.learning import LemmaLearning
 from tidegauge.checker.certify.result import Status
 from tidegauge.checker.certify.run import certify
 from tidegauge.checker.limits import LimitReached
@@ -84,7 +84,7 @@ def test_liveness_is_never_proved():
 
 
 def test_a_complete_small_search_proves_nothing(monkeypatch):
-    monkeypatch.setattr(Lessons, "goals", [])
+    monkeypatch.setattr(LemmaLearning, "goals", [])
     found = certify(spec_of(SOUND + "action a: s.x = s.z"))
     assert (statuses(found), found.search.complete, found.is_proved) == ("NOT_INDUCTIVE PROVED", True, False)
 

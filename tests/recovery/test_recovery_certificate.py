@@ -6,7 +6,9 @@ import pytest
 
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Exhausted, judged
+from tidegauge.checker._recovery import certificate
 from tidegauge.checker._recovery.certificate import RecoveryCertificate, Unproved, certify
+from tidegauge.checker.cache import NO_CACHE, Cache
 from tidegauge.checker.prove.induction import prove_inductive
 from tidegauge.checker.trace._internal import stuck
 from tidegauge.checker.verdict import Verdict
@@ -23,15 +25,17 @@ X, SPENT = ex.read(0, "int", 0, 2), ex.read(1, "bool", 0, 1)
 ONE, TWO = (ex.less(ex.constant(each), X) for each in (0, 1))
 
 
-def counter(top=2, start=0, target=2, goals=(ONE, TWO), counts=ex.TRUE, has_room=ex.TRUE, **of_clause):
+def counter(
+    top=2, start=0, target=2, goals=(ONE, TWO), counts=ex.TRUE, has_room=ex.TRUE, by=1, spends=True, **of_clause
+):
     @action
     def rise(state):
         require(state.x < top)
-        state.x = state.x + 1
+        state.x = state.x + by
 
     @action
     def spend(state):
-        state.spent = True
+        state.spent = spends
 
     @action
     def jump(state):
@@ -45,9 +49,9 @@ def counter(top=2, start=0, target=2, goals=(ONE, TWO), counts=ex.TRUE, has_room
     return replace(staged, initial=((start, 0),), progress=(goal,))
 
 
-def certified(plans=PLANS, own=None, **changes):
+def certified(plans=PLANS, own=None, cache=NO_CACHE, **changes):
     roomy = counter(**changes)
-    return certify(counter(**own) if own else roomy, roomy, prove_inductive(roomy, []), plans)
+    return certify(counter(**own) if own else roomy, roomy, prove_inductive(roomy, []), plans, cache)
 
 
 def test_a_right_proof_is_accepted():
@@ -76,6 +80,41 @@ WRONG = {
 def test_a_wrong_proof_is_rejected(case):
     with pytest.raises(Unproved):
         certified(**WRONG[case])
+
+
+@pytest.mark.parametrize("case", [*WRONG, "other-update"])
+def test_a_stored_rung_serves_no_other_obligation(case, tmp_path):
+    certified(cache=(cache := Cache(tmp_path)))
+    with pytest.raises(Unproved):
+        certified(cache=cache, **WRONG.get(case, {"by": 0}))
+
+
+def test_a_stored_rung_needs_its_lemmas_and_its_states(tmp_path):
+    def proved(staged, lemmas):
+        return certify(staged, staged, prove_inductive(staged, lemmas), PLANS, Cache(tmp_path))
+
+    unspent = Predicate("Unspent", Formula(Shape.ATOM, ex.negate(SPENT)), None, "")
+    staged = counter(counts=ex.negate(SPENT), spends=False)
+    assert proved(staged, [unspent])
+    with pytest.raises(Unproved):
+        proved(staged, [])
+    assert proved(counter(counts=ONE, goals=(TWO,), qualifies=ONE), [])
+    with pytest.raises(Unproved):
+        proved(counter(counts=ONE, goals=(TWO,)), [])
+
+
+def test_a_stored_rung_has_its_target(tmp_path):
+    """The same states and plan, but the state after it is no longer covered."""
+    plans, start = {(at, 0): [(RISE,)] for at in (0, 1)}, {"qualifies": ex.negate(ONE)}
+    assert certified(plans, cache=Cache(tmp_path), goals=(ONE,), **start)
+    with pytest.raises(Unproved):
+        certified(plans, cache=Cache(tmp_path), goals=(ONE, TWO), **start)
+
+
+def test_a_stored_rung_is_not_proved_again(tmp_path, monkeypatch):
+    certified(cache=Cache(tmp_path))
+    monkeypatch.delattr(certificate, "Effects")
+    assert certified(cache=Cache(tmp_path)).actions == {"rise"}
 
 
 def test_lemmas_of_another_protocol_are_refused():

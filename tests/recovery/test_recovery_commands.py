@@ -8,7 +8,7 @@ from command_line import schema, tidegauge
 from source_tree import ROOT
 from stalls import BARRED, NAME, design, pardon
 
-from tidegauge.checker._decide import searches
+from tidegauge.checker._decide import plans
 from tidegauge.checker.outcome import unfinished
 from tidegauge.checker.verdict import Stopped
 
@@ -77,7 +77,7 @@ def test_a_policy_that_stalls_fails_although_all_else_holds(monkeypatch):
 
 
 def test_quick_limits_the_states_of_other_liveness(monkeypatch):
-    monkeypatch.setattr(searches, "LAST_SEARCH", 100)
+    monkeypatch.setattr(plans, "LAST_SEARCH", 100)
     design(top='progress = ["ReplicasRejoin"]')
     assert checked("mine.toml", "--method", "quick")[0] == 3
     assert "skips" in tidegauge("check", "mine.toml").out

@@ -11,7 +11,7 @@ from command_line import elsewhere, tidegauge
 from machine_edits import project
 from source_tree import ROOT
 
-from tidegauge.checker._decide.checklist import announced
+from tidegauge.checker._decide.checklist import Checklist
 from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker._width.search import Width
 from tidegauge.checker.certify.run import certify
@@ -185,10 +185,12 @@ def test_a_proof_is_short_and_states_its_assumption_once(command):
 
 def test_the_checklist_ticks_only_what_succeeded_and_predicts_nothing():
     shown = ProgressLine()
-    stages = {"a": ("first", lambda: True), "c": ("second", lambda: False), "d": ("third", lambda: True)}
     shown.progress(Progress(7, 1_000, 4_000, 300, 9.0, 2**20, 0.1, Forecast((9, 9), (1, 1), (9, 9), fits=True)))
-    marks = {each: "".join(line[0] for line in shown.parts[1:]) for each in announced("abcd", shown, stages)}
-    assert marks == {"a": "…··", "b": "…··", "c": "✓…·", "d": "✓✗…"}
+    stages, marks = Checklist(shown, "first", "second", "third"), []
+    for has_passed in (True, False, True):
+        marks.append("".join(line[0] for line in shown.parts[1:]))
+        stages.next(has_passed)
+    assert marks == ["…··", "✓…·", "✓✗…"]
 
 
 def test_the_clock_runs_across_phases(monkeypatch):

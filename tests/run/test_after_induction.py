@@ -1,17 +1,16 @@
 """What follows a failed induction, before and between the turns of learning."""
 
 from dataclasses import replace
-from functools import partial
 
 import pytest
 from source_tree import ROOT
 
-from tidegauge.checker._decide import plans, searches
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.causes import failed_step
 from tidegauge.checker._decide.claims import for_proof
 from tidegauge.checker._decide.deep import width, width_of
 from tidegauge.checker._decide.induction import certified
-from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.check import check_report
@@ -23,13 +22,14 @@ OPTIONS = Options(workers=1, method="auto", symmetry="off")
 
 
 def inquiry_of(name):
-    return Inquiry.of(replace(load_spec(name), expect={}), OPTIONS, OPTIONS.clock(SILENT))
+    return BoundedCheck.of(replace(load_spec(name), expect={}), OPTIONS, OPTIONS.clock(SILENT))
 
 
 @pytest.mark.slow
 def test_a_search_that_is_forecast_to_be_cheap_is_finished():
-    inquiry = inquiry_of("examples/multi-paxos").pursue(plans.AUTO)
-    assert inquiry.searched.explored.distinct == 2_062_561 > searches.SECOND_SEARCH
+    inquiry = inquiry_of("examples/multi-paxos")
+    inquiry.run_plan(plans.bounded(inquiry))
+    assert inquiry.searched.explored.distinct == 2_062_561 > plans.SECOND_SEARCH
     assert "learning lemmas" not in inquiry.clock.seconds
 
 
@@ -37,13 +37,12 @@ def test_a_search_that_is_forecast_to_be_cheap_is_finished():
 def test_a_width_search_whose_memory_was_freed_finds_the_same():
     def found(is_scarce):
         inquiry = inquiry_of("published/kip-279")
-        inquiry.is_large = True
-        assert not inquiry.pursue([partial(width, states=50)]).refuted
+        assert not inquiry.run_plan([width(inquiry, 50)]).refuted
         inquiry.clock.most_memory = 1 if is_scarce else None
         inquiry.make_room()
         assert ("_batches" in vars(inquiry.shared(width_of))) != is_scarce
         inquiry.clock.most_memory = None
-        inquiry.pursue([partial(width, states=300_000)])
+        inquiry.run_plan([width(inquiry, 300_000)])
         return inquiry.account.sliced, [each.number for each in inquiry.trace_to(inquiry.refuted[0]).steps]
 
     assert found(True) == found(False)
@@ -52,7 +51,8 @@ def test_a_width_search_whose_memory_was_freed_finds_the_same():
 @pytest.mark.slow
 def test_the_cause_is_a_custom_step_and_the_false_lemmas_are_named():
     spec, options = load_spec(ROOT / "tests/data/learning/sealed-handoff/spec.toml"), Options(workers=1)
-    account = for_proof(spec, options, options.clock(SILENT)).pursue([certified, failed_step]).account
+    inquiry = for_proof(spec, options, options.clock(SILENT))
+    account = inquiry.run_plan([certified(inquiry), failed_step(inquiry)]).account
     assert account.counterexample.step.action == "grant_claim"
     assert {*account.false_lemmas} == {"UnreadIsrsShrink", "LeadersExpectEveryMember"}
     unfinished = check(load_spec("two-phase-commit"), Options(workers=1, max_states=2))

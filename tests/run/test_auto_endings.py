@@ -8,7 +8,7 @@ import pytest
 from tiny_protocols import distances, source, tiny
 
 from tidegauge.checker import run
-from tidegauge.checker._decide import actions, induction, known_runs, searches
+from tidegauge.checker._decide import actions, induction, known_runs, plans, searches
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.options import Options
 from tidegauge.checker.prove._internal import rounds
@@ -89,8 +89,9 @@ def test_only_a_limit_on_the_search_is_harmless_once_all_is_found(monkeypatch):
 
     def ending(stopped):
         def changed(*arguments):
-            counts, found = searched(*arguments)
-            return replace(counts, explored=replace(counts.explored, stopped=stopped)), found
+            counted, found = searched(*arguments)
+            counts = replace(counted.counts, explored=replace(counted.counts.explored, stopped=stopped))
+            return replace(counted, counts=counts), found
 
         monkeypatch.setattr(searches, "_searched", changed)
         return check_protocol(selected("Near"), AUTO).explored.stopped
@@ -150,9 +151,9 @@ def test_a_cached_proof_counts_only_for_its_own_goals(monkeypatch):
 @pytest.mark.parametrize("live", [0, 1, 2, 3], ids=["first", "middle", "last", "none"])
 def test_an_action_is_proved_never_enabled_only_if_each_of_its_steps_is(live, monkeypatch):
     """`n` stops at 8, so only the step with `k == live` can run, and only the learner gets that far."""
-    monkeypatch.setattr(actions, "BRIEFLY", 0)
+    monkeypatch.setattr(plans, "BRIEFLY", 0)
     monkeypatch.setattr(actions, "MOST_STATES", 3)
-    monkeypatch.setattr(searches, "SHORT", 3)
+    monkeypatch.setattr(plans, "SHORT", 3)
     text = MODEL + f"action rare(k: Range(0, 2)): s.n == where(k == {live}, 8, 9) -> s.y = True\n"
     Path("own.py").write_text(source(text))
     Path("own.toml").write_text('title = "t"\nprotocol = "own.py:tiny"\ninvariants = ["Proved"]\nreachable = []\n')

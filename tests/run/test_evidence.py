@@ -6,7 +6,7 @@ import pytest
 from tiny_protocols import tiny
 
 from tidegauge.checker._decide import store
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Exhausted, Inductive, Ran, Reached, judged
@@ -32,7 +32,7 @@ SPEC = load_spec("policies/truncation")
 
 
 def inquiry_of(spec=None):
-    return Inquiry(MODEL, MODEL, spec, DEFAULTS, DEFAULTS.clock(SILENT))
+    return BoundedCheck(MODEL, MODEL, spec, DEFAULTS, DEFAULTS.clock(SILENT))
 
 
 @pytest.mark.parametrize(
@@ -81,7 +81,7 @@ def test_evidence_about_other_runs_is_refused(change):
     with pytest.raises(InternalError):
         judged(SCOPE, GOALS[0], [other])
     with pytest.raises(InternalError):
-        inquiry_of().pursue([lambda _: [other]])
+        inquiry_of().run_plan([[other]])
 
 
 def test_a_result_about_a_window_is_refused_for_unbounded_epochs():

@@ -10,8 +10,8 @@ from command_line import schema, tidegauge
 from source_tree import ROOT
 from tiny_protocols import source
 
-from tidegauge.checker._decide import deep, induction, searches, with_recovery
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide import background, deep, plans, recovery
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.sizes import liveness
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
@@ -39,7 +39,7 @@ DESIGNS = [(3, "s.n < 4"), (3, "s.n < 2"), (7, "s.n < 4"), (7, "s.n < 8")]
 
 @pytest.mark.parametrize(("limit", "lemma"), DESIGNS)
 def test_an_expected_proof_comes_before_any_search(limit, lemma, monkeypatch):
-    monkeypatch.setattr(induction, "_SMALL", 0)
+    monkeypatch.setattr(plans, "TINY", 0)
     spec = load_spec(Path(design(limit, lemma)))
     for cache in (True, True, False):
         outcome = check(spec, replace(DEFAULTS, method="quick", cache=cache))
@@ -50,7 +50,7 @@ def test_an_expected_proof_comes_before_any_search(limit, lemma, monkeypatch):
 @pytest.mark.parametrize(("limit", "lemma"), DESIGNS)
 def test_certify_turns_to_the_bug_of_a_huge_design_at_the_first_failure(limit, lemma, monkeypatch):
     usual = tidegauge("certify", design(limit, lemma), "--workers=1")
-    for module in (induction, deep):
+    for module in (plans, deep):
         monkeypatch.setattr(module, "HUGE", 0)
     ended = tidegauge("certify", "own.toml", "--workers=1", "--json=-")
     schema("result").validate(document := json.loads(ended.out))
@@ -67,7 +67,8 @@ def test_a_property_on_request_is_staged_once():
 def test_only_a_first_look_that_finds_nothing_is_not_repeated(tmp_path, monkeypatch):
     def look(states):
         options = replace(DEFAULTS, max_states=states)
-        inquiry = Inquiry.of(spec, options, options.clock(SILENT)).pursue([searches.first_look])
+        inquiry = BoundedCheck.of(spec, options, options.clock(SILENT))
+        inquiry.run_plan(plans.first_look(inquiry))
         return bool(inquiry.searched), bool(inquiry.refuted)
 
     monkeypatch.setenv("TIDEGAUGE_CACHE_DIR", str(tmp_path / "cache"))
@@ -84,7 +85,7 @@ def test_liveness_is_searched_once_for_each_policy(monkeypatch):
 
     right = verdict("rewritten.py")
     assert (right[0], verdict("asks_forever.py")[0]) == (0, 1)
-    monkeypatch.delattr(liveness, "at_own_bounds")
+    monkeypatch.delattr(liveness, "full_search")
     assert verdict("rewritten.py") == right
 
 
@@ -94,9 +95,9 @@ def test_a_second_worker_proves_recovery_with_the_same_result(monkeypatch):
         {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}, invariants=["Agreement", "Recoverability"]
     )
     alone = check(spec, replace(DEFAULTS, cache=False)).invariants
-    monkeypatch.setattr(with_recovery, "processes_for", int)
-    monkeypatch.setattr(with_recovery, "has_room_for_workers", lambda: True)
-    monkeypatch.delattr(with_recovery, "_decided")
+    monkeypatch.setattr(background, "processes_for", int)
+    monkeypatch.setattr(background, "has_room_for_workers", lambda: True)
+    monkeypatch.delattr(recovery.RecoveryCheck, "stored_proof")
     assert check(spec, replace(DEFAULTS, cache=False, workers=2)).invariants == alone
 
 

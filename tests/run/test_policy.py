@@ -10,12 +10,13 @@ import pytest
 from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.known_runs import stored_witnesses
 from tidegauge.checker._decide.outcomes import outcome_of
 from tidegauge.checker._decide.plans import CHECK
 from tidegauge.checker._decide.request import requested
-from tidegauge.checker._decide.sizes import growth, liveness
-from tidegauge.checker._decide.sizes.question import Question
+from tidegauge.checker._decide.sizes import growth
+from tidegauge.checker._decide.sizes.all_sizes_check import AllSizesCheck
 from tidegauge.checker._kafka.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
 from tidegauge.checker.observer import SILENT
@@ -78,7 +79,7 @@ def test_the_long_verdicts(policy, code):
 @pytest.mark.slow
 def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
     failing = SimpleNamespace(failed_steps=lambda: ["truncate()"], certificate=None)
-    monkeypatch.setattr(growth, "attempt_at", lambda *_: failing)
+    monkeypatch.setattr("tidegauge.checker._decide.sizes.proof.attempt_at", lambda *_: failing)
     monkeypatch.setattr(growth, "_growing", lambda: [growth.SMALL])
     code, found = checked("rewritten.py", "--invariant", "Durability")
     assert (code, found["Durability"]["verdict"]) == (3, "inconclusive")
@@ -118,22 +119,23 @@ def test_certify_proves_the_invariants_and_names_what_it_leaves_out():
 
 
 def test_a_witness_keeps_the_bounds_that_the_checker_chose():
-    question = Question(policy_spec("rewritten.py"), ["Agreement"], (), DEFAULTS, DEFAULTS.clock(SILENT), CHECK)
+    question = AllSizesCheck(policy_spec("rewritten.py"), ["Agreement"], DEFAULTS, DEFAULTS.clock(SILENT), CHECK)
     spec = question.at(growth.SMALL)
-    inquiry = question.inquiry(spec).pursue([stored_witnesses])
+    inquiry = question.bounded(spec)
+    inquiry.run_plan([stored_witnesses(inquiry)])
     assert {each.bounds for each in outcome_of(inquiry, "auto").reached} == {tuple(spec.used_bounds().items())}
 
 
 def test_a_threshold_is_taken_from_the_staged_code():
     Path("sum.py").write_text(Path("stalls_far_ahead.py").read_text().replace("> 3", "> 2 + 1"))
     specs = map(policy_spec, ("rewritten.py", "stalls_far_ahead.py", "sum.py"))
-    questions = (Question(each, (), (), DEFAULTS, DEFAULTS.clock(SILENT), CHECK) for each in specs)
-    assert [each.has_threshold for each in questions] == [False, True, True]
+    questions = (AllSizesCheck(each, (), DEFAULTS, DEFAULTS.clock(SILENT), CHECK) for each in specs)
+    assert [each.largest_number > 2 for each in questions] == [False, True, True]
 
 
 @pytest.mark.slow
 def test_given_bounds_ask_for_a_bounded_verdict(monkeypatch):
-    monkeypatch.setitem(liveness.LIVENESS, "epochs", 3)
+    monkeypatch.setitem(plans.LIVENESS, "epochs", 3)
     code, found = checked("at_most_two.py", "--epochs", "3", "--log-size", "2")
     assert (code, found["Durability"]["scope"]["log_size"], found["TruncationEnds"]["verdict"]) == (0, 2, "holds")
 

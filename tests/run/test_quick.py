@@ -11,8 +11,8 @@ from mutant_models import mutated
 from tiny_protocols import source, tiny
 
 from tidegauge import check as check_from_python
-from tidegauge.checker._decide import deep, induction, inquiry, plans, searches
-from tidegauge.checker._decide.learning import Lessons
+from tidegauge.checker._decide import bounded_check, deep, induction, plans
+from tidegauge.checker._decide.learning import LemmaLearning
 from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker.mutants import mutants_of
 from tidegauge.checker.observer import Observer
@@ -42,11 +42,11 @@ TWO = GRID + "invariant low: s.n < 7\ninvariant apart: (s.n < 6) | (s.m < 6)\n"
 @pytest.fixture
 def _sampled_at_once(monkeypatch):
     """Small protocols take the path of large ones."""
-    monkeypatch.setattr(searches, "SHORT", 5)
-    monkeypatch.setattr(searches, "SECOND_SEARCH", 10)
-    monkeypatch.setattr(searches, "_THIRD_SEARCH", 0)
-    monkeypatch.setattr(deep, "_WORTH_COMPILING", 1)
-    monkeypatch.setattr(Lessons, "goals", [])
+    monkeypatch.setattr(plans, "SHORT", 5)
+    monkeypatch.setattr(plans, "SECOND_SEARCH", 10)
+    monkeypatch.setattr(plans, "affordable", lambda _: 0)
+    monkeypatch.setattr(plans, "WORTH_COMPILING", 1)
+    monkeypatch.setattr(LemmaLearning, "goals", [])
 
 
 @pytest.fixture
@@ -56,8 +56,7 @@ def _no_proof(monkeypatch):
 
 @pytest.fixture
 def _no_known_runs(monkeypatch):
-    for command in (plans.CHECK, plans.EXACT):
-        monkeypatch.setitem(vars(command), "quick", [each for each in plans.QUICK if each is not plans.known_runs])
+    monkeypatch.setattr(plans.known_runs, "known_runs", lambda _: ())
 
 
 def written(text, more=""):
@@ -107,7 +106,7 @@ def test_a_trace_of_the_short_search_is_a_shortest_one_and_the_rest_is_undecided
 
 @pytest.mark.usefixtures("_sampled_at_once")
 def test_a_trace_of_width_search_is_shrunk_and_not_called_shortest(monkeypatch):
-    monkeypatch.setattr(deep, "PROOF_SCALE", 0.001)
+    monkeypatch.setattr(plans, "PROOF_SCALE", 0.001)
     code, document = reported(written(TWO), "--method", "quick")
     low = document["invariants"]["Low"]
     assert (code, low["steps"], low["method"], low["shortest"]) == (1, 7, "quick", False)
@@ -160,18 +159,14 @@ def test_an_interruption_keeps_the_counterexample(method, phase, steps):
 
 
 def test_a_small_model_that_is_not_proved_is_searched_without_sampling(monkeypatch):
-    monkeypatch.setattr(searches, "SHORT", 5)
+    monkeypatch.setattr(plans, "SHORT", 5)
     outcome = check_protocol(tiny(TWO), QUICK)
-    assert (outcome.invariants[0].steps, outcome.invariants[0].method, outcome._account.sliced.slices) == (
-        7,
-        "search",
-        0,
-    )
+    assert (outcome.invariants[0].steps, outcome.invariants[0].method, outcome._account.sliced) == (7, "search", None)
 
 
 @pytest.mark.usefixtures("_sampled_at_once")
 def test_a_counterexample_at_smaller_bounds_only_is_a_warning(monkeypatch):
-    monkeypatch.setattr(deep, "PROOF_SCALE", 0.001)
+    monkeypatch.setattr(plans, "PROOF_SCALE", 0.001)
     monkeypatch.setattr(Traits, "smaller_bounds", lambda _: [{"top": 0}])
     code, document = reported(
         written(GRID + "action trip: s.m == 9 -> s.n = 9\ninvariant low: s.n < 8 + top\n"), "--method", "quick"
@@ -183,7 +178,7 @@ def test_a_counterexample_at_smaller_bounds_only_is_a_warning(monkeypatch):
 def test_a_cached_proof_needs_no_search(monkeypatch):
     model = tiny(GRID + "invariant low: s.n < 9\n")
     assert check_protocol(model, Options(method="auto")).verdict is Verdict.HOLDS
-    monkeypatch.setattr(inquiry, "compiled", None)
+    monkeypatch.setattr(bounded_check, "compiled", None)
     assert check_protocol(model, Options(method="auto")).verdict is Verdict.HOLDS
 
 
@@ -292,8 +287,9 @@ def test_with_every_operation_the_loss_that_a_fix_prevents_is_found(released, wi
 
 
 def test_a_huge_model_gets_a_breadth_first_search_only_for_a_shallow_counterexample(monkeypatch):
-    monkeypatch.setattr(deep, "HUGE", 0)
-    monkeypatch.setattr(deep, "_WORTH_COMPILING", 0)
+    for module in (deep, plans):
+        monkeypatch.setattr(module, "HUGE", 0)
+    monkeypatch.setattr(plans, "WORTH_COMPILING", 0)
     outcomes = [check_protocol(tiny(GRID + f"invariant low: s.n < {top}\n"), QUICK) for top in (3, 7, 9)]
     found = [(each.invariants[0].steps, each.invariants[0].method) for each in outcomes]
     assert found == [(3, "search"), (7, "quick"), (None, "proof")]

@@ -13,7 +13,7 @@ from process_work import eventually
 from source_tree import ROOT
 
 from tidegauge.checker import processes
-from tidegauge.checker._decide import with_recovery
+from tidegauge.checker._decide import background, recovery
 from tidegauge.checker._internal import cgroup
 from tidegauge.checker._recovery.engine import Engine
 from tidegauge.checker._recovery.stalls import Stalls
@@ -99,7 +99,7 @@ def test_it_starts_only_where_it_costs_nothing(name, options, free, starts, mach
     machine(free)
     begun = []
     monkeypatch.setattr(processes.Team, "begin", lambda _team, _number, piece: begun.append(piece[1].workers))
-    with with_recovery.meanwhile(print, load_spec(f"published/{name}"), options, helps=True):
+    with background.background_worker(print, load_spec(f"published/{name}"), options, helps=True):
         assert begun == [1] * starts
 
 
@@ -109,7 +109,7 @@ def test_a_rehearsal_reports_nothing(capfd):
     spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
     capfd.readouterr()
     Path("policy.py").write_text(f"{policy}\nprint('loaded')\n1 / 0")
-    with_recovery.rehearse(spec, DEFAULTS)
+    background.warm_cache(spec, DEFAULTS)
     assert capfd.readouterr() == ("", "")
 
 
@@ -117,7 +117,7 @@ def test_a_rehearsal_reports_nothing(capfd):
 def test_after_a_rehearsal_nothing_is_audited_or_looked_for_again(monkeypatch):
     shutil.copy(POLICIES / "rewritten.py", "policy.py")
     spec = own('extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures = { truncation = "policy.py" }')
-    with_recovery.rehearse(spec, DEFAULTS)
+    background.warm_cache(spec, DEFAULTS)
     monkeypatch.delattr(Finite, "_agrees")
     monkeypatch.delattr(Engine, "stall")
     assert tidegauge("check", "--policy=policy.py", "--workers=1").code == 0
@@ -151,7 +151,7 @@ def test_the_files_that_it_reads_count_as_read(monkeypatch):
 def test_a_proof_does_not_repeat_a_fruitless_look(monkeypatch):
     spec = own(RECOVERS)
     expected = check(spec, replace(DEFAULTS, cache=False)).invariants
-    assert with_recovery.stall_in(spec, DEFAULTS, DEFAULTS.clock(SILENT)) is None
+    assert recovery.stall_in(spec, DEFAULTS, DEFAULTS.clock(SILENT)) is None
     monkeypatch.setattr(Stalls, "_runs", lambda *_: map(pytest.fail, ["searched again"]))
     assert check(spec, DEFAULTS).invariants == expected
 
@@ -163,7 +163,7 @@ def test_its_failed_proof_is_not_repeated_nor_is_a_warning(monkeypatch, capfd):
     alone = check(spec, replace(DEFAULTS, cache=False))
     warned_lines.clear()
     capfd.readouterr()
-    monkeypatch.delattr(with_recovery, "_decided")
+    monkeypatch.delattr(recovery.RecoveryCheck, "stored_proof")
     shared = check(spec, TWO)
     assert (shared.verdict, shared.reasons) == (Verdict.INCONCLUSIVE, alone.reasons)
     assert ([each.line for each in warned_lines], capfd.readouterr().err) == ([6], "")

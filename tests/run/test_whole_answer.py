@@ -8,7 +8,7 @@ import pytest
 from command_line import schema, tidegauge
 from tiny_protocols import source, tiny
 
-from tidegauge.checker._decide import actions, deep, known_runs, learning, plans, searches
+from tidegauge.checker._decide import actions, known_runs, learning, plans, searches
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.plans import GATE
 from tidegauge.checker._learn.learner import Learner
@@ -38,7 +38,7 @@ FEW = "--max-states=200"
 
 @pytest.fixture(autouse=True)
 def _small_budgets(tmp_path, monkeypatch):
-    monkeypatch.setattr(searches, "SHORT", 100)
+    monkeypatch.setattr(plans, "SHORT", 100)
     monkeypatch.setattr(diagnosis, "SMALL_SEARCH", 100)
     # Nothing that another test has learned is recalled.
     monkeypatch.setattr(learning, "code_hash", lambda _: str(tmp_path))
@@ -158,7 +158,7 @@ def test_auto_marks_a_sampled_trace_and_comparisons_do_not_use_it():
 
 
 def test_auto_goes_on_to_a_shortest_trace(monkeypatch):
-    monkeypatch.setattr(searches, "SECOND_SEARCH", 101)
+    monkeypatch.setattr(plans, "SECOND_SEARCH", 101)
     found = reported("check", written(WRONG))[1]
     assert (found["invariants"]["Safe"]["method"], found["slices"]["states"] > 0) == ("search", True)
 
@@ -182,8 +182,8 @@ def test_a_deep_witness_is_found_by_width_search():
 
 
 def test_a_witness_is_also_found_when_the_store_spares_the_first_search(monkeypatch):
-    monkeypatch.setattr(deep, "PROOF_SCALE", 1)
-    monkeypatch.setattr(deep, "BRIEFLY", 0)
+    monkeypatch.setattr(plans, "PROOF_SCALE", 1)
+    monkeypatch.setattr(plans, "BRIEFLY", 0)
     spec = written(PAD + RIGHT + "lemma l: s.sent <= s.end\nwitness most: s.acked == 8", 'reachable = ["Most"]')
     assert [reported("check", spec, FEW, "--method=quick")[1]["witnesses"] for _ in range(2)] == [{"Most": 10}] * 2
 
@@ -206,8 +206,8 @@ def test_certify_learns_despite_an_outdated_expectation():
 @pytest.mark.parametrize("guard", ["s.acked > s.end", "s.even == 3"], ids=["by the lemmas", "by a search"])
 @pytest.mark.parametrize("declared", [[], ["dead"]])
 def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatch):
-    monkeypatch.setitem(plans._IDLE_TURN.keywords, "work", 0)
-    for module, budget in ((searches, "SECOND_SEARCH"), (actions, "MOST_STATES"), (actions, "BRIEFLY")):
+    monkeypatch.setattr(plans, "IDLE_LESSON", 0)
+    for module, budget in ((plans, "SECOND_SEARCH"), (actions, "MOST_STATES"), (plans, "BRIEFLY")):
         monkeypatch.setattr(module, budget, 101)
     more = f"var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: {guard} -> s.even = 0"
     outcome = decided(load_spec(written(RIGHT + more, f"never_enabled = {declared}")), DEFAULTS, SILENT, GATE)
@@ -218,7 +218,7 @@ def test_a_learned_proof_still_decides_a_dead_action(guard, declared, monkeypatc
 @pytest.mark.parametrize("command", ["check", "certify"])
 @pytest.mark.parametrize("lemma", ["", "lemma l: s.sent <= s.end\n"], ids=["learned", "written"])
 def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even, dead, monkeypatch):
-    monkeypatch.setattr(actions, "_sought", lambda inquiry, _: [inquiry.ran(["grow", "write", "send", "ack", "two"])])
+    monkeypatch.setattr(actions, "_sought", lambda check, *_: [check.ran(["grow", "write", "send", "ack", "two"])])
     more = "var even: Range(0, 3)\naction two: s.even < 2, s.acked == 9 -> s.even = s.even + 2\n"
     spec = written(f"{PAD}{RIGHT}{lemma}{more}action rare: s.even == {even} -> s.even = 0")
     for _ in range(2):
@@ -230,8 +230,8 @@ def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even,
 
 
 def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
-    monkeypatch.setitem(plans._IDLE_TURN.keywords, "work", 0)
-    monkeypatch.setattr(actions, "_sought", lambda inquiry, _: [inquiry.ran(["grow", "write", "send", "ack", "two"])])
+    monkeypatch.setattr(plans, "IDLE_LESSON", 0)
+    monkeypatch.setattr(actions, "_sought", lambda check, *_: [check.ran(["grow", "write", "send", "ack", "two"])])
     monkeypatch.setattr("tidegauge.checker.suite.gate.side_by_side", in_this_process)
     more = (
         "var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: s.even == 3 -> s.even = 0"
@@ -240,11 +240,11 @@ def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeyp
 
 
 def test_a_search_decides_it_cold_and_warm_beside_an_expected_violation(monkeypatch):
-    monkeypatch.setitem(plans._IDLE_TURN.keywords, "work", 0)
+    monkeypatch.setattr(plans, "IDLE_LESSON", 0)
     for module, budget, states in (
-        (searches, "SECOND_SEARCH", 400),
+        (plans, "SECOND_SEARCH", 400),
         (actions, "MOST_STATES", 9),
-        (searches, "_MOST_IN_THIRD", 9),
+        (plans, "affordable", lambda _: 9),
     ):
         monkeypatch.setattr(module, budget, states)
     more = "var e: Range(0, 7)\naction two: s.e < 6 -> s.e = s.e + 2\naction dead: s.e == 7 -> s.e = 0\n"

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
-from tidegauge.checker._decide import claims, deep, known_runs, plans, searches
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide import claims, known_runs, plans, searches
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.outcomes import outcome_of, replayed_outcome
 from tidegauge.checker._evidence.verdict import Inductive
 from tidegauge.checker.certify.result import Certification
@@ -25,14 +25,15 @@ from tidegauge.model.language.protocol import Predicate, Protocol
 _LEARNING = 6_000  # as much work as `certify` spends before its diagnosis
 
 
-def _inquiry(protocol: Protocol, proved: Collection[str] = (), spec: Spec | None = None) -> Inquiry:
-    inquiry = Inquiry(protocol, protocol, spec, DEFAULTS, Clock(SILENT))
+def _inquiry(protocol: Protocol, proved: Collection[str] = (), spec: Spec | None = None) -> BoundedCheck:
+    inquiry = BoundedCheck(protocol, protocol, spec, DEFAULTS, Clock(SILENT))
     goals = [each for each in protocol.invariants if each.name in proved]
-    return inquiry.pursue([lambda _: [Inductive(inquiry.scope, goals, in_domains=True)]])
+    return inquiry.run_plan([[Inductive(inquiry.scope, goals, in_domains=True)]])
 
 
 def replayed_runs(spec: Spec, protocol: Protocol) -> Outcome:
-    return replayed_outcome(_inquiry(protocol, spec=spec).pursue([known_runs.listed_runs]), QUICK)
+    check = _inquiry(protocol, spec=spec)
+    return replayed_outcome(check.run_plan([known_runs.listed_runs(check)]), QUICK)
 
 
 def with_proved(outcome: Outcome, protocol: Protocol, proved: Collection[str]) -> Outcome:
@@ -49,13 +50,14 @@ class Remainder:
     @classmethod
     def of(cls, protocol: Protocol, watched: Protocol, proved: Collection[str], exercised: bool) -> Remainder:
         left = _inquiry(protocol, proved)
-        left.watched, left.tests_vacuity = watched, exercised
+        left.with_coverage_goals, left.command = watched, plans.Command(tests_vacuity=exercised)
         targets = frozenset(each.name for each in (*left.unproved, *left.unreached))
         return cls(replace(watched, invariants=left.unproved), targets)
 
     def without_search(self, sought: Collection[str]) -> Outcome | None:
         wanted = tuple(each for each in self.protocol.witnesses if each.name in self.targets)
-        left = _inquiry(replace(self.protocol, witnesses=wanted)).pursue([deep.witnesses])
+        left = _inquiry(replace(self.protocol, witnesses=wanted))
+        left.run_plan(plans.witnesses(left))
         return None if sought or left.unproved or left.unreached or self.protocol.progress else outcome_of(left, AUTO)
 
     def options(self, options: Options) -> Options:
@@ -69,12 +71,12 @@ class Remainder:
         return replace(outcome, explored=replace(outcome.explored, stopped=Stopped.SETTLED))
 
 
-class Opening(Inquiry):
+class Opening(BoundedCheck):
     def __init__(self, protocol: Protocol, spec: Spec | None, options: Options, clock: Clock) -> None:
         super().__init__(protocol, protocol, spec, options, clock)
 
     def refuted_and_seen(self) -> tuple[set[str], set[str]]:
-        self.evidence += searches.first_states(self, searches.SHORT)
+        self.evidence += searches.first_states(self, plans.SHORT)
         return {each.name for each in self.refuted}, self.taken
 
     def with_found(self, outcome: Outcome) -> Outcome:
@@ -85,7 +87,7 @@ class Opening(Inquiry):
         return self.after_proof(())
 
     def after_proof(self, proved: Collection[str]) -> Outcome | None:
-        if {*self.protocol.invariant_names} - {*proved} and (limit := self.pursue(plans.REFUTE).limit):
+        if {*self.protocol.invariant_names} - {*proved} and (limit := self.run_plan(plans.refute(self)).limit):
             raise limit
         return outcome_of(self, QUICK) if self.refuted else None
 
@@ -101,7 +103,7 @@ def diagnosed(
     found: Certification, protocol: Protocol, certificate: InductionCertificate, options: Options, clock: Clock
 ) -> Certification:
     spec, selected = found.spec, protocol.selecting(found.spec.invariants)
-    found = claims.diagnosed(found, Inquiry(selected, protocol, spec, options, clock), certificate)
+    found = claims.diagnosed(found, BoundedCheck(selected, protocol, spec, options, clock), certificate)
     if not spec.code or found.counterexample is None or claims.is_hopeless(found):
         return found
     try:

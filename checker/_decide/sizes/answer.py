@@ -1,26 +1,18 @@
-"""The plans of a spec that leaves its bounds to the checker, and their `Outcome`."""
+"""Chooses the plan of a spec that leaves its bounds to the checker, and makes its `Outcome`."""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Final
 
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.background import background_worker, warm_cache
 from tidegauge.checker._decide.bounded import at_own_bounds, needing_search
-from tidegauge.checker._decide.checklist import Stages, announced
+from tidegauge.checker._decide.checklist import Checklist
+from tidegauge.checker._decide.group import Command, Plan
 from tidegauge.checker._decide.outcomes import outcome_of
-from tidegauge.checker._decide.plans import FIRST_LOOK, Command
-from tidegauge.checker._decide.sizes.growth import (
-    all_sizes_induction,
-    first_search,
-    larger_bounds,
-    past_thresholds,
-    small_induction,
-    small_learning,
-    with_few_replicas,
-)
-from tidegauge.checker._decide.sizes.liveness import liveness
-from tidegauge.checker._decide.sizes.question import LIMITS, Question
-from tidegauge.checker._decide.with_recovery import meanwhile, rehearse
+from tidegauge.checker._decide.recovery import RecoveryCheck
+from tidegauge.checker._decide.sizes.all_sizes_check import AllSizesCheck
+from tidegauge.checker._decide.sizes.liveness import LIMITS
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
@@ -29,96 +21,86 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed
 from tidegauge.checker.verdict import Stopped, Verdict
-
-ALL_SIZES: Final = (
-    first_search,
-    past_thresholds,
-    liveness,
-    small_induction,
-    all_sizes_induction,
-    larger_bounds,
-    small_learning,
-)
-#: Before a bounded verdict for which the user has limited no log.
-LONGER_LOGS: Final = (first_search, with_few_replicas)
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
-def at_chosen_bounds(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
+def at_chosen_bounds(
+    spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None
+) -> Outcome:
     """Given bounds, a query or another method ask for a bounded verdict. Liveness has small bounds of its own,
     unless it is all that is asked of given ones."""
-    progress = [name for name in spec.invariants if name in spec.vocabulary().progress]
-    safety = [name for name in spec.invariants if name not in progress]
-    question = Question(spec, safety, progress, options, clock, command)
+    safety = [name for name in spec.invariants if name not in spec.vocabulary().progress]
+    check = AllSizesCheck(spec, safety, options, clock, command, recovery)
     if not (safety or spec.queries):
         is_free = spec.method == SIZELESS or spec._is_unsized
-        return _live(question.pursue([liveness])) if is_free else at_own_bounds(spec, options, clock, command)
+        return _live_alone(check) if is_free else at_own_bounds(spec, options, clock, command, recovery)
     is_plain = not (spec.queries or options.method or needing_search(options))
     if is_plain and spec.method == SIZELESS:
-        helps = options.cache and options.workers > 1 + len(command.later)  # a later stage has a worker already
-        with meanwhile(rehearse, replace(spec, invariants=tuple(safety)), options, helps):
-            return _outcome(question.pursue(announced(ALL_SIZES, clock.observer, _stages(question), command.later)))
-    if is_plain and spec._is_unsized and (question.pursue(LONGER_LOGS).is_refuted or question.limit):
-        return _outcome(question)
-    return _bounded(question, is_plain and command.may_stop_early and not (spec.unbounded or spec._is_unsized))
+        helps = options.cache and options.workers > 1 + bool(recovery)  # that has a worker already
+        live = [f"{listed(check.live.names)} at small bounds"] * bool(check.live.names)
+        proofs = "Proof at small bounds", "Proof for all sizes, or a deep counterexample"
+        titles = "No short counterexample", *live, *proofs, *[RECOVERABILITY] * bool(recovery)
+        check.stages = Checklist(clock.observer, *titles)
+        with background_worker(warm_cache, replace(spec, invariants=tuple(safety)), options, helps):
+            return _outcome(check.run_plan(plans.all_sizes(check)))
+    if is_plain and spec._is_unsized and (check.run_plan(plans.longer_logs(check)).is_refuted or check.limit):
+        return _outcome(check)
+    return _bounded(check, is_plain and command.may_stop_early and not (spec.unbounded or spec._is_unsized))
 
 
-def _stages(question: Question) -> Stages:
-    live = f"{listed(question.progress)} at small bounds", lambda: _live(question).verdict is Verdict.HOLDS
-    return {
-        first_search: ("No short counterexample", lambda: not question.is_refuted),
-        **({liveness: live} if question.progress else {}),
-        small_induction: ("Proof at small bounds", lambda: question.small and not question.small.unproved),
-        all_sizes_induction: ("Proof for all sizes, or a deep counterexample", lambda: not question.is_open),
-    }
+def _live_alone(check: AllSizesCheck) -> Outcome:
+    def plan() -> Plan:  # staging may reach a limit too
+        yield check.live.meanwhile(plans.liveness(check.live, check.largest_number))
+
+    return _live(check.run_plan(plan() if check.live.names else ()))
 
 
-def _live(question: Question) -> Outcome:
-    nothing = (InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=True) for name in question.progress)
-    stopped = reason_of(question.limit) if question.limit else Stopped.REFUTED
-    return question.live or replace(unfinished((), stopped), invariants=tuple(nothing))
+def _live(check: AllSizesCheck) -> Outcome:
+    nothing = (InvariantOutcome(name, Verdict.INCONCLUSIVE, is_about_runs=True) for name in check.live.names)
+    stopped = reason_of(check.limit) if check.limit else Stopped.REFUTED
+    is_known = check.live.is_over or not check.live.limit  # a search at some of its bounds is no answer
+    return (is_known and check.live.outcome) or replace(unfinished((), stopped), invariants=tuple(nothing))
 
 
-def _bounded(question: Question, looks_first: bool) -> Outcome:
-    spec, look = replace(question.spec, invariants=tuple(question.safety), method=QUICK), replace(question)
-    look.pursue([lambda _: look.from_fewest_replicas(spec, FIRST_LOOK, SEARCH)] * looks_first)
+def _bounded(check: AllSizesCheck, looks_first: bool) -> Outcome:
+    spec, look = replace(check.spec, invariants=tuple(check.safety), method=QUICK), replace(check)
+    look.run_plan([look.from_fewest_replicas(spec, plans.first_look, SEARCH)] * looks_first)
     if look.last and look.is_refuted:
         outcome = outcome_of(look.last, QUICK)
     elif look.limit:
         outcome = unfinished(spec.invariants, reason_of(look.limit))
     else:
-        outcome = at_own_bounds(spec, question.options, question.clock, question.command)
-    if not question.progress:
+        outcome = at_own_bounds(spec, check.options, check.clock, check.command, check.recovery)
+    if not check.live.names:
         return outcome
     stopped = outcome.explored.stopped
-    live = (
-        unfinished(question.progress, stopped) if stopped and stopped in LIMITS else _live(question.pursue([liveness]))
-    )
+    live = unfinished(check.live.names, stopped) if stopped and stopped in LIMITS else _live_alone(check)
     reasons = (*outcome.reservations, *(each for each in live.reasons if each not in outcome.reasons))
     shown = live if live.verdict is Verdict.VIOLATED and outcome.verdict is not Verdict.VIOLATED else outcome
     return replace(outcome, invariants=(*outcome.invariants, *live.invariants), reservations=reasons, _spec=shown._spec)
 
 
-def _outcome(question: Question) -> Outcome:
-    """The verdicts are the question's. The counts, witnesses and idle actions are those of one inquiry."""
-    spec, live, safety = question.spec, _live(question), question.verdicts
+def _outcome(check: AllSizesCheck) -> Outcome:
+    """The verdicts are the group's. The counts, witnesses and idle actions are those of one check."""
+    spec, live, safety = check.spec, _live(check), check.verdicts
     verdicts = {each.verdict for each in (*safety, *live.invariants)}
-    inquiry = question.last if question.is_refuted or question.is_open else question.small
-    extent = live if live.verdict is Verdict.VIOLATED or not inquiry else outcome_of(inquiry, AUTO)
-    exercises = {each.name: each.exercise for each in extent.invariants if not question.is_open}
+    last = check.last if check.is_refuted or check.is_open else check.small
+    extent = live if live.verdict is Verdict.VIOLATED or not last else outcome_of(last, AUTO)
+    exercises = {each.name: each.exercise for each in extent.invariants if not check.is_open}
     stopped, advice = extent.explored.stopped, ""
     if verdicts != {Verdict.HOLDS}:
-        early = Stopped.REFUTED if Verdict.VIOLATED in verdicts else Stopped.SOME_SIZES
+        early = Stopped.REFUTED if check.is_over else Stopped.SOME_SIZES
         stopped = early if Verdict.INCONCLUSIVE in verdicts else Stopped.SETTLED
     if stopped is Stopped.SOME_SIZES:
-        why = question.obstacle if question.is_open else f"A limit stopped the check of {listed(question.progress)}."
-        advice = f"{question.covered()} {'' if question.limit and reason_of(question.limit) in LIMITS else why}".strip()
+        why = check.obstacle if check.is_open else f"A limit stopped the check of {listed(check.live.names)}."
+        advice = f"{check.covered()} {'' if check.limit and reason_of(check.limit) in LIMITS else why}".strip()
         extent = replace(unfinished((), stopped), _account=extent._account)
-    shown = extent._spec if extent._spec and Verdict.VIOLATED in verdicts else replace(spec, unbounded=question.lifted)
+    shown = extent._spec if extent._spec and Verdict.VIOLATED in verdicts else replace(spec, unbounded=check.lifted)
     return replace(
         extent,
-        explored=replace(extent.explored, stopped=reason_of(question.limit) if question.limit else stopped),
+        explored=replace(extent.explored, stopped=reason_of(check.limit) if check.limit else stopped),
         invariants=(*(replace(each, exercise=exercises.get(each.name)) for each in safety), *live.invariants),
-        phases=question.clock.seconds,
+        phases=check.clock.seconds,
         method=SIZELESS,
         _spec=replace(shown, invariants=spec.invariants, expect=spec.expect),
         _advice=advice,

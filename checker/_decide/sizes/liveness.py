@@ -1,65 +1,82 @@
-"""Liveness needs every state, without symmetry, so it has small bounds of its own. Each result names them."""
+"""The group of temporal properties beside all sizes. They need every state, so they have small bounds of their own."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import replace
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from typing import Final
 
-from tidegauge.checker._decide.bounded import at_own_bounds
-from tidegauge.checker._decide.plans import Command
-from tidegauge.checker._decide.sizes.question import LIMITS, MOST_RECORDS, Question, resized
+from tidegauge.checker._decide.bounded_check import BoundedCheck
+from tidegauge.checker._decide.group import Command, Group
+from tidegauge.checker._decide.outcomes import outcome_of
+from tidegauge.checker._decide.searches import full_search
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker.cache import key_of, source_hash
-from tidegauge.checker.exercise import with_situations, with_thresholds
+from tidegauge.checker.exercise import with_thresholds
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZES
-from tidegauge.checker.verdict import Verdict
+from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model.errors import ModelFault
 
-#: A second round of truncation needs 3 records and 5 epochs.
-LIVENESS: Final = {"replicas": 2, "min_insync": 1, "log_size": 2, "records": 3, "epochs": 5, "crashes": 0, "losses": 0}
-#: Also tried, since a follower may stall only if it has much to drop.
-_LONG_LOG: Final = 6
-_BETWEEN: Final = {"log_size": 4, "records": 5, "epochs": 4}
+LIMITS: Final = (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED, Stopped.DISK_FULL)
 
 
-def liveness(question: Question) -> Iterator[Evidence]:
-    """Leaves its outcome in the question, since it is no evidence about all sizes."""
-    if not (names := question.progress):
-        return
-    spec, clock = replace(question.spec, reachable=(), queries=()), question.clock
-    in_memory = replace(question.options, scratch=None, checkpoint=None, resume=None, cluster=None)
-    options = replace(in_memory, method=SEARCH, coverage=False, symmetry="off")
-    command = replace(question.command, tests_vacuity=False)
-    largest, has_threshold = question.largest_number, question.has_threshold
-    long_logs = dict.fromkeys(("log_size", "records"), max(_LONG_LOG, min(largest + 2, MOST_RECORDS)))
-    for bounds in (long_logs | {"epochs": 2}, *[_BETWEEN] * has_threshold, {}):
-        outcome = _stored_or_searched(resized(spec, LIVENESS | bounds, names), options, clock, command)
-        if outcome.verdict is not Verdict.HOLDS:
-            break
-    if has_threshold and outcome.verdict is Verdict.HOLDS:
-        with clock.phase("staging"):
-            missing = out_of_reach(resized(spec, LIVENESS | long_logs, names), SIZES)
-        outcome = with_thresholds(outcome, {name: replace(each, bound="") for name, each in missing.items()})
-    question.live = replace(outcome, never_enabled=(), never_written=())
-    for stopped in (each.stopped for each in outcome.reasons if each.stopped and each.stopped in LIMITS):
-        raise LimitReached(stopped)
-    yield from ()
+def resized(spec: Spec, bounds: Mapping[str, int], names: Sequence[str]) -> Spec:
+    """Leaves out what the spec expects, which must not steer a check at other bounds."""
+    spec = spec._resized({name: value for name, value in bounds.items() if name in spec.used_bounds()})
+    return replace(spec, invariants=tuple(names), expect={}, counts=None, proof=None)
 
 
-def _stored_or_searched(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
-    with clock.phase("staging"):
-        content = with_situations(spec.window().protocol()).content_hash
-    asked = content, spec.stated_bounds(), options.max_states, options.depth
-    if stored := recall(options.kept(), key := key_of(source_hash(), repr(asked)), Outcome):
-        return replace(stored, _spec=spec, phases=clock.seconds)
-    outcome = at_own_bounds(spec, options, clock, command)
-    if outcome.verdict is Verdict.HOLDS and outcome._spec is spec:
-        remember(options.kept(), key, replace(outcome.without_traces(), _spec=None))
-    return outcome
+@dataclass
+class LivenessCheck(Group):
+    """Its result is the `outcome` of the last search, which names its bounds."""
+
+    spec: Spec
+    names: Sequence[str]
+    options: Options
+    clock: Clock
+    outcome: Outcome | None = field(default=None, init=False)
+
+    @property
+    def holds(self) -> bool:
+        return self.outcome is not None and self.outcome.verdict is Verdict.HOLDS
+
+    @property
+    def is_over(self) -> bool:
+        return self.outcome is not None and not self.holds
+
+    def _at(self, bounds: Mapping[str, int]) -> Spec:
+        return resized(replace(self.spec, reachable=(), queries=()), bounds, self.names)
+
+    def search(self, bounds: Mapping[str, int]) -> Iterator[Evidence]:
+        in_memory = replace(self.options, scratch=None, checkpoint=None, resume=None, cluster=None, workers=1)
+        spec, options = self._at(bounds), replace(in_memory, method=SEARCH, coverage=False, symmetry="off")
+        check = BoundedCheck.of(spec, options, self.clock, Command(tests_vacuity=False))
+        asked = check.with_coverage_goals.content_hash, spec.stated_bounds(), options.max_states, options.depth
+        if stored := recall(options.kept(), key := key_of(source_hash(), repr(asked)), Outcome):
+            outcome = replace(stored, _spec=spec, phases=self.clock.seconds)
+        else:
+            try:
+                outcome = outcome_of(check.run_plan([full_search(check)]), SEARCH)
+            except ModelFault as fault:
+                raise spec.rephrase(fault) from fault
+            if outcome.verdict is Verdict.HOLDS and outcome._spec is spec:
+                remember(options.kept(), key, replace(outcome.without_traces(), _spec=None))
+        error = outcome.fault and spec.rephrase(outcome.fault)
+        self.outcome = replace(outcome, never_enabled=(), never_written=(), fault=error)
+        for stopped in (each.stopped for each in outcome.reasons if each.stopped and each.stopped in LIMITS):
+            raise LimitReached(stopped)
+        yield from ()
+
+    def thresholds(self, bounds: Mapping[str, int]) -> Iterator[Evidence]:
+        """Marks the result as not exercised if even these bounds keep a threshold out of reach."""
+        with self.clock.phase("staging"):
+            missing = {name: replace(each, bound="") for name, each in out_of_reach(self._at(bounds), SIZES).items()}
+        self.outcome = self.outcome and with_thresholds(self.outcome, missing)
+        yield from ()

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import partial
-from typing import Final
 
 from tidegauge.checker._decide.claims import (
     diagnosed,
@@ -16,7 +15,8 @@ from tidegauge.checker._decide.claims import (
     with_actions,
     with_refutations,
 )
-from tidegauge.checker._decide.plans import REFUTE
+from tidegauge.checker._decide.plans import refute
+from tidegauge.checker._decide.sizes.all_sizes_check import SMALL
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Inductive, judged
 from tidegauge.checker._internal.notes import tell_plan
@@ -37,9 +37,6 @@ from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside, sized_for_proofs
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import UsageError
-
-#: Where the two stagings are compared, and lemmas and premises selected. Too small a size costs a proof, no more.
-SMALL: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
 
 
 def certify_all_sizes(
@@ -82,12 +79,12 @@ def certify_all_sizes(
             holding = [each.name for each in verdicts if each.verdict is Verdict.HOLDS]
             found = _for_all_sizes(small, holding, attempt.failures)
             found = replace(found, steps=attempt.steps[1], steps_checked=attempt.steps[0])
-        inquiry = for_proof(found.spec, options, clock) if diagnose else None
-        if inquiry and found.is_proved:
-            found = with_actions(found, inquiry)
-        elif inquiry and not is_safe:
-            found = found if attempt.lacks_lemmas else diagnosed(found, inquiry, first)
-            found = found if is_hopeless(found) else with_refutations(found, inquiry.pursue(REFUTE))
+        check = for_proof(found.spec, options, clock) if diagnose else None
+        if check and found.is_proved:
+            found = with_actions(found, check)
+        elif check and not is_safe:
+            found = found if attempt.lacks_lemmas else diagnosed(found, check, first)
+            found = found if is_hopeless(found) else with_refutations(found, check.run_plan(refute(check)))
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
     return found

@@ -15,13 +15,13 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
 from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
-from tidegauge.model.kafka._staging.build import assemble, marked
+from tidegauge.model.kafka._staging.build import assemble, marked, stage
 from tidegauge.model.kafka._staging.whereabouts import whereabouts
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language._internal.twins import moved
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.marks import Role
+from tidegauge.model.language.marks import ActionFunction, Role
 from tidegauge.model.language.protocol import Action, Cell, Predicate, Protocol, State, Step, Update
 from tidegauge.model.language.show import differences
 from tidegauge.model.language.staging import adding
@@ -39,9 +39,11 @@ def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
     if _VISIBLE in pair.copy.variables:
         raise ModelError(f"{_VISIBLE} is the name of a variable that proofs add", where=place, instead="Rename yours")
     model = assemble(pair.kafka.variant, pair.kafka.size)
-    for finish in model.deferred:
-        finish()
-    kafka = pair.kafka.protocol()
+    # Of Kafka's steps, only the conditions of fairness are needed.
+    conditional = {
+        each.function.__name__ for each in model.parts if isinstance(each, ActionFunction) and each.fair_where
+    }
+    kafka = stage(model, _only={step_text(pair.original, e) for e in pair.original.steps if e.action in conditional})
     ours, copy = {WITNESS, *kafka._on_request}, _with_visible(pair.copy, kafka)
     custom = {".".join(cell.path._variable.split(".")[:depth]) for cell in pair.added for depth in (1, 2)}
     custom -= {".".join(cell.path._variable.split(".")[:depth]) for cell in kafka.cells for depth in (1, 2)}
@@ -140,14 +142,15 @@ def _like(usual: Action, own: Action, pair: Pair) -> Action:
 
 
 def _fair_steps(pair: Pair, copy: Protocol, kafka: Protocol) -> Iterator[Step]:
-    usual = {(_short(each.action), each.arguments): each.fair_where for each in kafka.steps}
+    usual = {(each.action, each.arguments): each.fair_where for each in kafka.steps}
     conditional = {action for (action, _), where in usual.items() if where is not ex.TRUE}
     on_copy = moved(usual.values(), kafka, copy)
     for step in copy.steps:
-        if twin := pair.twin(step):
-            yield replace(step, fair_where=on_copy(usual[twin.action, twin.arguments]))
-        else:  # no condition is known for arguments that the original never takes
-            yield replace(step, fair_where=ex.FALSE) if step.action in conditional else step
+        if step.action in conditional:  # no condition is known for arguments that the original never takes
+            twin = pair.twin(step)
+            yield replace(step, fair_where=on_copy(usual[twin.action, twin.arguments]) if twin else ex.FALSE)
+        else:
+            yield replace(step, fair_where=ex.TRUE) if pair.twin(step) else step
 
 
 def _overruled(pair: Pair, ours: set[str]) -> Iterator[Caution]:

@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker._decide.inquiry import Inquiry
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.known_runs import along
 from tidegauge.checker._decide.outcomes import replayed_outcome
 from tidegauge.checker._evidence.verdict import Evidence
@@ -59,7 +59,8 @@ def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome
     if spec.name not in REPLAYABLE:
         return check(spec, options, observer)
     try:
-        inquiry = Inquiry.of(spec, options, options.clock(observer)).pursue([_shipped_traces])
+        inquiry = BoundedCheck.of(spec, options, options.clock(observer))
+        inquiry.run_plan([_shipped_traces(inquiry)])
     except KeyboardInterrupt as interruption:
         return unfinished(spec.invariants, reason_of(interruption))
     if inquiry.limit or not inquiry.undecided:
@@ -68,7 +69,7 @@ def replay_or_check(spec: Spec, options: Options, observer: Observer) -> Outcome
     return check(spec, replace(options, method=None), observer)
 
 
-def _shipped_traces(inquiry: Inquiry) -> Iterator[Evidence]:
+def _shipped_traces(inquiry: BoundedCheck) -> Iterator[Evidence]:
     """Those that violate their invariant in the expected number of steps."""
     spec = inquiry.spec
     assert spec is not None

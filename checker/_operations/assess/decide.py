@@ -9,12 +9,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
-from functools import partial
 from typing import Final
 
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.induction import induction
-from tidegauge.checker._decide.inquiry import Inquiry
 from tidegauge.checker._decide.outcomes import outcome_of
 from tidegauge.checker._decide.plans import VERDICT_ONLY
 from tidegauge.checker._decide.replayer import Run, run_of
@@ -109,6 +108,7 @@ class Decider:
         return self.decide(spec) if self._knows(spec) else None
 
     def _implied(self, spec: Spec) -> Answer | None:
+        """Carries `holds` to smaller bounds. This is trusted, and only for the shipped model: see `Scope`."""
         safe = (each for each in self._answers.values() if each.verdict is Verdict.HOLDS)
         return next((each for each in safe if _includes(each.spec, spec)), None)
 
@@ -165,8 +165,8 @@ class Decider:
         """By the lemmas alone. A second round is slow where it fails, and `check` has it."""
         if (answer := self._replayed(spec)) or _is_unprovable(spec):
             return answer
-        inquiry = Inquiry.of(replace(spec, expect={}), self._options, self._options.clock(self._observer))
-        if limit := inquiry.pursue([partial(induction, rounds=1)]).limit:
+        inquiry = BoundedCheck.of(replace(spec, expect={}), self._options, self._options.clock(self._observer))
+        if limit := inquiry.run_plan([induction(inquiry, rounds=1)]).limit:
             raise limit
         return None if inquiry.unproved else Answer(outcome_of(inquiry, AUTO).verdict, spec, PROOF)
 

@@ -8,7 +8,7 @@ other steps and cells, the initial states and the symmetries are. So none of tho
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from hashlib import sha256
 from typing import Final
 
@@ -22,21 +22,31 @@ _KIND: Final = "steps"
 _MOST_ENTRIES: Final = 32
 
 
+class Digests:
+    """Names expressions by their content, in a way that survives edits to the rest of a protocol."""
+
+    def __init__(self, cells: Sequence[Cell]) -> None:
+        self._cells, self._known = list(_names(cells)), dict[Expr, str]()
+
+    def of(self, root: Expr) -> str:
+        for node in walk([root], _known=self._known) if root not in self._known else ():
+            value = self._cells[node.value] if node.op is Op.READ else node.value
+            parts = (node.op.value, node.sort, value, [self._known[arg] for arg in node.args])
+            self._known[node] = sha256(repr(parts).encode()).hexdigest()[:32]
+        return self._known[root]
+
+    def of_step(self, guard: Expr, updates: Mapping[int, Expr]) -> list[str]:
+        return [self.of(guard), *sorted(repr((self._cells[cell], self.of(value))) for cell, value in updates.items())]
+
+
 class StepCache:
     """Asks the pool only what no entry says. Each step has a file, and each entry a line of its claims' digests."""
 
     def __init__(self, cache: Cache, problem: Problem, pool: StepPool) -> None:
-        cells, digests = list(_names(problem.cells)), dict[Expr, str]()
-        for node in walk(problem.expressions()):
-            value = cells[node.value] if node.op is Op.READ else node.value
-            parts = (node.op.value, node.sort, value, [digests[arg] for arg in node.args])
-            digests[node] = sha256(repr(parts).encode()).hexdigest()[:32]
-        prover = (code_hash(__name__), version_of("python-sat"), str(problem.budget))
-        self._cache, self._pool, self._keys = cache, pool, dict[int, str]()
-        for step, (guard, updates) in problem.steps.items():
-            assigned = sorted(repr((cells[cell], digests[value])) for cell, value in updates.items())
-            self._keys[step] = key_of(*prover, digests[problem.known], digests[guard], *assigned)
-        self._claims = {DOMAINS: "domains"} | {index: digests[each] for index, each in enumerate(problem.claims)}
+        prover, digest = (code_hash(__name__), version_of("python-sat"), str(problem.budget)), Digests(problem.cells)
+        self._cache, self._pool, known = cache, pool, digest.of(problem.known)
+        self._keys = {step: key_of(*prover, known, *digest.of_step(*each)) for step, each in problem.steps.items()}
+        self._claims = {DOMAINS: "domains"} | {index: digest.of(each) for index, each in enumerate(problem.claims)}
         self._entries = {step: self._loaded(step) for step in problem.steps}
         self._left: dict[tuple[int, ...], dict[int, list[int]]] = {}
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Container, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import asdict, replace
 from functools import cache, lru_cache, partial
@@ -123,9 +123,12 @@ def marked(model: Model, *roles: Role) -> list[PredicateFunction]:
     return list(in_order(found, "" if Role.LEMMA in roles else PROPERTY_ORDER).values())
 
 
-def stage(model: Model) -> Protocol:
+def stage(model: Model, *, _only: Container[str] | None = None) -> Protocol:
+    """With `_only`, a shipped model has just these steps."""
     for finish in model.deferred:
         finish()
+    if _only is not None:
+        return _protocol_of(model, _only)
     staged = _protocol_of(model)
     staged = _protocol_of(model) if record_own_commits(model, staged) else staged
     bounds = model.bounds  # staging skips the rest of an action that the bounds rule out
@@ -134,7 +137,7 @@ def stage(model: Model) -> Protocol:
     return staged
 
 
-def _protocol_of(model: Model) -> Protocol:
+def _protocol_of(model: Model, only: Container[str] | None = None) -> Protocol:
     lemmas = marked(model, Role.LEMMA)
     reductions = [part for part in model.parts if isinstance(part, Reduction | Structural)]
     staged = protocol(
@@ -152,6 +155,7 @@ def _protocol_of(model: Model) -> Protocol:
         reductions=[*reductions, *model.reduction_lemmas, *(each for each in lemmas if is_custom(each.function))],
         mechanisms=model.rules,
         draws_state=model.rules["lanes"],
+        _only=only,
     )
     actions = (replace(each, possible=False) if each.name in model.optional else each for each in staged.actions)
     records = cache(partial(whereabouts, staged, model.record, model.rules))

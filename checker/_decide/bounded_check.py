@@ -1,46 +1,60 @@
-"""A question, with the evidence and the engines that its methods share."""
+"""The group of goals at fixed bounds, with the evidence and the engines that its methods share."""
 
 from __future__ import annotations
 
 import gc
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import takewhile
 from math import inf
-from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
+from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from tidegauge.checker._account import Account
+from tidegauge.checker._decide.group import Command, Group
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Evidence, Ran, Reached, best_trace, judged
 from tidegauge.checker.cache import code_hash, key_of
 from tidegauge.checker.exercise import with_situations
 from tidegauge.checker.limits import resident_memory
 from tidegauge.checker.observer import Clock
-from tidegauge.checker.options import QUICK, Options
+from tidegauge.checker.options import AUTO, QUICK, Options
 from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome
 from tidegauge.checker.search import Prepared, compiled, confirmed, symmetry_report
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import MOST_BITS
 from tidegauge.checker.trace import Trace
-from tidegauge.checker.verdict import Verdict
+from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
+    from tidegauge.checker._decide.recovery import RecoveryCheck
     from tidegauge.checker.prove.certificate import SymmetryCertificate
 
 _Shared = TypeVar("_Shared")
-#: It yields nothing where it does not apply, and raises `LimitReached`.
-Method: TypeAlias = "Callable[[Inquiry], Iterable[Evidence]]"
 
 
 def fits_a_search(protocol: Protocol) -> bool:
     return sum(cell.domain.bits for cell in protocol.cells) <= MOST_BITS
 
 
+@dataclass(frozen=True)
+class Counted(Evidence):
+    """What a breadth-first search has explored. It has no verdicts, and `levels` are the sizes of its whole levels."""
+
+    counts: Outcome
+    levels: Sequence[int] = ()
+    is_final: bool = False  # else a later search may go further
+    budget: int = 0  # of a short search, which has every property and no reductions
+
+
+class Faulty(Evidence):
+    """A sampled state has a model error."""
+
+
 @dataclass
-class Inquiry:
+class BoundedCheck(Group):
     """`protocol` has the properties and witnesses in question, and `whole` also those that are not selected."""
 
     protocol: Protocol
@@ -50,50 +64,30 @@ class Inquiry:
     clock: Clock
     #: Actions that a complete search need not name as never enabled.
     allowed_idle: Sequence[str] = ()
-    #: Whether a proved invariant must also be exercised, and actions be seen to run.
-    tests_vacuity: bool = True
-    #: Whether only a shortest counterexample is an answer, and whether only induction may show that a goal holds.
-    needs_shortest: bool = False
+    command: Command = field(default_factory=Command)
+    #: Whether only induction may show that a goal holds.
     needs_proof: bool = False
-    #: Whether an action that never runs can fail the command.
-    judges_idle: bool = False
     #: The bounds that can keep a threshold out of reach, if not all.
     limiting: Collection[str] | None = None
-
-    evidence: list[Evidence] = field(default_factory=list, init=False)
+    #: The group that comes later, if a plan may ask it for a stuck state.
+    recovery: RecoveryCheck | None = None
     account: Account = field(default_factory=Account, init=False)
-    #: Whether the last breadth-first search ended only because the model has more states than its budget.
-    is_large: bool = field(default=False, init=False)
-    #: Whether a proof that was expected has failed.
-    is_suspect: bool = field(default=False, init=False)
-    #: The sizes of the whole levels of the last search.
-    levels: Sequence[int] = field(default=(), init=False)
-    #: Whether a sampled state has a model error.
-    has_fault: bool = field(default=False, init=False)
-    #: The counts of the short search, and of the search that ended the inquiry. They have no verdicts.
-    opening: Outcome | None = field(default=None, init=False)
-    searched: Outcome | None = field(default=None, init=False)
-    limit: KeyboardInterrupt | None = field(default=None, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)
 
     @classmethod
-    def of(cls, spec: Spec, options: Options, clock: Clock) -> Inquiry:
+    def of(cls, spec: Spec, options: Options, clock: Clock, command: Command | None = None) -> BoundedCheck:
         with clock.phase("staging"):
-            whole = spec.window().full_protocol()
-            return cls(whole.selecting(spec.invariants, spec.reachable), whole, spec, options, clock)
+            whole, command = spec.window().full_protocol(), command or Command()
+            idle = () if command.judges_idle else spec.never_enabled
+            return cls(whole.selecting(spec.invariants, spec.reachable), whole, spec, options, clock, idle, command)
 
-    def pursue(self, plan: Iterable[Method]) -> Inquiry:
-        """Run the methods in turn. A limit or Ctrl-C ends that, and leaves the evidence so far."""
-        try:
-            for method in plan:
-                if self.limit or self.searched or (self.options.method == QUICK and self.refuted):
-                    break
-                for each in method(self):
-                    each.require_for(self.scope)
-                    self.evidence.append(each)
-        except KeyboardInterrupt as interruption:
-            self.limit = interruption
-        return self
+    def add(self, found: Evidence) -> None:
+        found.require_for(self.scope)
+        super().add(found)
+
+    @property
+    def is_over(self) -> bool:
+        return bool(self.searched or (self.is_quick and self.refuted) or self.is_stuck)
 
     # The question
 
@@ -102,8 +96,8 @@ class Inquiry:
         return Scope.of(self.protocol, self.spec)
 
     @cached_property
-    def watched(self) -> Protocol:
-        """With the situations that exercise the invariants as further witnesses."""
+    def with_coverage_goals(self) -> Protocol:
+        """The protocol with the situations that exercise the invariants as further witnesses."""
         return with_situations(self.protocol, self.options.resume)
 
     @property
@@ -115,9 +109,23 @@ class Inquiry:
         return {name for name, each in self.spec.expect.items() if each.steps is not None} if self.spec else set()
 
     @property
-    def is_shipped(self) -> bool:
-        """Whether the project's gate checks this very question, so that it needs no exploratory methods."""
-        return bool(self.spec and self.spec.section and self.spec.expect) and not self.needs_proof
+    def expects_proof(self) -> bool:
+        """Whether the spec expects every invariant to hold, there are lemmas, and nothing else needs a search."""
+        is_expected = self.spec and all(name in self.spec.expect for name in self.spec.invariants)
+        is_searched = self.expected_violated or self.sought or self.protocol.progress
+        return bool(is_expected and not is_searched and self.provable and self.whole.lemma_sources)
+
+    @property
+    def is_quick(self) -> bool:
+        return self.options.method == QUICK
+
+    @property
+    def needs_shortest(self) -> bool:
+        return self.options.method == AUTO and self.command.compares_lengths
+
+    @property
+    def has_code(self) -> bool:
+        return bool(self.spec and self.spec.code)
 
     @property
     def size(self) -> int:
@@ -130,6 +138,35 @@ class Inquiry:
         return not self.needs_proof or fits_a_search(self.protocol)
 
     # What is known
+
+    @property
+    def counted(self) -> list[Counted]:
+        """The latest first."""
+        return [each for each in reversed(self.evidence) if isinstance(each, Counted)]
+
+    @property
+    def searched(self) -> Outcome | None:
+        """The counts of the search that has ended the plan."""
+        return next((each.counts for each in self.counted if each.is_final), None)
+
+    @property
+    def short_search(self) -> Counted | None:
+        return next((each for each in self.counted if each.budget), None)
+
+    @property
+    def is_large(self) -> bool:
+        """Whether the short search ended only because the model has more states than its whole budget."""
+        found = self.short_search
+        is_cut = found is not None and found.counts.explored.stopped is Stopped.MAX_STATES
+        return is_cut and found is not None and found.budget <= (self.options.max_states or found.budget)
+
+    @property
+    def has_fault(self) -> bool:
+        return any(isinstance(each, Faulty) for each in self.evidence)
+
+    @property
+    def is_stuck(self) -> bool:
+        return bool(self.recovery and self.recovery.is_refuted)
 
     def verdict(self, goal: Predicate) -> InvariantOutcome:
         return judged(self.scope, goal, self.evidence)
@@ -158,9 +195,9 @@ class Inquiry:
     @property
     def refutable(self) -> list[Predicate]:
         """Those for which any counterexample is of use. An expected length calls for a shortest one."""
-        if self.refuted and (self.options.fail_fast or self.options.method == QUICK):
+        if self.refuted and (self.options.fail_fast or self.is_quick):
             return []
-        return self.undecided if self.options.method == QUICK else self.provable
+        return self.undecided if self.is_quick else self.provable
 
     @property
     def unreached(self) -> list[Predicate]:
@@ -170,11 +207,11 @@ class Inquiry:
         situations = {
             situation.expr
             for each in self.protocol.invariants
-            if self.tests_vacuity and each.name not in unproved
+            if self.command.tests_vacuity and each.name not in unproved
             for situation in takewhile(lambda one: one.expr is not FALSE, each.situations)
         }
         own = self.protocol.witness_names
-        wanted = (each for each in self.watched.witnesses if each.name in own or each.expr in situations)
+        wanted = (each for each in self.with_coverage_goals.witnesses if each.name in own or each.expr in situations)
         return [each for each in wanted if not self.trace_to(each)]
 
     @property
@@ -195,12 +232,12 @@ class Inquiry:
 
     def key(self, module: str, *limits: object) -> str:
         asked = (*limits, self.options.depth, self.options.symmetry)
-        return key_of(code_hash(module), module, self.watched.content_hash, str(asked))
+        return key_of(code_hash(module), module, self.with_coverage_goals.content_hash, str(asked))
 
     def note(self, **changes: Any) -> None:
         self.account = replace(self.account, **changes)
 
-    def shared(self, make: Callable[[Inquiry], _Shared]) -> _Shared:
+    def shared(self, make: Callable[[BoundedCheck], _Shared]) -> _Shared:
         """Made on first use, so that a later method continues where an earlier one paused."""
         if make not in self._shared:
             self._shared[make] = make(self)
@@ -216,9 +253,9 @@ class Inquiry:
 
     @cached_property
     def symmetry(self) -> SymmetryCertificate | None:
-        report = symmetry_report(replace(self.watched, progress=()), self.options, self.clock)
+        report = symmetry_report(replace(self.with_coverage_goals, progress=()), self.options, self.clock)
         return report.certificate if report else None
 
     @cached_property
     def prepared(self) -> Prepared:
-        return compiled(replace(self.watched, progress=()), self.symmetry, self.options, self.clock)
+        return compiled(replace(self.with_coverage_goals, progress=()), self.symmetry, self.options, self.clock)

@@ -1,0 +1,77 @@
+"""A second worker, which starts on what a check asks last. It saves time, and changes nothing else."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, redirect_stderr, suppress
+from dataclasses import replace
+from io import StringIO
+from math import inf
+from pathlib import Path
+from typing import TypeAlias
+
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in
+from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, AllSizesCheck
+from tidegauge.checker._internal.cgroup import has_room_for_workers
+from tidegauge.checker._recovery.certificate import Unproved
+from tidegauge.checker.limits import want_time
+from tidegauge.checker.observer import Stoppable
+from tidegauge.checker.options import Options
+from tidegauge.checker.outcome import InvariantOutcome
+from tidegauge.checker.processes import Team, processes_for
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model._internal.seen import READ, files_read
+from tidegauge.model.errors import TidegaugeError
+
+_Result: TypeAlias = tuple[InvariantOutcome | Unproved | None, set[tuple[Path, bytes]]]
+
+
+@contextmanager
+def background_worker(
+    work: Callable[[Spec, Options], object], spec: Spec, options: Options, helps: bool
+) -> Iterator[Team]:
+    """Starts the work, unless it would have to share scarce memory."""
+    team, helps = Team(work, inf), helps and spec._is_hopeful and not options.memory_limit
+    try:
+        if helps and processes_for(options.workers) > 1 and has_room_for_workers():
+            team.begin(0, (spec, replace(options, workers=1)))
+        yield team
+    finally:
+        team.kill()
+
+
+def warm_cache(spec: Spec, options: Options) -> None:
+    """Makes the audit and the search for a stuck state. The first process reports any error."""
+    from tidegauge.checker._decide.sizes.proof import attempt_at
+    from tidegauge.checker.prove._all_sizes.solver import Context
+
+    check = AllSizesCheck(spec, spec.invariants, options, clock := options.clock(Stoppable()), plans.CHECK)
+    with suppress(Exception), redirect_stderr(StringIO()):
+        attempt_at(check.at(SMALL), check.lifted, options, clock, Context())
+        stall_in(spec, options, clock)
+
+
+def prove_recovery(spec: Spec, options: Options) -> _Result:
+    """Also gives the files that it read. A trace, an error or a warning is left for the first process to find again."""
+    with suppress(TidegaugeError), files_read() as files, redirect_stderr(StringIO()):
+        try:
+            check = RecoveryCheck(spec, options, options.clock(Stoppable()))
+            found = check.run_plan(plans.recovery(check)).result()
+        except Unproved as failure:
+            return failure, files
+        return (found if found.verdict is Verdict.HOLDS else None), files
+    return None, set()
+
+
+def proof_from(team: Team) -> InvariantOutcome | None:
+    """Waits for `prove_recovery`, and raises its `Unproved`."""
+    result: _Result = None, set()
+    while team.busy:
+        want_time()
+        result = next((each.value for _, each in team.finished()), None) or result
+    READ.get(set()).update(result[1])  # a gate keeps its result only while these are unchanged
+    if isinstance(result[0], Unproved):
+        raise result[0]
+    return result[0]

@@ -1,0 +1,151 @@
+"""The group of invariants for all sizes, with the evidence of its checks at chosen bounds."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, Final, TypeAlias
+
+from tidegauge.checker._decide.bounded_check import BoundedCheck
+from tidegauge.checker._decide.group import Command, Group, Plan
+from tidegauge.checker._decide.replayer import Replayer
+from tidegauge.checker._decide.sizes.liveness import LIMITS, LivenessCheck, resized
+from tidegauge.checker._evidence.scope import Scope
+from tidegauge.checker._evidence.verdict import Evidence, judged
+from tidegauge.checker.limits import LimitReached
+from tidegauge.checker.observer import Clock
+from tidegauge.checker.options import AUTO, QUICK, Options
+from tidegauge.checker.outcome import InvariantOutcome
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import scope_text
+from tidegauge.checker.spec._internal.symbolic import kept_counts, lifted_bounds, symbolic_form
+from tidegauge.checker.spec.proof import SIZES
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.text import agreeing, listed
+from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model.errors import ModelError
+
+if TYPE_CHECKING:
+    from tidegauge.checker._decide.recovery import RecoveryCheck
+
+BoundedPlan: TypeAlias = Callable[[BoundedCheck], Plan]
+MOST_RECORDS: Final = 9
+#: Where the two stagings are compared, and lemmas and premises selected. Too small a size costs a proof, no more.
+SMALL: Final = {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2}
+
+
+def with_fewest_replicas(spec: Spec) -> Spec:
+    bounds = spec.all_bounds()
+    return spec._resized({"replicas": min(bounds["replicas"], max(2, bounds.get("min_insync", 0)))})
+
+
+@dataclass
+class AllSizesCheck(Group):
+    """It is about the invariants in `safety`. The spec's other properties are the group `live`."""
+
+    spec: Spec
+    safety: Sequence[str]
+    options: Options
+    clock: Clock
+    command: Command
+    recovery: RecoveryCheck | None = None
+    checks: list[BoundedCheck] = field(default_factory=list, init=False)  # those whose evidence it has
+    grown: set[int] = field(default_factory=set, init=False)  # numbers of replicas with which the bounds were raised
+    obstacle: str = field(default="No counterexample was found, and the induction for all sizes fails.", init=False)
+
+    @cached_property
+    def live(self) -> LivenessCheck:
+        names = [name for name in self.spec.invariants if name not in self.safety]
+        return LivenessCheck(self.spec, names, self.options, self.clock)
+
+    @property
+    def is_over(self) -> bool:
+        is_live = not self.live.outcome or self.live.outcome.verdict is not Verdict.VIOLATED
+        return self.is_refuted or not is_live or bool(self.recovery and self.recovery.is_refuted)
+
+    @property
+    def last(self) -> BoundedCheck | None:
+        return self.checks[-1] if self.checks else None
+
+    @property
+    def small(self) -> BoundedCheck | None:
+        """The check with which the proof begins."""
+        return next((each for each in self.checks if each.options.method == AUTO), None)
+
+    @cached_property
+    def lifted(self) -> tuple[str, ...]:
+        return lifted_bounds(self.spec, kept_counts(self.spec))
+
+    @cached_property
+    def largest_number(self) -> int:
+        """Of those that meet an offset or an epoch in an action. Code without a symbolic form may have any."""
+        with suppress(ModelError), self.clock.phase("staging"), prints_aside():
+            form, _ = symbolic_form(with_fewest_replicas(self.spec), {*self.spec.all_bounds()} - {*SIZES})
+            return max(each.largest[0] for each in form.actions())
+        return MOST_RECORDS
+
+    @property
+    def verdicts(self) -> list[InvariantOutcome]:
+        if self.last is None:
+            return [InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in self.safety]
+        scope = Scope.of_any(self.lifted, self.spec)
+        return [judged(scope, each, self.evidence) for each in self.last.protocol.invariants]
+
+    @property
+    def is_refuted(self) -> bool:
+        return any(each.trace for each in self.verdicts)
+
+    @property
+    def is_open(self) -> bool:
+        return not self.is_refuted and any(each.verdict is Verdict.INCONCLUSIVE for each in self.verdicts)
+
+    def covered(self) -> str:
+        """What is known within bounds."""
+        names: dict[str, list[str]] = {}
+        for each in (each for each in self.verdicts if each._bounds):
+            names.setdefault(scope_text(each._bounds), []).append(each.name)
+        how = ", by learned lemmas" * bool(self.last and self.last.account.learned)
+        return " ".join(f"{listed(some)} {agreeing(len(some), 'are')} proved {at}{how}." for at, some in names.items())
+
+    # For methods
+
+    def at(self, bounds: Mapping[str, int]) -> Spec:
+        return resized(self.spec, {name: bounds[name] for name in self.lifted}, self.safety)
+
+    def bounded(self, spec: Spec, method: str = QUICK, **options: Any) -> BoundedCheck:
+        command = replace(self.command, compares_lengths=False, has_searched=False)
+        check = BoundedCheck.of(spec, replace(self.options, method=method, **options), self.clock, command)
+        return replace(check, limiting={*spec.all_bounds()} - {*self.lifted})
+
+    def small_check(self, states: int, tests_vacuity: bool = True) -> BoundedCheck:
+        check = self.bounded(self.at(SMALL), AUTO, max_states=self.options.max_states or states, reductions=False)
+        return check if tests_vacuity else replace(check, command=replace(check.command, tests_vacuity=False))
+
+    def run_bounded(self, check: BoundedCheck, plan: BoundedPlan) -> Iterator[Evidence]:
+        self.checks.append(check.run_plan(plan(check)))
+        yield from check.evidence
+        self._pass_on_end(check)
+
+    def from_fewest_replicas(self, spec: Spec, plan: BoundedPlan, method: str = QUICK) -> Iterator[Evidence]:
+        """Runs a search that is far cheaper, and counts only if its traces replay with all replicas."""
+        few = self.bounded(replace(with_fewest_replicas(spec), reachable=()), method, reductions=False)
+        if traces := list(filter(None, map(few.trace_to, few.run_plan(plan(few)).refuted))):
+            whole = self.bounded(spec)
+            lifted = filter(None, map(Replayer(whole.protocol).lifted, traces))
+            whole.account = few.account
+            yield from self.run_bounded(whole, lambda _: [(whole.reached(each, QUICK) for each in lifted)])
+        self._pass_on_end(few)
+
+    def _pass_on_end(self, check: BoundedCheck) -> None:
+        """Raise the limit or the model error that has ended it."""
+        if check.limit:
+            raise check.limit
+        if (counts := check.searched) and counts.fault and not check.refuted:
+            raise self.spec.rephrase(counts.fault)
+        if counts and counts.explored.stopped and counts.explored.stopped in LIMITS:
+            raise LimitReached(counts.explored.stopped)
+        if check.has_fault and not check.refuted:
+            self.obstacle = f"A reachable step leaves its domain {scope_text(check.scope.bounds)}."
+            raise LimitReached(Stopped.SOME_SIZES)

@@ -1,0 +1,120 @@
+"""After an edit, `check` asks the cheapest question first, whichever property it is about."""
+
+import shutil
+from collections import Counter
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from machine_edits import COMMIT_BELOW_MIN_ISR, FLAG, NEXT, SMALL, after, project
+from source_tree import ROOT
+
+from tidegauge.checker._account import LAST
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._recovery.engine import Engine
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.verdict import Verdict
+from tidegauge.model.language import staging
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+STALLS = ("own.truncating = not cut.finished", "own.truncating = True")
+COMMENT = ("# Failures", "# Faults")
+HOLDS, VIOLATED, OPEN = Verdict.HOLDS, Verdict.VIOLATED, Verdict.INCONCLUSIVE
+
+
+@pytest.fixture(autouse=True)
+def _own_results(tmp_path, monkeypatch):
+    """Machine code and proofs are shared, but the last counterexample is this test's."""
+    monkeypatch.setattr("tidegauge.checker._decide.last_counterexample.code_hash", lambda _: str(tmp_path))
+
+
+def checked(*edits, spec=SMALL, command=plans.CHECK, **options):
+    shutil.rmtree("mine", ignore_errors=True)
+    project(*edits, spec=spec)
+    return decided(load_spec("mine/machine.py"), replace(DEFAULTS, **options), SILENT, command)
+
+
+def verdicts(outcome):
+    return [each.verdict for each in outcome.invariants]
+
+
+def test_the_last_counterexample_is_replayed_after_an_edit_and_only_then():
+    first = checked(*COMMIT_BELOW_MIN_ISR)
+    assert checked(*COMMIT_BELOW_MIN_ISR)._account.replayed == first._account.replayed != LAST
+    for _ in "the edit", "a second check of it":
+        again = checked(*COMMIT_BELOW_MIN_ISR, *COMMENT)
+        assert (again._account.replayed, again.invariants[0].steps) == (LAST, first.invariants[0].steps)
+        assert again._is_sampled("Durability")
+        assert not {"compiling", "searching", "proving"} & again.phases.keys()
+
+
+@pytest.mark.parametrize("how", [{"cache": False}, {"command": plans.GATE}, {"depth": 3}])
+def test_other_questions_do_not_replay_it(how):
+    checked(*COMMIT_BELOW_MIN_ISR)
+    assert checked(*COMMIT_BELOW_MIN_ISR, *COMMENT, spec=f"progress = []\n{SMALL}", **how)._account.replayed != LAST
+
+
+def test_it_must_fit_the_bounds_and_the_edit():
+    safety = f"progress = []\n{SMALL}"
+    checked(*COMMIT_BELOW_MIN_ISR, spec=safety)
+    assert verdicts(checked(spec=safety)) == [HOLDS, HOLDS]
+    calm = safety.replace("epochs = 3, crashes = 1, losses = 1", "epochs = 1, crashes = 0, losses = 0")
+    assert VIOLATED not in verdicts(checked(*COMMIT_BELOW_MIN_ISR, spec=calm))
+
+
+@pytest.mark.slow
+def test_the_last_stall_is_decided_anew():
+    assert verdicts(checked(*STALLS)) == [HOLDS, HOLDS, VIOLATED]
+    again = checked(*STALLS, *COMMENT)
+    assert (verdicts(again), again._account.replayed) == ([OPEN, OPEN, VIOLATED], LAST)
+    assert verdicts(checked()) == [HOLDS] * 3  # the same steps can be taken
+
+
+@pytest.mark.slow
+def test_a_policy_replays_its_last_counterexample_too():
+    Path("own.toml").write_text(
+        'extends = "strong/policy-kip-279"\nmethod = "all-sizes"\nfeatures.truncation = "own.py"'
+    )
+    text = (ROOT / "tests/data/policies/at_most_two.py").read_text()
+    found = []
+    for comment in ("", "# edited"):
+        Path("own.py").write_text(f"{text}\n{comment}\n")
+        found.append(decided(load_spec("own.toml"), DEFAULTS, SILENT, plans.CHECK))
+    assert [(each.verdict, each._account.replayed == LAST) for each in found] == [(VIOLATED, False), (VIOLATED, True)]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("command", "expected"), [(plans.CHECK, OPEN), (plans.EXACT, HOLDS)])
+def test_a_stall_ends_only_check_before_lemmas_are_learned(command, expected):
+    never_ready = (*FLAG, *after("own.truncating = not cut.finished", "own.flag = len(own.log) > 5"))
+    joins = ("max(own.high_watermark, own.epoch_start)", "own.high_watermark, own.flag")
+    outcome = checked(*never_ready, *joins, spec=SMALL.replace("replicas = 2", "replicas = 3"), command=command)
+    assert (outcome.invariants[0].verdict, outcome.invariants[-1].verdict) == (expected, VIOLATED)
+    assert ("learning lemmas" in outcome.phases) <= (expected is HOLDS)
+
+
+@pytest.mark.slow
+def test_no_plan_is_sought_if_none_could_be_accepted(monkeypatch):
+    monkeypatch.delattr(Engine, "sketch")
+    marks = f"pass{NEXT}if state.next_epoch == epochs: own.flag = True"
+    outcome = checked(*FLAG, *after("state.requests[epoch].isr = set()", marks))
+    assert verdicts(outcome) == [HOLDS, HOLDS, OPEN]
+    assert "become_leader" in outcome.reasons[0].text
+
+
+@pytest.mark.slow
+def test_a_right_edit_stages_each_protocol_once_and_compiles_no_search(monkeypatch):
+    def counted(stage, actions):
+        stage_actions(stage, actions)
+        where = {each.place.file for each in stage.staged.actions}
+        staged.update([(*sorted(where), stage.record)] * bool(where))
+
+    staged, stage_actions = Counter(), staging._stage_actions
+    monkeypatch.setattr(staging, "_stage_actions", counted)
+    monkeypatch.delattr("tidegauge.checker._decide.bounded_check.compiled")
+    assert verdicts(checked("max(own.high_watermark, own.epoch_start)", "len(own.log)", spec="")) == [HOLDS] * 3
+    assert max(staged.values()) == 1
