@@ -75,6 +75,8 @@ def bounded(check: BoundedCheck) -> Plan:
     if check.is_quick or not check.command.has_searched:
         yield from cheap_answers(check)
     check.stages.next(not check.refuted)
+    if (later := check.recovery) and later.may_end_all and not check.provable:  # only a stall can fail it now
+        yield later.interjected(lambda: [later.stored_proof(), later.stuck_state(batches=3)])
     yield actions.actions(check, BRIEFLY)  # sees which actions run; induction may show that the others never do
     yield induction.induction(check)
     if check.is_quick or not check.command.has_searched:

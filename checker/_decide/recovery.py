@@ -167,7 +167,11 @@ class RecoveryCheck(Group):
     def earlier_sketch(self) -> Iterator[Evidence]:
         """Checks it only where a run without the store would give the same verdict."""
         earlier = recall(self.options.kept(), self._lasting_key, Sketch)
-        if earlier and self._engine.has_qualifying and not self._refusal:
+        if (
+            earlier
+            and self._engine.has_qualifying
+            and not (restored(self.roomy, earlier.lemmas).lemmas and self._refusal)
+        ):
             with suppress(Unproved):
                 yield self._proof(replace(earlier, has_qualifying=True))
 
