@@ -20,7 +20,8 @@ ALTERS = "change_isr(state, state.replicas[leader].proposal.isr)"
 SHRINKS = f"shrinks = bool(state.quorum.isr - state.replicas[leader].proposal.isr); {ALTERS}{NEXT}if shrinks: "
 EPOCH_ON_SHRINK = (ALTERS, f"{SHRINKS}announce_leader(state, leader)")
 FENCES = f"require(state.quorum.leader != replica){NEXT}expire_session(state, replica)"
-NOTES = "Messages(note=Record(sender=Replica))"
+MESSAGES = "from tidegauge.model.language import Messages"
+HEARD = ("fenced=Set(Replica),", "fenced=Set(Replica), heard=Set(Replica),")
 CRASH = "lose_power(replica=B, kept=0)"
 WRITE, SHRINK = "write(leader=A)", "propose_shrink(leader=A, follower=B)"
 
@@ -48,6 +49,17 @@ def extra(body, guard="True"):
     return (*LEASE, *FLAG, *new_action(body, guard)), (CRASH, "extra(replica=B)")
 
 
+def extra_with(variable, body, *before):
+    declared = '"quorum": ', f'{variable}, "quorum": ', "from itertools", f"{MESSAGES}\nfrom itertools"
+    return (*declared, *new_action(body, "True")), (*before, CRASH, "extra(replica=B)")
+
+
+def consumes(field):
+    note = f"state.net.note.%s({field}=replica)"
+    body = f"pass{NEXT}if {note % 'count'}: {note % 'discard'}{NEXT}else: {note % 'send'}"
+    return extra_with(f'"net": Messages(note=Record({field}=Replica))', body, "extra(replica=B)")
+
+
 #: The edit, and a run that ends with a step while B is down.
 OF_THE_STOPPED = {
     "guard": extra(RELEASES, "own.leader != replica"),
@@ -55,20 +67,15 @@ OF_THE_STOPPED = {
     "branch": extra("state.quorum.eligible = {replica} if own.flag else state.quorum.isr"),
     "assignment": extra("own.flag = True"),
     "request": extra("own.proposal = record(isr={replica}, stands=True)"),
-    "entry": (
-        ('"quorum": ', '"held": Set(Replica), "quorum": ', *new_action("state.held.add(replica)", "True")),
-        (CRASH, "extra(replica=B)"),
+    "entry": extra_with('"held": Set(Replica)', "state.held.add(replica)"),
+    "message": extra_with('"net": Messages(note=Record(sender=Replica))', "state.net.note.send(sender=replica)"),
+    "inner-entry": extra_with('"held": Map(Epoch, Set(Replica))', "state.held[0].add(replica)"),
+    "unnamed-sender": extra_with(
+        '"net": Messages(note=Record(follower=Replica))', "state.net.note.send(follower=replica)"
     ),
-    "message": (
-        (
-            '"quorum": ',
-            f'"net": {NOTES}, "quorum": ',
-            "from itertools",
-            "from tidegauge.model.language import Messages\nfrom itertools",
-            *new_action("state.net.note.send(sender=replica)", "True"),
-        ),
-        (CRASH, "extra(replica=B)"),
-    ),
+    "receiver": consumes("receiver"),
+    "unnamed-receiver": consumes("follower"),
+    "heard": ((*HEARD, *new_action("state.quorum.heard.add(replica)", "True")), (CRASH, "extra(replica=B)")),
     "edited": ((*FLAG, *after(FENCES, "state.replicas[replica].flag = True")), (CRASH, "fence(replica=B)")),
     "relaxed": (
         ("require(own.up, state.requests", "require(state.requests"),
@@ -87,6 +94,11 @@ OF_OTHERS = {
     "entry-in-an-edit": (
         ('"quorum": ', '"held": Set(Replica), "quorum": ', *after(FENCES, "state.held.add(replica)")),
         (CRASH, "fence(replica=B)"),
+    ),
+    "from-the-stopped": consumes("sender"),
+    "noted-as-fenced": (
+        (*HEARD, *new_action("state.quorum.heard.add(replica)", "replica in state.quorum.fenced")),
+        (CRASH, "fence(replica=B)", "extra(replica=B)"),
     ),
     "restart": (
         (*FLAG, "own.up, own.registration = True,", "own.flag = True; own.up, own.registration = True,"),
@@ -180,8 +192,9 @@ def test_a_handlers_record_is_no_clients_but_a_batch_is():
     assert {step.action for step, _ in goal(spec).clauses[0].writes} == {"write", "write_batch"}
 
 
-def test_an_edited_step_that_fills_the_log_excuses_no_write():
-    spec = machine(*NO_OP, "len(own.isr) >= min_insync, not own.log.is_full", "own.truncating, not own.log.is_full")
+@pytest.mark.parametrize("guard", ["own.truncating", "state.next_record > len(own.log)"], ids=["flag", "counter"])
+def test_an_edited_step_that_fills_the_log_excuses_no_write(guard):
+    spec = machine(*NO_OP, "len(own.isr) >= min_insync, not own.log.is_full", f"{guard}, not own.log.is_full")
     protocol = spec.protocol()
     no_op = next(step for step in protocol.steps if step_text(protocol, step) == "fetch_nothing(follower=B, leader=A)")
     full = apply(protocol, no_op, apply(protocol, no_op, protocol.initial[0]))

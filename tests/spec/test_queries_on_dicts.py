@@ -10,6 +10,7 @@ from plain_programs import HEAD, loaded
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.expression import condition
 from tidegauge.model._internal.seen import warned_lines
+from tidegauge.model.errors import UsageError
 from tidegauge.model.language import evaluate
 
 PROTOCOL = """
@@ -60,6 +61,12 @@ def test_a_guarded_query_has_its_plain_meaning(staged, table, query, in_python):
         state = (first, second, at, *(first, second) * 2, *staged.initial[0][7:])
         entries = {key: value for key, value in enumerate((first, second)) if value >= 0}
         assert evaluate(found, state) == in_python(entries, None if at < 0 else at), state
+
+
+@pytest.mark.parametrize("view", ["state.d.keys()", "state.d.values()", "[k for k in state.d]"])
+def test_in_is_refused_where_it_would_find_absent_keys(staged, view):
+    with pytest.raises(UsageError):
+        condition(f"0 in {view}", {}, staged, "--never")
 
 
 @pytest.mark.parametrize("name", ["kraft/kip-966", "examples/replication"])

@@ -25,6 +25,7 @@ TWICE = {
     "thrice": (ONE * 3, [1, 2]),
     "marked": (f"@action\n{ONE}@action\n{ONE}", [2]),
     "called-late": (f"{ONE}def g(): f()\n{ONE}", [1]),
+    "in-a-branch": (f"if x:\n    {ONE}{ONE}", [2]),
     "after-its-use": (f"def p():\n    {ONE}    actions = [f]\n    {ONE}    return actions", [4]),
     "each-used": (f"def p():\n    {ONE}    on(f)\n    {ONE}    on(f)", []),
     "wrapped": (f"{ONE}def f(usual=f): pass", []),

@@ -18,6 +18,7 @@ from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
 from tidegauge.model.kafka._staging.build import assemble, marked, stage
 from tidegauge.model.kafka._staging.whereabouts import whereabouts
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language._internal.twins import moved
 from tidegauge.model.language.evaluate import step_text
@@ -107,7 +108,8 @@ def _assumptions(pair: Pair, usual: str) -> str:
         left = {effect.get(cell.path.names, cell.read()) for effect in own or (each for _, each in crashes)}
         return len(left) > 1 or not all(each.is_constant for each in left)
 
-    kept = listed([*dict.fromkeys(cell.path._variable for cell in pair.added if survives(cell))])
+    stored = (cell for cell in pair.added if cell.path.names[0] not in networks(copy.variables))
+    kept = listed([*dict.fromkeys(cell.path._variable for cell in stored if survives(cell))])
     return ", and that ".join(filter(None, (usual, kept and f"a crash keeps {kept}")))
 
 

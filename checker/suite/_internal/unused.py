@@ -98,12 +98,15 @@ def _variables(spec: Spec) -> Iterator[tuple[Finding, bool]]:
 def _lost(tree: ast.Module) -> Iterator[tuple[ast.FunctionDef, Kind, str]]:
     """Functions that nothing can call, each with the reason. Two of one name both count only if each is put to use."""
     for scope in (each for each in ast.walk(tree) if isinstance(each, ast.Module | ast.FunctionDef)):
-        functions = [each for each in scope.body if isinstance(each, ast.FunctionDef)]
+        parts = ((*each.body, *each.orelse) if isinstance(each, ast.If) else (each,) for each in scope.body)
+        functions = [each for part in parts for each in part if isinstance(each, ast.FunctionDef)]
         late = {node for each in functions for part in each.body for node in ast.walk(part)}
         reads, is_inner = [each for each in ast.walk(scope) if isinstance(each, ast.Name)], scope is not tree
         for one in (e for e in functions if e.name != "_" and "overload" not in map(ast.unparse, e.decorator_list)):
             uses = {each for each in reads if each.id == one.name}
-            again = next((each for each in functions if each.name == one.name and each.lineno > one.lineno), None)
+            again = next(
+                (e for e in functions if e.name == one.name and e.lineno > one.lineno and e in scope.body), None
+            )
             early = {each for each in uses - late if again and one.lineno < each.lineno <= again.lineno}
             if again and (not early or (is_inner and early == uses)):
                 dropped, other = (again, one) if early else (one, again)

@@ -158,7 +158,7 @@ class _Partition:
         accepted = (
             ex.conjunction((enabled, self.grows_leader(step)))
             for step in self.writes
-            for enabled in (step.enabled, self.at_bound(step) if self.fills_log else ex.FALSE)
+            for enabled in (step.enabled, self.at_bound(step, self.twin(step)) if self.fills_log else ex.FALSE)
         )
         fits = _is_below_bound(self.state.next_record) & self.of_leader(lambda own: ~own.log.is_full)
         return implies(fits | self.fills_log, Truth(Formula(Shape.STEPS, ex.disjunction(accepted))))
@@ -257,16 +257,15 @@ class _Partition:
     def record_fits(self) -> Truth:
         return _is_below_bound(self.state.next_record) & all_of(~own.log.is_full for own in self.replicas.values())
 
-    def at_bound(self, step: Step) -> Expr:
-        """The step is disabled, but only by conditions on something that is used up."""
+    def at_bound(self, step: Step, twin: Step | None = None) -> Expr:
+        """The step is disabled, but only by conditions on something that is used up, which any `twin` has too."""
         used_up = {self.state.next_epoch.expr: _runs_out(step, self.state.next_epoch)}
         if self.may_write(step):
             sizes = self.state.next_record, *(own.log.length for own in self.replicas.values())
             used_up |= {each.expr: _runs_out(step, each) for each in sizes}
         parts = step.enabled.args if step.enabled.op is ex.Op.AND else (step.enabled,)
-        lifted = ex.conjunction(
-            ex.disjunction((part, *filter(None, map(used_up.get, ex.walk([part]))))) for part in parts
-        )
+        bounds = {part: ex.walk([part]) for part in parts if not twin or part in ex.walk([twin.enabled])}
+        lifted = ex.conjunction(ex.disjunction((e, *filter(None, map(used_up.get, bounds.get(e, ()))))) for e in parts)
         return ex.FALSE if lifted is step.enabled else ex.conjunction((lifted, ex.negate(step.enabled)))
 
     def room(self) -> tuple[Truth, dict[str, int]]:

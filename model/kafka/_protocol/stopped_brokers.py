@@ -6,7 +6,7 @@ from collections.abc import Collection
 from typing import Final
 
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.messages import SENDER, networks
+from tidegauge.model.language._internal.messages import COPIES, RECEIVER, SENDER, networks
 from tidegauge.model.language._internal.step_invariants import substituted
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Cell, Protocol, Step
@@ -17,38 +17,48 @@ _AWAITED: Final = ("isr_response", "answers", "fetched_log")
 
 
 class Broker:
-    """No step names its actor, so it counts as a broker's where it uses the broker's variables, or sends in its name.
-    An entry for it in a variable of the design's own, such as `held[B]`, may be its variable too."""
+    """No step names its actor, so it counts as a broker's where it uses the broker's variables, or sends or consumes a
+    message in its name. In a new action, so does its entry in a variable of the design's own, such as `held[B]`."""
 
     def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
         own = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
         self.up, self.leader = (next(cell for cell in own if own[cell] == each) for each in ("up", "leader"))
-        self._cells, nets = protocol.cells, networks(protocol.variables)
+        self._protocol, self._name, nets = protocol, name, networks(protocol.variables)
         self._own = {cell.number for cell in own if own[cell] not in ("up", *_SENT, *_AWAITED)}
-        self._sent, self._entries = {cell.number for cell in own if own[cell] in _SENT}, set[int]()
+        self._sent, self._inbox = {cell.number for cell in own if own[cell] in _SENT}, set[int]()
+        self._entries, self._noted, self._is_gone = set[int](), set[int](), {self.up.number}
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
-            if variable in nets and (SENDER, name) in zip(nets[variable]._kinds[rest[0]].keys, rest[1:], strict=False):
-                self._sent.add(number)
-            elif variable in added and variable not in nets and name in rest[:1]:
-                self._entries.add(number)
+            if variable in nets:  # an end that has no field of that name may be any other field
+                key = {**dict(zip((kind := nets[variable]._kinds[rest[0]]).keys, rest[1:], strict=False)), **kind.ends}
+                others = [key[each] for each in key if each not in (SENDER, RECEIVER)]
+                for end, cells in ((SENDER, self._sent), (RECEIVER, self._inbox if rest[-1] == COPIES else set())):
+                    cells.update([number] * (name in ([key[end]] if end in key else others)))
+            elif name in rest and (variable in added or f"{variable}.{rest[0]}" in added):
+                (self._noted if variable == "quorum" else self._entries).add(number)
+            self._is_gone.update([number] * ([variable, *rest] == ["quorum", "fenced", name]))
 
     def acts_while_down(self, step: Step, twin: Step | None) -> Expr:
         """Apart from its restart. Where the twin runs too, what that uses does not count: it may be the controller."""
         after = next((each.value for each in step.updates if each.cell == self.up.number), self.up.read())
-        uses = self._uses(step, self._own | self._entries, self._sent)
+        # What the controller notes about a broker may come from it, unless the guard asks whether it is gone.
+        is_heard = self._name in self._protocol.arguments(step).values() and not self._is_gone & {
+            *ex.cells_read(step.enabled)
+        }
+        uses = self._uses(step, self._own | self._entries, self._sent, self._noted if is_heard else ())
         if twin:
             usual = {at for each in twin.expressions() for at in ex.cells_read(each)} | {e.cell for e in twin.updates}
             # Most of the original's guards rely on a crash to reset `leader`, in place of reading `up`.
             as_crashed = substituted(twin.enabled, {self.leader.number: _lowest(self.leader)})
             is_usual = ex.conjunction(each for each in (twin.enabled, as_crashed) if each is not step.enabled)
-            uses = ex.choose(is_usual, self._uses(step, self._own - usual, self._sent - usual), uses)
+            uses = ex.choose(is_usual, self._uses(step, self._own - usual, self._sent - usual, ()), uses)
         return ex.conjunction((ex.negate(self.up.read()), ex.negate(after), uses))
 
-    def _uses(self, step: Step, own: Collection[int], sent: Collection[int]) -> Expr:
+    def _uses(self, step: Step, own: Collection[int], sent: Collection[int], noted: Collection[int]) -> Expr:
         found = _dependence([step.enabled, *(each.value for each in step.updates if each.cell not in own)], own)
-        for cell, value in ((self._cells[e.cell], e.value) for e in step.updates if e.cell in own or e.cell in sent):
-            is_unsent = ex.TRUE if cell.number in own else ex.equal(cell.read(), _lowest(cell))
+        for at, cell, value in ((each.cell, self._protocol.cells[each.cell], each.value) for each in step.updates):
+            is_unsent = ex.equal(cell.read(), _lowest(cell)) if at in sent else ex.truth(at in own or at in noted)
             found.append(ex.conjunction((is_unsent, ex.negate(ex.equal(value, cell.read())))))
+            found.append(ex.less(value, cell.read()) if at in self._inbox else ex.FALSE)
         return ex.disjunction(found)
 
 

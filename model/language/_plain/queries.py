@@ -6,6 +6,7 @@ import ast
 from typing import Any, Final
 
 from tidegauge.model._internal.seen import Caution, warn
+from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.containers import MapValue
 from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language.scalars import none
@@ -21,14 +22,17 @@ def _lacks(key: Any, items: Any) -> Any:
     return not found if isinstance(found := _contains(key, items), bool) else ~found
 
 
-def _whole(items: Any) -> Any:
+def _whole(items: Any, is_searched: bool = False) -> Any:
     """Released queries rely on the absent keys, so a loop only gets a warning."""
-    warn([Caution(at, _ABSENT)] if isinstance(items, MapValue) and items._domain._is_sparse and (at := here()) else ())
+    if isinstance(items, MapValue) and items._domain._is_sparse and (at := here()):
+        if is_searched:
+            raise ModelError("`in` would find absent keys here", where=at, instead="Write k in d, on the Dict itself")
+        warn([Caution(at, _ABSENT)])
     return items
 
 
 #: These are not identifiers, so a query cannot rebind them.
-HOOKS: Final = {"<In>": _contains, "<NotIn>": _lacks, "<whole>": _whole}
+HOOKS: Final = {"<In>": _contains, "<NotIn>": _lacks, "<whole>": _whole, "<refused>": lambda each: _whole(each, True)}
 
 
 class DictUses(ast.NodeTransformer):
@@ -39,6 +43,8 @@ class DictUses(ast.NodeTransformer):
 
         match node := self.generic_visit(node):
             case ast.Compare(left, [ast.In() | ast.NotIn() as relation], [items]):
+                for name in (each for each in ast.walk(items) if isinstance(each, ast.Name) and each.id == "<whole>"):
+                    name.id = "<refused>"
                 return call(type(relation).__name__, left, items)
             case ast.comprehension():
                 node.iter = call("whole", node.iter)
