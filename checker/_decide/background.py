@@ -44,7 +44,7 @@ def background_worker(
 
 def warm_cache(spec: Spec, options: Options) -> None:
     """Makes the audit and the search for a stuck state. The first process reports any error."""
-    from tidegauge.checker._decide.sizes.proof import attempt_at
+    from tidegauge.checker._decide.sizes.attempt import attempt_at
     from tidegauge.checker.prove._all_sizes.solver import Context
 
     check = AllSizesCheck(spec, spec.invariants, options, clock := options.clock(Stoppable()), plans.CHECK)

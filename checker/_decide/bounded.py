@@ -43,7 +43,7 @@ def at_own_bounds(
         check = BoundedCheck.of(spec, with_method(spec, options, command), clock, command)
         if _has_runs(spec, check.protocol) and not (options.method or needing_search(options)):
             return replayed_outcome(check.run_plan([listed_runs(check)]), QUICK)
-        outcome = advised(spec, run_bounded_plan(replace(check, recovery=recovery)))
+        outcome = advised(spec, run_bounded_plan(check, recovery))
     except LimitReached as limit:
         return cut_short(spec.invariants, limit, clock)
     except ModelFault as fault:
@@ -59,7 +59,7 @@ def _has_runs(spec: Spec, protocol: Protocol) -> bool:
     return listed and not (spec.queries or protocol.progress or spec.document.data.get("method") == SEARCH)
 
 
-def run_bounded_plan(check: BoundedCheck) -> Outcome:
+def run_bounded_plan(check: BoundedCheck, recovery: RecoveryCheck | None = None) -> Outcome:
     """Runs it under the method that fits. Raises `UsageError` for options that do not go together."""
     options, protocol, method = check.options, check.protocol, check.options.method or SEARCH
     if method != SEARCH:
@@ -72,8 +72,8 @@ def run_bounded_plan(check: BoundedCheck) -> Outcome:
         method = AUTO
     check = replace(check, options=replace(_for_progress(protocol, options), method=method))
     if method != SEARCH:
-        check.stages = Checklist(check.clock.observer, *_STAGES, *[RECOVERABILITY] * bool(check.recovery))
-    check.run_plan(plans.bounded(check))
+        check.stages = Checklist(check.clock.observer, *_STAGES, *[RECOVERABILITY] * bool(recovery))
+    check.run_plan(plans.bounded(check, recovery))
     if method == SEARCH and check.limit and not isinstance(check.limit, LimitReached):
         raise check.limit  # Ctrl-C before there was anything to report
     return outcome_of(check, method)

@@ -11,7 +11,7 @@ from math import inf
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from tidegauge.checker._account import Account
-from tidegauge.checker._decide.group import Command, Group
+from tidegauge.checker._decide.group import Command, Group, Moot
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Evidence, Ran, Reached, best_trace, judged
 from tidegauge.checker.cache import code_hash, key_of
@@ -29,7 +29,6 @@ from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker._decide.recovery import RecoveryCheck
     from tidegauge.checker.prove.certificate import SymmetryCertificate
 
 _Shared = TypeVar("_Shared")
@@ -69,8 +68,6 @@ class BoundedCheck(Group):
     needs_proof: bool = False
     #: The bounds that can keep a threshold out of reach, if not all.
     limiting: Collection[str] | None = None
-    #: The group that comes later, if a plan may ask it for a stuck state.
-    recovery: RecoveryCheck | None = None
     account: Account = field(default_factory=Account, init=False)
     _shared: dict[object, Any] = field(default_factory=dict, init=False)
 
@@ -82,12 +79,13 @@ class BoundedCheck(Group):
             return cls(whole.selecting(spec.invariants, spec.reachable), whole, spec, options, clock, idle, command)
 
     def add(self, found: Evidence) -> None:
-        found.require_for(self.scope)
+        if not isinstance(found, Moot):
+            found.require_for(self.scope)
         super().add(found)
 
     @property
     def is_over(self) -> bool:
-        return bool(self.searched or (self.is_quick and self.refuted) or self.is_stuck)
+        return bool(self.searched or (self.is_quick and self.refuted))
 
     # The question
 
@@ -163,10 +161,6 @@ class BoundedCheck(Group):
     @property
     def has_fault(self) -> bool:
         return any(isinstance(each, Faulty) for each in self.evidence)
-
-    @property
-    def is_stuck(self) -> bool:
-        return bool(self.recovery and self.recovery.is_refuted)
 
     def verdict(self, goal: Predicate) -> InvariantOutcome:
         return judged(self.scope, goal, self.evidence)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from typing import Self, TypeAlias
 
 from tidegauge.checker._decide.checklist import Checklist
+from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Evidence
 
 #: Each item is the call of a method, which does its work only when it is iterated, and may raise `LimitReached`.
@@ -25,6 +26,10 @@ class Command:
     replays_last: bool = False  # whether to try the project's last counterexample first
 
 
+class Moot(Evidence):
+    """Another group has a counterexample, so this one's goals may stay open."""
+
+
 @dataclass
 class Group:
     """Goals that share a scope and a plan. Methods only yield evidence, and plans read it to choose the next."""
@@ -34,8 +39,16 @@ class Group:
     stages: Checklist = field(default_factory=Checklist, init=False)
 
     @property
+    def is_refuted(self) -> bool:
+        raise NotImplementedError
+
+    @property
     def is_over(self) -> bool:
-        return False
+        return self.is_refuted
+
+    @property
+    def is_moot(self) -> bool:
+        return any(isinstance(each, Moot) for each in self.evidence)
 
     def add(self, found: Evidence) -> None:
         self.evidence.append(found)
@@ -44,7 +57,7 @@ class Group:
         """Runs the methods in turn, until the group is over. A limit or Ctrl-C ends that, and leaves the evidence."""
         methods = iter(plan)
         try:
-            while not (self.limit or self.is_over) and (method := next(methods, None)) is not None:
+            while not (self.limit or self.is_moot or self.is_over) and (method := next(methods, None)) is not None:
                 for each in method:
                     self.add(each)
         except KeyboardInterrupt as interruption:
@@ -52,7 +65,7 @@ class Group:
         return self
 
     def meanwhile(self, plan: Plan) -> Iterator[Evidence]:
-        """Runs a plan as one method in the plan of another group, which ends at a limit too."""
+        """Runs a plan as one method in the plan of another group, which ends at a limit or a counterexample too."""
         if limit := self.run_plan(plan).limit:
             raise limit
-        yield from ()
+        yield from [Moot(Scope(None, (), None), ())] * self.is_refuted

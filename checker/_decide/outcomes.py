@@ -25,7 +25,7 @@ def outcome_of(check: BoundedCheck, method: str) -> Outcome:
     thresholds = _thresholds(check)
     protocol, coverage, outcome = check.protocol, check.shared(ActionCoverage), _extent(check)
     properties = (*protocol.invariants, *protocol.progress)
-    has_looked = not check.limit and (check.searched or not (check.refuted or check.is_stuck))
+    has_looked = not check.limit and (check.searched or not (check.refuted or check.is_moot))
     traces = {each.name: check.trace_to(each) for each in check.with_coverage_goals.witnesses if has_looked}
     outcome = replace(
         outcome,
@@ -42,7 +42,7 @@ def outcome_of(check: BoundedCheck, method: str) -> Outcome:
         left = (replace(unsure, name=each.name) if each.name in long else each for each in outcome.invariants)
         advice = f"`tidegauge check --method quick` finds a counterexample to {listed(long)}, but no shortest one."
         outcome = replace(outcome, invariants=tuple(left), _advice=advice)
-    if not check.provable or check.refuted or check.is_stuck:
+    if not check.provable or check.refuted or check.is_moot:
         outcome = replace(outcome, _account=replace(check.account, failure="", counterexample=None))
     if not outcome.explored.complete:  # a complete search knows better
         outcome = replace(outcome, never_enabled=coverage.idle, _seen=coverage.seen, _unseen=coverage.unseen)
@@ -68,7 +68,7 @@ def _extent(check: BoundedCheck) -> Outcome:
     if check.searched:
         return replace(check.searched, phases=check.clock.seconds)
     if not check.refuted:
-        return unfinished((), Stopped.REFUTED if check.is_stuck else Stopped.SETTLED, phases=check.clock.seconds)
+        return unfinished((), Stopped.REFUTED if check.is_moot else Stopped.SETTLED, phases=check.clock.seconds)
     counts = check.short_search.counts if check.short_search else unfinished((), Stopped.FIRST_FOUND)
     explored = replace(counts.explored, stopped=Stopped.FIRST_FOUND, steps_taken={})
     return replace(counts, explored=explored, phases=check.clock.seconds)

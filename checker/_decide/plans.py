@@ -67,27 +67,29 @@ LIVENESS: Final = {"replicas": 2, "min_insync": 1, "log_size": 2, "records": 3, 
 # Invariants within bounds
 
 
-def bounded(check: BoundedCheck) -> Plan:
+def bounded(check: BoundedCheck, later: RecoveryCheck | None = None) -> Plan:
     """Decides the invariants, witnesses and idle actions of a spec at its own bounds."""
     if check.options.method == SEARCH:
         yield searches.full_search(check)
         return
-    if check.is_quick or not check.command.has_searched:
+    yield from last_stall(later)
+    if looks_for_bugs := check.is_quick or not check.command.has_searched:
         yield from cheap_answers(check)
     check.stages.next(not check.refuted)
-    if (later := check.recovery) and later.may_end_all and not check.provable:  # only a stall can fail it now
+    if later and later.may_end_all and not check.provable:  # the invariants are proved, so a stall is likeliest
         yield later.interjected(lambda: [later.stored_proof(), later.stuck_state(batches=3)])
     yield actions.actions(check, BRIEFLY)  # sees which actions run; induction may show that the others never do
     yield induction.induction(check)
-    if check.is_quick or not check.command.has_searched:
+    if looks_for_bugs:
         if check.provable:
-            yield from stall_search(check.recovery)
+            yield from stall_search(later)
         yield learning.recalled_lemmas(check)
-        yield causes.failed_step(check)
+        yield causes.failed_step(check)  # this and what follows do nothing once all is proved
         yield from search_if_affordable(check)
         yield from short_turns(check)
-        if check.is_large and check.undecided and (check.is_quick or not check.account.learned):
-            yield searches.trial_search(check, states) if (states := affordable(check)) > 2 * SECOND_SEARCH else ()
+        is_left = check.is_large and check.undecided and (check.is_quick or not check.account.learned)
+        if is_left and affordable(check) > 2 * SECOND_SEARCH:
+            yield searches.trial_search(check, affordable(check))
         yield from long_turns(check)
         yield causes.diagnosis(check)
         yield learning.idle_learning(check, IDLE_LESSON)
@@ -99,10 +101,9 @@ def bounded(check: BoundedCheck) -> Plan:
 
 def cheap_answers(check: BoundedCheck) -> Plan:
     """Replays, the proof of a design that is expected to hold, and brief searches for a bug."""
-    yield from last_stall(check.recovery)
     if check.is_quick:
-        yield last_counterexample(check)
-        yield known_runs.known_runs(check)
+        yield last_counterexample(check)  # only in `check`, after an edit
+        yield known_runs.known_runs(check)  # the shipped counterexamples, and those that the spec lists
     # A stored run reaches each witness, so this needs no compiler. It gives up at the first step that fails.
     is_worth_it = check.expects_proof and check.size >= TINY and (check.size < HUGE or not check.has_code)
     if is_tried := is_worth_it and known_runs.reach_witnesses(check):
@@ -204,9 +205,9 @@ def stall_search(check: RecoveryCheck | None) -> Plan:
 # All sizes
 
 
-def all_sizes(check: AllSizesCheck) -> Plan:
+def all_sizes(check: AllSizesCheck, later: RecoveryCheck | None) -> Plan:
     """Decides the invariants for any number of records and epochs. Only the induction for all sizes proves them."""
-    yield from last_stall(check.recovery)
+    yield from last_stall(later)
     if (last := last_run(check.spec, check.options, check.command)) and not last.is_stall:
         yield check.run_bounded(check.bounded(check.at(SMALL | last.bounds)), lambda own: [last_counterexample(own)])
     yield check.from_fewest_replicas(check.at(FIRST_BOUNDS), first_look, SEARCH)
@@ -221,7 +222,7 @@ def all_sizes(check: AllSizesCheck) -> Plan:
     if not small.unproved:  # at its first failure, it tries the larger bounds
         yield growth.all_sizes_induction(check, deep_bugs)
     if check.is_open:
-        yield from stall_search(check.recovery)
+        yield from stall_search(later)
         yield growth.larger_bounds(check, deep_bugs)
     if small.unproved:  # learned lemmas are for one size, so they only add to an inconclusive result
         yield check.run_bounded(check.small_check(FIRST_STATES, tests_vacuity=False), bounded)

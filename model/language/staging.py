@@ -251,8 +251,7 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
         shown = (f"{each.name}={each.domain.show(code)}" for each, code in zip(parameters, arguments, strict=True))
         if stage.only is not None and f"{name}({', '.join(shown)})" not in stage.only:
             continue
-        draft = stage.draft()
-        if _runs(stage, draft, body, parameters, arguments):
+        if _runs(stage, draft := stage.draft(), body, parameters, arguments):
             made = step_of(stage.record, draft, name, arguments)
             steps.append(replace(made, fair_where=_fair_where(stage, function, parameters, arguments)))
         if draft.reads:
@@ -409,8 +408,7 @@ def _stage_liveness(stage: _Stage, marked: PredicateFunction) -> LivenessPropert
 
 
 def _claim(stage: _Stage, function: Function, shows_gaps: bool = False) -> Claim:
-    draft = stage.draft(shows_gaps)
-    claim = _said(stage, draft, function, ())
+    claim = _said(stage, draft := stage.draft(shows_gaps), function, ())
     if not isinstance(claim, Claim):
         raise ModelError(
             f"{function.__name__} returns {_kind(claim)}, not a temporal formula",
@@ -479,8 +477,7 @@ def _stage_initial(stage: _Stage, function: Function | None) -> tuple[State, ...
         raise ModelError(what, where=definition(function), instead="Use smaller domains, or reach them by an action")
     states: dict[State, None] = {}
     for arguments in every_choice(parameters):
-        draft = stage.blank()
-        is_possible = _runs(stage, draft, function, parameters, arguments)
+        is_possible = _runs(stage, draft := stage.blank(), function, parameters, arguments)
         if draft.reads:
             _check_reads(stage, stage.blank(shows_gaps=True), function, parameters, arguments)
         if is_possible:

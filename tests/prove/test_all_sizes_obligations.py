@@ -257,7 +257,7 @@ def test_a_domain_that_workers_cannot_import_is_proved_without_them():
 
 def test_a_false_hint_is_not_used(monkeypatch):
     text = MARKS + "action trip: size == 3 -> s.x = True\n" + SAFE
-    monkeypatch.setattr(all_sizes.System, "hints", lambda *_: [solver.f.FALSE])
+    monkeypatch.setattr("tidegauge.checker.prove._all_sizes.system.System.hints", lambda *_: [solver.f.FALSE])
     assert failures(text)[0] == {("Safe", "trip()")}
 
 

@@ -79,7 +79,7 @@ def test_the_long_verdicts(policy, code):
 @pytest.mark.slow
 def test_without_the_proof_for_all_sizes_the_result_is_inconclusive(monkeypatch):
     failing = SimpleNamespace(failed_steps=lambda: ["truncate()"], certificate=None)
-    monkeypatch.setattr("tidegauge.checker._decide.sizes.proof.attempt_at", lambda *_: failing)
+    monkeypatch.setattr("tidegauge.checker._decide.sizes.attempt.attempt_at", lambda *_: failing)
     monkeypatch.setattr(growth, "_growing", lambda: [growth.SMALL])
     code, found = checked("rewritten.py", "--invariant", "Durability")
     assert (code, found["Durability"]["verdict"]) == (3, "inconclusive")

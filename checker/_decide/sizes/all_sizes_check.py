@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Final, TypeAlias
+from typing import Any, Final, TypeAlias
 
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command, Group, Plan
@@ -26,9 +26,6 @@ from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.text import agreeing, listed
 from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelError
-
-if TYPE_CHECKING:
-    from tidegauge.checker._decide.recovery import RecoveryCheck
 
 BoundedPlan: TypeAlias = Callable[[BoundedCheck], Plan]
 MOST_RECORDS: Final = 9
@@ -50,7 +47,6 @@ class AllSizesCheck(Group):
     options: Options
     clock: Clock
     command: Command
-    recovery: RecoveryCheck | None = None
     checks: list[BoundedCheck] = field(default_factory=list, init=False)  # those whose evidence it has
     grown: set[int] = field(default_factory=set, init=False)  # numbers of replicas with which the bounds were raised
     obstacle: str = field(default="No counterexample was found, and the induction for all sizes fails.", init=False)
@@ -59,11 +55,6 @@ class AllSizesCheck(Group):
     def live(self) -> LivenessCheck:
         names = [name for name in self.spec.invariants if name not in self.safety]
         return LivenessCheck(self.spec, names, self.options, self.clock)
-
-    @property
-    def is_over(self) -> bool:
-        is_live = not self.live.outcome or self.live.outcome.verdict is not Verdict.VIOLATED
-        return self.is_refuted or not is_live or bool(self.recovery and self.recovery.is_refuted)
 
     @property
     def last(self) -> BoundedCheck | None:

@@ -30,7 +30,7 @@ def at_chosen_bounds(
     """Given bounds, a query or another method ask for a bounded verdict. Liveness has small bounds of its own,
     unless it is all that is asked of given ones."""
     safety = [name for name in spec.invariants if name not in spec.vocabulary().progress]
-    check = AllSizesCheck(spec, safety, options, clock, command, recovery)
+    check = AllSizesCheck(spec, safety, options, clock, command)
     if not (safety or spec.queries):
         is_free = spec.method == SIZELESS or spec._is_unsized
         return _live_alone(check) if is_free else at_own_bounds(spec, options, clock, command, recovery)
@@ -42,10 +42,10 @@ def at_chosen_bounds(
         titles = "No short counterexample", *live, *proofs, *[RECOVERABILITY] * bool(recovery)
         check.stages = Checklist(clock.observer, *titles)
         with background_worker(warm_cache, replace(spec, invariants=tuple(safety)), options, helps):
-            return _outcome(check.run_plan(plans.all_sizes(check)))
+            return _outcome(check.run_plan(plans.all_sizes(check, recovery)))
     if is_plain and spec._is_unsized and (check.run_plan(plans.longer_logs(check)).is_refuted or check.limit):
         return _outcome(check)
-    return _bounded(check, is_plain and command.may_stop_early and not (spec.unbounded or spec._is_unsized))
+    return _bounded(check, recovery, is_plain and command.may_stop_early and not (spec.unbounded or spec._is_unsized))
 
 
 def _live_alone(check: AllSizesCheck) -> Outcome:
@@ -62,7 +62,7 @@ def _live(check: AllSizesCheck) -> Outcome:
     return (is_known and check.live.outcome) or replace(unfinished((), stopped), invariants=tuple(nothing))
 
 
-def _bounded(check: AllSizesCheck, looks_first: bool) -> Outcome:
+def _bounded(check: AllSizesCheck, recovery: RecoveryCheck | None, looks_first: bool) -> Outcome:
     spec, look = replace(check.spec, invariants=tuple(check.safety), method=QUICK), replace(check)
     look.run_plan([look.from_fewest_replicas(spec, plans.first_look, SEARCH)] * looks_first)
     if look.last and look.is_refuted:
@@ -70,7 +70,7 @@ def _bounded(check: AllSizesCheck, looks_first: bool) -> Outcome:
     elif look.limit:
         outcome = unfinished(spec.invariants, reason_of(look.limit))
     else:
-        outcome = at_own_bounds(spec, check.options, check.clock, check.command, check.recovery)
+        outcome = at_own_bounds(spec, check.options, check.clock, check.command, recovery)
     if not check.live.names:
         return outcome
     stopped = outcome.explored.stopped
@@ -89,7 +89,7 @@ def _outcome(check: AllSizesCheck) -> Outcome:
     exercises = {each.name: each.exercise for each in extent.invariants if not check.is_open}
     stopped, advice = extent.explored.stopped, ""
     if verdicts != {Verdict.HOLDS}:
-        early = Stopped.REFUTED if check.is_over else Stopped.SOME_SIZES
+        early = Stopped.REFUTED if check.is_moot or Verdict.VIOLATED in verdicts else Stopped.SOME_SIZES
         stopped = early if Verdict.INCONCLUSIVE in verdicts else Stopped.SETTLED
     if stopped is Stopped.SOME_SIZES:
         why = check.obstacle if check.is_open else f"A limit stopped the check of {listed(check.live.names)}."

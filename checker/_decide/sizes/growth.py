@@ -29,7 +29,7 @@ _TOO_LARGE: Final = (ModelError, SpecError, UsageError, TooWide)
 
 def all_sizes_induction(check: AllSizesCheck, plan: BoundedPlan) -> Iterator[Evidence]:
     """Makes the proof. After a failure it could still succeed with fewer lemmas, but a bug is likelier and cheaper."""
-    from tidegauge.checker._decide.sizes.proof import attempt_at
+    from tidegauge.checker._decide.sizes.attempt import attempt_at
     from tidegauge.checker.prove._all_sizes.solver import Context, tuned
 
     tell_so_far(check.clock.observer, f"{check.covered()} Trying all sizes.")

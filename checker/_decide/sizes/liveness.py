@@ -48,6 +48,10 @@ class LivenessCheck(Group):
         return self.outcome is not None and self.outcome.verdict is Verdict.HOLDS
 
     @property
+    def is_refuted(self) -> bool:
+        return self.outcome is not None and self.outcome.verdict is Verdict.VIOLATED
+
+    @property
     def is_over(self) -> bool:
         return self.outcome is not None and not self.holds
 

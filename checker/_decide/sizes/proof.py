@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
-from functools import partial
 
 from tidegauge.checker._decide.claims import (
     diagnosed,
@@ -17,6 +16,7 @@ from tidegauge.checker._decide.claims import (
 )
 from tidegauge.checker._decide.plans import refute
 from tidegauge.checker._decide.sizes.all_sizes_check import SMALL
+from tidegauge.checker._decide.sizes.attempt import attempt_at
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Inductive, judged
 from tidegauge.checker._internal.notes import tell_plan
@@ -24,15 +24,11 @@ from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.limits import reason_of
 from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.prove._all_sizes.attempt import Attempt
-from tidegauge.checker.prove._all_sizes.audit import Audit
-from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.solver import Context, tuned
-from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.prove._internal.rounds import certificates
 from tidegauge.checker.prove.induction import IN_DOMAINS
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.symbolic import lifted_bounds, staged_above, symbolic_form
+from tidegauge.checker.spec._internal.symbolic import lifted_bounds
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside, sized_for_proofs
 from tidegauge.checker.verdict import Verdict
@@ -110,16 +106,3 @@ def _for_all_sizes(small: Certification, proved: Collection[str], failures: Mapp
     invariants, lemmas = (tuple(map(claim, each)) for each in (small.invariants, small.lemmas))
     obstacle = failures.get(IN_DOMAINS, "")
     return replace(small, invariants=invariants, lemmas=lemmas, in_domains=bool(proved), obstacle=obstacle, steps=0)
-
-
-def attempt_at(spec: Spec, lifted: Collection[str], options: Options, clock: Clock, context: Context) -> Attempt:
-    """Audited, and proved at the spec's own bounds."""
-    with clock.phase("staging"), sized_for_proofs(), prints_aside():
-        form, unknown = symbolic_form(spec, {*spec.all_bounds()} - {*lifted})
-        finite = Finite(System(form, options.kept()), spec.full_protocol(), spec.all_bounds())
-        attempt = Attempt(finite, tuple(unknown), spec.invariants, options, clock, context)
-    with clock.phase("comparing stagings"):
-        above = Audit(finite.system, partial(staged_above, spec, lifted), min(SMALL[name] for name in lifted))
-        attempt.audit(above, has_code=bool(spec.code))
-    attempt.at_small_bounds()
-    return attempt

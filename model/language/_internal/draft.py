@@ -314,7 +314,7 @@ def located(function: Function) -> Iterator[None]:
     want_loaded(function)
     try:
         yield
-    except (Impossible, KeyboardInterrupt):
+    except (Impossible, KeyboardInterrupt, GeneratorExit):  # the last if a limit strikes as the block is entered
         raise
     except ModelError as error:
         if error.where is None:
