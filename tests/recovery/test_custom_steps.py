@@ -64,7 +64,7 @@ def consumes(field):
 OF_THE_STOPPED = {
     "guard": extra(RELEASES, "own.leader != replica"),
     "value": extra("state.quorum.lease = own.flag"),
-    "branch": extra("state.quorum.eligible = {replica} if own.flag else state.quorum.isr"),
+    "branch": extra("state.next_epoch = 1 if own.flag else state.next_epoch"),
     "assignment": extra("own.flag = True"),
     "request": extra("own.proposal = record(isr={replica}, stands=True)"),
     "entry": extra_with('"held": Set(Replica)', "state.held.add(replica)"),

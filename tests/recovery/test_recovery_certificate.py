@@ -98,9 +98,9 @@ def test_a_stored_rung_needs_its_lemmas_and_its_states(tmp_path):
     assert proved(staged, [unspent])
     with pytest.raises(Unproved):
         proved(staged, [])
-    assert proved(counter(counts=ONE, goals=(TWO,), qualifies=ONE), [])
+    assert proved(counter(), [])
     with pytest.raises(Unproved):
-        proved(counter(counts=ONE, goals=(TWO,)), [])
+        proved(counter(goals=(ex.conjunction((ONE, TWO)),)), [])
 
 
 def test_a_stored_rung_has_its_target(tmp_path):

@@ -43,9 +43,8 @@ def test_the_crash_bound_stays_only_if_it_is_needed_and_with_a_warning(text, bou
     def stop(*_):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr(
-        "tidegauge.checker._decide.sizes.attempt.symbolic_form", stop
-    )  # the claim is settled by then, and its proof is long
+    # The claim is settled by then, and its proof is long.
+    monkeypatch.setattr("tidegauge.checker._decide.sizes.attempt.symbolic_form", stop)
     subject, certify = requested(extending(text), True, bounds)
     document = certification_document(certify(subject.changed(bounds), Options(workers=1)))
     assert ("crashes" in document["all_sizes"], len(document["warnings"])) == (is_lifted, warnings)

@@ -60,7 +60,7 @@ SETS = "state.next_record += 1"
 FLAGS = {
     "never-assigned": (READS, True),
     "only-reset": ((*READS, *after("truncate(own, kept)", "own.flag = False")), True),
-    "set-once-set": ((*READS, *after(SETS, f"pass{NEXT}if own.flag: own.flag = len(own.log) > 0")), True),
+    "set-once-set": ((*READS, *after(SETS, f"pass{NEXT}if own.flag: own.flag = own.truncating")), True),
     "read-by-an-effect": ((*FLAG, *after(SETS, "own.truncating = own.flag")), True),
     "set": ((*READS, *after(SETS, "own.flag = True")), False),
     "stated": ((*READS, *after("= crashes, losses", "state.replicas[leader].flag = False")), False),
