@@ -37,7 +37,7 @@ from tidegauge.checker.trace.lanes import tell_in_full
 from tidegauge.checker.trace.story import Telling
 from tidegauge.checker.trace.trace_file import StoredTrace, load, parameters_of, trace_path
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model._internal.seen import warned_lines
+from tidegauge.model._internal.seen import snapshot, warned_lines
 from tidegauge.model.errors import TidegaugeError, UsageError, nearest
 from tidegauge.model.language.protocol import Protocol
 from tidegauge.model.language.show import to_json
@@ -144,6 +144,7 @@ class Outcome:
         return filled("export/notebook.html", headline=headline(*self.found), rows=rows, pictures=pictures)
 
 
+@snapshot()
 def check(
     spec: Checkable,
     *,
@@ -217,6 +218,7 @@ class Proof:
         return text_of(certify_report(self.found, WIDTH))
 
 
+@snapshot()
 def certify(
     spec: Checkable,
     *,

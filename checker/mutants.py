@@ -18,10 +18,10 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from pathlib import Path
 from typing import Final, TypeAlias
 
-from tidegauge.model.errors import SourceLocation, UsageError
+from tidegauge.model._internal.sources import source_text
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import over_steps
 from tidegauge.model.language.domains import INT, Range
@@ -29,7 +29,6 @@ from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.formula import Formula, Shape
 from tidegauge.model.language.protocol import Condition, Protocol, State, Step, Update
 from tidegauge.model.language.show import show_expr
-from tidegauge.model.text_files import read_text
 
 _HEAD: Final = re.compile(r"(?P<indent> *)(?:async )?def (?P<name>\w+)\(")
 
@@ -69,10 +68,7 @@ class Mutant:
     @property
     def function(self) -> str:
         """The name of the function that the line stands in; empty if the file cannot be read."""
-        try:
-            lines = read_text(Path(self.place.file)).splitlines()[: self.place.line]
-        except UsageError:
-            return ""
+        lines = source_text(self.place.file).split("\n")[: self.place.line]
         depth = len(lines[-1]) - len(lines[-1].lstrip()) if lines else 0
         heads = (_HEAD.match(each) for each in reversed(lines[:-1]))
         return next((head["name"] for head in heads if head and len(head["indent"]) < depth), "")

@@ -22,7 +22,8 @@ from typing import Any, Final
 from tidegauge.checker._internal.cgroup import limited_groups, usable_cores
 from tidegauge.checker._internal.notes import TO_PARENT, Note
 from tidegauge.checker.stopping import Stopping
-from tidegauge.model._internal.seen import warned_lines
+from tidegauge.model._internal.seen import READ, files_read, snapshot, warned_lines
+from tidegauge.model._internal.sources import SNAPSHOT
 
 MOST_PROCESSES: Final = 4
 LOOK_UP_SECONDS: Final = 0.1
@@ -105,14 +106,16 @@ class _Worker:
     def begin(self, number: int, piece: tuple[Any, ...]) -> None:
         self.number = number
         with contextlib.suppress(OSError):  # it has just died, as its result will say
-            self.connection.send(piece)
+            self.connection.send((SNAPSHOT.get({}), *piece))
 
     def result(self) -> WorkResult:
         """The result of the piece; waits for a process that sent none to exit."""
         with contextlib.suppress(EOFError, OSError):  # it died before or while sending
             if self.connection.poll():
-                sent: WorkResult | Note = self.connection.recv()
-                return WorkResult(sent) if isinstance(sent, Note) else sent
+                sent = self.connection.recv()
+                value, read = (sent, ()) if isinstance(sent, Note) else sent
+                READ.get(set()).update(read)  # it may have been the first to read a file
+                return WorkResult(value)
         self.process.join()
         return WorkResult(exit=self.process.exitcode)
 
@@ -189,12 +192,11 @@ def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., A
     TO_PARENT.append(connection)
     warned_lines.update(warned)
     while (piece := _next_piece(connection)) is not None:
-        try:
-            result = WorkResult(work(*piece))
-        except KeyboardInterrupt:  # the work heeds `Stopping`
-            result = WorkResult()
+        value = None
+        with snapshot(piece[0]), files_read() as read, contextlib.suppress(KeyboardInterrupt):  # it heeds `Stopping`
+            value = work(*piece[1:])
         with contextlib.suppress(OSError):  # the parent no longer waits
-            connection.send(result)
+            connection.send((value, read))
 
 
 def _next_piece(connection: Connection) -> tuple[Any, ...] | None:

@@ -6,7 +6,6 @@ error), 3 inconclusive, 70 an internal error.
 
 from __future__ import annotations
 
-import codecs
 import difflib
 import enum
 from collections.abc import Iterable
@@ -14,6 +13,8 @@ from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 from typing import ClassVar, Final
+
+from tidegauge.model._internal.sources import source_text
 
 __all__ = ["ExitCode", "ModelError", "ModelFault", "SpecError", "TraceError", "UsageError"]
 
@@ -66,12 +67,7 @@ class SourceLocation:
 
     def source(self) -> str:
         """The text of that line, stripped; empty when the file cannot be read any more."""
-        try:
-            content = Path(self.file).read_bytes()
-            is_utf_16 = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-            lines = content.decode("utf-16" if is_utf_16 else "utf-8-sig").splitlines()
-        except (OSError, UnicodeDecodeError):
-            return ""
+        lines = source_text(self.file).split("\n")
         return lines[self.line - 1].strip() if 0 < self.line <= len(lines) else ""
 
 

@@ -6,6 +6,8 @@ import codecs
 from pathlib import Path
 from typing import Final
 
+from tidegauge.model._internal.seen import snapshot
+from tidegauge.model._internal.sources import read_once
 from tidegauge.model.errors import SourceLocation, TidegaugeError, UsageError
 
 DEFAULT_LIMIT: Final = 64 * 2**20
@@ -32,12 +34,14 @@ def read_text(
     return decode_text(read_bytes(path, error=error, limit=limit), str(path), error=error, fallback=fallback)
 
 
-def read_bytes(path: Path, *, error: type[TidegaugeError] = UsageError, limit: int = DEFAULT_LIMIT) -> bytes:
+def read_bytes(
+    path: Path, *, error: type[TidegaugeError] = UsageError, limit: int = DEFAULT_LIMIT, _once: bool = False
+) -> bytes:
     """The content of a file. Raises `error` if it is unreadable or has more than `limit` bytes."""
     where = SourceLocation(str(path), 0)
     try:
-        with path.open("rb") as file:
-            content = file.read(limit + 1)
+        with snapshot(None if _once else {}):  # a trace or a broker's file may be written during the command
+            content = read_once(path, limit)
     except OSError as cause:
         raise error(f"the file cannot be read: {cause.strerror or cause}", where=where) from cause
     if len(content) > limit:

@@ -20,6 +20,7 @@ from types import ModuleType, TracebackType
 from typing import Any, Final, NoReturn
 
 from tidegauge.model._internal.seen import READ
+from tidegauge.model._internal.sources import read_once
 from tidegauge.model.advice import advice_on, explained
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language._plain.compiling import compiled
@@ -85,8 +86,7 @@ def _of_the_model(module: str) -> tuple[str, ...] | None:
 def content(path: Path, kind: Kind) -> bytes:
     """What the file holds. Raises `ModelError` if it cannot be read."""
     try:
-        with path.open("rb") as file:
-            text = file.read(_LARGEST + 1)
+        text = read_once(path, _LARGEST)
     except OSError as error:
         what = f"the {kind.name} cannot be read: {error.strerror or error}"
         raise ModelError(what, where=SourceLocation(str(path), 0)) from error

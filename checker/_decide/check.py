@@ -10,17 +10,20 @@ from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind
-from tidegauge.model._internal.seen import READ
-from tidegauge.model._internal.switches import switched
+from tidegauge.model._internal.seen import saved_meanwhile, snapshot
 
 if TYPE_CHECKING:
     from tidegauge.checker.spec import Spec
 
 
+@snapshot()
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
-    """Raises what `run.check` raises."""
-    with switched(READ, READ.get(set())) as files:
-        outcome = run_groups(spec, options, options.clock(observer), command)
-    for path in sorted(path for path, _ in files - dict(files).items()):  # each part may hold of another version
-        return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, f"{path} changed meanwhile; check again."))
-    return outcome
+    """Check a spec. Raises what `run.check` raises."""
+    return unless_saved(spec, run_groups(spec, options, options.clock(observer), command))
+
+
+def unless_saved(spec: Spec, outcome: Outcome) -> Outcome:
+    """Leave an outcome open if it is about a version of a file that is gone."""
+    saved = saved_meanwhile(spec.document.files)
+    reason = InconclusiveReason(ReasonKind.REQUEST, f"{saved}; check again.")
+    return outcome.with_reason(reason) if saved and reason not in outcome.reservations else outcome

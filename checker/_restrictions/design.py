@@ -154,7 +154,7 @@ def _compared(spec: Spec, any_size: Collection[str]) -> list[Difference]:
     from tidegauge.checker._restrictions.steps import differences, weakened
 
     source, traits = spec.protocol_source, traits_of(spec.protocol_source)
-    texts = tuple((path, read_bytes(path)) for path in spec.code)
+    texts = tuple((path, read_bytes(path, _once=True)) for path in spec.code)
     key = (
         source.protocol().content_hash,
         traits.without_code(spec.document),

@@ -11,13 +11,13 @@ from types import FrameType
 from tidegauge.checker._restrictions.difference import REPLACES, Difference
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import START
+from tidegauge.model._internal.sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.draft import require
 from tidegauge.model.language._internal.meanings import INITIAL
 from tidegauge.model.language._internal.source_location import watched_by
 from tidegauge.model.language._plain.flow import Flow
 from tidegauge.model.language.protocol import Protocol
-from tidegauge.model.text_files import read_bytes
 
 
 def with_users_lines(found: Sequence[Difference], design: Protocol, files: Sequence[Path]) -> list[Difference]:
@@ -64,8 +64,7 @@ def _behind_guards(stage: Callable[[], object], files: set[Path]) -> dict[Source
 
 def _mention(name: str, files: Sequence[Path]) -> SourceLocation:
     """No code runs for an action that is gone, or for a rule that is a number."""
-    texts = {path: read_bytes(path).decode(errors="replace").splitlines() for path in files}
-    lines = [(path, at, text) for path in files for at, text in enumerate(texts[path], start=1)]
+    lines = [(path, at, text) for path in files for at, text in enumerate(source_text(path).split("\n"), start=1)]
     patterns = (rf"[\"']{re.escape(name)}[\"']", r"\.(replace|override)\(", r"^def ")
     found = (SourceLocation(str(path), at) for each in patterns for path, at, text in lines if re.search(each, text))
     return next(found, SourceLocation(str(files[0]), 0))

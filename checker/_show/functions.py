@@ -7,17 +7,14 @@ import re
 import textwrap
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import lru_cache
-from importlib.util import decode_source
-from pathlib import Path
 from typing import Any, ClassVar, Final, TypeAlias
 
 from tidegauge.checker._show.calls import Called, Key, calls, key_of
-from tidegauge.model.errors import SourceLocation, UsageError
+from tidegauge.model._internal.sources import source_text
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.marks import Role
-from tidegauge.model.text_files import decode_text, read_bytes
 
 #: Our modules that pass calls on, and are no part of any protocol.
 _PLUMBING: Final = (
@@ -73,7 +70,7 @@ class Printer:
     def printed(self) -> Function:
         node, file = self.definition, self.called.code.co_filename
         start = min([node.lineno, *(each.lineno for each in _wrappers(node))])
-        source = textwrap.dedent("\n".join(parsed(file, text_of(file))[0][start - 1 : node.end_lineno]))
+        source = textwrap.dedent("\n".join(parsed(file, source_text(file))[0][start - 1 : node.end_lineno]))
         return Function(getattr(node, "name", "lambda"), SourceLocation(file, start), tuple(source.split("\n")))
 
 
@@ -137,7 +134,7 @@ class Listing:
 
 def definition(key: Key) -> Definition | None:
     file, line, name = key
-    return parsed(file, text_of(file))[1].get((name.strip("<>"), line))
+    return parsed(file, source_text(file))[1].get((name.strip("<>"), line))
 
 
 def _wrappers(node: Definition) -> Iterator[ast.expr]:
@@ -145,15 +142,6 @@ def _wrappers(node: Definition) -> Iterator[ast.expr]:
     for each in node.decorator_list if isinstance(node, ast.FunctionDef) else ():
         if f"@{ast.unparse(each).partition('(')[0]}" not in _MARKS:
             yield each
-
-
-def text_of(file: str) -> str:
-    with suppress(UsageError):  # generated code, such as a dataclass's, has no file
-        content = read_bytes(Path(file))
-        with suppress(SyntaxError, UnicodeDecodeError):
-            return decode_source(content)  # honours a coding comment
-        return decode_text(content, file, fallback="latin-1")  # UTF-16, or a stray byte in a comment
-    return ""
 
 
 @lru_cache(maxsize=64)

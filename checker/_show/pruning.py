@@ -12,7 +12,8 @@ from collections.abc import Iterable, Sequence
 from itertools import accumulate, takewhile
 from typing import Any, Final
 
-from tidegauge.checker._show.functions import Printer, parsed, text_of
+from tidegauge.checker._show.functions import Printer, parsed
+from tidegauge.model._internal.sources import source_text
 
 UNKNOWN: Final = object()
 _DROPPED: Final = "\0"
@@ -36,7 +37,7 @@ class Pruner(Printer):
 
     def read_file(self) -> None:
         file = self.called.code.co_filename
-        self.lines = parsed(file, text_of(file))[0]
+        self.lines = parsed(file, source_text(file))[0]
         self._bytes = "\n".join(self.lines).encode()  # columns count bytes
         self._starts = [0, 0, *accumulate(len(each.encode()) + 1 for each in self.lines)]
         self.unused: set[str] = set()

@@ -7,8 +7,10 @@ from tidegauge.checker.certify.result import Certification
 from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
+from tidegauge.model._internal.seen import snapshot
 
 
+@snapshot()
 def certify(
     spec: Spec, options: Options = DEFAULTS, observer: Observer = SILENT, diagnose: bool = True
 ) -> Certification:

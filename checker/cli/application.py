@@ -18,7 +18,7 @@ from click.exceptions import NoArgsIsHelpError
 from tidegauge.checker.limits import LimitReached, interrupt, room_for_depth
 from tidegauge.checker.stopping import Interruption
 from tidegauge.checker.text import one_line
-from tidegauge.model._internal.seen import warned_lines
+from tidegauge.model._internal.seen import snapshot, warned_lines
 from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, UsageError, nearest
 
 NAME = "tidegauge"
@@ -154,7 +154,7 @@ def run(arguments: Sequence[str]) -> int:
 
         return answer(application, question)
     try:
-        with room_for_depth(), _interruptible():
+        with room_for_depth(), _interruptible(), snapshot():
             code = application.main(list(arguments), prog_name=NAME, standalone_mode=False)
         return int(code or 0)
     except click.ClickException as error:

@@ -18,11 +18,13 @@ from tidegauge.checker.suite._internal.judgement import About, Finding, Kind
 from tidegauge.checker.suite.result_cache import cheap_key, content_of
 from tidegauge.checker.text import listed
 from tidegauge.checker.verdict import Stopped
+from tidegauge.model._internal.seen import snapshot
 from tidegauge.model.errors import ExitCode, TidegaugeError
 
 _PROVED: Final = "proved"
 
 
+@snapshot()
 def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
     """The finding, and the exit code of an error. Only a proof that succeeded is cached."""
     request, facts = spec.proof, []
@@ -59,7 +61,7 @@ def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, Exi
             return unproved(spec, found.stopped.text if found.stopped else why, sizes_text(subject, lifted))
         if found._learned:  # which the induction checker confirms on every run
             how = "induction with learned lemmas"
-        elif content and key == cheap_key(subject, mode):
+        elif content:
             remember(store, key, content)
     fact = f"proved by {how} ({sizes_text(subject, lifted)}): {listed(subject.invariants)}"
     return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from contextlib import AbstractContextManager
+from collections.abc import Iterable, Iterator
+from contextlib import AbstractContextManager, contextmanager, suppress
 from contextvars import ContextVar
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from tidegauge.model._internal.sources import SNAPSHOT, read_once
 from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import SourceLocation
 
@@ -37,3 +38,26 @@ def warn(cautions: Iterable[Caution]) -> None:
 def files_read() -> AbstractContextManager[set[tuple[Path, bytes]]]:
     """Collects the users' files that are read inside, each with what it held."""
     return switched(READ, set())
+
+
+@contextmanager
+def snapshot(files: dict[Path, bytes] | None = None) -> Iterator[None]:
+    """Read each file once inside. It continues the snapshot `files`, or else the one that is open."""
+    with switched(SNAPSHOT, SNAPSHOT.get({}) if files is None else files), switched(READ, READ.get(set())):
+        yield
+
+
+def is_current(path: Path, content: bytes) -> bool:
+    with suppress(OSError):
+        return read_once(path) == content
+    return False
+
+
+def saved_meanwhile(paths: Iterable[Path]) -> str:
+    """Say which of these files, or of the code that has been read, now differs on disk. Empty if none does."""
+    files = SNAPSHOT.get({})
+    read = {*READ.get(()), *((path, files[path.absolute()]) for path in paths if path.absolute() in files)}
+    read = {(path, old) for path, old in read if not (path.is_fifo() or path.is_char_device())}  # cannot be reread
+    with snapshot({}):
+        saved = sorted(path for path, old in read if not is_current(path, old))
+    return f"{saved[0]} changed meanwhile" if saved else ""

@@ -168,14 +168,20 @@ def test_the_gate_proves_again_without_symmetry_and_without_a_cache(monkeypatch)
     assert modes == ["on", "off", "on"]
 
 
-def test_the_gate_keeps_no_proof_of_a_file_that_changed_meanwhile(monkeypatch):
+def test_the_gate_proves_the_version_of_a_file_that_it_first_read(monkeypatch):
     spec = spec_of(SOUND + "invariant changing: ~s.z", "[certify]\n")
     text = Path("own.py").read_text()
-    modes = counting(monkeypatch, lambda: Path("own.py").write_text(Path("own.py").read_text() + "\n"))
-    judge_proof(spec, Options())
+    modes, prove = counting(monkeypatch), claims.certify_within_bounds
+
+    def after_a_save(*arguments, **named):
+        Path("own.py").write_text("def (")
+        return prove(*arguments, **named)
+
+    monkeypatch.setattr(claims, "certify_within_bounds", after_a_save)
+    assert judge_proof(spec, Options())[0].kind is Kind.PASSED
     Path("own.py").write_text(text)
     judge_proof(spec, Options())
-    assert len(modes) == 2
+    assert len(modes) == 1
 
 
 def test_the_gate_proves_again_if_the_same_files_give_another_protocol(monkeypatch):

@@ -19,8 +19,10 @@ from source_tree import ROOT, functions, imports, is_private, module_imports, mo
 
 # One layer per line, lowest first. A module may import from its own package and from lower layers.
 PICTURE = """
+model/_internal/sources
 model/errors
-model/_internal  model/advice  model/lint  model/text_files
+model/_internal
+model/advice  model/lint  model/text_files
 model/language
 model/user_code
 model/kafka

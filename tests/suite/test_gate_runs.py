@@ -355,7 +355,7 @@ def test_a_spec_that_disappears_before_it_is_loaded(monkeypatch: pytest.MonkeyPa
 
 @pytest.mark.slow
 def test_files_that_disappear_while_it_runs(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A spec is judged as it was; a policy is needed when the spec's process begins."""
+    """No spec passes whose files are gone."""
     written("s/own.toml", OWN)
     written("s/my_policy.py", POLICY)
     written("s/stays.toml", HOLDS)
@@ -368,11 +368,11 @@ def test_files_that_disappear_while_it_runs(monkeypatch: pytest.MonkeyPatch) -> 
 
     monkeypatch.setattr("tidegauge.checker.cli.gate.load_all", load_all)
     ended = gate("s", "--no-cache", *REPORTS)
-    assert ended.code == 2
+    assert ended.code == 3
     assert "my_policy.py" in ended.unwrapped
     assert [(spec["spec"], spec["status"]) for spec in require_whole_reports()["specs"]] == [
-        ("s/own", "error"),
-        ("s/stays", "as wished"),
+        ("s/own", "inconclusive"),
+        ("s/stays", "inconclusive"),
     ]
 
 

@@ -1,21 +1,32 @@
 """No verdict rests on two versions of a file."""
 
+import os
 from pathlib import Path
 
 import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker import library
 from tidegauge.checker._decide.thresholds import out_of_reach
+from tidegauge.checker.cli import gate as gate_command
 from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.processes import side_by_side
 from tidegauge.checker.run import check
+from tidegauge.checker.spec import load as loading
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.suite import gate
+from tidegauge.checker.suite._internal import stalls
 from tidegauge.checker.verdict import Verdict
+from tidegauge.model._internal.seen import saved_meanwhile, snapshot
+from tidegauge.model._internal.sources import read_once
+from tidegauge.model.errors import SourceLocation
+from tidegauge.model.user_code import content
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 POLICIES = ROOT / "tests/data/policies"
+IDLE = ["unfence_and_elect", "fetch_out_of_range"]
 SAVED = """
 extends = "strong/policy-kip-279"
 invariants = ["Agreement"]
@@ -61,3 +72,103 @@ def test_a_save_after_a_stage_of_the_gate_is_no_pass_and_no_update(stage, line, 
     monkeypatch.setattr(gate, stage, then_save)
     assert tidegauge("gate", "own.toml", "--update", "--yes").code == 3
     assert Path("own.toml").read_text() == text
+
+
+def save(name, line="# saved"):
+    """As a tool does that keeps the modification time."""
+    before = Path(name).stat()
+    Path(name).write_text(f"{Path(name).read_text()}\n{line}")
+    os.utime(name, ns=(before.st_atime_ns, before.st_mtime_ns))
+
+
+def save_after(monkeypatch, module, function, name):
+    original = getattr(module, function)
+
+    def then_save(*arguments, **named):
+        found = original(*arguments, **named)
+        save(name)
+        return found
+
+    monkeypatch.setattr(module, function, then_save)
+
+
+def project():
+    Path("policy.py").write_text((POLICIES / "rewritten.py").read_text())
+    Path("own.toml").write_text(f'{SAVED}never_enabled = {IDLE}\nexpect.Agreement = "holds"')
+
+
+@pytest.mark.parametrize("command", ["check", "gate"])
+def test_a_spec_that_is_saved_while_it_loads_is_no_pass(command, monkeypatch):
+    project()
+    save_after(monkeypatch, loading, "load_document", "own.toml")
+    assert tidegauge(command, "own.toml").code == 3
+
+
+def test_a_save_during_the_look_for_a_stuck_state_is_no_pass(monkeypatch):
+    project()
+    monkeypatch.setattr(stalls, "_is_unasked", lambda _: True)
+    monkeypatch.setattr(stalls, "side_by_side", lambda *_: save("policy.py"))
+    assert tidegauge("gate", "own.toml", "--strict").code == 3
+
+
+@pytest.mark.parametrize("name", ["own.toml", "policy.py"])
+def test_an_update_leaves_alone_what_was_saved_after_the_gate(name, monkeypatch):
+    project()
+    Path("own.toml").write_text(text := f"{SAVED}expect = {{ Agreement = {{ violated = 3 }} }}")
+    save_after(monkeypatch, gate_command, "rewritten", name)
+    assert tidegauge("gate", "own.toml", "--update", "--yes").code == 2
+    assert Path("own.toml").read_text() == text + "\n# saved" * (name == "own.toml")
+
+
+def test_the_next_call_sees_a_saved_file():
+    project()
+    assert library.check("own.toml").holds
+    save("policy.py", "def (")
+    with pytest.raises(library.TidegaugeError):
+        library.check("own.toml")
+
+
+def test_a_snapshot_has_one_version_under_every_name():
+    Path("real.py").write_text("old")
+    Path("link.py").symlink_to("real.py")
+    with snapshot():
+        assert read_once(Path("link.py")) == b"old"
+        Path("link.py").unlink()
+        for name in ("link.py", "real.py"):
+            Path(name).write_text("new")
+        assert {read_once(Path("link.py")), read_once(Path("real.py"))} == {b"old"}
+    assert read_once(Path("real.py")) == b"new"
+
+
+def test_a_worker_has_the_snapshot_and_reports_what_else_it_read():
+    named, other, found = Path("named.py"), Path("other.py"), []
+    for path in (named, other):
+        path.write_text("old")
+    with snapshot():
+        read_once(named)
+        named.write_text("new")
+        side_by_side(
+            content, [(named, None), (other, None)], lambda: False, lambda _, e: found.append(e.value), limit=1
+        )
+        named.write_text("old")
+        assert (found, saved_meanwhile([])) == ([b"old", b"old"], "")
+        other.write_text("new")
+        assert "other.py" in saved_meanwhile([])
+
+
+@pytest.mark.parametrize(
+    ("first", "encoding", "end"),
+    [
+        ("\f", "utf-8", "\n"),
+        ("# a\u2028b\x85", "utf-8-sig", "\r\n"),
+        ("# coding: latin-1", "latin-1", "\r"),
+        ("#", "utf-16", "\r\n"),
+        ("#", "utf-32", "\n"),
+    ],
+)
+def test_a_quoted_line_is_the_one_that_python_read(first, encoding, end):
+    Path("own.py").write_bytes(f"{first}{end}name = 'é'{end}".encode(encoding))
+    with snapshot():
+        assert SourceLocation("own.py", 2).source() == "name = 'é'"
+        Path("own.py").write_text("\nsaved")
+        assert SourceLocation("own.py", 2).source() == "name = 'é'"

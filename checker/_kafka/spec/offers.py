@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import suppress
 from pathlib import Path
 from typing import TypeAlias
 
+from tidegauge.model._internal.sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka._staging.custom_mechanism import load_mechanisms
 
@@ -21,10 +21,8 @@ def offers(paths: Sequence[Path], chosen: Mapping[str, str]) -> Iterator[Offer]:
         for name, choice in ((each.name, choice) for each in mechanism.features for choice in each.choices[1:]):
             text = f'No spec selects {name} = "{choice}", so that choice is not checked.'
             yield f"{name}={choice}", text, SourceLocation(str(path), 0), chosen.get(name) == choice
-        texts = {}
-        for file in sorted((*path.parent.glob("*.py"), *path.parent.glob("*.toml"))):
-            with suppress(OSError):
-                texts[file] = re.sub(r"(?<!\S)#.*", "", file.read_text(encoding="utf-8-sig", errors="replace"))
+        beside = sorted((*path.parent.glob("*.py"), *path.parent.glob("*.toml")))
+        texts = {file: re.sub(r"(?<!\S)#.*", "", source_text(file)) for file in beside}
         words = Counter(re.findall(r"\w+", " ".join(texts.values())))
         for file, source in texts.items():
             for found in re.finditer(r"^def (\w+)\(", source, re.MULTILINE):

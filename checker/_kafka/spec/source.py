@@ -25,7 +25,7 @@ from tidegauge.checker.spec.protocol_source import (
     vocabulary_of,
 )
 from tidegauge.checker.spec.table import Table, blaming, shown
-from tidegauge.model._internal.seen import READ, files_read, warn
+from tidegauge.model._internal.seen import READ, files_read, is_current, warn
 from tidegauge.model._internal.switches import AS_IN_0_4, switched
 from tidegauge.model.errors import ModelFault, TraceError, UsageError, nearest
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, Variant, kafka
@@ -143,7 +143,7 @@ class KafkaSource:
             return kafka(*arguments)
         stated = self._stated.intersection(MESSAGES)
         kept = _kept(self.variant, self.size, self.initial, self.mechanisms, stated, self._as_in_0_4)
-        if not kept or not all(_still_holds(*each) for each in kept[0][1]):
+        if not kept or not all(is_current(*each) for each in kept[0][1]):
             with files_read() as files, switched(AS_IN_0_4, self._as_in_0_4):
                 staged = fitting(*arguments, keep=self._stated)
             kept[:] = [(staged, files)]
@@ -279,13 +279,6 @@ class KafkaSource:
 def _kept(*_source: object) -> list[tuple[Protocol, set[tuple[Path, bytes]]]]:
     """The place for a source's last staged protocol, with the files that staging read: code may load others."""
     return []
-
-
-def _still_holds(path: Path, text: bytes) -> bool:
-    try:
-        return path.read_bytes() == text
-    except OSError:  # staging reports it
-        return False
 
 
 def differences(rules: Variant, named: Variant) -> dict[str, str]:

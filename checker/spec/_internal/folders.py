@@ -10,8 +10,8 @@ from typing import Final, NoReturn
 
 from tidegauge.checker.files import is_device
 from tidegauge.checker.spec.shipped import SUFFIX, shipped_name, shipped_specs
+from tidegauge.model._internal.sources import read_once, source_text
 from tidegauge.model.errors import UsageError
-from tidegauge.model.text_files import encoding_of, read_bytes
 
 #: A line like these marks a file as a spec, even if it is broken.
 _MEANT: Final = re.compile(r"[\"']?(?:variant|protocol|extends|invariants|expect)[\"']?\s*=|\[\s*expect\s*[\].]")
@@ -72,9 +72,12 @@ def is_meant(path: Path) -> bool:
     try:
         if path.name.startswith(".") or is_device(path):
             return False
-        content = read_bytes(path)
-    except (OSError, UsageError):
+        read_once(path)
+    except OSError:
         return True
-    mark, encoding = encoding_of(content)
-    text = content[len(mark) :].decode(encoding, "replace").replace("\0", "")
-    return any(_MEANT.match(line.lstrip()) for line in text.splitlines())
+    return any(_MEANT.match(line.lstrip()) for line in source_text(path).replace("\0", "").splitlines())
+
+
+def is_machine(path: Path) -> bool:
+    """Say, without running it, whether it is a copy of the small state machine."""
+    return path.suffix.lower() == ".py" and os.path.isfile(path) and "def replication(" in source_text(path)  # noqa: PTH113  # never raises

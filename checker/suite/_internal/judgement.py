@@ -22,6 +22,7 @@ from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import count_text, listed, steps_text
 from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import ReasonKind, Verdict
+from tidegauge.model._internal.seen import saved_meanwhile
 from tidegauge.model.errors import ExitCode, SourceLocation, SpecError
 from tidegauge.model.language.protocol import Predicate
 
@@ -270,6 +271,14 @@ def undecided(spec: Spec, why: str) -> tuple[Finding, ...]:
     """The findings of a spec whose check did not finish."""
     about = [(About.INVARIANT, name, spec.place_of(name)) for name in spec.invariants]
     return tuple(Finding(kind, name, Kind.INCONCLUSIVE, f"is inconclusive: {why}", at) for kind, name, at in about)
+
+
+def unless_saved(judged: SpecResult) -> SpecResult:
+    """Withdraw the findings if they are about a version of a file that is gone."""
+    if not (judged.spec and (saved := saved_meanwhile(judged.spec.document.files))):
+        return judged
+    findings = undecided(judged.spec, f"{saved}; check again")
+    return SpecResult(judged.name, judged.file, findings, spec=judged.spec, predicates=judged.predicates)
 
 
 def faulty(why: str, place: SourceLocation | None, kind: Kind = Kind.ERROR) -> Finding:

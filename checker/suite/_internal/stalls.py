@@ -12,7 +12,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.processes import WorkResult, side_by_side
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.toml_file import PROGRESS
-from tidegauge.checker.suite._internal.judgement import About, Finding, Gate, Kind
+from tidegauge.checker.suite._internal.judgement import About, Finding, Gate, Kind, unless_saved
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
@@ -34,7 +34,7 @@ def with_stalls(gate: Gate, options: Options, observer: Observer, stopped: Calla
         observer.phase("looking for stuck states")
         pieces = [(spec, options) for _, spec in designs]
         side_by_side(_look, pieces, stopped, done, options.deadline or inf, options.processes)
-    return replace(gate, specs=tuple(results))
+    return replace(gate, specs=tuple(map(unless_saved, results)))
 
 
 def _is_unasked(spec: Spec) -> bool:

@@ -14,10 +14,10 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult
+from tidegauge.model._internal.sources import source_text
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substituted
-from tidegauge.model.text_files import read_text
 
 _KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERCISED)
 
@@ -70,8 +70,8 @@ def _parts(spec: Spec) -> Iterator[tuple[Finding, bool]]:
             variables = [*_variables(spec.window())]
         yield from variables
     for path in (each for each in spec.code if not _is_shipped(each)):
-        with suppress(TidegaugeError, SyntaxError):
-            for lost, kind, why in _lost(ast.parse(read_text(path, fallback="latin-1"))):
+        with suppress(SyntaxError, ValueError):
+            for lost, kind, why in _lost(ast.parse(source_text(path))):
                 text, place = f"{lost.name} is not checked: {why}.", SourceLocation(str(path), lost.lineno)
                 yield Finding(About.SPEC, f"def {lost.name}", kind, text, place), False
 

@@ -22,6 +22,7 @@ from tidegauge.checker.spec.toml_lines import KeyPath, value_spans
 from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult
 from tidegauge.checker.text import one_line
 from tidegauge.checker.verdict import Verdict
+from tidegauge.model._internal.sources import read_once
 from tidegauge.model.errors import SourceLocation, SpecError
 from tidegauge.model.text_files import encoding_of
 
@@ -150,7 +151,7 @@ def _with_new_lines(text: str, edits: Sequence[Edit]) -> str:
 def _decoded(path: Path, place: SourceLocation) -> tuple[str, bytes, str]:
     """The text with its line ends as they are, the byte order mark and the encoding."""
     try:
-        content = path.read_bytes()
+        content = read_once(path)
         mark, encoding = encoding_of(content)
         return content[len(mark) :].decode(encoding), mark, encoding
     except (OSError, UnicodeDecodeError) as error:

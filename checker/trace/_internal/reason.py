@@ -16,10 +16,10 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import lru_cache
-from pathlib import Path
 from typing import Final, assert_never
 
-from tidegauge.model.errors import SourceLocation, UsageError
+from tidegauge.model._internal.sources import source_text
+from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Record, shown_outside
 from tidegauge.model.language.evaluate import Memo, evaluate, step_text
@@ -27,7 +27,6 @@ from tidegauge.model.language.expr import Expr, Op, cells_read, constant, walk
 from tidegauge.model.language.formula import Binding, Formula, Shape
 from tidegauge.model.language.protocol import NO_DEADLOCK, Condition, Predicate, Protocol, State, Step
 from tidegauge.model.language.show import show_expr, show_state
-from tidegauge.model.text_files import read_text
 
 
 @dataclass(frozen=True, slots=True)
@@ -202,8 +201,8 @@ def unit_of(path: str, units: Iterable[str]) -> str:
 def quoted(place: SourceLocation) -> str:
     """The expression that begins with this line, on one line; the line as it stands if none does."""
     try:
-        found = _written_at(read_text(Path(place.file)), place.line)
-    except (UsageError, ValueError, SyntaxError):  # the file has gone, or has changed since
+        found = _written_at(source_text(place.file), place.line)
+    except (ValueError, SyntaxError):  # the file has changed since the call that staged it
         found = ""
     found = found or place.source()
     # In tidegauge's own rules, `_leads(…)` is `leads(…)` to a reader.
@@ -218,7 +217,7 @@ def _written_at(text: str, line: int) -> str:
 
 def _expressions_at(text: str, line: int) -> Iterator[ast.expr]:
     """The expressions that a line begins with, the outermost first; of a statement its value."""
-    indent = [len(each.encode()) - len(each.lstrip().encode()) for each in text.splitlines()]
+    indent = [len(each.encode()) - len(each.lstrip().encode()) for each in text.split("\n")]
     for node in ast.walk(ast.parse(text)):  # breadth first, hence the outermost first
         if isinstance(node, ast.Return | ast.Assign | ast.AnnAssign) and node.lineno == line and node.value:
             yield node.value

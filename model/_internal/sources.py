@@ -1,0 +1,38 @@
+"""Reads specs and code through the command's snapshot, so that keys, proofs and quoted lines are of one version."""
+
+import codecs
+import io
+import os
+import tokenize
+from contextlib import suppress
+from contextvars import ContextVar
+from pathlib import Path
+from typing import Final
+
+#: What each file held when the command first read it.
+SNAPSHOT: Final[ContextVar[dict[Path, bytes]]] = ContextVar("snapshot")
+_LIMIT: Final = 2**26
+
+
+def read_once(path: Path, limit: int = _LIMIT) -> bytes:
+    """Return the content, or more than `limit` bytes of it. Raises `OSError`."""
+    files = SNAPSHOT.get({})
+    # Under both names: a file may have several, and an editor may replace a link.
+    if (name := path.absolute()) not in files and (real := Path(os.path.realpath(path))) not in files:
+        with path.open("rb") as file:
+            if len(content := file.read(limit + 1)) > limit:
+                return content
+        files[real] = content
+    return files[name] if name in files else files.setdefault(name, files[real])
+
+
+def source_text(file: str | Path) -> str:
+    """Decode a file as Python does, with `\\n` for each line end. Empty if it cannot be read."""
+    with suppress(OSError, ValueError):
+        content, encoding = read_once(Path(file)), "utf-8-sig"
+        if content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE, codecs.BOM_UTF32_BE)):
+            encoding = "utf-32" if b"\0\0" in content[:4] else "utf-16"
+        with suppress(SyntaxError):  # UTF-16, or a stray byte in a comment
+            encoding = tokenize.detect_encoding(iter(content.splitlines(keepends=True)).__next__)[0]
+        return io.TextIOWrapper(io.BytesIO(content), encoding, "replace").read()
+    return ""
