@@ -17,7 +17,6 @@ from typing import Any, Final, TypeAlias
 
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.plans import CHECK
-from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.certify.result import Certification
 from tidegauge.checker.export.formats import FORMATS, ExportOptions, format_for
 from tidegauge.checker.export.template import filled
@@ -193,7 +192,7 @@ def check(
     )
     with live_progress(quiet=not progress) as observer:
         found = decided(subject, options, observer, CHECK)
-    _warn(subject, [*spec_warnings(subject), *design_of(found._spec or subject, found.explored.stopped).warnings])
+    _warn(subject, found._findings(subject).warnings)
     return _outcome(subject, found)
 
 
@@ -274,9 +273,9 @@ def _spec(given: Checkable) -> Spec:
     return given if isinstance(given, Spec) else load_spec(given)
 
 
-def _warn(spec: Spec, texts: Sequence[str] = ()) -> None:
+def _warn(spec: Spec, texts: Sequence[str]) -> None:
     """Through the logger, since a filter could turn `warnings.warn` into an exception in a program that works today."""
-    for text in texts or spec_warnings(spec):
+    for text in texts:
         logging.getLogger("tidegauge").warning("%s: %s", spec.name, text)
 
 

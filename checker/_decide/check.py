@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._decide.driver import run_groups
@@ -18,12 +19,13 @@ if TYPE_CHECKING:
 
 @snapshot()
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
-    """Check a spec. Raises what `run.check` raises."""
-    return unless_saved(spec, run_groups(spec, options, options.clock(observer), command))
+    """Check a spec, and finish its outcome so that no report has to stage or solve. Raises what `run.check` raises."""
+    outcome = run_groups(spec, options, options.clock(observer), command)
+    return unless_saved(spec, replace(outcome, _found=outcome._findings(spec)) if command.tests_vacuity else outcome)
 
 
 def unless_saved(spec: Spec, outcome: Outcome) -> Outcome:
     """Leave an outcome open if it is about a version of a file that is gone."""
-    saved = saved_meanwhile(spec.document.files)
+    saved = saved_meanwhile(spec.files)
     reason = InconclusiveReason(ReasonKind.REQUEST, f"{saved}; check again.")
     return outcome.with_reason(reason) if saved and reason not in outcome.reservations else outcome

@@ -1,21 +1,19 @@
-"""A spec beside the same spec without its custom code, and what its key `restricts` declares of the result."""
+"""The findings that qualify a verdict, and the comparison of a spec with the same spec without its custom code."""
 
 from __future__ import annotations
 
 import json
-import time
-from collections.abc import Collection, Iterator
-from contextlib import nullcontext
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from typing import Any, Final
 
 from tidegauge.checker._restrictions.difference import BLOCKS, CHANGES, REMOVES, REPLACES, WEAKENS, Difference
 from tidegauge.checker._restrictions.lines import with_edited_lines, with_users_lines
-from tidegauge.checker.limits import LimitReached, room_for_depth
-from tidegauge.checker.observer import SILENT, Clock
+from tidegauge.checker.limits import room_for_depth
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS, START
+from tidegauge.checker.spec._internal.meaning import Caveat
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
@@ -23,20 +21,28 @@ from tidegauge.checker.text import listed
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.language.protocol import Protocol
-from tidegauge.model.text_files import read_bytes
 
 _NOT_COMPARED: Final = "The custom code was not compared with Kafka's steps"
-_GRACE: Final = 3.0  # seconds beyond a time limit; a comparison usually takes less than one
-_KEPT: Final[dict[object, list[Difference]]] = {}  # one verdict is reported in several forms
+#: The kinds of caveat that say how the model differs from the one that the user asked for.
+WARNINGS: Final = ("merged steps", "wrong name", "bound ignored", "older rules")
 
 
 @dataclass(frozen=True, slots=True)
-class Design:
-    """`declared` is None without the key. `failure` says why there is no comparison."""
+class Findings:
+    """`found` does not depend on what the spec declares or expects, so a stored outcome can be judged anew."""
 
-    differences: tuple[Difference, ...] = ()
-    declared: tuple[str, ...] | None = None
-    failure: str = ""
+    found: tuple[Difference | Caveat, ...]
+    declared: Sequence[str] = ()  # under `restricts`
+
+    def caveats(self, *kinds: str) -> list[Caveat]:
+        return [each for kind in kinds for each in self.found if isinstance(each, Caveat) and each.kind == kind]
+
+    def text(self, *kinds: str, name: str | None = None) -> str:
+        return " ".join(str(each) for each in self.caveats(*kinds) if name in (None, each.name))
+
+    @property
+    def differences(self) -> list[Difference]:
+        return [each for each in self.found if isinstance(each, Difference)]
 
     @property
     def restricted(self) -> list[str]:
@@ -44,7 +50,7 @@ class Design:
 
     @property
     def undeclared(self) -> list[str]:
-        return [name for name in self.restricted if name not in (self.declared or ())]
+        return [name for name in self.restricted if name not in self.declared]
 
     @property
     def effects(self) -> dict[str, list[str]]:
@@ -61,30 +67,32 @@ class Design:
 
     @property
     def advice(self) -> str:
-        names = json.dumps([*(self.declared or ()), *self.undeclared])
+        names = json.dumps([*self.declared, *self.undeclared])
         return f"That can hide a loss. If you mean it, write {RESTRICTS} = {names} at the top of the spec."
 
     @property
-    def warnings(self) -> list[str]:
+    def code_warnings(self) -> list[str]:
         undeclared = " ".join(self.restrictions(self.undeclared).values())
-        return [text for text in (undeclared and f"{undeclared} {self.advice}", self.failure) if text]
+        return [text for text in (undeclared and f"{undeclared} {self.advice}", self.text("not compared")) if text]
 
     @property
-    def effects_text(self) -> str:
-        variables = listed(list(dict.fromkeys(name for names in self.effects.values() for name in names)))
-        return variables and f"Custom code changes the effect of {listed([*self.effects])} on {variables}."
+    def warnings(self) -> list[str]:
+        return [*map(str, self.caveats(*WARNINGS)), *self.code_warnings]
 
     @property
     def intended(self) -> str:
         """What is no reason for a warning."""
-        return " ".join((*self.restrictions(self.declared or ()).values(), self.effects_text)).strip()
+        variables = listed(list(dict.fromkeys(name for names in self.effects.values() for name in names)))
+        effects = variables and f"Custom code changes the effect of {listed([*self.effects])} on {variables}."
+        return " ".join((*self.restrictions(self.declared).values(), effects)).strip()
 
     @property
     def caveat(self) -> str:
         """For the headline of a good verdict."""
+        restricts = f"As declared, custom code restricts {listed(self.restricted)}." if self.restricted else ""
         if self.undeclared:
-            return f"But custom code restricts {listed(self.undeclared)}, which can hide a loss."
-        return f"As declared, custom code restricts {listed(self.restricted)}." if self.restricted else ""
+            restricts = f"But custom code restricts {listed(self.undeclared)}, which can hide a loss."
+        return f"{restricts} {self.text('assuming', 'weakened')}".strip()
 
     def document(self) -> dict[str, Any]:
         restrictions = [
@@ -112,29 +120,15 @@ def _sentence(found: Difference, names: str) -> str:
     return f"{found.place.portable if found.place else 'Custom code'} {said}."
 
 
-def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Design:
-    """At the spec's bounds. Those of `any_size` are raised above each number in the code, as in the audit. `stopped`
-    is what ended the check early."""
-    declared = spec.document.data.get(RESTRICTS)
-    blank, any_size = Design((), None if declared is None else tuple(declared)), {*any_size, *spec.unbounded}
+def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[str] = ()) -> Findings:
+    """Compare the custom code with Kafka's steps, at the spec's bounds. Those of `any_size` are raised above each
+    number in the code, as in the audit. `stopped` is what ended the check early."""
     try:
         with prints_aside(), sized_for_proofs(), room_for_depth():
-            if (traits := traits_of(spec.protocol_source)).without_code(spec.document) is None:
-                if not (spec.user_invariants and traits.is_shipped):
-                    return blank
-                design, base = spec.window().full_protocol(), spec.window().protocol_source.protocol()
-                return replace(blank, differences=tuple(_replaced(design, base, spec.invariants)))
-            if stopped is Stopped.INTERRUPTED:
-                return replace(blank, failure=f"{_NOT_COMPARED}: {stopped.text}.")
-            late = Clock(SILENT, time.monotonic() + _GRACE).phase("comparing")
-            with late if stopped is Stopped.TIME_LIMIT else nullcontext():
-                return replace(blank, differences=tuple(_compared(spec.window(), any_size)))
-    except LimitReached:
-        if stopped is not Stopped.TIME_LIMIT:
-            raise
-        return replace(blank, failure=f"{_NOT_COMPARED}: {stopped.text}.")
+            found = tuple(_compared(spec.window(), stopped, {*any_size, *spec.unbounded}))
     except TidegaugeError as error:
-        return replace(blank, failure=f"{_NOT_COMPARED}: {error}")
+        found = (Caveat("not compared", f"{_NOT_COMPARED}: {error}"),)
+    return Findings(found, spec.document.data.get(RESTRICTS, ()))
 
 
 def _above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
@@ -150,31 +144,25 @@ def _above_its_numbers(spec: Spec, names: Collection[str]) -> Spec:
     return spec._resized({name: max(spec.all_bounds()[name], min(largest, LARGEST_CONSTANT) + 2) for name in names})
 
 
-def _compared(spec: Spec, any_size: Collection[str]) -> list[Difference]:
+def _compared(spec: Spec, stopped: Stopped | None, any_size: Collection[str]) -> Iterable[Difference | Caveat]:
+    if (traits := traits_of(spec.protocol_source)).without_code(spec.document) is None:
+        has_own = spec.user_invariants and traits.is_shipped
+        return _replaced(spec.full_protocol(), spec.protocol_source.protocol(), spec.invariants) if has_own else ()
+    if stopped is Stopped.INTERRUPTED or stopped is Stopped.TIME_LIMIT:
+        return [Caveat("not compared", f"{_NOT_COMPARED}: {stopped.text}.")]
     from tidegauge.checker._restrictions.steps import differences, weakened
 
-    source, traits = spec.protocol_source, traits_of(spec.protocol_source)
-    texts = tuple((path, read_bytes(path, _once=True)) for path in spec.code)
-    key = (
-        source.protocol().content_hash,
-        traits.without_code(spec.document),
-        spec.invariants,
-        texts,
-        *sorted(any_size),
-    )
-    if key not in _KEPT:
-        spec = _above_its_numbers(spec, any_size)
-        plain = traits_of(spec.protocol_source).without_code(spec.document)
-        assert plain is not None
-        design, base = spec.full_protocol(), plain.protocol()
-        found = [*_replaced(design, base, spec.invariants), *differences(design, base, traits.bookkeeping)]
-        taken = [each for each in found if each.kind != CHANGES]
-        if edits := traits_of(spec.protocol_source).edits():
-            taken = [*with_edited_lines(taken, edits), *weakened(design, edits.weakenings())]
-        else:
-            taken = with_users_lines(taken, design, source.code)
-        _KEPT[key] = [*taken, *(each for each in found if each.kind == CHANGES)]
-    return _KEPT[key]
+    spec = _above_its_numbers(spec, any_size)
+    plain = traits_of(spec.protocol_source).without_code(spec.document)
+    assert plain is not None
+    design, base = spec.full_protocol(), plain.protocol()
+    found = [*_replaced(design, base, spec.invariants), *differences(design, base, traits.bookkeeping)]
+    taken = [each for each in found if each.kind != CHANGES]
+    if edits := traits_of(spec.protocol_source).edits():
+        taken = [*with_edited_lines(taken, edits), *weakened(design, edits.weakenings())]
+    else:
+        taken = with_users_lines(taken, design, spec.protocol_source.code)
+    return [*taken, *(each for each in found if each.kind == CHANGES)]
 
 
 def _replaced(design: Protocol, base: Protocol, selected: Collection[str]) -> Iterator[Difference]:

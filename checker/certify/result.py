@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from functools import cached_property
 
-from tidegauge.checker._restrictions.design import Design, design_of
+from tidegauge.checker._restrictions.design import Findings, design_of
 from tidegauge.checker.prove.suggestion import Suggestion
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.meaning import spec_warnings
+from tidegauge.checker.spec._internal.meaning import caveats_of
 from tidegauge.checker.spec.toml_file import PROGRESS
 from tidegauge.checker.trace import Trace
 from tidegauge.checker.verdict import Stopped
@@ -67,7 +68,7 @@ class SmallSearch:
     fault: str = ""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Certification:
     """`invariants` are those selected. `cause` names the claim with which a failed proof began to come apart."""
 
@@ -102,9 +103,10 @@ class Certification:
         claims = (*self.invariants, *(each for each in self.lemmas if each.name == self.cause))
         return next((each.trace for each in claims if each.trace), None)
 
-    @property
-    def _design(self) -> Design:
-        return design_of(self.spec, self.stopped, self.any_size)
+    @cached_property
+    def _design(self) -> Findings:
+        design = design_of(self.spec, self.stopped, self.any_size)
+        return replace(design, found=(*caveats_of(self.spec), *design.found))
 
     @property
     def _warnings(self) -> list[str]:
@@ -112,13 +114,7 @@ class Certification:
         kept = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
         is_left = RECOVERABILITY in self.spec.document.data.get(PROGRESS, ())
         left = [f"certify leaves out {RECOVERABILITY}; check and gate decide it."] * is_left
-        return [
-            *left,
-            *self._thresholds,
-            *spec_warnings(self.spec),
-            *map(kept.format, self.inherited),
-            *self._design.warnings,
-        ]
+        return [*left, *self._thresholds, *map(kept.format, self.inherited), *self._design.warnings]
 
     @property
     def unproved(self) -> tuple[Claim, ...]:

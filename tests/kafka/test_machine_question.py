@@ -151,7 +151,7 @@ HARMLESS = {
 
 def design():
     found = design_of(load_spec("mine/machine.py"))
-    assert not found.failure
+    assert not found.caveats("not compared")
     return found
 
 

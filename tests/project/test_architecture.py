@@ -212,6 +212,18 @@ def test_the_generic_checker_imports_kafka_only_where_the_two_are_composed() -> 
     assert {arrow(each.importer, each.target) for each in generic if room(each.target) in KAFKA_ROOMS} == COMPOSITION
 
 
+def test_reports_and_the_gates_judgement_import_nothing_that_stages_or_solves() -> None:
+    """`report/test_finished_outcome.py` runs them without the means to do so."""
+    readers = ("checker.report.*", "checker.suite._internal.judgement")
+    work = ("checker._decide.*", "checker.run", "checker._restrictions.steps", "checker.prove.sat", "checker.prove.smt")
+    found = [each for each in imports() if any(fits(entry, each.importer) for entry in readers)]
+    assert [str(each) for each in found if any(fits(entry, each.target) for entry in work)] == []
+    texts = (
+        path.read_text(encoding="utf-8") for name, path in modules().items() if name in {e.importer for e in found}
+    )
+    assert not any(re.search(r"\b(design_of|out_of_reach|full_protocol)\(|\.protocol\(\)", text) for text in texts)
+
+
 def test_the_generic_checker_names_kafkas_packages_only_as_a_plugin_and_as_commands() -> None:
     generic = (path for name, path in modules().items() if has_layer(name) and room(name) not in KAFKA_ROOMS)
     naming = [path.name for path in generic if re.search(r"\b_(kafka|operations)\.", path.read_text(encoding="utf-8"))]

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from tidegauge.checker.spec._internal.meaning import assumption_of, fixes_text, scope_text, skipped
-from tidegauge.checker.spec.wording import merges_text, weakened_text
+from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.suite._internal.judgement import SpecResult
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.text import listed
@@ -18,18 +17,19 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
     skips: dict[str, str] = {}
     for each in results:
         holding = [found for found in each.outcome.invariants if found.verdict is Verdict.HOLDS] if each.outcome else []
-        if (spec := each.spec) and holding:
-            texts = [("What holds in ", f" assumes that {text}.") for text in [assumption_of(spec)] if text]
+        if (spec := each.spec) and each.outcome and holding:
+            findings = each.outcome._findings(spec)
+            texts = [("What holds in ", f" assumes that {text}.") for text in [findings.text("assumes")] if text]
             if isinstance(each, Row):
                 live = (one for one in holding if one.is_about_runs and one._bounds)
                 texts += [("In ", f", {one.name} is checked only {scope_text(one._bounds)}.") for one in live]
             else:
-                merges = "" if weakened_text(spec) else merges_text(spec)  # or it is among the gate's remarks
-                rules = fixes_text(spec), merges and f"The model merges {merges}", spec.notes
+                merges = "" if findings.text("weakened") else findings.text("merges")  # or a remark has it
+                rules = findings.text("fixes"), merges and f"The model merges {merges}", spec.notes
                 texts += [("", f": {' '.join(text.split())}") for text in rules if text]
             provisos = (" ".join(one._provisos) for one in holding if one._provisos)
             for text in (*texts, *(("Within bounds, ", f" can always recover. {one}") for one in provisos)):
                 said.setdefault(text, {})[spec.name] = None
-            skips |= skipped(spec, {found.name for found in holding} - {*skips})
+            skips = {one.name: skip for one in holding if (skip := findings.text("skips", name=one.name))} | skips
     notes = [f"{before}{listed([*names])}{after}" for (before, after), names in said.items()]
     return [*notes, *(f"{name} {text}." for name, text in sorted(skips.items()))]

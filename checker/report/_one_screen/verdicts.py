@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome, surprise
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.meaning import scope_text, skipped
+from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec.wording import bounds_text
 from tidegauge.checker.text import Line, Style, one_line, wrap, wrapped
 
@@ -23,8 +23,7 @@ def holds_text(spec: Spec, found: InvariantOutcome) -> str:
 
 
 def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
-    names = [each.name for each in outcome.invariants]
-    skips, previous = skipped(spec, names), ""
+    names, previous = [each.name for each in outcome.invariants], ""
     for found in outcome.invariants:
         text, style = holds_text(spec, found), Style.WARNING if found.unexercised else Style.GOOD
         scope = "".join(re.findall(r"within bounds \(.*?\)", text)[:1])
@@ -32,7 +31,7 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
         first, *rest = wrap(f"{one_line(found.name):{min(32, max(map(len, names)))}}  {text}", width - 2)
         yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
         for note in (
-            skips.get(found.name, " ".join(found._provisos)),
+            outcome._findings(spec).text("skips", name=found.name) or " ".join(found._provisos),
             surprise(spec, found) and f"the spec expects: {surprise(spec, found)}",
         ):
             yield from wrapped(note, width, Style.WARNING, "    ")

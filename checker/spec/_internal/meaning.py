@@ -2,22 +2,44 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
+from typing import NamedTuple
 
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
-from tidegauge.checker.spec.wording import in_words
+from tidegauge.checker.spec.wording import in_words, merges_text, weakened_text
 from tidegauge.checker.text import listed
-from tidegauge.model.errors import TidegaugeError
+from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 _UNCORRECTED = (
     "This is from before 0.5.0, and keeps the rules that it had then. They do not acknowledge a commit by custom "
     "code, or lack a step of careful operation. That can hide a loss, so check it again."
 )
+
+
+class Caveat(NamedTuple):
+    """Something that qualifies a verdict. Where a gate has a notice for it, `kind` is that notice's."""
+
+    kind: str
+    text: str
+    name: str = ""
+    place: SourceLocation | None = None
+
+    def __str__(self) -> str:
+        return f"{self.place.portable}: {self.text}" if self.place else self.text
+
+
+def caveats_of(spec: Spec) -> list[Caveat]:
+    """List what qualifies any verdict about the spec. It may stage its protocol."""
+    texts = {"assumes": assumption_of(spec), "assuming": assuming(spec), "fixes": fixes_text(spec)}
+    texts |= {"merges": merges_text(spec), "weakened": weakened_text(spec)}
+    merged = (Caveat("merged", steps) for steps in traits_of(spec.protocol_source).merged_steps())
+    skips = (Caveat("skips", text, name) for name, text in skipped(spec, spec.invariants).items())
+    return [*_warnings(spec), *(Caveat(*each) for each in texts.items() if each[1]), *merged, *skips]
 
 
 def assumption_of(spec: Spec) -> str:
@@ -59,7 +81,6 @@ def gloss(spec: Spec, predicate: Predicate) -> str:
 
 
 def _staged(spec: Spec) -> Protocol | None:
-    """None if its files have changed since it was checked, and no longer work."""
     with suppress(TidegaugeError), sized_for_proofs():
         return spec.window().full_protocol()
     return None
@@ -79,18 +100,20 @@ def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:
     return f"within bounds ({in_words(dict(bounds))})" if bounds else ""
 
 
-def unlimited_text(spec: Spec) -> str:
-    """The warning for bounds that a custom crash rule ignores; empty if there are none."""
-    ignored: list[str] = []
-    with suppress(TidegaugeError), sized_for_proofs(), prints_aside():  # its file may have changed since
-        ignored = traits_of(spec.protocol_source).ignored_bounds()
-    bounds = listed([f"{name} = 0" for name in ignored])
-    return bounds and f"The custom crash rule is not limited by {bounds}. To limit it, give 1 or more."
-
-
 def spec_warnings(spec: Spec) -> list[str]:
-    """How the model that is checked differs from the one that the user asked for."""
-    merged = traits_of(spec.protocol_source).fallback_warnings().values()
-    older = _UNCORRECTED if getattr(spec.protocol_source, "_as_in_0_4", False) else ""
-    slips = (f"{place.portable}: {text}" for place, text in traits_of(spec.protocol_source).slips().items())
-    return [text for text in (*merged, *slips, unlimited_text(spec), older) if text]
+    """Say how the model that is checked differs from the one that the user asked for."""
+    return [*map(str, _warnings(spec))]
+
+
+def _warnings(spec: Spec) -> Iterator[Caveat]:
+    traits = traits_of(spec.protocol_source)
+    yield from (Caveat("merged steps", text, name) for name, text in traits.fallback_warnings().items())
+    yield from (Caveat("wrong name", text, place.portable, place) for place, text in traits.slips().items())
+    bounds = ""
+    with suppress(TidegaugeError), sized_for_proofs(), prints_aside():
+        bounds = listed([f"{name} = 0" for name in traits.ignored_bounds()])
+    if bounds:
+        text = f"The custom crash rule is not limited by {bounds}. To limit it, give 1 or more."
+        yield Caveat("bound ignored", text, "bounds")
+    if getattr(spec.protocol_source, "_as_in_0_4", False):
+        yield Caveat("older rules", _UNCORRECTED)

@@ -11,13 +11,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
-from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.outcome import PROOF, Explored, InvariantOutcome, Outcome
 from tidegauge.checker.spec import LEAST_COUNT, Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS
-from tidegauge.checker.spec._internal.meaning import scope_text, unlimited_text
-from tidegauge.checker.spec._internal.symbolic import lifted_bounds
+from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import count_text, listed, steps_text
 from tidegauge.checker.trace import Trace
@@ -85,6 +83,7 @@ _WITH_RESTRICTS: Final = {
     Kind.UNSEEN: Kind.INCONCLUSIVE,
     Kind.UNCOMPARED: Kind.INCONCLUSIVE,
 }
+_CAVEATS: Final = (Kind.MERGED, Kind.MISNAMED, Kind.AMBIGUOUS, Kind.UNLIMITED)
 _CAN_RUN: Final = "is listed under never_enabled, but can run"
 
 
@@ -219,25 +218,17 @@ def judge(spec: Spec, outcome: Outcome, unreduced: Explored | None = None) -> tu
 
 
 def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
-    """The spec's warnings, and what is known about actions beyond the findings."""
-    fallback = traits_of(spec.protocol_source).fallback_warnings()
-    for name, text in fallback.items():
-        yield Finding(About.SPEC, name, Kind.MERGED, text)
-    in_proof = traits_of(spec.at_proof_bounds().protocol_source).fallback_warnings() if spec.proof else {}
-    for name, text in in_proof.items():
-        if name not in fallback:
-            yield Finding(About.SPEC, name, Kind.MERGED, f"At the bounds of [certify]: {text}", spec.place("certify"))
-    for place, text in traits_of(spec.protocol_source).slips().items():
-        yield Finding(About.SPEC, place.portable, Kind.MISNAMED, text, place)
-    yield from _of_custom_code(spec, outcome)
-    for place, text, is_ambiguity in spec.window().protocol()._cautions if spec.code else ():
-        if is_ambiguity:
-            yield Finding(About.SPEC, place.portable, Kind.AMBIGUOUS, text, place)
-    if text := unlimited_text(spec):
-        yield Finding(About.SPEC, "bounds", Kind.UNLIMITED, text, spec.place("bounds"))
-    for name in (
-        traits_of(spec.protocol_source).restricted_actions() if outcome.explored.complete else outcome.never_enabled
-    ):
+    """Compare the outcome's findings and idle actions with what the spec declares."""
+    findings = outcome._findings(spec)
+    for kind, text, name, place in findings.caveats(*(each.value for each in _CAVEATS)):
+        yield Finding(About.SPEC, name, Kind(kind), text, spec.place(name) if name == "bounds" else place)
+    for each, text in findings.restrictions(findings.undeclared).items():
+        yield Finding(About.SPEC, each.action, Kind.RESTRICTED, f"{text} {findings.advice}", each.place)
+    for about, text in ((Kind.CHANGED, findings.intended), (Kind.UNCOMPARED, findings.text("not compared"))):
+        if text:
+            yield Finding(About.SPEC, RESTRICTS, about, text, spec.place(RESTRICTS))
+    restricted = [each.name for each in findings.caveats("restricted")]
+    for name in restricted if outcome.explored.complete else outcome.never_enabled:
         if name not in spec.never_enabled and not outcome.explored.steps_taken.get(name):
             text = "is never enabled with this custom code: correct the code, increase the bounds, or list the action"
             text += " under never_enabled"
@@ -250,23 +241,6 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
         yield Finding(About.ACTION, name, Kind.UNSEEN, text)
 
 
-def _of_custom_code(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
-    """At the bounds of the check, and at those of the proof that the spec requires."""
-    design = design_of(outcome._spec or spec, outcome.explored.stopped)
-    if spec.proof and spec.code:
-        subject = spec.at_proof_bounds()
-        larger = design_of(
-            subject, outcome.explored.stopped, lifted_bounds(subject, spec.proof.kept) if spec.proof.all_sizes else ()
-        )
-        both = tuple(dict.fromkeys((*design.differences, *larger.differences)))
-        design = replace(design, differences=both, failure=design.failure or larger.failure)
-    for each, text in design.restrictions(design.undeclared).items():
-        yield Finding(About.SPEC, each.action, Kind.RESTRICTED, f"{text} {design.advice}", each.place)
-    for kind, text in ((Kind.CHANGED, design.intended), (Kind.UNCOMPARED, design.failure)):
-        if text:
-            yield Finding(About.SPEC, RESTRICTS, kind, text, spec.place(RESTRICTS))
-
-
 def undecided(spec: Spec, why: str) -> tuple[Finding, ...]:
     """The findings of a spec whose check did not finish."""
     about = [(About.INVARIANT, name, spec.place_of(name)) for name in spec.invariants]
@@ -275,7 +249,7 @@ def undecided(spec: Spec, why: str) -> tuple[Finding, ...]:
 
 def unless_saved(judged: SpecResult) -> SpecResult:
     """Withdraw the findings if they are about a version of a file that is gone."""
-    if not (judged.spec and (saved := saved_meanwhile(judged.spec.document.files))):
+    if not (judged.spec and (saved := saved_meanwhile(judged.spec.files))):
         return judged
     findings = undecided(judged.spec, f"{saved}; check again")
     return SpecResult(judged.name, judged.file, findings, spec=judged.spec, predicates=judged.predicates)
