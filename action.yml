@@ -58,8 +58,9 @@ runs:
         update-environment: false
 
     - name: Restore the cache
+      id: cache
       if: inputs.cache == 'true'
-      uses: actions/cache@v5
+      uses: actions/cache/restore@v5
       with:
         path: ${{ runner.temp }}/tidegauge-cache
         key: tidegauge-${{ runner.os }}-${{ runner.arch }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ strategy.job-index }}
@@ -151,3 +152,10 @@ runs:
         tidegauge gate "${arguments[@]}" || status=$?
         echo "exit-code=$status" >>"$GITHUB_OUTPUT"
         exit "$status"
+
+    - name: Save the cache # a failed gate has proofs to keep too
+      if: always() && steps.cache.outcome == 'success'
+      uses: actions/cache/save@v5
+      with:
+        path: ${{ runner.temp }}/tidegauge-cache
+        key: ${{ steps.cache.outputs.cache-primary-key }}

@@ -12,6 +12,7 @@
     TIDEGAUGE_CACHE_DIR: $CI_PROJECT_DIR/.cache/tidegauge
   cache:
     key: tidegauge
+    when: always # a failed gate has proofs to keep too
     paths:
       - .cache/tidegauge
   before_script:

@@ -271,6 +271,16 @@ def test_the_action_s_python_finds_its_library_without_changing_the_job(runner: 
     assert steps()["Set up Python"]["with"]["update-environment"] is False
 
 
+def test_every_template_keeps_the_cache_after_a_failed_gate() -> None:
+    workflow = yaml.safe_load((ROOT / "checker/_kafka/new/skeleton/workflow.yml.txt").read_text(encoding="utf-8"))
+    for listed in (ACTION["runs"]["steps"], workflow["jobs"]["tidegauge"]["steps"]):
+        restore, save = (at for at, step in enumerate(listed) if step.get("uses", "").startswith("actions/cache/"))
+        assert any("tidegauge gate" in step.get("run", "") for step in listed[restore:save])
+        assert listed[save]["if"].startswith("always()")
+        assert listed[save]["with"]["path"] == listed[restore]["with"]["path"]
+    assert JOB["cache"]["when"] == "always"
+
+
 def test_the_sample_workflow_may_upload_sarif_in_a_private_repository() -> None:
     blocks = re.findall(r"(?s)```yaml\n(.*?)```", (ROOT / "docs/ci.md").read_text(encoding="utf-8"))
     (workflow,) = (yaml.safe_load(block) for block in blocks if "upload-sarif" in block)
