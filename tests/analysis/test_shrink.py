@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -13,9 +14,11 @@ from source_tree import ROOT
 from tidegauge.checker._kafka.spec.source import SAFE
 from tidegauge.checker.analysis.shrink import Change, Shrunk, shrink
 from tidegauge.checker.options import Options
+from tidegauge.checker.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec, load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
+from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelError, UsageError
 
 #: The least of each bound that is possible at all.
@@ -145,7 +148,16 @@ def test_nothing_to_shrink() -> None:
     assert (ended.code, ended.out) == (2, "")
     assert all(part in ended.err for part in ("GrantsInOrder", "not violated"))
     limited = tidegauge("shrink", "lock-service", "--max-states", "5")
-    assert all(part in limited.err for part in ("GrantsInOrder", "not known"))
+    assert (limited.code, "GrantsInOrder" in limited.err) == (3, True)
+
+
+def test_a_property_that_holds_does_not_hide_one_that_is_open(monkeypatch) -> None:
+    spec = load_spec("published/kip-101")
+    verdicts = [InvariantOutcome(name, Verdict.HOLDS) for name in spec.invariants]
+    verdicts[-1] = InvariantOutcome(spec.invariants[-1], Verdict.INCONCLUSIVE)
+    outcome = replace(unfinished((), Stopped.MAX_STATES), invariants=tuple(verdicts))
+    monkeypatch.setattr("tidegauge.checker.analysis.shrink.check", lambda *_: outcome)
+    assert tidegauge("shrink", "published/kip-101").code == 3
 
 
 def test_a_limit_leaves_candidates_open() -> None:
