@@ -11,10 +11,9 @@ from typing import Final
 
 #: What each file held when the command first read it.
 SNAPSHOT: Final[ContextVar[dict[Path, bytes]]] = ContextVar("snapshot")
-_LIMIT: Final = 2**26
 
 
-def read_once(path: Path, limit: int = _LIMIT) -> bytes:
+def read_once(path: Path, limit: int = 2**26) -> bytes:
     """Return the content, or more than `limit` bytes of it. Raises `OSError`."""
     files = SNAPSHOT.get({})
     # Under both names: a file may have several, and an editor may replace a link.

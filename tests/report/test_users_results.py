@@ -205,7 +205,8 @@ def test_the_clock_runs_across_phases(monkeypatch):
 def test_the_gate_shows_the_plan_of_a_spec_while_it_runs():
     observer, plans = Observer(), []
     observer._planned = plans.append
-    assert not run_gate(load_all(find_specs(["strong/policy-kip-279"]).specs), DEFAULTS, observer).exit_code
+    options = replace(DEFAULTS, fail_fast=True)  # so that it reuses no other test's check
+    assert not run_gate(load_all(find_specs(["strong/policy-kip-279"]).specs), options, observer).exit_code
     assert any(each.startswith("strong/policy-kip-279") and "✓" in each for each in plans)
     assert plans[-1] == ""
 

@@ -133,7 +133,7 @@ def test_odd_entries_are_checked_again(tmp_path: Path, monkeypatch: pytest.Monke
     written("mine.toml", HOLDS)
     gate("mine.toml")
     store = Cache(tmp_path / "kept")
-    (entry,) = (each for each in (tmp_path / "kept" / "decided").iterdir() if result_cache.load(each.name, store))
+    entry = next(each for each in (tmp_path / "kept" / "decided").iterdir() if result_cache.load(each.name, store))
     for odd in (b"", b"[]", b"{}", b"not JSON", b'{"symmetry": 3}', b"\xff"):
         for each in list(entry.parent.iterdir()):  # a result is also kept by the text of its files
             store.store("decided", each.name, odd)

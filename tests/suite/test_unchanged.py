@@ -1,71 +1,187 @@
-"""The gate keeps a result that rests on other sizes than the spec's own only while no file changes."""
+"""The gate reuses a finished outcome only if it is about the same files, and answers all that a gate asks."""
 
+import json
+import shutil
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from command_line import tidegauge
 
-from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker._account import Account
+from tidegauge.checker.options import AUTO, DEFAULTS, QUICK, SEARCH
 from tidegauge.checker.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite import gate
-from tidegauge.checker.suite._internal import unchanged
+from tidegauge.checker.suite._internal.unchanged import keep, recalled
 from tidegauge.checker.suite.result_cache import Result
 from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model._internal.seen import snapshot
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
 POLICY = "from tidegauge.model.kafka.truncation.policies.kip_279 import cut\n"
-LOADER = """
+MECHANISM = """
 from tidegauge.model.kafka._extension.loader import load_policy
+from tidegauge.model.language import require
 def install(model):
     def leads(state, leader):
+        require(state.replicas[leader].log.length == 0)
         if model.bounds.log_size > 1:
-            load_policy("other.py")
+            {}
     model.on("become_leader", leads)
 """
+BASE = 'extends = "strong/policy-kip-279"\nfeatures = { truncation = "kip-101" }\n'
 SPEC = """
-extends = "strong/policy-kip-279"
-mechanisms = ["loader.py"]
+extends = "base.toml"
+mechanisms = ["own.py"]
+invariants = ["Agreement"]
+reachable = []
+method = "auto"
 bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2 }
 features = { truncation = "policy.py" }
+expect.Agreement = "holds"
 """
+PROVED = replace(
+    unfinished((), Stopped.SETTLED), invariants=(InvariantOutcome("Agreement", Verdict.HOLDS),), method=AUTO
+)
+VIOLATED = replace(PROVED, invariants=(InvariantOutcome("Agreement", Verdict.VIOLATED, counted=3),))
+COMPLETE = replace(VIOLATED, explored=replace(PROVED.explored, stopped=None, generated=1), method=SEARCH)
+SAMPLED = replace(COMPLETE, invariants=(replace(VIOLATED.invariants[0], method=QUICK),))
 
 
-@pytest.fixture
-def is_cached(monkeypatch):
-    """With a check that only stages a longer log."""
-    for name, text in {"policy.py": POLICY, "other.py": POLICY, "loader.py": LOADER, "own.toml": SPEC}.items():
+def project(code="pass"):
+    files = {"policy.py": POLICY, "other.py": POLICY, "own.py": MECHANISM.format(code), "base.toml": BASE}
+    for name, text in (files | {"own.toml": SPEC}).items():
         Path(name).write_text(text)
-    monkeypatch.setattr(unchanged, "_UNNAMED", set())
-
-    def gated(options=DEFAULTS, stopped=Stopped.SETTLED):
-        def check(spec, _):
-            spec.changed({"log_size": 2}).protocol()
-            return Result(replace(unfinished((), stopped), invariants=(InvariantOutcome("Durability", Verdict.HOLDS),)))
-
-        monkeypatch.setattr(gate, "_searched", check)
-        found = gate.check_one(load_spec(Path("own.toml")), options)
-        assert found.failure is None
-        return found.cached
-
-    return gated
 
 
-@pytest.mark.parametrize("name", ["policy.py", "loader.py", "other.py", "own.toml"])
-def test_an_edit_that_leaves_no_mark_on_the_staged_protocol(name, is_cached):
-    load_spec(Path("own.toml")).changed({"log_size": 2}).protocol()  # so that the check gets it from memory
-    assert [is_cached(), is_cached()] == [False, True]
-    Path(name).write_text(Path(name).read_text() + ("restricts = []" if name == "own.toml" else "_LIMIT = 5"))
-    assert not is_cached()
+def edit(name, old, new):
+    text = Path(name).read_text()
+    assert old in text
+    Path(name).write_text(text.replace(old, new, 1))
 
 
-def test_only_a_conclusive_result_with_the_same_options_is_reused(is_cached):
-    assert [is_cached(stopped=Stopped.TIME_LIMIT), is_cached(), is_cached()] == [False, False, True]
-    assert not is_cached(replace(DEFAULTS, max_states=5))
-    assert not is_cached(replace(DEFAULTS, cache=False))
+def checked(outcome=PROVED, by_gate=False):
+    """As a check does that stages a longer log too."""
+    with snapshot():
+        (spec := load_spec("own.toml")).changed({"log_size": 2}).protocol()
+        keep(spec, DEFAULTS, outcome, Result(outcome) if by_gate else None)
 
 
-def test_code_that_reads_files_by_itself_is_always_checked(is_cached):
-    Path("loader.py").write_text(f"from tidegauge.model.kafka.protocol import Path{LOADER}Path('own.toml').read_text()")
-    assert [is_cached(), is_cached()] == [False, False]
+def is_reused(options=DEFAULTS):
+    return recalled(load_spec("own.toml"), options) is not None
+
+
+def test_a_gate_judges_the_outcome_of_a_check_by_todays_declarations():
+    def gated(*more):
+        (found,) = json.loads(tidegauge("gate", "own.toml", "--json", "-", *more).out)["specs"]
+        return found["cached"], [(each["kind"], each["name"]) for each in (*found["findings"], *found["notices"])]
+
+    project()
+    edit("own.toml", "\n", "restricts = []\n")
+    assert tidegauge("check", "own.toml").code == 0
+    before = gated()
+    edit("own.toml", "restricts = []", 'restricts = ["become_leader"]')
+    after = gated()
+    assert (before[0], after) == (True, (True, gated("--no-cache")[1]))
+    assert before[1] != after[1]
+    edit("own.toml", '"holds"', "{ violated = 3 }")
+    assert gated() == (True, [("unexpectedly holding", "Agreement"), *after[1][1:]])
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        pytest.param(("policy.py", "\n", "\n_LIMIT = 5\n"), id="policy"),
+        pytest.param(("own.py", "pass", "pass  # saved"), id="mechanism"),
+        pytest.param(("base.toml", "kip-101", "kip-279"), id="base"),
+        pytest.param(("own.toml", "epochs = 2", "epochs = 3"), id="bounds"),
+        pytest.param(("own.toml", '["Agreement"]', '["Agreement", "Durability"]'), id="properties"),
+        pytest.param(("own.toml", "\n", 'title = "Other"\n'), id="title"),
+        pytest.param(("own.toml", "\n", "restricts = []\n"), id="restricts"),
+        pytest.param(("own.toml", '"holds"', '{ violated_by = ["write(leader=a)"] }'), id="run"),
+    ],
+)
+def test_an_edit_that_a_gate_must_not_overlook(change):
+    project()
+    checked()
+    assert is_reused()
+    edit(*change)
+    assert not is_reused()
+
+
+@pytest.mark.parametrize(
+    ("outcome", "change"),
+    [
+        pytest.param(PROVED, ("\n", 'never_enabled = ["write"]\n'), id="claim"),
+        pytest.param(PROVED, ('"holds"', "{ violated = 3 }"), id="expects-violation"),
+        pytest.param(
+            COMPLETE, ('method = "auto"', 'gate.counts = "exact"\nexpect.counts.depth = 3'), id="exact-counts"
+        ),
+        pytest.param(replace(PROVED, explored=COMPLETE.explored), ('expect.Agreement = "holds"', ""), id="searched"),
+        pytest.param(VIOLATED, (), id="violated"),
+        pytest.param(SAMPLED, (), id="quick"),
+        pytest.param(replace(COMPLETE, invariants=(InvariantOutcome("A", Verdict.INCONCLUSIVE),)), (), id="stopped"),
+        pytest.param(replace(PROVED, _unseen=("write",)), (), id="unseen"),
+        pytest.param(replace(PROVED, _account=Account(learned=1)), (), id="learned"),
+    ],
+)
+def test_a_check_that_leaves_work_to_the_gate(outcome, change):
+    project()
+    edit("own.toml", *(change or ("", "")))
+    checked(outcome)
+    assert not is_reused()
+
+
+def test_a_complete_search_serves_any_expectation_but_only_its_options():
+    project()
+    checked(COMPLETE)
+    edit("own.toml", '"holds"', "{ violated = 3 }")
+    options = [replace(DEFAULTS, **each) for each in ({"_needs_lengths": True}, {"max_states": 5}, {"cache": False})]
+    assert [*map(is_reused, options)] == [True, False, False]
+
+
+def test_a_trace_that_may_be_long_serves_only_the_gate_that_found_it():
+    project()
+    checked(SAMPLED, by_gate=True)
+    assert [is_reused(), is_reused(replace(DEFAULTS, _needs_lengths=True))] == [True, False]
+    edit("own.toml", '"holds"', "{ violated = 3 }")
+    assert not is_reused()
+
+
+def test_idle_actions_become_a_claim_when_they_are_copied():
+    project()
+    checked()
+    idle, (first, *rest) = load_spec("own.toml").never_enabled, SPEC.splitlines(keepends=True)
+    Path("own.toml").write_text("".join((first, *rest, f"never_enabled = {json.dumps(idle)}")))
+    assert (bool(idle), is_reused()) == (True, False)
+
+
+def test_a_bounded_verdict_is_not_one_with_open_bounds():
+    project()
+    checked()
+    assert recalled(replace(load_spec("own.toml"), _is_unsized=True), DEFAULTS) is None
+
+
+def test_a_result_stays_in_its_directory(monkeypatch):
+    """The findings name files, and a policy's path is relative to it."""
+    project()
+    checked()
+    shutil.copytree(".", "copy", ignore=shutil.ignore_patterns("copy"))
+    monkeypatch.chdir("copy")
+    assert not is_reused()
+
+
+@pytest.mark.parametrize(
+    "code",
+    [
+        pytest.param("load_policy('other.p' + 'y')", id="computed"),
+        pytest.param("_ = lambda: load_policy('other.py')", id="named"),
+        pytest.param("_ = lambda path: path.read_text()", id="read"),
+    ],
+)
+def test_code_that_reads_files_by_itself_is_always_checked(code):
+    project(code)
+    load_spec("own.toml").changed({"log_size": 2}).protocol()  # so that the check gets it from memory
+    checked()
+    assert not is_reused()

@@ -112,6 +112,8 @@ RENAMED: Final[dict[str, str]] = {
     **_each("checker.spec.load:shipped_*", "checker._kafka.spec.source:kafka_*", "source source_of"),
     "checker.spec.user_protocol:as_in_0_4": "compat._kafka_helpers:as_in_0_4",
     "checker.certify.result:Design": "checker._restrictions.design:Findings",
+    "checker.suite.gate:kept_or_checked": "checker.suite._internal.unchanged:recalled",
+    "checker.suite.gate:watching": "model._internal.seen:snapshot",
     # model
     "model.kafka._custom_code:alternatives": "model.kafka._staging.fallback:_alternatives",
     "model.kafka.deprecated:notifies": "compat._kafka_helpers:notifies",

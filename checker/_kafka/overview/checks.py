@@ -23,7 +23,6 @@ from tidegauge.checker.suite.compare import Comparison, compare
 from tidegauge.checker.suite.result_cache import answer_key, recall, remember
 from tidegauge.checker.suite.row import Row
 from tidegauge.checker.trace.trace_file import file_name, load_within
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import TraceError
 
 REPLAY: Final = "replay"
@@ -43,10 +42,7 @@ def checked(
     left = [position for position in range(len(specs)) if position not in rows]
 
     def done(number: int, row: Row) -> None:
-        verdicts = {found.verdict for found in row.outcome.invariants}
-        if not (
-            row.outcome.reasons or row.outcome.fault or row.outcome._account.learned or Verdict.INCONCLUSIVE in verdicts
-        ):
+        if row.outcome._is_reusable:
             remember(keys[left[number]], (row.outcome, row.traces), store)
         rows[left[number]] = row
         on_row(left[number], row)

@@ -1,47 +1,62 @@
-"""Results that rest on more than one staged protocol: on proofs, or on bounds that the checker chose. The gate reuses
-one only if no file has changed at all. This code is trusted."""
+"""Finished results that a gate reuses while no file of code has changed at all. This code is trusted."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker.options import Options
+from tidegauge.checker.options import QUICK, SEARCH, Options
+from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.keys import RESTRICTS
+from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.checker.suite.result_cache import Result, answer_key
+from tidegauge.checker.trace.trace_file import render
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model._internal.seen import READ, is_current
+from tidegauge.model._internal.seen import READ
+from tidegauge.model._internal.sources import source_text
 
-#: What code has loaded in this process although its spec does not name it. A later spec may get that code from memory.
-_UNNAMED: Final = set[tuple[Path, bytes]]()
-#: Code may not read files by itself, but there is no sandbox.
-_READS: Final = re.compile(rb"\b(read_text|read_bytes|environ|getenv|__builtins__)\b|\.(open|exists|is_file)\(")
-
-
-@contextmanager
-def watching(spec: Spec) -> Iterator[None]:
-    """Around all that runs the spec's code."""
-    try:
-        yield
-    finally:
-        named = spec.code
-        _UNNAMED.update(each for each in READ.get() if each[0] not in named)
+#: Code may read or load files that the key lacks, as there is no sandbox. `READ` misses a load that memory has spared.
+_READS: Final = re.compile(rb"\b(read_(text|bytes)|environ|getenv|__builtins__)\b|\.(open|exists|is_file)\(|\.py[\"':]")
 
 
-def kept_or_checked(spec: Spec, options: Options, content: str, check: Callable[[], Result]) -> tuple[Result, bool]:
-    """The result, and whether it was kept. `content` is that of the protocol at the spec's own bounds."""
-    key = answer_key(spec, options, content, repr((spec.document, Path.cwd())), _with_code=True)
-    if (kept := recall(options.kept(), key, tuple)) and all(is_current(*each) for each in kept[1]):
-        return kept[0], True
-    result = check()
-    outcome, files = result.outcome, READ.get() | _UNNAMED
-    is_open = outcome.reasons or any(each.verdict is Verdict.INCONCLUSIVE for each in outcome.invariants)
-    is_unsure = outcome._unseen or outcome._account.learned or any(_READS.search(text) for _, text in files)
-    if not (is_open or is_unsure or outcome.fault or result.unreduced):
-        remember(options.kept(), key, (replace(result, outcome=replace(outcome, phases={})), files))
-    return result, False
+def recalled(spec: Spec, options: Options) -> Result | None:
+    """Return the result of an earlier check or gate, if it answers all that this gate asks."""
+    for is_general in (True, False):
+        if kept := recall(options.kept(), _key(spec, options, is_general), Result):
+            shown = kept.outcome._spec and replace(kept.outcome._spec, document=spec.document, expect=spec.expect)
+            return replace(kept, outcome=replace(kept.outcome, _spec=shown, phases={}))
+    return None
+
+
+def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None = None) -> None:
+    """Keep a gate's result, or the outcome of a check that has done all that a gate would."""
+    # A check tests no claim. Outside `search`, expectations steer whether it searches, and for which actions.
+    is_tested = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
+    is_usual = spec._is_hopeful and (not outcome.explored.complete or len(spec.expect) == len(spec.invariants))
+    is_general = outcome.method == SEARCH and outcome.explored.complete
+    is_general |= outcome.verdict is Verdict.HOLDS and is_usual and is_tested
+    is_general &= not any(each.method == QUICK for each in outcome.invariants)
+    is_counted = not spec.exact_counts or (by_gate and by_gate.is_complete)
+    is_unsure = {path for path, _ in READ.get()} - {*spec.code} or any(_READS.search(text) for _, text in READ.get())
+    if (is_general or by_gate) and is_counted and outcome._is_reusable and not (is_unsure or outcome._unseen):
+        remember(options.kept(), _key(spec, options, is_general), by_gate or result_of(spec, outcome))
+
+
+def result_of(spec: Spec, outcome: Outcome) -> Result:
+    return Result(outcome.without_traces(), {e.name: render(e.trace, spec) for e in outcome.invariants if e.trace})
+
+
+def _key(spec: Spec, options: Options, is_general: bool) -> str | None:
+    """Leave out what `restricts` lists and, from a general key, the expectations that list no run to replay."""
+    document, ignored = spec.document, (RESTRICTS, EXPECT) if is_general else (RESTRICTS,)
+    said = {key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored}
+    bases = [*map(source_text, document.files[1:])]  # custom code is compared with the rules that it overrides
+    more = said, RESTRICTS in document.data, bases, spec.queries, spec._is_unsized, spec.code, spec.code and Path.cwd()
+    if is_general:
+        spec = replace(spec, expect={name: each for name, each in spec.expect.items() if each._run})
+        options = replace(options, _needs_lengths=False)
+    return answer_key(spec, options, repr((is_general, more)), _with_code=True)
