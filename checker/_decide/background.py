@@ -7,8 +7,6 @@ from contextlib import contextmanager, redirect_stderr, suppress
 from dataclasses import replace
 from io import StringIO
 from math import inf
-from pathlib import Path
-from typing import TypeAlias
 
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in
@@ -22,10 +20,7 @@ from tidegauge.checker.outcome import InvariantOutcome
 from tidegauge.checker.processes import Team, processes_for
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.verdict import Verdict
-from tidegauge.model._internal.seen import READ, files_read
 from tidegauge.model.errors import TidegaugeError
-
-_Result: TypeAlias = tuple[InvariantOutcome | Unproved | None, set[tuple[Path, bytes]]]
 
 
 @contextmanager
@@ -53,25 +48,24 @@ def warm_cache(spec: Spec, options: Options) -> None:
         stall_in(spec, options, clock)
 
 
-def prove_recovery(spec: Spec, options: Options) -> _Result:
-    """Also gives the files that it read. A trace, an error or a warning is left for the first process to find again."""
-    with suppress(TidegaugeError), files_read() as files, redirect_stderr(StringIO()):
+def prove_recovery(spec: Spec, options: Options) -> InvariantOutcome | Unproved | None:
+    """Gives a proof or its failure. The first process finds a trace, an error or a warning again."""
+    with suppress(TidegaugeError), redirect_stderr(StringIO()):
         try:
             check = RecoveryCheck(spec, options, options.clock(Stoppable()))
             found = check.run_plan(plans.recovery(check)).result()
         except Unproved as failure:
-            return failure, files
-        return (found if found.verdict is Verdict.HOLDS else None), files
-    return None, set()
+            return failure
+        return found if found.verdict is Verdict.HOLDS else None
+    return None
 
 
 def proof_from(team: Team) -> InvariantOutcome | None:
     """Waits for `prove_recovery`, and raises its `Unproved`."""
-    result: _Result = None, set()
+    result: InvariantOutcome | Unproved | None = None
     while team.busy:
         want_time()
         result = next((each.value for _, each in team.finished()), None) or result
-    READ.get(set()).update(result[1])  # a gate keeps its result only while these are unchanged
-    if isinstance(result[0], Unproved):
-        raise result[0]
-    return result[0]
+    if isinstance(result, Unproved):
+        raise result
+    return result

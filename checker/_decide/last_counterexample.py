@@ -17,8 +17,8 @@ from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.trace import compact
+from tidegauge.model._internal.sources import source_text
 from tidegauge.model.errors import ModelFault, TraceError
-from tidegauge.model.text_files import read_bytes
 
 
 class LastRun(NamedTuple):
@@ -28,7 +28,7 @@ class LastRun(NamedTuple):
     is_stall: bool
     run: dict[str, object]
     bounds: dict[str, int]
-    texts: list[bytes]
+    texts: list[str]
 
 
 def _key(spec: Spec) -> str:
@@ -40,7 +40,7 @@ def keep_counterexample(spec: Spec, options: Options, outcome: Outcome) -> None:
     found = next((each for each in outcome.invariants if each.trace and each.name in spec.invariants), None)
     if found and (trace := found.trace) and outcome._account.replayed != LAST:
         run = {"start": trace.protocol.initial.index(trace.states[0]), "steps": list(run_of(trace))}
-        last = LastRun(found.name, found._is_stall, run, dict(trace.bounds), [*map(read_bytes, spec.files)])
+        last = LastRun(found.name, found._is_stall, run, dict(trace.bounds), [*map(source_text, spec.files)])
         remember(options.kept(), _key(spec), last)
 
 
@@ -48,7 +48,7 @@ def last_run(spec: Spec, options: Options, command: Command) -> LastRun | None:
     """None unless a file has been edited since. A limit on depth asks another question."""
     is_wanted = command.replays_last and spec._is_hopeful and options.depth is None
     last = recall(options.kept(), _key(spec), LastRun) if is_wanted else None
-    return last if last and last.texts != [*map(read_bytes, spec.files)] else None
+    return last if last and last.texts != [*map(source_text, spec.files)] else None
 
 
 def last_counterexample(check: BoundedCheck) -> Iterator[Evidence]:

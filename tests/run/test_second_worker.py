@@ -131,23 +131,6 @@ def test_a_wrong_policy_gets_the_same_report(name):
 
 
 @pytest.mark.slow
-def test_the_files_that_it_reads_count_as_read(monkeypatch):
-    """Only the second worker sees this save."""
-
-    def with_another_version(team, *piece):
-        Path("handler.py").write_text(f"{text}\n# saved")
-        begin(team, *piece)
-        assert team.busy[0].connection.poll(300)
-        Path("handler.py").write_text(text)
-
-    Path("handler.py").write_text(text := HANDLER.format("pass"))
-    spec, begin = own(f'mechanisms = ["handler.py"]{RECOVERS}'), processes.Team.begin
-    monkeypatch.setattr(processes.Team, "begin", with_another_version)
-    outcome = check(spec, TWO)
-    assert (outcome.verdict, {each.verdict for each in outcome.invariants}) == (Verdict.INCONCLUSIVE, {Verdict.HOLDS})
-
-
-@pytest.mark.slow
 def test_a_proof_does_not_repeat_a_fruitless_look(monkeypatch):
     spec = own(RECOVERS)
     expected = check(spec, replace(DEFAULTS, cache=False)).invariants

@@ -78,7 +78,7 @@ def test_a_file_that_is_saved_while_the_gate_looks_for_thresholds(monkeypatch):
 
     with monkeypatch.context() as patched:
         patched.setattr(gate, "out_of_reach", lambda _: out_of_reach(project("True")))
-        assert verdict() == "inconclusive"
+        assert verdict() == "violated"  # as it was first read
     assert verdict() == "violated"
 
 
