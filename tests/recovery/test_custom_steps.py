@@ -76,6 +76,25 @@ OF_THE_STOPPED = {
     "receiver": consumes("receiver"),
     "unnamed-receiver": consumes("follower"),
     "heard": ((*HEARD, *new_action("state.quorum.heard.add(replica)", "True")), (CRASH, "extra(replica=B)")),
+    "heard-if-unfenced": (
+        (*HEARD, *new_action("state.quorum.heard.add(replica)", "replica not in state.quorum.fenced")),
+        (CRASH, "extra(replica=B)"),
+    ),
+    "heard-by-a-broker": (
+        (
+            *("up=Bool(),", "up=Bool(), heard=Set(Replica),"),
+            *new_action("state.replicas[state.quorum.leader].heard.add(replica)", "state.quorum.leader is not None"),
+        ),
+        (CRASH, "extra(replica=B)"),
+    ),
+    "named-as-a-message": (
+        ("up=Bool(),", "up=Bool(), answers=Bool(),", *new_action("own.answers = True", "True")),
+        (CRASH, "extra(replica=B)"),
+    ),
+    "payload": extra_with(
+        '"net": Messages(note=Record(epoch=Epoch, payload=Record(sender=Replica)))',
+        "state.net.note.send(epoch=0, sender=replica)",
+    ),
     "edited": ((*FLAG, *after(FENCES, "state.replicas[replica].flag = True")), (CRASH, "fence(replica=B)")),
     "relaxed": (
         ("require(own.up, state.requests", "require(state.requests"),

@@ -24,39 +24,43 @@ class Broker:
         own = {cell: cell.path.names[2] for cell in protocol.cells if cell.path.names[:2] == ("replicas", name)}
         self.up, self.leader = (next(cell for cell in own if own[cell] == each) for each in ("up", "leader"))
         self._protocol, self._name, nets = protocol, name, networks(protocol.variables)
+        own = {cell: "" if f"replicas.{field}" in added else field for cell, field in own.items()}  # whatever its name
         self._own = {cell.number for cell in own if own[cell] not in ("up", *_SENT, *_AWAITED)}
         self._sent, self._inbox = {cell.number for cell in own if own[cell] in _SENT}, set[int]()
-        self._entries, self._noted, self._is_gone = set[int](), set[int](), {self.up.number}
+        self._entries, self._noted, self._if_present = set[int](), set[int](), {self.up.number: ex.TRUE}
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
             if variable in nets:  # an end that has no field of that name may be any other field
                 key = {**dict(zip((kind := nets[variable]._kinds[rest[0]]).keys, rest[1:], strict=False)), **kind.ends}
                 others = [key[each] for each in key if each not in (SENDER, RECEIVER)]
                 for end, cells in ((SENDER, self._sent), (RECEIVER, self._inbox if rest[-1] == COPIES else set())):
                     cells.update([number] * (name in ([key[end]] if end in key else others)))
-            elif name in rest and (variable in added or f"{variable}.{rest[0]}" in added):
-                (self._noted if variable == "quorum" else self._entries).add(number)
-            self._is_gone.update([number] * ([variable, *rest] == ["quorum", "fenced", name]))
+                self._noted.update([number] * (name not in key.values()))  # its payload may name the broker
+            elif name in rest and any(each in added for each in (variable, *(f"{variable}.{at}" for at in rest[:2]))):
+                (self._entries if variable in added else self._noted).add(number)
+            elif [variable, *rest] == ["quorum", "fenced", name]:
+                self._if_present[number] = ex.FALSE
 
     def acts_while_down(self, step: Step, twin: Step | None) -> Expr:
         """Apart from its restart. Where the twin runs too, what that uses does not count: it may be the controller."""
         after = next((each.value for each in step.updates if each.cell == self.up.number), self.up.read())
-        # What the controller notes about a broker may come from it, unless the guard asks whether it is gone.
-        is_heard = self._name in self._protocol.arguments(step).values() and not self._is_gone & {
-            *ex.cells_read(step.enabled)
-        }
-        uses = self._uses(step, self._own | self._entries, self._sent, self._noted if is_heard else ())
+        uses, cells = self._uses(step, self._own | self._entries, self._sent), self._protocol.cells
+        # What others note about a broker may come from it, unless the step runs only because that broker is gone.
+        if self._name in self._protocol.arguments(step).values():
+            notes = (ex.negate(ex.equal(e.value, cells[e.cell].read())) for e in step.updates if e.cell in self._noted)
+            is_heard = ex.conjunction((substituted(step.enabled, self._if_present), ex.disjunction(notes)))
+            uses = ex.disjunction((uses, is_heard))
         if twin:
             usual = {at for each in twin.expressions() for at in ex.cells_read(each)} | {e.cell for e in twin.updates}
             # Most of the original's guards rely on a crash to reset `leader`, in place of reading `up`.
             as_crashed = substituted(twin.enabled, {self.leader.number: _lowest(self.leader)})
             is_usual = ex.conjunction(each for each in (twin.enabled, as_crashed) if each is not step.enabled)
-            uses = ex.choose(is_usual, self._uses(step, self._own - usual, self._sent - usual, ()), uses)
+            uses = ex.choose(is_usual, self._uses(step, self._own - usual, self._sent - usual), uses)
         return ex.conjunction((ex.negate(self.up.read()), ex.negate(after), uses))
 
-    def _uses(self, step: Step, own: Collection[int], sent: Collection[int], noted: Collection[int]) -> Expr:
+    def _uses(self, step: Step, own: Collection[int], sent: Collection[int]) -> Expr:
         found = _dependence([step.enabled, *(each.value for each in step.updates if each.cell not in own)], own)
         for at, cell, value in ((each.cell, self._protocol.cells[each.cell], each.value) for each in step.updates):
-            is_unsent = ex.equal(cell.read(), _lowest(cell)) if at in sent else ex.truth(at in own or at in noted)
+            is_unsent = ex.equal(cell.read(), _lowest(cell)) if at in sent else ex.truth(at in own)
             found.append(ex.conjunction((is_unsent, ex.negate(ex.equal(value, cell.read())))))
             found.append(ex.less(value, cell.read()) if at in self._inbox else ex.FALSE)
         return ex.disjunction(found)
