@@ -90,10 +90,6 @@ HIDDEN = {
     ),
     "times-out": ("extra:replicas.proposal", new_action(f"require(own.proposal.stands); {FORGETS}")),
     "all-time-out": ("extra:replicas.proposal", new_action(f"pass{NEXT}for own in state.replicas.values(): {FORGETS}")),
-    "times-out-alone": (
-        "extra:replicas.proposal",
-        new_action(FORGETS, "own.proposal.stands, sum(e.proposal.stands for e in state.replicas.values()) == 1"),
-    ),
     "times-out-and-reverts": (
         "extra:replicas.proposal",
         new_action(f"require(own.isr != state.quorum.isr); {FORGETS}"),

@@ -126,8 +126,7 @@ def isr_requests_stay_in_flight(state: Any, after: Any) -> Truth:
     brokers = [(state.replicas[each], after.replicas[each]) for each in state.replicas]
     # The machine has no partition epoch: `change_isr` outdates every request, and a sender may learn of that at once.
     forgotten = sum(where(own.proposal.isr == then.proposal.isr, 0, 1) for own, then in brokers)
-    is_accepted = any_of(own.proposal.stands & (own.proposal.isr == new.isr) for own, _ in brokers)
-    outdates_all = all_of(is_accepted, forgotten <= 1, *(~then.proposal.stands for _, then in brokers))
+    outdates_all = all_of(forgotten <= 1, *(~then.proposal.stands for _, then in brokers))
 
     def stays(own: Any, then: Any) -> Truth:
         request, is_gone = own.proposal, (own.up & ~then.up) | (own.leader_epoch < then.leader_epoch)

@@ -314,13 +314,15 @@ def located(function: Function) -> Iterator[None]:
     want_loaded(function)
     try:
         yield
-    except (Impossible, KeyboardInterrupt, GeneratorExit):  # the last if a limit strikes as the block is entered
+    except (Impossible, KeyboardInterrupt):
         raise
     except ModelError as error:
         if error.where is None:
             error.where = raised_at(error.__traceback__) or definition(function)
         raise
     except BaseException as error:
+        if isinstance(error, GeneratorExit) and not (error.__traceback__ and error.__traceback__.tb_next):
+            raise  # no function raised it: a limit struck as the block was entered
         name = getattr(function, "__name__", "a function")
         where = raised_at(error.__traceback__) or definition(function)
         raise explained(error, name, " while it was staged", where) from error
