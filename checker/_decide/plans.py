@@ -2,7 +2,8 @@
 
 1. the invariants: `bounded` at the spec's bounds, or `all_sizes` if it leaves those to the checker;
 2. temporal properties: in the last search of `bounded`, or by `liveness` at small bounds of their own;
-3. `Recoverability`: `recovery`, which a second worker may begin at once.
+3. `Recoverability`: `recovery`, which a second worker may begin at once. Its searches for a stall also run early, among
+   the methods of the invariants. A stall ends any `check` that expects no violation, except under `search`.
 
 A plan yields its methods one at a time, so each condition sees the evidence so far. It ends early at a limit, after a
 search that decides all that is open, and, under `quick`, at the first counterexample. An edited machine is checked
@@ -72,9 +73,8 @@ def bounded(check: BoundedCheck, later: RecoveryCheck | None = None) -> Plan:
     if check.options.method == SEARCH:
         yield searches.full_search(check)
         return
-    yield from last_stall(later)
     if looks_for_bugs := check.is_quick or not check.command.has_searched:
-        yield from cheap_answers(check)
+        yield from cheap_answers(check, later)
     check.stages.next(not check.refuted)
     if later and later.may_end_all and not check.provable:  # the invariants are proved, so a stall is likeliest
         yield later.interjected(lambda: [later.stored_proof(), later.stuck_state(batches=3)])
@@ -99,11 +99,12 @@ def bounded(check: BoundedCheck, later: RecoveryCheck | None = None) -> Plan:
     yield from remainder(check)
 
 
-def cheap_answers(check: BoundedCheck) -> Plan:
+def cheap_answers(check: BoundedCheck, later: RecoveryCheck | None) -> Plan:
     """Replays, the proof of a design that is expected to hold, and brief searches for a bug."""
     if check.is_quick:
         yield last_counterexample(check)  # only in `check`, after an edit
         yield known_runs.known_runs(check)  # the shipped counterexamples, and those that the spec lists
+        yield from last_stall(later)
     # A stored run reaches each witness, so this needs no compiler. It gives up at the first step that fails.
     is_worth_it = check.expects_proof and check.size >= TINY and (check.size < HUGE or not check.has_code)
     if is_tried := is_worth_it and known_runs.reach_witnesses(check):

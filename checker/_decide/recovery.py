@@ -126,7 +126,7 @@ class RecoveryCheck(Group):
     @property
     def may_end_all(self) -> bool:
         """Whether a stuck state spares the check of the other properties."""
-        return self.command.may_stop_early and self.spec._is_hopeful
+        return self.command.may_stop_early and self.spec._is_hopeful and not self.spec.queries
 
     def _verdict(self) -> InvariantOutcome:
         if found := self._beyond:

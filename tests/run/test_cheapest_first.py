@@ -1,11 +1,13 @@
 """After an edit, `check` asks the cheapest question first, whichever property it is about."""
 
+import json
 import shutil
 from collections import Counter
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from command_line import tidegauge
 from machine_edits import COMMIT_BELOW_MIN_ISR, FLAG, NEXT, SMALL, after, project
 from source_tree import ROOT
 
@@ -72,6 +74,23 @@ def test_the_last_stall_is_decided_anew():
     again = checked(*STALLS, *COMMENT)
     assert (verdicts(again), again._account.replayed) == ([OPEN, OPEN, VIOLATED], LAST)
     assert verdicts(checked()) == [HOLDS] * 3  # the same steps can be taken
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("method", ["quick", "auto"])
+def test_the_last_stall_hides_no_loss_that_is_cheap_to_find(method):
+    checked(*STALLS)
+    assert checked(*STALLS, *COMMIT_BELOW_MIN_ISR, method=method).invariants[0].verdict is VIOLATED
+
+
+@pytest.mark.slow
+def test_a_stall_leaves_no_query_unanswered():
+    project(*STALLS, spec=SMALL)
+    tidegauge(
+        "check", "mine/machine.py", "--invariant=Recoverability", "--reach=state.next_record == 1", "--json=result.json"
+    )
+    result = json.loads(Path("result.json").read_text())
+    assert (result["verdict"], len(result["witnesses"])) == ("violated", 1)
 
 
 @pytest.mark.slow
