@@ -36,7 +36,7 @@ _SAMPLED: Final = 512
 #: A unit is about one question to the solver, or a hundred states of a search.
 _MOST_WORK: Final = 150_000
 _UNKNOWN: Final = "but the reason may be a bound, a limit, or that no proof deposes a leader with uncommitted records"
-_DOUBT: Final = (
+_UNCLEAR: Final = (
     "unless {} acts for a broker that is down, or appends an uncounted record. If the step is that broker's, add "
     "require(own.up). If it is another's, require that the broker is down, and use none of its variables"
 )
@@ -101,7 +101,7 @@ class Engine:
         system.assume(given)
         milestones = [each for benign in self._stalls for each in benign.clause.milestones]
         ladder = Ladder(system, Atoms(system, [each.expr for each in (*protocol.lemmas, *milestones)]))
-        planners = {Benign(system, e.clause.for_proofs) if e.clause.doubts else e: e for e in self._stalls}
+        planners = {Benign(system, e.clause.for_proofs) if e.clause.unclear else e: e for e in self._stalls}
         for at, benign in enumerate(planners):
             effects = Effects(system.now, benign.clause)
             for number in range(len(benign.clause.milestones)):
@@ -118,8 +118,8 @@ class Engine:
             rung, sample = failure.args
             if trace := self._stalls[planners[rung.benign]].at(*ladder.samples.walker.run_to(sample)):
                 return trace
-            step = rung.doubted(sample.bits, planners[rung.benign])
-            why = _DOUBT.format(step_text(protocol, step)) if step else _UNKNOWN
+            step = rung.unclear_step(sample.bits, planners[rung.benign])
+            why = _UNCLEAR.format(step_text(protocol, step)) if step else _UNKNOWN
             raise Unproved(f"from some state {rung.missed}, {why}") from None
         needed = ladder.ledger.needed
         written = [each.clauses() for each in needed if each.name and each not in ladder.ledger.goals]

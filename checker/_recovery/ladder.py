@@ -71,9 +71,9 @@ class Rung(Obligations):
                 self._limit += len(self.solver.gates) - size
         return bool(plan)
 
-    def doubted(self, state: Array, hopeful: Benign) -> Step | None:
+    def unclear_step(self, state: Array, hopeful: Benign) -> Step | None:
         """The first step that only `hopeful` has, on its way up from a state without a plan."""
-        for number in hopeful.search(state, self.climbed, _FROM_SAMPLE).plan or () if hopeful.clause.doubts else ():
+        for number in hopeful.search(state, self.climbed, _FROM_SAMPLE).plan or () if hopeful.clause.unclear else ():
             if not self.benign.moves[number].test.at(state)[0]:
                 return hopeful.moves[number].step
             state = hopeful.follow(state, [number])

@@ -150,7 +150,7 @@ def test_a_rule_is_judged_alike(tmp_path):
     rule = "def ours(state, replica):\n    return all_of(own.log.is_empty for own in state.replicas.values())\n"
     (tmp_path / "rule.py").write_text(f"from tidegauge.model.language import *\n{rule}")
     spec = design(variant="kraft/kafka-4", tables='[features]\nelection = "rule.py:ours"')
-    assert "elect_when_possible" in {spec.protocol().steps[each].action for each in goal(spec).clauses[0].doubts}
+    assert "elect_when_possible" in {spec.protocol().steps[each].action for each in goal(spec).clauses[0].unclear}
 
 
 def leased(guard):
@@ -182,7 +182,7 @@ def test_a_guard_decides_the_doubt(guard, verdict):
 
 def test_a_needless_step_of_a_stopped_broker_costs_no_proof():
     spec = design(pardon())
-    assert goal(spec).clauses[0].doubts
+    assert goal(spec).clauses[0].unclear
     assert recovery(spec).verdict is Verdict.HOLDS
 
 

@@ -65,7 +65,7 @@ WRONG = {
     "fault": {"plans": PLANS | {(0, 1): [(JUMP,)]}},
     "disabled": {"top": 1},
     "unfair": {"counts": SPENT},
-    "doubtful": {"doubts": {RISE: SPENT}},
+    "doubtful": {"unclear": {RISE: SPENT}},
     "falls-back": {"goals": (ex.negate(TWO), TWO), "qualifies": ex.conjunction((ONE, ex.negate(TWO)))},
     "escapes": {"top": 1, "qualifies": ex.negate(ONE)},
     "no-room": {"has_room": ex.negate(SPENT)},

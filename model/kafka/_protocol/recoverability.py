@@ -236,7 +236,7 @@ class _Partition:
         return self.may_write(twin)
 
     @cached_property
-    def doubts(self) -> dict[int, Expr]:
+    def unclear(self) -> dict[int, Expr]:
         """Where a custom step may be a stopped broker's, or fills a log unnoticed, which would excuse any write."""
         lengths, found = [length for *_, length in self.roles], defaultdict[int, list[Expr]](list)
         for step, log in product(() if self.fills_log else self.custom, lengths):
@@ -247,7 +247,7 @@ class _Partition:
             keeps_role = any(self.departs(step, each) for step in self.custom for each in (own.up, own.leader))
             for step in self.protocol.steps if keeps_role else self.custom:
                 found[step.number].append(broker.acts_while_down(step, self.twin(step)))
-        return {number: doubt for number, each in found.items() if (doubt := ex.disjunction(each)) is not ex.FALSE}
+        return {number: when for number, each in found.items() if (when := ex.disjunction(each)) is not ex.FALSE}
 
     def may_write(self, step: Step) -> bool:
         return _changes(step, self.state.next_record) is not ex.FALSE
@@ -301,7 +301,7 @@ class _Partition:
         unmarked = tuple(step for step in self.protocol.steps if step.action in {*self.own} - marked and restarts)
         writes = tuple((step, self.grows_leader(step)) for step in self.writes)
         return Clause(
-            milestones, benign, qualifies.expr, ex.disjunction(unknown), setting, writes, unmarked, self.doubts
+            milestones, benign, qualifies.expr, ex.disjunction(unknown), setting, writes, unmarked, self.unclear
         )
 
     def recovery(self) -> Recovery:

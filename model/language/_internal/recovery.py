@@ -32,7 +32,7 @@ class Clause:
     unmarked: tuple[Step, ...] = ()
     #: By its number, where a real system may not take a benign step. No proof uses it there, and no state that it helps
     #: is stuck. This follows from the steps, so it is no part of the content hash.
-    doubts: Mapping[int, Expr] = field(default_factory=dict)
+    unclear: Mapping[int, Expr] = field(default_factory=dict)
 
     @cached_property
     def goal(self) -> Expr:
@@ -40,8 +40,8 @@ class Clause:
 
     @cached_property
     def for_proofs(self) -> Clause:
-        sure = tuple((e, conjunction((when, negate(self.doubts.get(e.number, FALSE))))) for e, when in self.benign)
-        return replace(self, benign=sure, doubts={}) if self.doubts else self
+        sure = tuple((e, conjunction((when, negate(self.unclear.get(e.number, FALSE))))) for e, when in self.benign)
+        return replace(self, benign=sure, unclear={}) if self.unclear else self
 
 
 @dataclass(frozen=True, slots=True)
