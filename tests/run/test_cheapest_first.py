@@ -90,7 +90,7 @@ def test_a_stall_leaves_no_query_unanswered():
         "check", "mine/machine.py", "--invariant=Recoverability", "--reach=state.next_record == 1", "--json=result.json"
     )
     result = json.loads(Path("result.json").read_text())
-    assert (result["verdict"], len(result["witnesses"])) == ("violated", 1)
+    assert (result["verdict"], len(result["witnesses"])) == ("violated", 2)  # the machine has one too
 
 
 @pytest.mark.slow
