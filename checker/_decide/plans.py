@@ -208,10 +208,10 @@ def stall_search(check: RecoveryCheck | None) -> Plan:
 
 def all_sizes(check: AllSizesCheck, later: RecoveryCheck | None) -> Plan:
     """Decides the invariants for any number of records and epochs. Only the induction for all sizes proves them."""
-    yield from last_stall(later)
     if (last := last_run(check.spec, check.options, check.command)) and not last.is_stall:
         yield check.run_bounded(check.bounded(check.at(SMALL | last.bounds)), lambda own: [last_counterexample(own)])
     yield check.from_fewest_replicas(check.at(FIRST_BOUNDS), first_look, SEARCH)
+    yield from last_stall(later)
     if check.largest_number > 2:  # a bug may hide behind a number in the code, and the proof takes far longer to fail
         yield growth.with_few_replicas(check, deep_bugs)
     check.stages.next(not check.is_refuted)
