@@ -91,6 +91,18 @@ OF_THE_STOPPED = {
         ("up=Bool(),", "up=Bool(), answers=Bool(),", *new_action("own.answers = True", "True")),
         (CRASH, "extra(replica=B)"),
     ),
+    "anonymous": extra_with('"net": Messages(note=Record(epoch=Epoch))', "state.net.note.send(epoch=0)"),
+    "second-copy": extra_with(
+        '"net": Messages(note=Record(sender=Replica)).bag(2)', "state.net.note.send(sender=replica)", "extra(replica=B)"
+    ),
+    "receiver-in-payload": (
+        extra_with(
+            '"net": Messages(note=Record(epoch=Epoch, payload=Record(receiver=Replica)))',
+            f"pass{NEXT}if state.net.note.count(epoch=0): state.net.note.discard(epoch=0)"
+            f"{NEXT}else: state.net.note.send(epoch=0, receiver=replica)",
+        )[0],
+        ("extra(replica=B)", CRASH, "extra(replica=A)"),
+    ),
     "payload": extra_with(
         '"net": Messages(note=Record(epoch=Epoch, payload=Record(sender=Replica)))',
         "state.net.note.send(epoch=0, sender=replica)",

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
+from itertools import chain
 from typing import Final
 
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.messages import COPIES, RECEIVER, SENDER, networks
-from tidegauge.model.language._internal.step_invariants import substituted
+from tidegauge.model.language._internal.step_invariants import substituted, substitution
 from tidegauge.model.language.expr import Expr, Op
 from tidegauge.model.language.protocol import Cell, Protocol, Step
 
@@ -26,19 +27,29 @@ class Broker:
         self._protocol, self._name, nets = protocol, name, networks(protocol.variables)
         own = {cell: "" if f"replicas.{field}" in added else field for cell, field in own.items()}  # whatever its name
         self._own = {cell.number for cell in own if own[cell] not in ("up", *_SENT, *_AWAITED)}
-        self._sent, self._inbox = {cell.number for cell in own if own[cell] in _SENT}, set[int]()
+        self._sent = {cell.number for cell in own if own[cell] in _SENT}
+        self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}  # of each message from or to the broker
         self._entries, self._noted, self._if_present = set[int](), set[int](), {self.up.number: ex.TRUE}
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
-            if variable in nets:  # an end that has no field of that name may be any other field
+            if variable in nets:
                 key = {**dict(zip((kind := nets[variable]._kinds[rest[0]]).keys, rest[1:], strict=False)), **kind.ends}
-                others = [key[each] for each in key if each not in (SENDER, RECEIVER)]
-                for end, cells in ((SENDER, self._sent), (RECEIVER, self._inbox if rest[-1] == COPIES else set())):
-                    cells.update([number] * (name in ([key[end]] if end in key else others)))
-                self._noted.update([number] * (name not in key.values()))  # its payload may name the broker
+                self._noted.update([number] * (name not in key.values()))
+                if rest[-1] == COPIES:
+                    self._count(protocol.cells[number], key)
             elif name in rest and any(each in added for each in (variable, *(f"{variable}.{at}" for at in rest[:2]))):
                 (self._entries if variable in added else self._noted).add(number)
             elif [variable, *rest] == ["quorum", "fenced", name]:
                 self._if_present[number] = ex.FALSE
+
+    def _count(self, copies: Cell, key: Mapping[str, str]) -> None:
+        """Notes where a message is the broker's. An end that has no field of its name may be any other field."""
+        is_named = {field: ex.truth(value == self._name) for field, value in key.items()}
+        for cell in (each for each in self._protocol.cells if each.path.names[:-1] == copies.path.names[:-1]):
+            codes = (ex.constant(e, cell.domain.sort) for e in cell.domain.codes() if cell.domain.show(e) == self._name)
+            is_named[cell.path.names[-1]] = ex.disjunction(ex.equal(cell.read(), code) for code in codes)
+        is_other = ex.disjunction(each for field, each in is_named.items() if field not in self._copies)
+        for end, counts in self._copies.items():
+            counts.append(ex.choose(is_named.get(end, is_other), copies.read(), _lowest(copies)))
 
     def acts_while_down(self, step: Step, twin: Step | None) -> Expr:
         """Apart from its restart. Where the twin runs too, what that uses does not count: it may be the controller."""
@@ -62,7 +73,9 @@ class Broker:
         for at, cell, value in ((each.cell, self._protocol.cells[each.cell], each.value) for each in step.updates):
             is_unsent = ex.equal(cell.read(), _lowest(cell)) if at in sent else ex.truth(at in own)
             found.append(ex.conjunction((is_unsent, ex.negate(ex.equal(value, cell.read())))))
-            found.append(ex.less(value, cell.read()) if at in self._inbox else ex.FALSE)
+        then = substitution(chain(*self._copies.values()), {each.cell: each.value for each in step.updates})
+        found += (ex.less(each, then[each]) for each in self._copies[SENDER] if then[each] is not each)
+        found += (ex.less(then[each], each) for each in self._copies[RECEIVER] if then[each] is not each)
         return ex.disjunction(found)
 
 
