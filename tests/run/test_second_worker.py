@@ -134,7 +134,8 @@ def test_a_wrong_policy_gets_the_same_report(name):
 def test_a_proof_does_not_repeat_a_fruitless_look(monkeypatch):
     spec = own(RECOVERS)
     expected = check(spec, replace(DEFAULTS, cache=False)).invariants
-    assert recovery.stall_in(spec, DEFAULTS, DEFAULTS.clock(SILENT)) is None
+    unasked = spec.changed(invariants=["Agreement"])  # only such a spec gets a look
+    assert recovery.stall_in(unasked, DEFAULTS, DEFAULTS.clock(SILENT)) is None
     monkeypatch.setattr(Stalls, "_runs", lambda *_: map(pytest.fail, ["searched again"]))
     assert check(spec, DEFAULTS).invariants == expected
 
