@@ -68,7 +68,8 @@ def _extent(check: BoundedCheck) -> Outcome:
     if check.searched:
         return replace(check.searched, phases=check.clock.seconds)
     if not check.refuted:
-        return unfinished((), Stopped.REFUTED if check.is_moot else Stopped.SETTLED, phases=check.clock.seconds)
+        stopped = Stopped.REFUTED if check.is_moot and check.undecided else Stopped.SETTLED
+        return unfinished((), stopped, phases=check.clock.seconds)
     counts = check.short_search.counts if check.short_search else unfinished((), Stopped.FIRST_FOUND)
     explored = replace(counts.explored, stopped=Stopped.FIRST_FOUND, steps_taken={})
     return replace(counts, explored=explored, phases=check.clock.seconds)

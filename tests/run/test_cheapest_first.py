@@ -70,7 +70,8 @@ def test_it_must_fit_the_bounds_and_the_edit():
 
 @pytest.mark.slow
 def test_the_last_stall_is_decided_anew():
-    assert verdicts(checked(*STALLS)) == [HOLDS, HOLDS, VIOLATED]
+    first = checked(*STALLS)
+    assert (verdicts(first), first.reasons) == ([HOLDS, HOLDS, VIOLATED], ())
     again = checked(*STALLS, *COMMENT)
     assert (verdicts(again), again._account.replayed) == ([OPEN, OPEN, VIOLATED], LAST)
     assert verdicts(checked()) == [HOLDS] * 3  # the same steps can be taken
