@@ -49,9 +49,9 @@ class Cost(NamedTuple):
 
 
 def edited(case: Case, file: str, old: str, new: str, steps: int = 0) -> list[Case]:
-    """The case, and the same after an edit. With `steps`, that gives another counterexample."""
+    """The case, and the same after an edit. With `steps`, that gives another counterexample, or the same replayed."""
     after = case._replace(name=f"{case.name}-edit", edit=(file, old, new))
-    return [case, after._replace(code=1, says=f"in {steps} steps") if steps else after]
+    return [case, after._replace(code=1, says=f"in {steps} steps|still fails") if steps else after]
 
 
 PROVED = "Durability holds, proved"
