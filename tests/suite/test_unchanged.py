@@ -72,6 +72,14 @@ def is_reused(options=DEFAULTS):
     return recalled(load_spec("own.toml"), options) is not None
 
 
+def test_a_spec_is_known_by_its_file_under_any_name():
+    project()
+    checked()
+    assert recalled(replace(load_spec("own.toml"), name="folder/own"), DEFAULTS)
+    shutil.copy("own.toml", "twin.toml")
+    assert not recalled(replace(load_spec("twin.toml"), name="own"), DEFAULTS)
+
+
 def test_a_gate_judges_the_outcome_of_a_check_by_todays_declarations():
     def gated(*more):
         (found,) = json.loads(tidegauge("gate", "own.toml", "--json", "-", *more).out)["specs"]

@@ -27,7 +27,8 @@ def recalled(spec: Spec, options: Options) -> Result | None:
     """Return the result of an earlier check or gate, if it answers all that this gate asks."""
     for is_general in (True, False):
         if kept := recall(options.kept(), _key(spec, options, is_general), Result):
-            shown = kept.outcome._spec and replace(kept.outcome._spec, document=spec.document, expect=spec.expect)
+            shown = kept.outcome._spec
+            shown = shown and replace(shown, name=spec.name, document=spec.document, expect=spec.expect)
             return replace(kept, outcome=replace(kept.outcome, _spec=shown, phases={}))
     return None
 
@@ -56,6 +57,8 @@ def _key(spec: Spec, options: Options, is_general: bool) -> str | None:
     said = {key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored}
     bases = [*map(source_text, document.files[1:])]  # custom code is compared with the rules that it overrides
     more = said, RESTRICTS in document.data, bases, spec.queries, spec._is_unsized, spec.code, spec.code and Path.cwd()
+    if spec.code and spec.path:  # `check mine/machine.py` and `gate mine` give one spec two names
+        spec = replace(spec, name=str(spec.path))
     if is_general:
         spec = replace(spec, expect={name: each for name, each in spec.expect.items() if each._run})
         options = replace(options, _needs_lengths=False)
