@@ -65,7 +65,8 @@ OF_THE_STOPPED = {
     "guard": extra(RELEASES, "own.leader != replica"),
     "value": extra("state.quorum.lease = own.flag"),
     "branch": extra("state.next_epoch = 1 if own.flag else state.next_epoch"),
-    "assignment": extra("own.flag = True"),
+    "assignment": extra("own.truncating = True"),
+    "new-variable": extra("own.flag = True"),
     "request": extra("own.proposal = record(isr={replica}, stands=True)"),
     "entry": extra_with('"held": Set(Replica)', "state.held.add(replica)"),
     "message": extra_with('"net": Messages(note=Record(sender=Replica))', "state.net.note.send(sender=replica)"),
@@ -88,7 +89,7 @@ OF_THE_STOPPED = {
         (CRASH, "extra(replica=B)"),
     ),
     "named-as-a-message": (
-        ("up=Bool(),", "up=Bool(), answers=Bool(),", *new_action("own.answers = True", "True")),
+        ("up=Bool(),", "up=Bool(), answers=Bool(),", *LEASE, *new_action(RELEASES, "not own.answers")),
         (CRASH, "extra(replica=B)"),
     ),
     "anonymous": extra_with('"net": Messages(note=Record(epoch=Epoch))', "state.net.note.send(epoch=0)"),
