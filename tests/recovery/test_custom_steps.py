@@ -60,6 +60,14 @@ def consumes(field):
     return extra_with(f'"net": Messages(note=Record({field}=Replica))', body, "extra(replica=B)")
 
 
+def addressed(domain, value):
+    """A step with another broker as its parameter consumes B's message."""
+    net = f'"net": Messages(note=Record(epoch=Epoch, payload=Record(receiver={domain})))'
+    takes = f"pass{NEXT}if state.net.note.count(epoch=0): state.net.note.discard(epoch=0)"
+    edit, _ = extra_with(net, f"{takes}{NEXT}else: state.net.note.send(epoch=0, receiver={value})")
+    return edit, ("extra(replica=B)", CRASH, "extra(replica=A)")
+
+
 #: The edit, and a run that ends with a step while B is down.
 OF_THE_STOPPED = {
     "guard": extra(RELEASES, "own.leader != replica"),
@@ -96,14 +104,9 @@ OF_THE_STOPPED = {
     "second-copy": extra_with(
         '"net": Messages(note=Record(sender=Replica)).bag(2)', "state.net.note.send(sender=replica)", "extra(replica=B)"
     ),
-    "receiver-in-payload": (
-        extra_with(
-            '"net": Messages(note=Record(epoch=Epoch, payload=Record(receiver=Replica)))',
-            f"pass{NEXT}if state.net.note.count(epoch=0): state.net.note.discard(epoch=0)"
-            f"{NEXT}else: state.net.note.send(epoch=0, receiver=replica)",
-        )[0],
-        ("extra(replica=B)", CRASH, "extra(replica=A)"),
-    ),
+    "receiver-in-payload": addressed("Replica", "replica"),
+    "receiver-in-a-set": addressed("Set(Replica)", "{replica}"),
+    "receiver-in-a-record": addressed("Record(broker=Replica)", "record(broker=replica)"),
     "payload": extra_with(
         '"net": Messages(note=Record(epoch=Epoch, payload=Record(sender=Replica)))',
         "state.net.note.send(epoch=0, sender=replica)",

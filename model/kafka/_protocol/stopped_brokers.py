@@ -44,9 +44,13 @@ class Broker:
     def _count(self, copies: Cell, key: Mapping[str, str]) -> None:
         """Notes where a message is the broker's. An end that has no field of its name may be any other field."""
         is_named = {field: ex.truth(value == self._name) for field, value in key.items()}
-        for cell in (each for each in self._protocol.cells if each.path.names[:-1] == copies.path.names[:-1]):
+        slot = copies.path.names[:-1]
+        for cell in (each for each in self._protocol.cells if each.path.names[: len(slot)] == slot):
+            field, *inner = cell.path.names[len(slot) :]
             codes = (ex.constant(e, cell.domain.sort) for e in cell.domain.codes() if cell.domain.show(e) == self._name)
-            is_named[cell.path.names[-1]] = ex.disjunction(ex.equal(cell.read(), code) for code in codes)
+            is_entry = ex.negate(ex.equal(cell.read(), _lowest(cell))) if self._name in inner else ex.FALSE
+            matches = (ex.equal(cell.read(), code) for code in codes)
+            is_named[field] = ex.disjunction((is_named.get(field, ex.FALSE), is_entry, *matches))
         is_other = ex.disjunction(each for field, each in is_named.items() if field not in self._copies)
         for end, counts in self._copies.items():
             counts.append(ex.choose(is_named.get(end, is_other), copies.read(), _lowest(copies)))
