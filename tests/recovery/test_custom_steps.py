@@ -111,6 +111,11 @@ OF_THE_STOPPED = {
         '"net": Messages(note=Record(epoch=Epoch, payload=Record(sender=Replica)))',
         "state.net.note.send(epoch=0, sender=replica)",
     ),
+    "replaced": extra_with(
+        '"net": Messages(note=Record(sender=Replica, payload=Record(up=Bool())))',
+        "state.net.note.discard(sender=replica); state.net.note.send(sender=replica, up=own.up)",
+        "extra(replica=B)",
+    ),
     "edited": ((*FLAG, *after(FENCES, "state.replicas[replica].flag = True")), (CRASH, "fence(replica=B)")),
     "relaxed": (
         ("require(own.up, state.requests", "require(state.requests"),

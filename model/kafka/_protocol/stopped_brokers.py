@@ -29,6 +29,7 @@ class Broker:
         self._own = {cell.number for cell in own if own[cell] not in ("up", *_SENT, *_AWAITED)}
         self._sent = {cell.number for cell in own if own[cell] in _SENT}
         self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}  # of each message from or to the broker
+        self._payloads: list[tuple[Expr, Expr]] = []  # each cell of a message from the broker, with its copies
         self._entries, self._noted, self._if_present = set[int](), set[int](), {self.up.number: ex.TRUE}
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
             if variable in nets:
@@ -45,7 +46,8 @@ class Broker:
         """Notes where a message is the broker's. An end that has no field of its name may be any other field."""
         is_named = {field: ex.truth(value == self._name) for field, value in key.items()}
         slot = copies.path.names[:-1]
-        for cell in (each for each in self._protocol.cells if each.path.names[: len(slot)] == slot):
+        cells = [each for each in self._protocol.cells if each.path.names[: len(slot)] == slot]
+        for cell in cells:
             field, *inner = cell.path.names[len(slot) :]
             codes = (ex.constant(e, cell.domain.sort) for e in cell.domain.codes() if cell.domain.show(e) == self._name)
             is_entry = ex.negate(ex.equal(cell.read(), _lowest(cell))) if self._name in inner else ex.FALSE
@@ -54,6 +56,7 @@ class Broker:
         is_other = ex.disjunction(each for field, each in is_named.items() if field not in self._copies)
         for end, counts in self._copies.items():
             counts.append(ex.choose(is_named.get(end, is_other), copies.read(), _lowest(copies)))
+        self._payloads += ((each.read(), self._copies[SENDER][-1]) for each in cells if each is not copies)
 
     def acts_while_down(self, step: Step, twin: Step | None) -> Expr:
         """Apart from its restart. Where the twin runs too, what that uses does not count: it may be the controller."""
@@ -77,7 +80,9 @@ class Broker:
         for at, cell, value in ((each.cell, self._protocol.cells[each.cell], each.value) for each in step.updates):
             is_unsent = ex.equal(cell.read(), _lowest(cell)) if at in sent else ex.truth(at in own)
             found.append(ex.conjunction((is_unsent, ex.negate(ex.equal(value, cell.read())))))
-        then = substitution(chain(*self._copies.values()), {each.cell: each.value for each in step.updates})
+        then = substitution(chain(*self._copies.values(), *self._payloads), {e.cell: e.value for e in step.updates})
+        for part, count in self._payloads:  # to replace a message is to send one
+            found.append(ex.conjunction((ex.less(ex.constant(0), then[count]), ex.negate(ex.equal(part, then[part])))))
         found += (ex.less(each, then[each]) for each in self._copies[SENDER] if then[each] is not each)
         found += (ex.less(then[each], each) for each in self._copies[RECEIVER] if then[each] is not each)
         return ex.disjunction(found)
