@@ -36,8 +36,14 @@ from tidegauge.model.language import (
     require,
     reset,
 )
+from tidegauge.model.language._internal.typed import BoundedList as BoundedList
+from tidegauge.model.language._internal.typed import FullDict as FullDict
+from tidegauge.model.language._internal.typed import Individual as Individual
+from tidegauge.model.language._internal.typed import Struct as Struct
+from tidegauge.model.language._plain.flat import parameter as parameter
 from tidegauge.model.language.domains import Scalar as _Scalar
 
+# The five names above are imported by name. In this list, they would replace those of a released file.
 __all__ = [
     "UNDEFINED",
     "Bool",

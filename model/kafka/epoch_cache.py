@@ -110,7 +110,7 @@ def compare_fetch(answer: EpochEnd, last_epoch: Number | int, fetch_offset: Numb
 # How it changes
 
 
-def assigned(cache: MapValue, epoch: Number | int, offset: Number | int) -> Any:
+def assigned(cache: Any, epoch: Number | int, offset: Number | int) -> Any:
     """An epoch starts at an offset: what contradicts that is dropped (`assign`). Nothing changes if it is known."""
     newest = latest(cache)
     is_known = all_of(
@@ -145,7 +145,7 @@ def epoch_at(cache: MapValue, offset: Number | int) -> Number:
     )
 
 
-def truncated(cache: MapValue, log_end: Number | int) -> MapValue:
+def truncated(cache: Any, log_end: Number | int) -> Any:
     """Entries at or beyond the log end go, records or not (`truncateFromEnd`, KAFKA-10706)."""
     return cache.mapped(lambda _, start: where(start.is_some & (start >= log_end), none, start))
 

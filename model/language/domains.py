@@ -49,6 +49,11 @@ class Scalar:
         except ValueError as error:
             raise ModelError(str(error)) from None
 
+    def __or__(self, other: object) -> Option:
+        return Option(self) if other is None else NotImplemented
+
+    __ror__ = __or__
+
     @property
     def sort(self) -> str:
         """What the values may be compared with: `bool`, `int`, or the name of an enumeration or scalarset."""
@@ -147,9 +152,6 @@ class Range(Scalar):
 
     def show(self, code: int) -> str:
         return self.label.format(code)
-
-    def __str__(self) -> str:
-        return f"{self.low}..{self.high}"
 
 
 class _Named(Scalar):

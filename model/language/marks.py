@@ -10,6 +10,8 @@ from typing import Any, ClassVar, TypeAlias, overload
 
 from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.typed import Struct, as_domain, is_struct
+from tidegauge.model.language.domains import Record
 from tidegauge.model.language.lacking import NoCondition
 from tidegauge.model.language.protocol import Describer, Fairness
 from tidegauge.model.language.sequence_diagram import StepDrawer
@@ -30,6 +32,7 @@ class ActionFunction(NoCondition):
     fair_where: Function | None = None
     fair_each: tuple[str, ...] | None = None
     _is_fault: bool = field(default=False, kw_only=True)
+    _by: Record | None = field(default=None, kw_only=True)
 
     def __repr__(self) -> str:
         return f"the action {self.function.__name__}"
@@ -95,6 +98,7 @@ def action(
     fair_each: Sequence[str] | None = None,
     tells: Describer | None = None,
     fault: bool = False,
+    by: type[Struct] | None = None,
 ) -> Callable[[Function], ActionFunction]: ...
 
 
@@ -108,6 +112,7 @@ def action(
     fair_each: Sequence[str] | None = None,
     tells: Describer | None = None,
     fault: bool = False,
+    by: type[Struct] | None = None,
 ) -> ActionFunction | Callable[[Function], ActionFunction]:
     """Mark a function as an action. `describe(before, after, **parameters)` gives the sentence for a step in a trace,
     `draws`, called with the same arguments, what the step is in a sequence diagram (see `sequence_diagram`).
@@ -118,7 +123,11 @@ def action(
     missed, one that runs may be. `fair_each` names the parameters to whose choices fairness applies, if not all: for
     the others any choice will do, and with [] any step of the action. Raises `ModelError` for any other fairness.
 
-    `fault` marks an action that `Recoverability` must not rely on."""
+    `fault` marks an action that `Recoverability` must not rely on. In a machine, `by` names the actor: `Broker`
+    for the broker that is its first parameter, or `Controller`."""
+    if by is not None and not is_struct(by):
+        raise ModelError(f"by={by!r} is no Struct", where=here(), instead="Write by=Broker or by=Controller")
+    marks: dict[str, Any] = {"_is_fault": fault, "_by": as_domain(by)}
     if fault not in (False, True) or (fault and fair):
         what = "a fault cannot be fair" if fair else f"fault={fault!r} is neither True nor False"
         raise ModelError(what, where=here(), instead='Write either fault=True or fair="weak"')
@@ -129,14 +138,12 @@ def action(
             raise ModelError(
                 f"@action({function!r}) names no function", where=here(), instead='Write @action(fair="weak")'
             )
-        return ActionFunction(function, _is_fault=fault)
+        return ActionFunction(function, **marks)
     fairness = _fairness(fair, fair_where=fair_where, fair_each=fair_each)
 
     def mark(marked: Function) -> ActionFunction:
         each = None if fair_each is None else _parameters_in(fair_each, marked)
-        return ActionFunction(
-            marked, describe if tells is None else tells, draws, fairness, fair_where, each, _is_fault=fault
-        )
+        return ActionFunction(marked, describe if tells is None else tells, draws, fairness, fair_where, each, **marks)
 
     return mark
 

@@ -14,6 +14,7 @@ from tidegauge.model.language.domains import (
     Key,
     Part,
     Path,
+    Record,
     Scalar,
     Scalarset,
 )
@@ -137,6 +138,7 @@ class Action:
     #: The parameters that were declared as messages. Each has become one parameter for each key field: `m_ballot`.
     _messages: Mapping[str, Kind] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     _is_fault: bool = field(default=False, repr=False, kw_only=True)
+    _by: Record | None = field(default=None, compare=False, repr=False, kw_only=True)  # the variables of its actor
     _is_copied: bool = field(default=False, compare=False, repr=False, kw_only=True)  # from the small state machine
 
     @property

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
+from typing import Any
 
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.composites import load
@@ -17,7 +18,7 @@ from tidegauge.model.language.shapes import leaves_of
 
 
 @or_symbolic
-def reset(record: RecordValue, *fields: str) -> None:
+def reset(record: Any, *fields: str) -> None:
     """Give these fields of a record, or these variables of the state, their lowest values: false, none, empty."""
     for name in fields:
         domain, offset = record._field(name)

@@ -26,13 +26,14 @@ from tidegauge.model.language._internal.draft import Draft, Impossible, being_st
 from tidegauge.model.language._internal.in_place import IN_PLACE
 from tidegauge.model.language._internal.meanings import INITIAL, checked_meanings
 from tidegauge.model.language._internal.message_values import network_actions
-from tidegauge.model.language._internal.messages import want_outermost
-from tidegauge.model.language._internal.source_location import definition, here, returned_at
+from tidegauge.model.language._internal.source_location import definition, returned_at
 from tidegauge.model.language._internal.step_invariants import StepInvariant
+from tidegauge.model.language._internal.typed import Struct
 from tidegauge.model.language._internal.updates import check_reliances, possible_errors, step_of, want_no_gap
+from tidegauge.model.language._internal.variables import listable
 from tidegauge.model.language._margins import ACTIONS, Margins, recorded
 from tidegauge.model.language.asking import Staged
-from tidegauge.model.language.domains import Domain, Record, Scalar, leaf_count
+from tidegauge.model.language.domains import Domain, Record, Scalar
 from tidegauge.model.language.drawing import Drawer
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.formula import Formula
@@ -111,7 +112,7 @@ class _Stage:
 def protocol(
     name: str,
     *,
-    variables: Mapping[str, Domain],
+    variables: Mapping[str, Domain] | type[Struct],
     actions: Iterable[ActionFunction],
     invariants: Iterable[PredicateFunction] = (),
     witnesses: Iterable[PredicateFunction] = (),
@@ -139,7 +140,7 @@ def protocol(
     `reductions` shrink large searches once they are proved: with the lemmas listed among them, else with `lemmas`.
     `meanings` explain variables in `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
     """
-    _want_listable(variables)
+    variables = listable(variables, MOST_LEAVES)
     ex.forget()
     stage = _Stage(record := Record(**variables), domains or {}, mechanisms or {}, Staged(cells_of(record)), only=_only)
     actions, invariants, witnesses = [*actions, *network_actions(variables)], list(invariants), list(witnesses)
@@ -168,15 +169,6 @@ def protocol(
     result.check()
     want_tellable(result)
     return result
-
-
-def _want_listable(variables: Mapping[str, Domain]) -> None:
-    """Refuse what is far too large before anything of its size is made."""
-    for name, domain in variables.items():
-        want_outermost(domain)
-        if (count := leaf_count(domain)) > MOST_LEAVES:
-            what = f"the variable {name} consists of {count:,} values; a state can hold {MOST_LEAVES:,}"
-            raise ModelError(what, where=here(), instead="Use smaller domains for its keys, members or elements")
 
 
 def adding(
@@ -264,7 +256,7 @@ def _stage_action(stage: _Stage, function: ActionFunction) -> tuple[Action, list
     summary = inspect.getdoc(function.function) or ""
     marks = (function.describe, function.draws, function.fairness, flat_names(function.fair_each, messages))
     parts = name, parameters, possible, definition(function.function), summary, *marks
-    return Action(*parts, _messages=messages, _is_fault=function._is_fault), steps
+    return Action(*parts, _messages=messages, _is_fault=function._is_fault, _by=function._by), steps
 
 
 def _fair_where(

@@ -14,6 +14,9 @@ from tidegauge.model._internal.sources import read_once, source_text
 from tidegauge.model.errors import UsageError
 
 #: A line like these marks a file as a spec, even if it is broken.
+#: The variable in which a typed machine names its original.
+STAMP: Final = "__original__"
+_MACHINE: Final = re.compile(rf"def replication\(|^{STAMP}\b", re.MULTILINE)
 _MEANT: Final = re.compile(r"[\"']?(?:variant|protocol|extends|invariants|expect)[\"']?\s*=|\[\s*expect\s*[\].]")
 
 
@@ -79,5 +82,5 @@ def is_meant(path: Path) -> bool:
 
 
 def is_machine(path: Path) -> bool:
-    """Say, without running it, whether it is a copy of the small state machine."""
-    return path.suffix.lower() == ".py" and os.path.isfile(path) and "def replication(" in source_text(path)  # noqa: PTH113  # never raises
+    """Say, without running it, whether it is a copy of a state machine."""
+    return path.suffix.lower() == ".py" and os.path.isfile(path) and bool(_MACHINE.search(source_text(path)))  # noqa: PTH113  # never raises

@@ -13,7 +13,6 @@ from typing import Any, NoReturn
 
 from tidegauge.model.errors import ModelError, reason_of
 from tidegauge.model.kafka.bounds import LARGEST_BOUND
-from tidegauge.model.kafka.core.state import ReplicaState
 from tidegauge.model.kafka.epoch_cache import NOT_KNOWN, UNDEFINED, EpochEnd, compare_fetch
 from tidegauge.model.language import MapValue, Number, Truth, where
 from tidegauge.model.language._internal.sizeless import is_symbolic, marked_unless
@@ -25,8 +24,8 @@ from tidegauge.model.user_code import definition, line_in
 class Cut:
     """Where a follower cuts its log. Not `finished` means: cut, then ask again."""
 
-    offset: Number | int
-    finished: Truth | bool
+    offset: Any  # a number, of the explicit dialect or of plain Python
+    finished: Any
 
 
 def either_cut(condition: Truth | bool, then: Cut, otherwise: Cut) -> Cut:
@@ -53,33 +52,33 @@ class Policy:
     cut: Callable[[MapValue, Any, Any, EpochEnd], Cut]
     asks_without_epoch: bool = False  # before KAFKA-6859 a follower asked even about no epoch at all
 
-    def epoch_asked_by(self, follower: ReplicaState) -> Any:
+    def epoch_asked_by(self, follower: Any) -> Any:
         """The epoch that the follower asks about, or UNDEFINED."""
         return self._asked(follower.epoch_cache)
 
-    def is_silent(self, follower: ReplicaState) -> Any:
+    def is_silent(self, follower: Any) -> Any:
         """The follower has nothing to ask about."""
         return False if self.asks_without_epoch else self.epoch_asked_by(follower) == UNDEFINED
 
-    def round(self, follower: ReplicaState, leader: ReplicaState) -> Cut:
+    def round(self, follower: Any, leader: Any) -> Cut:
         """Question, answer, cut."""
         return self.cut_by(follower, self.answered_by(leader, self.epoch_asked_by(follower)))
 
-    def answered_by(self, leader: ReplicaState, epoch: Any) -> EpochEnd:
+    def answered_by(self, leader: Any, epoch: Any) -> EpochEnd:
         """What a leader answers who is asked about an epoch."""
         return self._answer(leader.epoch_cache, leader.log.length, epoch)
 
     def fetch_check(
-        self, cache: MapValue, log_end: Number | int, last_epoch: Number | int, fetch_offset: Number | int
+        self, cache: Any, log_end: Number | int, last_epoch: Number | int, fetch_offset: Number | int
     ) -> FetchCheck:
         """The leader's comparison of a fetch with the policy's answer for its last epoch."""
         return FetchCheck(*compare_fetch(self._answer(cache, log_end, last_epoch), last_epoch, fetch_offset))
 
-    def without_answer(self, follower: ReplicaState) -> Cut:
+    def without_answer(self, follower: Any) -> Cut:
         """What a follower does that has nothing to ask about; nothing if it asks nevertheless."""
         return Cut(follower.log.length, False) if self.asks_without_epoch else self.cut_by(follower, NOT_KNOWN)
 
-    def cut_by(self, follower: ReplicaState, answer: EpochEnd) -> Cut:
+    def cut_by(self, follower: Any, answer: EpochEnd) -> Cut:
         """What a follower does with such an answer."""
         return self._cut(follower.epoch_cache, follower.log.length, follower.high_watermark, answer)
 

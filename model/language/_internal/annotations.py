@@ -14,6 +14,7 @@ from tidegauge.model.language._internal.messages import Kind, Messages
 from tidegauge.model.language._internal.sets import MOST_SUBSETS
 from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language._internal.subsets import Subsets
+from tidegauge.model.language._internal.typed import as_domain, is_struct
 from tidegauge.model.language.domains import Map, Record, Scalar, Sequence, Set
 from tidegauge.model.language.marks import Function
 from tidegauge.model.language.protocol import Parameter
@@ -74,6 +75,8 @@ def declared_by(function: Function, domains: Mapping[str, Scalar]) -> dict[str, 
 def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[str, Scalar]) -> Scalar | Kind:
     annotation = parameter.annotation
     found = _named(annotation, function, domains) if isinstance(annotation, str) else annotation
+    kinds = vars(found)["__kinds__"] if is_struct(found) else ()
+    found = kinds[0] if kinds else as_domain(found)
     if isinstance(found, Scalar | Kind):
         return found
     if isinstance(found, Messages):
@@ -101,8 +104,8 @@ def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[s
 def _named(name: str, function: Function, domains: Mapping[str, Scalar]) -> object:
     if name in domains:
         return domains[name]
-    if inner := re.fullmatch(r"Set\((\w+)\)", name):
-        element = _named(inner[1], function, domains)
+    if inner := re.fullmatch(r"(?:Set\(|set\[)(\w+)[)\]]", name):
+        element = as_domain(_named(inner[1], function, domains))
         return Set(element) if isinstance(element, Scalar) else None
     if inner := re.fullmatch(r"(\w+)\.(\w+)", name):
         messages = _named(inner[1], function, domains)

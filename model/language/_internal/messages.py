@@ -12,6 +12,7 @@ from typing import Any, Final, NamedTuple
 
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.typed import Struct, is_struct
 from tidegauge.model.language._syntax.sites import drops_result
 from tidegauge.model.language.domains import Domain, Map, Range, Record, Scalar, Sequence, Set, leaves, slot_domain
 
@@ -101,7 +102,7 @@ class Messages(Record):
     _kinds: Mapping[str, Kind]
     _place: SourceLocation | None
 
-    def __init__(self, /, **kinds: Record) -> None:
+    def __init__(self, /, **kinds: Record | type[Struct]) -> None:
         for name in filter({*dir(Messages), *Record.__dataclass_fields__}.__contains__, kinds):
             raise ModelError(f"a kind of message cannot be named {name!r}", where=here(), instead="Rename it")
         self._hold({name: _kind(name, each) for name, each in kinds.items()}, here())
@@ -142,7 +143,15 @@ class Messages(Record):
         return Messages()._hold(kinds, self._place)
 
 
-def _kind(name: str, declared: object) -> Kind:
+def _kind(name: str, declared: Any) -> Kind:
+    if is_struct(declared):  # it annotates a parameter too, so it stands for one kind
+        fields = dict(declared.__record__.fields)
+        if declared.__kinds__ or PAYLOAD in fields:
+            instead = 'Give each kind a class of its own, such as class Vote(Struct, payload=["term"])'
+            raise ModelError(f"{declared.__name__} cannot be the kind {name}", where=here(), instead=instead)
+        carried = Record(**{each: fields.pop(each) for each in declared.__payload__})
+        declared.__kinds__.append(kind := _kind(name, Record(**fields, payload=carried)))
+        return kind
     keys: dict[str, Any] = dict(declared.fields) if isinstance(declared, Record) else {PAYLOAD: None}
     payload = keys.pop(PAYLOAD, Record())
     if not isinstance(payload, Record):

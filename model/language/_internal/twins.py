@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace
 
 from tidegauge.model.language._internal.step_invariants import substitution
@@ -35,6 +35,13 @@ class Twins:
         """The original's step, on the cells of the design, whose action may have further parameters."""
         action = self.original.action_named.get(step.action)
         return self._steps.get((step.action, step.arguments[: len(action.parameters)])) if action else None
+
+    def twins(self) -> Iterable[Step]:
+        return self._steps.values()
+
+    def parties(self, _step: Step, /) -> Mapping[str, str]:
+        """Who takes it, by name. Empty if the design does not say."""
+        return {}
 
     def is_custom(self, step: Step) -> bool:
         return (step.action, step.arguments) in self._custom

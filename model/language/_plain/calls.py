@@ -15,6 +15,7 @@ from tidegauge.model.language._internal.draft import drafts, require
 from tidegauge.model.language._internal.message_values import KindValue
 from tidegauge.model.language._internal.methods import StrictMethods
 from tidegauge.model.language._internal.sizeless import in_effect
+from tidegauge.model.language._internal.typed import is_struct
 from tidegauge.model.language._plain.access import Method, refuse_change
 from tidegauge.model.language._plain.files import PLAIN, VALUE_CLASSES, is_rewritten
 from tidegauge.model.language._plain.functions import BUILT_IN
@@ -101,7 +102,11 @@ def _call_built_in(function: Any, given: tuple[Any, ...], named: dict[str, Any])
         if named.get("key") is not None:
             named["key"] = partial(call, named["key"])
         return BUILT_IN[function](*given, **named)
-    if function in VALUE_CLASSES or (hasattr(function, "_fields") and issubclass(function, tuple)):
+    if (
+        function in VALUE_CLASSES
+        or is_struct(function)
+        or (hasattr(function, "_fields") and issubclass(function, tuple))
+    ):
         return function(*given, **named)
     if module.startswith("tidegauge."):
         return _call_language(function, given, named)

@@ -12,6 +12,7 @@ from tidegauge.model.language._internal.containers import MapValue, SequenceValu
 from tidegauge.model.language._internal.draft import symbolic_draft
 from tidegauge.model.language._internal.sets import SetValue
 from tidegauge.model.language._internal.sizeless import is_same, is_symbolic
+from tidegauge.model.language._internal.typed import as_domain
 from tidegauge.model.language._plain.paths import DISABLED, both, decided, effects, negated, refuse, state_now, under
 from tidegauge.model.language._plain.values import (
     Either,
@@ -102,7 +103,7 @@ def items_of(value: Any, site: object = None) -> list[Item]:
 
 
 def _items(value: Any, site: object) -> list[Item]:
-    match value:
+    match value := as_domain(value):
         case SequenceValue():
             return each_of(_items(value.offsets, None), lambda at: at < value.length, value.__getitem__)
         case SetValue():
