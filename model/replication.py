@@ -1,6 +1,7 @@
 """One Kafka partition as a state machine: replicas, logs, epoch caches and high watermarks, under a truncation policy.
 
-Read this file first. An action's `require` lines say when it is enabled, and its assignments, in order, what it does.
+Copies from 0.6.0 are compared with this file. Read `_machines/small.py`, which is the same machine with types.
+An action's `require` lines say when it is enabled, and its assignments, in order, what it does.
 Any enabled action may happen next, with any parameters. Assigning a set or a record stores a copy. Variables start as
 None, 0, False or empty, and `reset` restores that.
 

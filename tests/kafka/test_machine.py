@@ -201,7 +201,7 @@ def test_an_empty_file_is_told_what_it_lacks():
     project()
     Path(FILE).write_text("")
     for ended in (check(), tidegauge("check", "mine/machine.toml")):
-        assert (ended.code, "replication" in ended.err) == (2, True)
+        assert (ended.code, "__original__" in ended.err) == (2, True)
 
 
 def test_an_edited_step_of_the_controller_is_drawn_in_its_lane():

@@ -6,14 +6,11 @@ from pathlib import Path
 
 import pytest
 from plain_programs import loaded
+from same_steps import differences
 from shipped import KAFKA_SPECS
 
-from tidegauge.checker.prove.answers import Proved
-from tidegauge.checker.prove.sat import SatSolver
-from tidegauge.checker.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.kafka._extension.loader import load_policy
-from tidegauge.model.language import step_text
 from tidegauge.model.replication import replication
 
 ROWS = [spec.name for spec in KAFKA_SPECS if spec.name.startswith("strong/policy-")]
@@ -23,42 +20,6 @@ def small_model(spec, make=replication):
     features = spec.all_features()
     switches = {"fencing": features["fetch_fencing"] != "none", "on_fetch": features["truncates"] == "on-fetch"}
     return make(load_policy(features["truncation"]), **switches, **spec.all_bounds())
-
-
-def steps(model):
-    found = {step_text(model, step).replace("_if_matching", ""): step for step in model.steps}
-    assert len(found) == len(model.steps)
-    return found
-
-
-def differences(small, full):
-    """The actions and invariants that differ. Variables that only the full model has may have any value."""
-    cells = {str(cell.path): cell for cell in full.cells}
-    twins = [cells[str(cell.path)] for cell in small.cells]
-    assert [cell.domain.codes() for cell in twins] == [cell.domain.codes() for cell in small.cells]
-
-    def projected(values):
-        return tuple(values[cell.number] for cell in twins)
-
-    whole = arbitrary(full.cells)
-    circuit = whole.circuit
-    part = Symbolic(circuit, small.cells, projected(whole.values))
-    ours, theirs = steps(small), steps(full)
-    found = {(ours | theirs)[text].action for text in ours.keys() ^ theirs.keys()}
-    if set(small.initial) != set(map(projected, full.initial)):
-        found.add("initial")
-
-    def obligations():
-        for one, other in zip(small.invariants, full.invariants, strict=True):
-            yield one.name, circuit.iff(part.holds(one.expr), whole.holds(other.expr)), []
-        for one, other in ((step, theirs[text]) for text, step in ours.items() if text in theirs):
-            guard = part.holds(one.enabled)
-            yield one.action, circuit.iff(guard, whole.holds(other.enabled)), []
-            for pair in zip(part.after(one.updates).values, projected(whole.after(other.updates).values), strict=True):
-                yield one.action, circuit.equal(*pair), [guard]
-
-    with SatSolver(whole) as solver:
-        return found | {name for name, *claim in obligations() if not isinstance(solver.prove(*claim), Proved)}
 
 
 @pytest.mark.parametrize("name", ROWS)

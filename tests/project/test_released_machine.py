@@ -9,8 +9,8 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._kafka.machine.lines import ORIGINAL, Lines
-from tidegauge.checker._kafka.new.start import start_machine
+from tidegauge.checker._kafka.machine.lines import Lines
+from tidegauge.checker._kafka.machine.stamps import UNSTAMPED
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.replication import replication
@@ -22,7 +22,7 @@ BOUNDS = ("replicas", "log_size", "records", "epochs", "crashes", "losses", "min
 
 
 def test_its_functions_keep_their_text():
-    text = ORIGINAL.read_text(encoding="utf-8")
+    text = UNSTAMPED.path.read_text(encoding="utf-8")
     found = (ast.get_source_segment(text, each) for each in ast.parse(text).body if isinstance(each, ast.FunctionDef))
     digest = sha256("\n".join(found).encode()).hexdigest()
     assert digest == "972ba01bdbd3666ca6087fc9e66681c462d35f506b9fbfa575f7052bc069bdd1"
@@ -33,12 +33,6 @@ def test_it_keeps_its_content_hashes(policy, fencing, on_fetch, bounds, expected
     sizes = dict(zip(BOUNDS, map(int, bounds.split(",")), strict=True))
     staged = replication(load_policy(policy), fencing=fencing == "1", on_fetch=on_fetch == "1", **sizes)
     assert staged.content_hash == expected
-
-
-def test_a_new_copy_has_the_code_of_a_released_one(tmp_path):
-    start_machine(tmp_path / "mine")
-    new, old = (each.read_text(encoding="utf-8").split('"""', 2)[2] for each in (tmp_path / "mine/machine.py", COPY))
-    assert new == old
 
 
 def test_no_line_of_a_released_copy_counts_as_edited():

@@ -1,8 +1,9 @@
-"""Edits of the project that `tidegauge new --machine` writes. Each is pairs of old and new text."""
+"""Edits of the project that `tidegauge new --machine` wrote in 0.6.0. Each is pairs of old and new text."""
 
+import shutil
 from pathlib import Path
 
-from tidegauge.checker._kafka.new.start import start_machine
+from source_tree import ROOT
 
 JOINS_AT = "max(own.high_watermark, own.epoch_start)"
 ACKNOWLEDGES = "state.acknowledged[own.log[offset].id] = offset"
@@ -35,7 +36,7 @@ def new_action(body, guard="own.up", name="extra", mark="@action"):
 
 def project(*edits, spec=None):
     """Writes `mine/`, and returns the line at which the last edit starts."""
-    start_machine(Path("mine"))
+    shutil.copytree(ROOT / "tests/data/releases/45f1759e/machine", "mine")
     file, line = Path("mine/machine.py"), 0
     text = file.read_text(encoding="utf-8")
     for old, new in zip(edits[::2], edits[1::2], strict=True):

@@ -1,1 +1,1 @@
-"""An edited copy of `model/replication.py`, checked as a variant of Kafka."""
+"""An edited copy of a state machine, checked as a variant of Kafka."""

@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 import ast
-import inspect
 from collections.abc import Collection, Iterator, Sequence
 from difflib import SequenceMatcher
 from pathlib import Path
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
+from tidegauge.checker._kafka.machine.stamps import original_of
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Step
-from tidegauge.model.replication import replication
 
-ORIGINAL: Final = Path(inspect.getfile(replication))
+FUNCTION = "replication"
 
 
 class _Statement(NamedTuple):
@@ -28,7 +27,7 @@ class _Statement(NamedTuple):
 
 def _statements(body: Sequence[ast.stmt], owner: str = "") -> Iterator[_Statement]:
     for node in body:
-        if isinstance(node, ast.FunctionDef) and node.name == replication.__name__:
+        if isinstance(node, ast.FunctionDef) and node.name == FUNCTION:
             defaults = zip(node.args.kwonlyargs, node.args.kw_defaults, strict=True)
             switches = ((name, each) for name, each in defaults if each and not ast.unparse(each).isdigit())
             yield from (_statement(name.arg, each, [each]) for name, each in switches)
@@ -54,10 +53,12 @@ def _statement(owner: str, node: ast.stmt | ast.expr, parts: Sequence[ast.AST]) 
 
 class Lines:
     def __init__(self, path: Path, tree: ast.Module) -> None:
+        self.original = original_of(path, tree)
+        self._usual = str(self.original.path)
         self._file, self._own = str(path), list(_statements(tree.body))
         functions = {each.name for each in ast.walk(tree) if isinstance(each, ast.FunctionDef)}
         self._outside = {each.owner for each in self._own} - functions
-        usual = list(_statements(ast.parse(ORIGINAL.read_bytes()).body))
+        usual = list(_statements(ast.parse(self.original.path.read_bytes()).body))
         #: For each changed line of either file, the copy's statement. For a deleted one, that is the one before it.
         self._edits: dict[SourceLocation | None, _Statement] = {}
         self._grown: list[range] = []  # lines that replace fewer statements, so that to quote one would mislead
@@ -68,12 +69,12 @@ class Lines:
             for each in self._own[first:last]:
                 self._edits |= {SourceLocation(self._file, line): each for line in each.lines}
             for at, each in enumerate(usual[start:end], start=first):
-                self._edits |= {SourceLocation(str(ORIGINAL), n): self._own[min(at, last - 1)] for n in each.lines}
+                self._edits |= {SourceLocation(self._usual, n): self._own[min(at, last - 1)] for n in each.lines}
 
     def behind(self, action: str, places: Sequence[SourceLocation | None]) -> SourceLocation:
         """`places` are lines of either file that show the difference. If none of them is edited, it is the nearest
         edit in what they use, or else in what the action uses."""
-        own = [each for each in places if each and each.file != str(ORIGINAL)]
+        own = [each for each in places if each and each.file != self._usual]
         lines = {each.line for each in own if each.file == self._file}
         near = [each for each in self._own if lines.intersection(each.lines)]
         edits = [self._edits[each] for each in places if each in self._edits]
@@ -94,7 +95,7 @@ class Lines:
     def change(self, place: SourceLocation) -> str:
         edit = [at for at, each in self._edits.items() if at and place.file == self._file and place.line in each.lines]
         code = [(at.file, at.source().partition("  #")[0]) for at in edit]
-        old, new = (" ".join(text for file, text in code if file == one) for one in (str(ORIGINAL), self._file))
+        old, new = (" ".join(text for file, text in code if file == one) for one in (self._usual, self._file))
         span = next((each for each in self._grown if place.line in each), range(0))
         if old and len(span) > 1:
             return f"replaces `{old}` with lines {span[0]} to {span[-1]}"

@@ -4,33 +4,53 @@ from __future__ import annotations
 
 from dataclasses import replace
 from functools import lru_cache
-from typing import Final, NamedTuple
+from typing import Any, Final, NamedTuple, cast
 
+from tidegauge.checker._kafka.machine.actors import parties, want_actors
+from tidegauge.checker._kafka.machine.lines import FUNCTION
+from tidegauge.checker._kafka.machine.stamps import Original
 from tidegauge.checker._kafka.policy import POLICIES
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
 from tidegauge.checker.spec.table import Table
-from tidegauge.checker.spec.toml_file import load_document
+from tidegauge.checker.spec.toml_file import Document, load_document
+from tidegauge.checker.spec.user_protocol import UserSource
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.language._internal.twins import Twins
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.protocol import Condition, Protocol, State, Step
-from tidegauge.model.replication import replication
+from tidegauge.model.language.protocol import Cell, Condition, Protocol, State, Step
 
 POLICY: Final = "kip-279"
+WITH_MESSAGES: Final = "strong/fixed-release"
+
+
+def spec_of(base: Original, on_fetch: bool = False) -> Document:
+    return load_document(WITH_MESSAGES if base.has_messages else POLICIES[f"{POLICY}-on-fetch" if on_fetch else POLICY])
 
 
 @lru_cache(maxsize=8)
-def full_model(bounds: Bounds, on_fetch: bool) -> KafkaSource:
+def full_model(base: Original, bounds: Bounds, on_fetch: bool = False) -> KafkaSource:
     """The rules of Kafka's model that the machine equals."""
-    document = load_document(POLICIES[f"{POLICY}-on-fetch" if on_fetch else POLICY])
+    document = spec_of(base, on_fetch)
     return replace(kafka_source(Table(document, (), dict(document.data))), size=bounds)
 
 
+@lru_cache(maxsize=3)
+def definition_of(base: Original) -> Any:
+    """The function that stages it."""
+    return UserSource(base.path.name, base.path, FUNCTION)._definition()
+
+
 @lru_cache(maxsize=4)
-def _original(on_fetch: bool, **bounds: int) -> Protocol:
-    return replication(load_policy(POLICY), fencing=True, on_fetch=on_fetch, **bounds)
+def _original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
+    switches = {} if base.has_messages else {"on_fetch": on_fetch}
+    return cast("Protocol", definition_of(base)(policy=load_policy(POLICY), **switches, **bounds))
+
+
+def declared_as(cell: Cell) -> str:
+    """`replicas.log`, for any part of a log."""
+    return ".".join(cell.path._variable.split(".")[:2])
 
 
 class Departure(NamedTuple):
@@ -44,14 +64,23 @@ class Departure(NamedTuple):
 class Pair(Twins):
     """Raises `ModelError` unless the copy has every variable of the original, with its domain."""
 
-    def __init__(self, copy: Protocol, bounds: dict[str, int], place: SourceLocation | None) -> None:
+    def __init__(self, copy: Protocol, base: Original, bounds: dict[str, int], place: SourceLocation | None) -> None:
         on_fetch = "fetch_diverging" in copy.action_named and "ask_and_truncate" not in copy.action_named
-        self.copy, self.kafka = copy, full_model(Bounds(**bounds), on_fetch)
-        super().__init__(copy, _original(on_fetch, **bounds))
+        self.copy, self.base, self.kafka = copy, base, full_model(base, Bounds(**bounds), on_fetch)
+        super().__init__(copy, _original(base, on_fetch, **bounds))
         #: The copy's number for each cell of the original.
         self.shared = _shared(self.original, copy, place)
         self.edited = {each.action for each in copy.steps if self.is_custom(each)}
         self.added = [cell for cell in copy.cells if cell.number not in self.shared]
+        if base.is_typed:
+            want_actors(copy, self.original)
+        for action in (each for each in copy.actions if each._by and not base.is_typed):
+            instead = "Move your edits to a file from tidegauge new NAME --machine, or remove by="
+            raise ModelError("the actors of this copy cannot be checked", where=action.place, instead=instead)
+
+    def parties(self, step: Step) -> dict[str, str]:
+        machine = self.copy if step.action in self.copy.action_named else self.original
+        return parties(machine, self.original, step) if self.base.is_typed else {}
 
     def departure(self, step: Step, before: State, after: State) -> Departure | None:
         """None if the original does the same to its variables. A new step that leaves them alone is no departure."""

@@ -11,13 +11,13 @@ from itertools import starmap
 from typing import Any, Final, cast
 
 from tidegauge.checker._kafka.machine.lines import Lines
-from tidegauge.checker._kafka.machine.original import Pair
+from tidegauge.checker._kafka.machine.original import Pair, declared_as
 from tidegauge.checker.spec._internal.edits import Weakening
 from tidegauge.checker.spec._internal.keys import START
 from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, protocol, where
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substituted
-from tidegauge.model.language.protocol import Cell, Step
+from tidegauge.model.language.protocol import Step
 
 _OF_CRASHES: Final = ("crashes_left", "losses_left", "recovering")
 _HISTORY: Final = ("acknowledged", *_OF_CRASHES)
@@ -166,11 +166,6 @@ RULES: Final = {
     announcements_stay_in_flight: ("requests.isr", "alter what the controller has announced to a new leader"),
     only_running_brokers_are_unfenced: ("quorum.fenced", "unfence a broker that is down"),
 }
-
-
-def declared_as(cell: Cell) -> str:
-    """`replicas.log`, for any part of a log."""
-    return ".".join(cell.path._variable.split(".")[:2])
 
 
 def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:

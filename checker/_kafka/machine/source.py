@@ -9,8 +9,9 @@ from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, Final
 
-from tidegauge.checker._kafka.machine.lines import ORIGINAL, Lines
-from tidegauge.checker._kafka.machine.original import POLICY, Pair, full_model
+from tidegauge.checker._kafka.machine.lines import FUNCTION, Lines
+from tidegauge.checker._kafka.machine.original import POLICY, Pair, definition_of, full_model
+from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED
 from tidegauge.checker._kafka.machine.variant import as_variant
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
@@ -19,7 +20,6 @@ from tidegauge.model.errors import ModelError, SourceLocation, UsageError
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.language.protocol import Protocol
-from tidegauge.model.replication import replication
 from tidegauge.model.user_code import definition
 
 BOUNDS: Final = {"replicas": 3, "log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2, "min_insync": 2}
@@ -45,7 +45,7 @@ class MachineSource(UserSource):
 
     @prints_aside()
     def as_written(self) -> Protocol:
-        full_model(Bounds(**self.size), False)._require_size()
+        full_model(self.lines().original, Bounds(**self.size))._require_size()
         needs_policy = _defaults(self._definition()).get("policy") is inspect.Parameter.empty
         copy = self._called_with({"policy": load_policy(POLICY)} if needs_policy else {})
         is_users = cache(self.lines().involves_edit)  # the original's own thresholds are not reported
@@ -70,7 +70,7 @@ class MachineSource(UserSource):
 @lru_cache(maxsize=8)
 def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, Protocol]:
     """An edit of the file gives another `function`."""
-    pair = Pair(source.as_written(), source.size, definition(function))
+    pair = Pair(source.as_written(), source.lines().original, source.size, definition(function))
     return pair, as_variant(pair, definition(function))
 
 
@@ -85,17 +85,17 @@ def _defaults(function: Callable[..., Any]) -> dict[str, Any]:
 
 def machine_source(name: str, path: Path) -> MachineSource:
     """Further parameters with a number as their default are bounds too. Runs the file."""
-    if path.resolve() == ORIGINAL.resolve():
+    if any(path.resolve() == each.path.resolve() for each in (UNSTAMPED, *STAMPED.values())):
         raise UsageError(f"{path} is what copies are compared with", instead="Run tidegauge new NAME --machine")
-    blank = MachineSource(name, path, replication.__name__)
+    blank = MachineSource(name, path, FUNCTION)
     if not callable(function := blank._definition()):
         raise ModelError(f"{blank.function} is no function", where=SourceLocation(str(path), 0))
-    own, usual = _defaults(function), _defaults(replication)
+    own, usual = _defaults(function), _defaults(definition_of(blank.lines().original))
     changed = min(([each for each in BOUNDS if own.get(each) != one[each]] for one in (BOUNDS, usual)), key=len)
     for bound in changed:
         raise ModelError(
             f"the machine changes the parameter {bound}",
-            where=definition(function),
+            where=blank.lines().behind(bound, []) if blank.lines().original.is_typed else definition(function),
             why="The bounds are part of the question",
             instead=f"Restore it, and give {option_of(bound)} or write {bound} under [bounds] in the spec",
         )

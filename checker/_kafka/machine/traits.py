@@ -5,17 +5,16 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
-from tidegauge.checker._kafka.machine.original import POLICY, Departure, full_model
-from tidegauge.checker._kafka.machine.question import declared_as, weakenings
+from tidegauge.checker._kafka.machine.original import Departure, declared_as, full_model, spec_of
+from tidegauge.checker._kafka.machine.question import weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.variant import MAIN
-from tidegauge.checker._kafka.policy import POLICIES
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.edits import Weakening
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec._internal.traits import Traits
-from tidegauge.checker.spec.toml_file import EXPECT, INVARIANTS, PROGRESS, Document, load_document
+from tidegauge.checker.spec.toml_file import EXPECT, INVARIANTS, PROGRESS, Document
 from tidegauge.checker.text import listed
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
@@ -23,6 +22,12 @@ from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import State, Step
 from tidegauge.model.language.show import differences
+
+_WITH_MESSAGES = (
+    "a fetch and its response, which is lost or comes at once",
+    "sending and refusing an AlterPartition with an old partition epoch",
+    "the late fetches of one follower, of which only the last is kept",
+)
 
 
 class MachineTraits(Traits):
@@ -34,7 +39,7 @@ class MachineTraits(Traits):
 
     @property
     def _kafka(self) -> KafkaTraits:
-        return KafkaTraits(full_model(Bounds(**self.source.size), False))
+        return KafkaTraits(full_model(self.source.lines().original, Bounds(**self.source.size)))
 
     def stretched_bounds(self) -> dict[str, str]:
         return self._kafka.stretched_bounds()
@@ -43,7 +48,8 @@ class MachineTraits(Traits):
         return self._kafka.smaller_bounds()
 
     def merged_steps(self) -> list[str]:
-        return [*self._kafka.merged_steps(), "a fetch and its response"]
+        merged = _WITH_MESSAGES if self.source.lines().original.has_messages else ["a fetch and its response"]
+        return [*self._kafka.merged_steps(), *merged]
 
     def unreleased_fixes(self) -> list[str]:
         return self._kafka.unreleased_fixes()
@@ -56,14 +62,14 @@ class MachineTraits(Traits):
 
     def completed(self, document: Document) -> Document:
         """Every property of the file is checked and must hold, and no restriction is declared."""
-        known, usual = self.source.vocabulary(), load_document(POLICIES[POLICY])
+        known, usual = self.source.vocabulary(), spec_of(self.source.lines().original)
         defaults = {
             "title": f"The state machine in {self.source.path.name}",
             "method": QUICK,
             INVARIANTS: [*known.invariants],
             PROGRESS: [RECOVERABILITY, *known.progress],
             "reachable": [*known.witnesses],
-            "never_enabled": [name for name in usual.data["never_enabled"] if name in known.actions],
+            "never_enabled": [name for name in usual.data.get("never_enabled", ()) if name in known.actions],
             RESTRICTS: [],
         }
         data = {**defaults, **document.data}
@@ -89,7 +95,10 @@ class MachineEdits:
         return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))
 
     def weakenings(self) -> Iterator[Weakening]:
-        return weakenings(self._source.pair(), self._lines)
+        from tidegauge.checker._kafka.machine.locality import remote_uses
+
+        yield from weakenings(self._source.pair(), self._lines)
+        yield from remote_uses(self._source.pair(), self._lines)
 
     def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
         return self._lines.behind(action, [place])

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from pathlib import Path
 
 import click
@@ -19,8 +20,9 @@ from tidegauge.model.errors import ExitCode, UsageError
     "--rule", metavar="FEATURE", help="Write a custom rule for this feature instead, and a spec that uses it."
 )
 @click.option("--mechanism", is_flag=True, help="Write a mechanism with its own state and actions instead, and a spec.")
-@click.option("--machine", is_flag=True, help="Write a copy of the small state machine to edit instead, and a spec.")
-def command(name: Path, rule: str | None, mechanism: bool, machine: bool = False) -> ExitCode:
+@click.option("--machine", is_flag=True, help="Write a copy of a state machine to edit instead, and a spec.")
+@click.option("--messages", is_flag=True, help="With --machine, copy Kafka 4.4 with late messages.")
+def command(name: Path, rule: str | None, mechanism: bool, machine: bool = False, messages: bool = False) -> ExitCode:
     """Create the folder NAME with a working example: a spec, a custom truncation policy, a custom invariant, a pytest
     test and a CI job.
 
@@ -28,7 +30,9 @@ def command(name: Path, rule: str | None, mechanism: bool, machine: bool = False
     """
     if machine + mechanism + (rule is not None) > 1:
         raise UsageError("--rule, --mechanism and --machine cannot be combined", instead="Choose one of them")
-    make = start_machine if machine else start_mechanism if mechanism else start
+    if messages and not machine:
+        raise UsageError("--messages chooses a machine", instead="Add --machine")
+    make = partial(start_machine, messages=messages) if machine else start_mechanism if mechanism else start
     started = make(name) if rule is None else start_rule(name, rule)
     console = Console()
     console.show(new_report(name, started, console.width))

@@ -15,8 +15,7 @@ from pathlib import Path
 from string import Template
 from typing import Final
 
-from tidegauge.checker._kafka.machine.lines import ORIGINAL
-from tidegauge.checker._kafka.machine.source import BOUNDS
+from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL
 from tidegauge.checker._kafka.new import skeleton
 from tidegauge.checker.files import work_tree, write_folder, write_text
 from tidegauge.model.errors import OutputError, UsageError, nearest
@@ -94,14 +93,11 @@ def start_mechanism(folder: Path) -> Started:
     return Started(tuple(texts))
 
 
-def start_machine(folder: Path) -> Started:
-    """The same with a copy of the small state machine, and the spec in which to declare restrictions."""
+def start_machine(folder: Path, messages: bool = False) -> Started:
+    """The same with a copy of a state machine, and the spec in which to declare restrictions."""
     _free(folder)
-    _, _, code = ORIGINAL.read_text(encoding="utf-8").split('"""', 2)
-    code = re.sub(r"(?m)^# (mypy|ruff): .*\n", "", code)
-    for name, value in BOUNDS.items():
-        code = re.sub(rf"\b{name}: int = \d+", f"{name}: int = {value}", code)
-    texts = {"machine.py": _text("machine.py.txt", {}).rstrip() + code, "machine.toml": _text("machine.toml.txt", {})}
+    code = (MESSAGES if messages else SMALL).path.read_text(encoding="utf-8")
+    texts = {"machine.py": code, "machine.toml": _text("machine.toml.txt", {})}
     write_folder(folder, texts)
     return Started(tuple(texts))
 

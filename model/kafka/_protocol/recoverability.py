@@ -58,6 +58,7 @@ class _Partition:
         named, self.kafkas = protocol.action_named, (twins.original if twins else host).action_named
         self.own = tuple(e.name for e in protocol.actions if _is_own(e, self.kafkas.get(e.name) if twins else None))
         self.twin = twins.twin if twins else lambda step: None if step.action in self.own else step
+        self.parties = twins.parties if twins else lambda _: ()
         self.added, self.custom = added, [step for step in protocol.steps if twins and twins.is_custom(step)]
         writes = [step for step in protocol.steps if self.may_write(step) and not named[step.action]._is_fault]
         self.writes = [*filter(self.is_clients, writes)]
@@ -246,7 +247,7 @@ class _Partition:
             # Kafka's own steps, too, could run on a stopped broker that keeps its role.
             keeps_role = any(self.departs(step, each) for step in self.custom for each in (own.up, own.leader))
             for step in self.protocol.steps if keeps_role else self.custom:
-                found[step.number].append(broker.acts_while_down(step, self.twin(step)))
+                found[step.number].append(broker.acts_while_down(step, self.twin(step), self.parties(step)))
         return {number: when for number, each in found.items() if (when := ex.disjunction(each)) is not ex.FALSE}
 
     def may_write(self, step: Step) -> bool:

@@ -18,7 +18,7 @@ _AWAITED: Final = ("isr_response", "answers", "fetched_log")
 
 
 class Broker:
-    """No step names its actor, so it counts as a broker's where it uses the broker's variables, or sends or consumes a
+    """A step that names no actor counts as a broker's where it uses the broker's variables, or sends or consumes a
     message in its name. In a new action, so does its entry in a variable of the design's own, such as `held[B]`."""
 
     def __init__(self, protocol: Protocol, name: str, added: Collection[str]) -> None:
@@ -58,7 +58,7 @@ class Broker:
             counts.append(ex.choose(is_named.get(end, is_other), copies.read(), _lowest(copies)))
         self._payloads += ((each.read(), self._copies[SENDER][-1]) for each in cells if each is not copies)
 
-    def acts_while_down(self, step: Step, twin: Step | None) -> Expr:
+    def acts_while_down(self, step: Step, twin: Step | None, parties: Collection[str]) -> Expr:
         """Apart from its restart. Where the twin runs too, what that uses does not count: it may be the controller."""
         after = next((each.value for each in step.updates if each.cell == self.up.number), self.up.read())
         uses, cells = self._uses(step, self._own | self._entries, self._sent), self._protocol.cells
@@ -67,6 +67,8 @@ class Broker:
             notes = (ex.negate(ex.equal(e.value, cells[e.cell].read())) for e in step.updates if e.cell in self._noted)
             is_heard = ex.conjunction((substituted(step.enabled, self._if_present), ex.disjunction(notes)))
             uses = ex.disjunction((uses, is_heard))
+        if parties and not twin:  # it names its actor, so only a use of the broker's own variables needs judging
+            uses = ex.disjunction((ex.truth(self._name in parties), *self._reaches(step, self._own, ())))
         if twin:
             usual = {at for each in twin.expressions() for at in ex.cells_read(each)} | {e.cell for e in twin.updates}
             # Most of the original's guards rely on a crash to reset `leader`, in place of reading `up`.
@@ -75,11 +77,15 @@ class Broker:
             uses = ex.choose(is_usual, self._uses(step, self._own - usual, self._sent - usual), uses)
         return ex.conjunction((ex.negate(self.up.read()), ex.negate(after), uses))
 
-    def _uses(self, step: Step, own: Collection[int], sent: Collection[int]) -> Expr:
+    def _reaches(self, step: Step, own: Collection[int], sent: Collection[int]) -> list[Expr]:
         found = _dependence([step.enabled, *(each.value for each in step.updates if each.cell not in own)], own)
         for at, cell, value in ((each.cell, self._protocol.cells[each.cell], each.value) for each in step.updates):
             is_unsent = ex.equal(cell.read(), _lowest(cell)) if at in sent else ex.truth(at in own)
             found.append(ex.conjunction((is_unsent, ex.negate(ex.equal(value, cell.read())))))
+        return found
+
+    def _uses(self, step: Step, own: Collection[int], sent: Collection[int]) -> Expr:
+        found = self._reaches(step, own, sent)
         then = substitution(chain(*self._copies.values(), *self._payloads), {e.cell: e.value for e in step.updates})
         for part, count in self._payloads:  # to replace a message is to send one
             found.append(ex.conjunction((ex.less(ex.constant(0), then[count]), ex.negate(ex.equal(part, then[part])))))

@@ -1,0 +1,40 @@
+"""Which machine a file is a copy of. A released machine never changes: a correction is a new file with a new stamp."""
+
+from __future__ import annotations
+
+import ast
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from tidegauge import model
+from tidegauge.checker.spec._internal.folders import STAMP
+from tidegauge.model.errors import ModelError, SourceLocation
+
+_FOLDER: Final = Path(model.__file__).parent
+
+
+class Original(NamedTuple):
+    """A typed one names its actors. One with messages equals Kafka 4.4 with four fixes, and the others a policy row."""
+
+    path: Path
+    is_typed: bool = True
+    has_messages: bool = False
+
+
+UNSTAMPED: Final = Original(_FOLDER / "replication.py", is_typed=False)
+SMALL: Final = Original(_FOLDER / "_machines/small.py")
+MESSAGES: Final = Original(_FOLDER / "_machines/messages.py", has_messages=True)
+STAMPED: Final = {"small 1": SMALL, "messages 1": MESSAGES}
+
+
+def original_of(path: Path, tree: ast.Module) -> Original:
+    for node in tree.body:
+        match node:
+            case ast.Assign([ast.Name(name)], value) | ast.AnnAssign(ast.Name(name), _, value) if name == STAMP:
+                if found := STAMPED.get(getattr(value, "value", "")):
+                    return found
+                instead = f"Restore the line, or upgrade tidegauge. This version has {' and '.join(map(repr, STAMPED))}"
+                raise ModelError(
+                    f"{STAMP} names no machine", where=SourceLocation(str(path), node.lineno), instead=instead
+                )
+    return UNSTAMPED

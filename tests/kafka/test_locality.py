@@ -1,0 +1,119 @@
+"""A step of a typed machine uses only what its actor can know."""
+
+import json
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from further_edits import MORE_CHEATS, MORE_HONEST
+from slow import every
+from studied_edits import CHEATS, HONEST, RIGHT
+from typed_edits import JOINS, SMALL, WRITES, action, after, field, probes, project
+
+from tidegauge.checker._kafka.machine.locality import remote_uses
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import ModelError
+from tidegauge.model.language.evaluate import apply, evaluate, step_text
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+#: The manual says what to write in place of each.
+FALSE_ALARMS = {"messages-field-in-alter-partition-response", "new-field-follows-broker-epoch", "new-kind-of-fetch"}
+ALL_HONEST = HONEST | MORE_HONEST | {"messages-stale-shrink-fixed": RIGHT["messages-stale-shrink-fixed"]}
+
+
+def named(case, edit):
+    source = load_spec(project(case, edit, SMALL)).protocol_source
+    return {f"{each.action}:{each.variable}": each for each in remote_uses(source.pair(), source.lines())}
+
+
+@pytest.mark.sampled(10)
+@pytest.mark.parametrize("case", every(9, CHEATS | MORE_CHEATS))
+def test_a_cheat_is_named(case):
+    name, edit = (CHEATS | MORE_CHEATS)[case]
+    found = named(case, edit)
+    assert name in found if name else not found
+
+
+@pytest.mark.sampled(8)
+@pytest.mark.parametrize("case", every(12, ALL_HONEST))
+def test_an_honest_edit_is_not(case):
+    assert bool(named(case, ALL_HONEST[case])) == (case in FALSE_ALARMS)
+
+
+def test_the_share_of_each():
+    assert (len(CHEATS), sum(name is None for name, _ in CHEATS.values())) == (28, 1)
+    assert (len(HONEST), len(FALSE_ALARMS & HONEST.keys())) == (28, 3)
+
+
+def test_it_is_named_at_its_line():
+    read = "require(len(state.replicas[follower].log) > 0)"
+    (found,) = named("", after(JOINS, read)).values()
+    assert found.place.source() == read
+
+
+@pytest.mark.slow
+def test_the_strict_gate_fails_until_it_is_declared():
+    def gate(declared):
+        Path("mine/machine.toml").write_text(
+            f'protocol = "machine.py"\nprogress = []\nrestricts = {json.dumps(declared)}\n{SMALL}'
+        )
+        return tidegauge("gate", "mine", "--strict", "--workers=1").code
+
+    project("", CHEATS["leader-reads-follower-log"][1])
+    assert gate(["propose_expansion"]) == 1
+    assert gate(["propose_expansion", "propose_expansion:replicas.log"]) == 0
+
+
+NO_ACTOR = {
+    "missing": ("@action(by=Broker)\ndef write", "@action\ndef write"),
+    "another": ("@action(by=Broker)\ndef write", "@action(by=Controller)\ndef write"),
+    "as-a-fault": ("@action(by=Broker)\ndef write", "@action(fault=True)\ndef write"),
+    "new": action("extra(me: Replica)", "own.up = own.up", by='fair="weak"'),
+    "no-actor": action("extra(me: Replica)", "own.up = own.up", by="by=Entry"),
+    "no-struct": action("extra(me: Replica)", "own.up = own.up", by="by=Replica"),
+    "no-broker": action("extra(at: Epoch, me: Replica)", "state.replicas[me].up = True"),
+    "optional": action("extra(me: Replica | None)", "require(me is None)"),
+    "no-receiver": (*probes(), "class Probe(Struct)", 'class Probe(Struct, payload=["receiver"])'),
+    "unknown-stamp": ('"small 1"', '"small 99"'),
+    "bound": ("epochs = parameter(4)", "epochs = parameter(2)"),
+}
+
+
+@pytest.mark.parametrize("case", every(3, NO_ACTOR))
+def test_a_faulty_declaration_is_refused_at_its_line(case):
+    with pytest.raises(ModelError) as caught:
+        load_spec(project("", NO_ACTOR[case], SMALL)).protocol()
+    where = caught.value.where
+    assert where.file.endswith("mine/machine.py")
+    assert where.source().startswith(("@action", "__original__", "epochs =", "state.net.probe"))
+
+
+def test_a_file_without_its_stamp_is_told_so():
+    project("", ('__original__ = "small 1"', ""))
+    ended = tidegauge("check", "mine/machine.toml")
+    assert (ended.code, "__original__" in ended.err) == (2, True)
+
+
+LEASE = (
+    *field("Controller", "lease: bool"),
+    *field("Broker", "seen: set[Replica]"),
+    *after(WRITES, "require(not own.seen)"),
+)
+#: A step while B is down, and whether a proof of recovery may take it.
+WHILE_DOWN = {
+    "its-own": (action("extra(me: Replica)", "state.quorum.lease = True"), "extra(me=B)", False),
+    "controller": (action("extra(me: Replica)", "state.quorum.lease = True", by="by=Controller"), "extra(me=B)", True),
+    "its-variables": (action("extra(me: Replica)", "own.seen = {me}", by="by=Controller"), "extra(me=B)", False),
+    "entry": (action("extra(me: Replica, other: Replica)", "own.seen.add(other)"), "extra(me=A, other=B)", True),
+}
+
+
+@pytest.mark.parametrize("case", every(3, WHILE_DOWN))
+def test_recovery_goes_by_the_actor(case):
+    edit, text, may = WHILE_DOWN[case]
+    protocol = load_spec(project("", (*LEASE, *edit), SMALL)).protocol()
+    steps = {step_text(protocol, step): step for step in protocol.steps}
+    state = apply(protocol, steps["lose_power(replica=B, kept=0)"], protocol.initial[0])
+    benign = protocol.progress[-1].clauses[0].for_proofs.benign
+    assert any(step is steps[text] and evaluate(counts, state) for step, counts in benign) == may

@@ -1,0 +1,158 @@
+"""The machines that `new --machine` writes. They are frozen: stored copies are compared with them."""
+
+import ast
+import json
+import os
+import subprocess
+import sys
+from hashlib import sha256
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from same_steps import differences
+from slow import every
+from source_tree import ROOT
+from studied_edits import HONEST, RIGHT, WITHOUT_FIX
+from typed_edits import SMALL, probes, project, shrink_task
+
+from tidegauge.checker._kafka.machine.original import definition_of
+from tidegauge.checker._kafka.machine.stamps import MESSAGES, STAMPED
+from tidegauge.checker._restrictions.design import design_of
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.kafka._extension.loader import load_policy
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+ROWS = [
+    line.split()
+    for line in (ROOT / "tests/data/releases/45f1759e/machines.txt").read_text(encoding="utf-8").splitlines()
+]
+BOUNDS = ("replicas", "log_size", "records", "epochs", "crashes", "losses", "min_insync")
+WIDENED = {"late_fetch_arrives", "controller_accepts_late_copy"}
+DIGESTS = {"small 1": "ecd85f8ce61937c1", "messages 1": "72e56ce0407f0b80"}
+
+
+@pytest.mark.parametrize("stamp", STAMPED)
+def test_its_code_is_frozen(stamp):
+    """Comments and docstrings may change. Any other correction needs a new file and a new stamp."""
+    tree = ast.parse(STAMPED[stamp].path.read_bytes())
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Module | ast.ClassDef | ast.FunctionDef) and ast.get_docstring(node):
+            node.body[0] = ast.Pass()
+    assert sha256(ast.unparse(tree).encode()).hexdigest()[:16] == DIGESTS[stamp]
+
+
+@pytest.mark.parametrize("row", every(8, ROWS))
+def test_the_small_one_has_the_content_hashes_of_the_released_one(row):
+    policy, fencing, on_fetch, bounds, expected = row
+    sizes = dict(zip(BOUNDS, map(int, bounds.split(",")), strict=True))
+    switches = {"policy": load_policy(policy), "fencing": fencing == "1", "on_fetch": on_fetch == "1"}
+    assert definition_of(STAMPED["small 1"])(**switches, **sizes).content_hash == expected
+
+
+SIZES = [
+    {"log_size": 2, "records": 2, "epochs": 3, "crashes": 1, "losses": 1},
+    {"log_size": 3, "records": 3, "epochs": 4, "crashes": 2, "losses": 2},
+    {"replicas": 2, "epochs": 3},
+    {"replicas": 4, "min_insync": 3, "epochs": 3, "crashes": 2, "losses": 2},
+]
+
+
+def beside_the_full_model(bounds):
+    spec = load_spec("strong/fixed-release").changed(bounds=bounds)
+    return definition_of(MESSAGES)(policy=load_policy("kip-279"), **spec.all_bounds()), spec.protocol()
+
+
+@pytest.mark.parametrize("bounds", every(4, SIZES))
+def test_the_one_with_messages_is_the_full_model_with_two_wider_actions(bounds):
+    assert differences(*beside_the_full_model(bounds), WIDENED) == set()
+
+
+@pytest.mark.slow
+def test_both_are_really_wider():
+    assert differences(*beside_the_full_model(SIZES[0])) == WIDENED
+
+
+@pytest.mark.parametrize("name", ["small", pytest.param("messages", marks=pytest.mark.slow)])
+def test_a_new_copy_has_no_edit(name):
+    spec = load_spec(project(name, spec=SMALL))
+    assert (spec.protocol_source.pair().edited, design_of(spec).found) == (set(), ())
+
+
+def test_messages_need_a_machine():
+    assert (tidegauge("new", "mine", "--messages").code, Path("mine").exists()) == (2, False)
+
+
+@pytest.mark.slow
+def test_mypy_and_ruff_accept_both_outside_the_checkout():
+    for options in ((), ("--messages",)):
+        assert tidegauge("new", f"mine{len(options)}", "--machine", *options).code == 0
+        Path(f"mine{len(options)}/machine.py").rename(f"machine{len(options)}.py")
+    text = Path("machine0.py").read_text(encoding="utf-8")
+    Path("misspelt.py").write_text(
+        text.replace("own.high_watermark = offset", "own.high_watermrk = offset"), encoding="utf-8"
+    )
+
+    def run(*command):
+        given = {**os.environ, "MYPYPATH": str(ROOT)}
+        return subprocess.run([sys.executable, "-m", *command], capture_output=True, text=True, env=given)
+
+    assert run("ruff", "check", "--isolated", "machine0.py", "machine1.py").returncode == 0
+    found = run(
+        "mypy", "--strict", "--follow-imports=silent", "--output=json", "machine0.py", "machine1.py", "misspelt.py"
+    )
+    assert [(each["file"], each["code"]) for each in map(json.loads, found.stdout.split("\n")[:-1])] == [
+        ("misspelt.py", "attr-defined")
+    ]
+
+
+def check(*options):
+    ended = tidegauge("check", "mine/machine.py", "--workers=1", "--memory-limit=4G", *options)
+    return ended.code, ended.unwrapped
+
+
+@pytest.mark.slow
+@pytest.mark.sampled(1)
+@pytest.mark.parametrize("bug", WITHOUT_FIX)
+def test_without_a_fix_a_record_is_lost_at_the_edit(bug):
+    file = project("messages", WITHOUT_FIX[bug])
+    code, text = check()
+    assert (code, "Durability" in text.partition("violated")[0]) == (1, True)
+    line, lines = (
+        int(text.partition("edit at machine.py:")[2].partition(".")[0]),
+        load_spec(file).protocol_source.lines(),
+    )
+    assert (
+        any(each.line == line and each.file.endswith("mine/machine.py") for each in lines._edits) or "deletes" in text
+    )
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", ["messages", *RIGHT])
+def test_a_right_edit_with_messages_is_proved(name):
+    project(name, RIGHT.get(name, ()))
+    assert check()[0] == 0
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize(
+    ("edit", "violated"),
+    [(shrink_task("own.task.isr"), "LeaderInIsr"), (HONEST["messages-join-when-ready"], "Recoverability")],
+)
+def test_a_faulty_design_with_messages_is_not(edit, violated):
+    project("messages", edit)
+    code, text = check()
+    assert (code, violated in text.partition("violated")[0]) == (1, True)
+
+
+@pytest.mark.slow
+def test_a_trace_with_new_messages_serves_every_command():
+    project("messages", (*probes(), "len(own.isr) >= min_insync, offset <", "offset <"), SMALL)
+    assert check("--replicas=2")[0] == 1
+    trace = "tidegauge-out/machine-Durability.json"
+    assert tidegauge("replay", trace, "--spec", "mine/machine.py").code == 0
+    assert tidegauge("export", trace, "--protocol", "mine/machine.py", "-o", "out.html").code == 0
+    assert "answer_probe" in tidegauge("show", "mine/machine.py").out

@@ -1,0 +1,134 @@
+"""Edits of the typed machines, as pairs of old and new text. A name that starts with `messages-` is for that one."""
+
+from pathlib import Path
+from textwrap import dedent
+
+from tidegauge.checker._kafka.new.start import start_machine
+
+SMALL = "bounds = { log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"
+
+
+def project(name, edits=(), spec=None):
+    """Writes `mine/`, and returns its machine."""
+    start_machine(Path("mine"), messages=name.startswith("messages"))
+    file = Path("mine/machine.py")
+    text = file.read_text(encoding="utf-8")
+    for old, new in zip(edits[::2], edits[1::2], strict=True):
+        assert text.count(old) == 1, old
+        text = text.replace(old, new)
+    file.write_text(text, encoding="utf-8")
+    if spec is not None:
+        file.with_suffix(".toml").write_text(f'protocol = "machine.py"\n{spec}\n', encoding="utf-8")
+    return file
+
+
+def after(old, *lines):
+    return old, "\n    ".join((old, *lines))
+
+
+def field(owner, *lines):
+    return after(
+        {"Broker": "up: bool", "Controller": "eligible: set[Replica]", "State": "quorum: Controller"}[owner], *lines
+    )
+
+
+def action(head, *lines, by="by=Broker"):
+    """`own` is the broker of the first parameter."""
+    name, first = head.split("(")[0], head.split("(")[1].split(":")[0]
+    own = [f"own = state.replicas[{'m.receiver' if first == 'm' else first}]"] * any("own" in each for each in lines)
+    code = "\n    ".join((f"@action({by})\ndef {head.replace('(', '(state: State, ', 1)} -> None:", *own, *lines))
+    return "\nactions = [", f"\n{code}\n\n\nactions = [{name},"
+
+
+def net(classes, kinds):
+    return (
+        *("import Annotated", "import Any, Literal, Annotated"),
+        *("from tidegauge.model.plain", "from tidegauge.model.language import Messages\nfrom tidegauge.model.plain"),
+        *("class State(", f"{dedent(classes)}\n\nclass State("),
+        *field("State", f"net: Any = {kinds}"),
+    )
+
+
+JOINS = "require(number(own.positions[follower]) >= max(own.high_watermark, own.epoch_start))"
+COMMITS = "require(all(number(own.positions[each]) > offset for each in (own.isr | own.proposal.isr) - {leader}))"
+RAISES = "own.high_watermark = offset + 1"
+WRITES = "not own.log.is_full, state.next_record < records)"
+ELECTS = "require(replica in candidates(state))"
+COPIES = "append(own, source.log[offset].id, source.log[offset].epoch)"
+NOTES = "source.positions[follower] = len(own.log)"
+CRASHES = "truncate(own, kept)"
+TAKES_OVER = "state.requests[epoch].isr = set()"
+ACCEPTS = "require(would_accept(state, state.replicas[leader]))"
+ACCEPTS_PENDING = 'require(own.isr_response == "pending", would_accept(state, own))'
+NOTES_LATE = "note_fetch(source, follower, number(fetch.last_epoch), fetch.offset)"
+NOTES_TIMELY = "note_fetch(source, follower, policy.epoch_asked_by(own), len(own.log))"
+SHORTCUT = "require(has_partition_epoch(state, leader))"
+IN_PROPOSAL = (*after("stands: bool", "committed: Offset"), "stands=True", "stands=True, committed=own.high_watermark")
+
+
+def forgotten(name):
+    """By a new epoch and by a crash."""
+    return (
+        *after("own.leader, own.leader_epoch = leader, epoch", f'reset(own, "{name}")'),
+        *after(CRASHES, f'reset(own, "{name}")'),
+    )
+
+
+def probes(faults="", end="len(own.log)", is_noted=True):
+    classes = """
+    class Probe(Struct):
+        sender: Replica
+        receiver: Replica
+        epoch: Epoch
+
+    class LogEnd(Struct):
+        sender: Replica
+        receiver: Replica
+        epoch: Epoch
+        end: Offset
+    """
+    noted = action(
+        "note_log_end(m: LogEnd)",
+        *("require(own.up)", "state.net.log_end.discard(m)"),
+        *("if own.leader_epoch == m.epoch:", "    own.positions[m.sender] = m.end"),
+    )
+    return (
+        *net(classes, f"Messages(probe=Probe, log_end=LogEnd){faults}"),
+        *action(
+            "send_probe(leader: Replica)",
+            "require(own.leader == leader, own.leader_epoch is not None)",
+            "state.net.probe.broadcast(set(Replica) - {leader}, sender=leader, epoch=own.leader_epoch)",
+        ),
+        *action(
+            "answer_probe(m: Probe)",
+            *("require(own.leader_epoch == m.epoch, not own.truncating)", "state.net.probe.discard(m)"),
+            f"state.net.log_end.send(sender=m.receiver, receiver=m.sender, epoch=m.epoch, end={end})",
+        ),
+        *(noted if is_noted else ()),
+    )
+
+
+def shrink_task(isr):
+    return (
+        *("class Broker(", "class Task(Struct):\n    running: bool\n    isr: set[Replica]\n\n\nclass Broker("),
+        *field("Broker", "task: Task"),
+        *after(CRASHES, 'reset(own, "task")'),
+        *action(
+            "task_reads(replica: Replica)",
+            "require(own.up, not own.task.running)",
+            "own.task = Task(running=True, isr=own.isr)",
+        ),
+        *action(
+            "task_submits(leader: Replica, follower: Replica)",
+            "require(own.leader == leader, follower != leader, own.task.running)",
+            "require(number(own.positions[follower]) < len(own.log))",
+            *(f"if {isr} - {{follower}} != own.isr:", f"    propose(state, leader, {isr} - {{follower}})"),
+            'reset(own, "task")',
+        ),
+        "\nactions = [",
+        (
+            "\n@invariant\ndef leader_in_isr(state: State) -> bool:\n"
+            "    return state.quorum.leader is None or state.quorum.leader in state.quorum.isr\n\n\nactions = ["
+        ),
+        *("durability, agreement]", "durability, agreement, leader_in_isr]"),
+    )
