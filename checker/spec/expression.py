@@ -1,6 +1,8 @@
-"""A condition in one line of text: an expression of the language over `state`, such as `--never` takes.
+"""A condition in one line of text: an expression over `state`, such as `--never` takes.
 
-    count(is_true_leader(state, replica) for replica in state.replicas) > 1
+    sum(is_true_leader(state, replica) for replica in state.replicas) > 1
+
+It is plain Python, unless the explicit dialect accepts it: released queries keep their meaning.
 
 It can name only what it is given, and look only at what values of the language and parts of the state are called. So it
 reaches nothing beyond the protocol, and a stored trace may carry one.
@@ -11,6 +13,7 @@ from __future__ import annotations
 import ast
 import warnings
 from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
 from dataclasses import replace
 from functools import cached_property
 from typing import Any, Final, NoReturn
@@ -18,9 +21,12 @@ from typing import Any, Final, NoReturn
 from tidegauge.checker.spec.query_budget import Budget, Metered
 from tidegauge.checker.text import cut
 from tidegauge.model import language
-from tidegauge.model.errors import ModelError, UsageError, nearest
+from tidegauge.model._internal.seen import Caution, warn
+from tidegauge.model.errors import ModelError, SourceLocation, UsageError, nearest
+from tidegauge.model.language._internal.feasibility import may_be_satisfied
 from tidegauge.model.language._internal.messages import Messages
-from tidegauge.model.language._plain.queries import HOOKS, DictUses
+from tidegauge.model.language._plain.files import USE_PLAIN
+from tidegauge.model.language._plain.queries import BUILT_IN_NAMES, as_explicit, as_plain
 from tidegauge.model.language.domains import Domain, Map, Record, Sequence
 from tidegauge.model.language.formula import Formula
 from tidegauge.model.language.lacking import NoCondition, call_text
@@ -41,7 +47,7 @@ _OF_THE_LANGUAGE: Final = (
     *("minimum", "none", "quiet", "where"),
 )
 
-#: What every condition may name. `len` is there for what the language says about it.
+#: What every condition may name.
 VOCABULARY: Final[Mapping[str, Any]] = {
     **{name: getattr(language, name) for name in _OF_THE_LANGUAGE},
     "exists": language.any_of,
@@ -62,10 +68,21 @@ _INNER: Final = ("domain", "expr", "fixed", "formula")
 _ATTRIBUTES: Final = {name for kind in _VALUES for name in dir(kind) if not name.startswith("_")}.difference(_INNER)
 
 _ALLOWED: Final = (
-    *(ast.Attribute, ast.BinOp, ast.BoolOp, ast.Call, ast.Compare, ast.Constant, ast.IfExp, ast.Lambda, ast.Name),
+    *(ast.Attribute, ast.BinOp, ast.Call, ast.Compare, ast.Constant, ast.Lambda, ast.Name),
     *(ast.GeneratorExp, ast.List, ast.ListComp, ast.Set, ast.SetComp, ast.Subscript, ast.Tuple, ast.UnaryOp),
     *(ast.arg, ast.arguments, ast.comprehension, ast.keyword),
     *(ast.boolop, ast.cmpop, ast.expr_context, ast.operator, ast.unaryop),
+)
+
+#: What only plain Python has, besides `is` and chained comparisons.
+_PLAIN: Final = (ast.BoolOp, ast.Dict, ast.IfExp, ast.NamedExpr, ast.Not, ast.Slice, ast.Starred)
+
+#: The names and attributes by which a query shows that it is meant to be explicit.
+_EXPLICIT: Final = {*VOCABULARY, *_ATTRIBUTES} - {"len", "range", "enabled", "quiet", "get", "items", "keys", "values"}
+
+_DIFFERS: Final = (
+    "this query is read in the explicit dialect, where None is a number and a missing entry has a value. Python may "
+    "raise or answer otherwise. For its meaning, write bool(...) around the query."
 )
 
 #: Operators that no value of the language has, and that can take forever on numbers.
@@ -89,9 +106,41 @@ class _Text:
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
 
     def staged(self) -> Formula:
+        with warnings.catch_warnings(action="ignore"):
+            nodes = list(ast.walk(self._parsed()))
+        if any(map(_is_plain, nodes)) or (_free(nodes) & BUILT_IN_NAMES.keys()).difference(self.scope):
+            return self._staged(None)
+        words = {getattr(node, "id", getattr(node, "attr", "")) for node in nodes} - self._fields
+        is_explicit = bool(words & _EXPLICIT) or any(isinstance(node, ast.Invert) for node in nodes)
+        cautions: list[Caution] = []
+        try:
+            formula = self._staged(cautions)
+        except UsageError as error:
+            if not is_explicit or "len" in words or USE_PLAIN in error.instead:  # the plain error fits better
+                return self._staged(None)
+            with suppress(UsageError):
+                return self._staged(None)
+            raise
+        if not (is_explicit or cautions or self._is_as_in_python(formula)):
+            cautions.append(Caution(SourceLocation(self.file, 0), _DIFFERS))
+        warn(cautions)
+        return formula
+
+    def _is_as_in_python(self, explicit: Formula) -> bool:
+        with suppress(UsageError):
+            plain = self._staged(None)
+            return plain.expr is explicit.expr or not may_be_satisfied((Truth(plain) != Truth(explicit)).expr)
+        return False
+
+    def _staged(self, cautions: list[Caution] | None) -> Formula:
+        """In the explicit dialect, which adds to the `cautions`; without them, as plain Python."""
         try:
             with warnings.catch_warnings(action="ignore"):  # Python has its own about what is refused here or harmless
-                compute = self._compiled()
+                compute = self._compiled(cautions)
+        except ModelError as error:  # a := that the rewriting cannot place
+            self._refuse(_column_of(error, self.file), error.what, instead="Write the value out in each place")
+        except SyntaxError as error:  # which only the compiler finds
+            self._refuse(error.lineno or 1, f"this is not a Python expression: {error.msg}")
         except RecursionError:
             self._refuse(
                 1, "this is nested too deeply", instead="Move it into a function in a file named by own_invariants"
@@ -116,23 +165,23 @@ class _Text:
 
     # From text to a function of the state
 
-    def _compiled(self) -> Callable[[Any], Any]:
+    def _compiled(self, cautions: list[Caution] | None) -> Callable[[Any], Any]:
         tree = self._parsed()
         module = ast.parse(f"def condition({STATE}): return 0")
         module.body[0].body[0].value = tree  # type: ignore[attr-defined]  # it is a function that returns
         for slip in slips(module):
             self._refuse_node(slip.node, slip.what, slip.instead)
-        bound = {node.id for node in ast.walk(tree) if isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store)}
-        bound |= {node.arg for node in ast.walk(tree) if isinstance(node, ast.arg)}
-        for node in ast.walk(tree):
-            if any(isinstance(each, ast.Is | ast.IsNot) for each in getattr(node, "ops", ())):
-                instead = "Write == and !=, with none for nothing, or .is_none and .is_some"
-                self._refuse_node(node, "`is` compares Python objects, not symbolic values", instead)
-            self._want_sense(node)
-            self._want_harmless(node, bound)
+        nodes = list(ast.walk(tree))
+        free = _free(nodes)
+        for node in nodes:
+            self._want_harmless(node, free, is_plain=cautions is None)
         self._note_columns(tree)
-        DictUses().visit(Metered().visit(module))
-        namespace: dict[str, Any] = {"__builtins__": {}, **self.scope, **Budget().hooks(), **HOOKS}
+        Metered().visit(module)
+        hooks = Budget(_is_plain=cautions is None).hooks()
+        module, names = (
+            as_plain(module, self.file, self.scope, hooks) if cautions is None else as_explicit(module, cautions)
+        )
+        namespace: dict[str, Any] = {"__builtins__": {}, **self.scope, **hooks, **names}
         exec(compile(module, self.file, "exec", dont_inherit=True), namespace)
         made: Callable[[Any], Any] = namespace["condition"]
         return made
@@ -170,55 +219,43 @@ class _Text:
 
     # What is refused
 
-    def _want_sense(self, node: ast.AST) -> None:
-        """Refuse Python's ways of combining conditions: they need one concrete value, and these values are symbolic."""
+    def _want_harmless(self, node: ast.AST, free: Collection[str], *, is_plain: bool) -> None:
         match node:
-            case ast.BoolOp(op=operator, values=values):
-                word, sign = ("and", "&") if isinstance(operator, ast.And) else ("or", "|")
-                instead = f"Write {f' {sign} '.join(map(_in_parentheses, values))}"
-                self._refuse_node(node, f"`{word}` does not work on symbolic values", instead)
-            case ast.UnaryOp(op=ast.Not(), operand=operand):
-                instead = f"Write ~{_in_parentheses(operand)}"
-                self._refuse_node(node, "`not` does not work on symbolic values", instead)
-            case ast.IfExp(test=test, body=then, orelse=otherwise):
-                instead = f"Write where({', '.join(map(ast.unparse, (test, then, otherwise)))})"
-                self._refuse_node(node, "`if` does not work on symbolic values", instead)
-            case ast.Compare(left=left, ops=[_, _, *_], comparators=others):
-                pairs = zip((left, *others), node.ops, others, strict=False)
-                parts = [ast.unparse(ast.Compare(one, [relation], [other])) for one, relation, other in pairs]
-                instead = f"Write {' & '.join(f'({part})' for part in parts)}"
-                self._refuse_node(node, "a chained comparison does not work on symbolic values", instead)
-            case _:
-                pass
-
-    def _want_harmless(self, node: ast.AST, bound: Collection[str]) -> None:
-        match node:
-            case ast.Name(id=name) if name not in self.scope and name not in bound and name != STATE:
+            case ast.Name(id=name) | ast.arg(arg=name) if is_plain and name.startswith("__"):  # as the rewriting's are
+                self._refuse_node(node, f"there is no {name!r} here", "Choose a name that does not begin with __")
+            case ast.Name(id=name) if name in free and name not in (STATE, *self.scope, *BUILT_IN_NAMES):
                 if name in (*_OF_RUNS, *(each.name for each in self.protocol.progress)):
                     instead = "Declare it in the protocol with @progress"
                     self._refuse_node(node, f"{name} is a temporal operator, but a query is a state predicate", instead)
                 is_variable = name in self.protocol.variables
-                known = [STATE, "True", "False", *self.scope]
+                known = [STATE, "True", "False", *self.scope, *BUILT_IN_NAMES]
                 instead = f"Write {STATE}.{name}" if is_variable else nearest(name, known)
                 self._refuse_node(node, f"there is no {name!r} here", instead)
-            case ast.Attribute(attr=name, value=value) if name not in self._attributes:
+            case ast.Attribute(attr=name, value=value) if name not in _ATTRIBUTES and name not in self._fields:
                 is_of_state = isinstance(value, ast.Name) and value.id == STATE
-                known = list(self.protocol.variables if is_of_state else self._attributes)
+                known = list(self.protocol.variables if is_of_state else _ATTRIBUTES | self._fields)
                 self._refuse_node(node, f"there is no variable or field {name!r}", nearest(name, known))
             case ast.BinOp(op=operator) if type(operator) in _ENDLESS:
                 sign, instead = _ENDLESS[type(operator)]
                 self._refuse_node(node, f"the language has no {sign}", instead)
-            case _ if not isinstance(node, _ALLOWED):
+            case _ if not isinstance(node, (*_ALLOWED, *_PLAIN)):
                 what = f"{ast.unparse(node)} is not allowed in a query"
-                self._refuse_node(node, what, "Write it with comparisons, &, |, ~, exists(...) and for_all(...)")
+                self._refuse_node(node, what, "Write it with comparisons, and, or, not, any(...) and all(...)")
 
     @cached_property
-    def _attributes(self) -> set[str]:
-        return _ATTRIBUTES.union(*map(_fields, self.protocol.variables.values()), self.protocol.variables)
+    def _fields(self) -> set[str]:
+        return set(self.protocol.variables).union(*map(_fields, self.protocol.variables.values()))
 
 
-def _in_parentheses(node: ast.expr) -> str:
-    return f"({ast.unparse(node)})"
+def _is_plain(node: ast.AST) -> bool:
+    return isinstance(node, (*_PLAIN, ast.Is, ast.IsNot)) or (isinstance(node, ast.Compare) and len(node.ops) > 1)
+
+
+def _free(nodes: list[ast.AST]) -> set[str]:
+    """The names that the text binds nowhere."""
+    names = [node for node in nodes if isinstance(node, ast.Name)]
+    bound = {node.id for node in names if isinstance(node.ctx, ast.Store)}
+    return {node.id for node in names} - bound - {node.arg for node in nodes if isinstance(node, ast.arg)}
 
 
 def _refuse_other(value: object) -> NoReturn:

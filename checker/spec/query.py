@@ -10,7 +10,6 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from tidegauge.checker.spec.expression import condition
 from tidegauge.model.errors import ModelError, TraceError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Enum, Scalarset
@@ -42,6 +41,8 @@ class Query:
 def with_queries(protocol: Protocol, queries: Iterable[Query], names: Mapping[str, Any]) -> Protocol:
     """The protocol with the queries after its own invariants and witnesses. They may use those, the members of its
     domains, and further `names`. Raises `UsageError`, with the column, for an error in a query."""
+    from tidegauge.checker.spec.expression import condition  # slow to import, with the plain dialect
+
     scope = {**_names_of(protocol), **names}
     staged = [(query, condition(query.text, scope, protocol, f"--{query.kind}")) for query in queries]
     never = [Predicate(query.name, denied(formula), None, "") for query, formula in staged if query.kind == NEVER]

@@ -10,6 +10,8 @@ from collections.abc import Callable
 from typing import Any, Final
 
 from tidegauge.model.errors import ModelError
+from tidegauge.model.language._plain.items import Items
+from tidegauge.model.language._plain.values import Either
 from tidegauge.model.language.formula import Formula
 from tidegauge.model.language.scalars import Truth
 
@@ -31,6 +33,8 @@ class Metered(ast.NodeTransformer):
                 node.left, node.right = _call(_LEFT, node.left), _call(_RIGHT, node.right)
             case ast.BinOp(op=ast.Mod()):
                 node.left = _call(_DIVIDEND, node.left)
+            case ast.Starred() | ast.Set():  # plain Python must find these in place; their parts are charged
+                return node
         if isinstance(node, ast.expr) and not isinstance(getattr(node, "ctx", None), ast.Store):
             return _call(_VALUE, node)
         return node
@@ -43,12 +47,15 @@ def _call(hook: str, node: ast.expr) -> ast.expr:
 class Budget:
     """What one query may still spend. Its hooks raise `ModelError` once that is used up."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, _is_plain: bool = False) -> None:
+        self._is_plain = _is_plain
         self._remaining = MAX_OPERATIONS * _ELEMENTS_PER_OPERATION
         self._factors: list[Any] = []
 
     def hooks(self) -> dict[str, Callable[[Any], Any]]:
         """The globals that a `Metered` expression needs."""
+        if self._is_plain:
+            return {_VALUE: self._value} | dict.fromkeys((_LEFT, _RIGHT, _DIVIDEND), _number)
         return {_VALUE: self._value, _LEFT: self._left, _RIGHT: self._right, _DIVIDEND: _dividend}
 
     def _spend(self, amount: int) -> None:
@@ -72,6 +79,12 @@ class Budget:
                     self._spend(len(text))
                 case Truth(formula=formula):
                     pending.append(formula)
+                case Either(then=then, otherwise=otherwise):
+                    pending.append([then, otherwise])
+                case Items(is_iterator=False) as items:
+                    pending.append(items.make(None))
+                case dict(entries) if self._is_plain:
+                    pending.append([*entries.items()])
                 case list(parts) | tuple(parts) | set(parts) | Formula(parts=parts):
                     self._spend(len(parts))
                     pending.extend(parts)
@@ -88,6 +101,15 @@ class Budget:
             if isinstance(items, str | bytes | list | tuple) and isinstance(times, int):
                 self._spend(len(items) * times)
         return factor
+
+
+def _number(value: Any) -> Any:
+    """In plain Python the state may choose the operands, so a repetition cannot be charged beforehand."""
+    if isinstance(value, str | bytes | list | tuple):
+        raise ModelError("in a plain query, * and % take only numbers", instead="Write the items out")
+    for each in (value.then, value.otherwise) if isinstance(value, Either) else ():
+        _number(each)
+    return value
 
 
 def _dividend(value: Any) -> Any:

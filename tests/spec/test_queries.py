@@ -205,14 +205,11 @@ MISTAKES: Final = (
     "is_true_leader",
     "is_true_leader(state)",
     "weak_isr(state)",
-    "state.next_record > 0 and state.next_epoch > 1",
-    "not state.quorum.isr.is_empty",
-    "0 < state.next_record < 2",
+    "state.next_record > 0 and ~WeakIsr(state)",
     "state.next_record == 1 & state.next_epoch > 1",
     "state.next_record is 1",
     "state.next_record ** 2 == 1",
-    "len(state.quorum.isr) > 1",
-    "any(state.replicas[r].log.is_full for r in state.replicas)",
+    "any(state.replicas[r].log[-1].epoch == 0 for r in state.replicas)",
     "state.requests[state.next_epoch].isr.is_empty",
     "state.replicas['A'].log.truncate(0)",
     "1 / 0",
@@ -232,6 +229,7 @@ PIECES: Final = (
     *("state", ".replicas", ".log", ".quorum", ".isr", ".leader", ".next_record", ".has", ".size", "[", "]", "(", ")"),
     *("for r in state.replicas", "if", "else", "lambda r:", "==", "<", "&", "|", "~", "and", "not", "is", "in", "**"),
     *("0", "1", "'A'", "A", "none", "r", ",", "exists", "count", "where", "first", "range", "len", "WeakIsr", "=", "#"),
+    *("any", "max", "None", "or", ":=", ":", "*", "{", "}"),
 )
 
 

@@ -64,9 +64,10 @@ def test_a_guarded_query_has_its_plain_meaning(staged, table, query, in_python):
 
 
 @pytest.mark.parametrize("view", ["state.d.keys()", "state.d.values()", "[k for k in state.d]"])
-def test_in_is_refused_where_it_would_find_absent_keys(staged, view):
+def test_in_never_finds_absent_keys(staged, view):
+    assert not evaluate(condition(f"0 in {view}", {}, staged, "--never").expr, staged.initial[0])
     with pytest.raises(UsageError):
-        condition(f"0 in {view}", {}, staged, "--never")
+        condition(f"~(0 in {view})", {}, staged, "--never")
 
 
 @pytest.mark.parametrize("name", ["kraft/kip-966", "examples/replication"])

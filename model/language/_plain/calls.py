@@ -77,10 +77,10 @@ def _call_python(function: Any, given: tuple[Any, ...], named: dict[str, Any]) -
         refuse(f"{function.__name__} is not plain Python", f"Define it in a file that imports from {PLAIN}")
     if function.__module__ == all_of.__module__ and any(isinstance(each, MapValue) for each in given):
         refuse(f"{function.__name__} does not know which keys a dict has", "Write `if`, min, max, any or all")
-    return _call_language(function, given, named)
+    return call_language(function, *given, **named)
 
 
-def _call_language(function: Any, given: tuple[Any, ...], named: dict[str, Any]) -> Any:
+def call_language(function: Any, /, *given: Any, **named: Any) -> Any:
     owner = getattr(function, "__self__", None)
     if isinstance(owner, KindValue):
         named = {name: stored(each, owner._kind.record.fields.get(name), is_part=True) for name, each in named.items()}
@@ -104,7 +104,7 @@ def _call_built_in(function: Any, given: tuple[Any, ...], named: dict[str, Any])
     if function in VALUE_CLASSES or (hasattr(function, "_fields") and issubclass(function, tuple)):
         return function(*given, **named)
     if module.startswith("tidegauge."):
-        return _call_language(function, given, named)
+        return call_language(function, *given, **named)
     if function in _COMBINING:
         made = function(*(each if type(each) is int else fixed(each) for each in given), **named)
         return Items("iterator", source_of([*itertools.islice(made, MOST_ITEMS + 1)]))
