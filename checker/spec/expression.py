@@ -3,7 +3,6 @@
     sum(is_true_leader(state, replica) for replica in state.replicas) > 1
 
 It is plain Python, unless the explicit dialect accepts it: released queries keep their meaning.
-
 It can name only what it is given, and look only at what values of the language and parts of the state are called. So it
 reaches nothing beyond the protocol, and a stored trace may carry one.
 """
@@ -81,8 +80,8 @@ _PLAIN: Final = (ast.BoolOp, ast.Dict, ast.IfExp, ast.NamedExpr, ast.Not, ast.Sl
 _EXPLICIT: Final = {*VOCABULARY, *_ATTRIBUTES} - {"len", "range", "enabled", "quiet", "get", "items", "keys", "values"}
 
 _DIFFERS: Final = (
-    "this query is read in the explicit dialect, where None is a number and a missing entry has a value. Python may "
-    "raise or answer otherwise. For its meaning, write bool(...) around the query."
+    "this query is read in the explicit dialect, where None is a number and a missing entry has a value. For Python's "
+    "meaning, guard such reads, as in `x is not None and x < 1` or `len(log) > 0 and log[0] == y`."
 )
 
 #: Operators that no value of the language has, and that can take forever on numbers.
@@ -108,9 +107,9 @@ class _Text:
     def staged(self) -> Formula:
         with warnings.catch_warnings(action="ignore"):
             nodes = list(ast.walk(self._parsed()))
-        if any(map(_is_plain, nodes)) or (_free(nodes) & BUILT_IN_NAMES.keys()).difference(self.scope):
+        if any(map(_is_plain, nodes)) or ((free := _free(nodes)) & BUILT_IN_NAMES.keys()).difference(self.scope):
             return self._staged(None)
-        words = {getattr(node, "id", getattr(node, "attr", "")) for node in nodes} - self._fields
+        words = (free & VOCABULARY.keys()) | ({getattr(node, "attr", "") for node in nodes} - self._fields)
         is_explicit = bool(words & _EXPLICIT) or any(isinstance(node, ast.Invert) for node in nodes)
         cautions: list[Caution] = []
         try:
@@ -171,17 +170,14 @@ class _Text:
         module.body[0].body[0].value = tree  # type: ignore[attr-defined]  # it is a function that returns
         for slip in slips(module):
             self._refuse_node(slip.node, slip.what, slip.instead)
-        nodes = list(ast.walk(tree))
-        free = _free(nodes)
+        free, is_plain = _free(nodes := list(ast.walk(tree))), cautions is None
         for node in nodes:
-            self._want_harmless(node, free, is_plain=cautions is None)
+            self._want_harmless(node, free, is_plain=is_plain)
         self._note_columns(tree)
         Metered().visit(module)
-        hooks = Budget(_is_plain=cautions is None).hooks()
-        module, names = (
-            as_plain(module, self.file, self.scope, hooks) if cautions is None else as_explicit(module, cautions)
-        )
-        namespace: dict[str, Any] = {"__builtins__": {}, **self.scope, **hooks, **names}
+        scope, hooks = self.scope, Budget(_is_plain=is_plain).hooks()
+        module, names = as_plain(module, self.file, scope, hooks) if cautions is None else as_explicit(module, cautions)
+        namespace: dict[str, Any] = {"__builtins__": {}, **scope, **hooks, **names}
         exec(compile(module, self.file, "exec", dont_inherit=True), namespace)
         made: Callable[[Any], Any] = namespace["condition"]
         return made

@@ -72,6 +72,7 @@ def test_it_means_what_python_means(asked, text, caplog):
     ("text", "released", "warnings"),
     [
         ("$opt == -1", "$opt is None", 1),
+        ("(lambda size: $opt == size)(-1)", "$opt is None", 1),
         ("$opt < 1", "$opt in (None, 0)", 1),
         ("$log[1] == 0", "len($log) < 2 or $log[1] == 0", 1),
         ("$cache[0] != 1", "$cache.get(0) != 1", 1),
