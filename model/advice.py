@@ -31,7 +31,7 @@ _NAMES: Final = {
     "contains": "Write s.has(x) for a set and s.contains(x) for a sequence",
     "discard remove": "Write s.remove(x) for a set and s.pop(index) for a sequence",
     "head popleft dequeue": "Write s[0] to read the first element and s.pop(0) to take it",
-    "tail subseq slice": "Write s.drop(n) and s.take(n)",
+    "tail subseq slice": "Write s[n:] and s[:n], or in the explicit dialect s.drop(n) and s.take(n)",
     "append push enqueue concat extend": "Write s.append(x) for a sequence and s.add(x) for a set",
     "copy deepcopy": "Write copy_of(value)",
     "ite ifthenelse": "Write where(condition, a, b)",
@@ -56,8 +56,8 @@ _TYPE_ERRORS: Final = {
     r"'SetValue' object is not subscriptable": _NAMES["contains"],
     r"operand.*>>.*'Truth'": "Write implies(a, b)",
     r"operand.*[&|]": "Put each comparison in parentheses: (x == 1) & (y == 2)",
-    r"(operand|concatenate|not supported).*SequenceValue": "Use append(x), take(n) and drop(n); b.take(a.length) == a "
-    "says that a is a prefix of b",
+    r"(operand|concatenate|not supported).*SequenceValue": "Use append(x). A prefix a of b has b[:len(a)] == a, "
+    "or in the explicit dialect b.take(a.length) == a",
     r"operand.*'SetValue'": "Put the symbolic set first; its complement is full_set(Domain) - s",
     r"operand.*'Truth'": "Write where(condition, 1, 0) to compute with a condition",
     r"indices must be.*Member": "Keep the table in a Map, or write first(cases, otherwise=...)",

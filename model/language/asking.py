@@ -96,7 +96,7 @@ def quiet() -> Truth:
     asked = _asked("quiet()")
     if not asked.complete:
         what = "quiet() depends on all actions, so an action cannot call it"
-        raise ModelError(what, where=here(), instead="Test a single action: ~enabled(other)")
+        raise ModelError(what, where=here(), instead="Test a single action with enabled(other)")
     if all(action.fairness is None for action in asked.actions):
         raise ModelError(
             "quiet() needs at least one fair action",

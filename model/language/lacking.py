@@ -56,4 +56,4 @@ def _unmarked(function: Callable[..., Any]) -> Callable[..., Any]:
     return found
 
 
-IN_PARENTHESES = "Put each comparison in parentheses: (x == 1) & ~(y == 2)"
+IN_PARENTHESES = "Put each comparison in parentheses: (x == 1) & (y != 2)"

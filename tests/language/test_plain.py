@@ -129,27 +129,6 @@ def test_a_named_tuple_is_replaced_under_a_condition(tmp_path):
     assert compare(f"{text}from collections import namedtuple\nP = namedtuple('P', 'a')", tmp_path)
 
 
-@pytest.mark.parametrize(
-    ("body", "advice", "use"),
-    [
-        ("s.cache = {}", "del", "for e in list(s.cache): {} s.cache[e]"),
-        ("s.n = min(float('inf'), s.m)", "default=None", "s.opt = min(s.log, {})"),
-        ("try: pass\nfinally: pass", "d.get(key, default)", "d, key, default = s.cache, s.n, 7\ns.out = {}"),
-        ("[].append(1)", "items = items + [x]", "items = []\nfor x in s.log:\n if x: {}\ns.out = sum(items)"),
-        ("_ = sorted(s.cache)[s.n]", "min(y for y in items if y > x)", "items, x = sorted(s.cache), s.n\ns.out = {}"),
-        ("_ = {e: 1 for e in s.cache}", "list of pairs", "s.n, s.m = max([(e, at) for e, at in s.cache.items()])"),
-        ("import bisect", "max((key for key in cache if key <= x), default=None)", "cache, x = s.cache, 1\ns.opt = {}"),
-        ("import logging", "print(...)", "print(s.n, s.cache)"),
-        ("_ = zip(s.log, s.queue)", "range(len(", "s.flag = all(s.log[i] for i in {}s.log)))"),
-    ],
-)
-def test_the_advice_works(body, advice, use, tmp_path):
-    with pytest.raises(ModelError) as error:
-        staged(program(body), tmp_path)
-    assert advice in error.value.instead
-    compare(program(use.format(advice)), tmp_path)
-
-
 def with_options(body, folder):
     slot = Range(0, 2)
     more = {

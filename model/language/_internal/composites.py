@@ -208,7 +208,7 @@ def converted(value: object, domain: Domain) -> Leaves:
 
 _INSTEAD: dict[type[Domain], str] = {
     Record: "Write record(name=value, ...)",
-    Map: "Assign to its entries one by one, or write m.mapped(lambda key, value: ...)",
+    Map: "Assign to its entries one by one. The explicit dialect also has m.mapped(lambda key, value: ...)",
     Set: "Write empty_set(domain), full_set(domain) or another set, with including(x) and without(x)",
     Sequence: "Write a list or another sequence, or change this one with append(...) and truncate(...)",
 }

@@ -85,7 +85,7 @@ class KindValue(StrictMethods):
             advice = Misuse(f"sends a message with another {name} under the occupied key", instead)
             self._fail(keys, is_held(kind, old) & (getattr(old, name) != getattr(new, name)), advice)
         if kind.bound:
-            instead = "Raise the bound in bag(...), or send under `with when(...):` while count(...) is below it"
+            instead = "Raise the bound in bag(...), or send under `if` or `with when(...):` while count(...) is less"
             self._fail(keys, old.copies >= kind.bound, Misuse(f"sends copy {kind.bound + 1} of", instead))
 
     def broadcast(self, receivers: Value = None, /, **fields: Value) -> None:
@@ -161,7 +161,7 @@ class KindValue(StrictMethods):
             return as_truth(holds(self._message(keys)))
         finally:
             if effects() != before:
-                instead = "Take the message as a parameter, or write `with when(….any(field=…)):` for each key"
+                instead = "Take the message as a parameter, or test ….any(field=…) for each key, in `if` or `when`"
                 raise ModelError("a test of messages cannot assign, send or require", where=here(), instead=instead)
 
     # On cells

@@ -101,7 +101,7 @@ def _want_inside(relied: Reliance, known: Known) -> None:
     low, high = span(relied.value, known)
     outside = low if low < relied.domain.low else high
     verb = "is" if relied.value.is_constant else "may be"
-    test = "it is in range" if relied.domain.sort == INT else "value.is_some"
+    test = "it is in range" if relied.domain.sort == INT else "it is not none"
     raise ModelError(
         f"{relied.what} {verb} {shown_outside(relied.domain, outside)}, which is outside {relied.domain}",
         where=relied.place,

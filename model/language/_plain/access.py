@@ -6,6 +6,8 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any, Final, NoReturn
 
+from tidegauge.model.advice import advice_on
+from tidegauge.model.errors import nearest
 from tidegauge.model.language._internal.composites import Composite
 from tidegauge.model.language._internal.containers import MapValue, RecordValue, SequenceValue, copy_of
 from tidegauge.model.language._internal.draft import drafts
@@ -89,6 +91,9 @@ def _field(owner: Any, name: str) -> Any:
         refuse(f".{name} is not supported in plain Python", _UNSUPPORTED[name])
     if name.startswith("__") and not is_concrete(owner):
         refuse(f".{name} is not supported on values of the state", "Write an operator or a comparison")
+    if isinstance(owner, MapValue | SequenceValue | SetValue) and name not in dir(owner):
+        known = {each for each in dir(owner) if not each.startswith("_")} - _UNSUPPORTED.keys()
+        refuse(f".{name} is not supported on values of the state", advice_on(name) or nearest(name, known))
     if isinstance(owner, Opaque):
         owner._refuse()
     value = getattr(owner, name)

@@ -8,6 +8,7 @@ from inspect import isgeneratorfunction
 from types import BuiltinFunctionType, FunctionType, MethodType
 from typing import Any, Final
 
+from tidegauge.model._internal.seen import Caution, warn
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.composites import record
 from tidegauge.model.language._internal.containers import MapValue
@@ -15,6 +16,7 @@ from tidegauge.model.language._internal.draft import drafts, require
 from tidegauge.model.language._internal.message_values import KindValue
 from tidegauge.model.language._internal.methods import StrictMethods
 from tidegauge.model.language._internal.sizeless import in_effect
+from tidegauge.model.language._internal.source_location import here
 from tidegauge.model.language._plain.access import Method, refuse_change
 from tidegauge.model.language._plain.files import PLAIN, VALUE_CLASSES, is_rewritten
 from tidegauge.model.language._plain.functions import BUILT_IN
@@ -22,6 +24,7 @@ from tidegauge.model.language._plain.items import MOST_ITEMS, Item, Items, fixed
 from tidegauge.model.language._plain.operators import truth
 from tidegauge.model.language._plain.paths import decided, demand, refuse
 from tidegauge.model.language._plain.values import (
+    SEE_VALUES,
     Either,
     as_it_is,
     concrete,
@@ -47,6 +50,8 @@ _is_ours = cache(lambda file: SourceLocation(file, 0).is_ours)
 def call(function: Any, /, *given: Any, **named: Any) -> Any:
     if isinstance(function, Either):
         return in_each_case(lambda each: call(each, *given, **named))(present(function))
+    if function is print and (at := here()):
+        warn([Caution(at, f"print runs while the model is staged, and not in each state. {SEE_VALUES}.")])
     if isinstance(function, Method) or any(function is each for each in (print, partial)):
         return function(*given, **named)
     if isinstance(function, partial):  # also the functions and methods of the language
@@ -111,8 +116,10 @@ def _call_built_in(function: Any, given: tuple[Any, ...], named: dict[str, Any])
     if isinstance(owner, list | dict | set) and function.__name__ not in ("copy", "count", "index"):
         refuse_change()
     if module != "math" and function not in _ON_CONSTANTS:
-        refuse(f"{function.__name__} cannot be called here", "Write a comprehension, or loop over range(len(...))")
-    return function(*concrete(given), **concrete(named))
+        shows = function.__name__ in ("breakpoint", "format", "repr", "vars")
+        instead = SEE_VALUES if shows else "Write a list comprehension, or loop over range(len(...))"
+        refuse(f"{function.__name__} cannot be called here", instead)
+    return function(*(concrete(given, SEE_VALUES) if function is str else concrete(given)), **concrete(named))
 
 
 def exported(value: Any) -> Any:

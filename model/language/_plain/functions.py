@@ -51,6 +51,8 @@ from tidegauge.model.language.domains import Scalar, Set
 from tidegauge.model.language.quantifiers import maximum, minimum
 from tidegauge.model.language.scalars import Member, Number, Truth, lift
 
+_RANK: Final = "Give min or max a key= that is one number, such as 10 * a + b. A set's lowest is list(members)[0]"
+
 
 def list_of(values: Any = (), /) -> Any:
     return copy_of(values) if isinstance(values, SequenceValue) else as_list(items_of(values))
@@ -61,9 +63,10 @@ def set_of(values: Any = (), /) -> Any:
         return copy_of(values) if isinstance(values, SetValue) else full_set(values)
     items = items_of(values)
     if not items or not all(isinstance(each.value, Member) for each in items):
+        instead = "Write a list, with [ ]. To change a set of the state, call add and discard"
         if not is_fixed(items):
-            refuse("a computed set can only hold members of an Enum or a Scalarset", "Write a list, with [ ]")
-        return {concrete(each.value) for each in items}
+            refuse("a computed set can only hold members of an Enum or a Scalarset", instead)
+        return {concrete(each.value, instead) for each in items}
     some = items[0].value
     made = empty = empty_set(some._term.domain if is_symbolic(some) else some.domain.without_none)
     for value, there, loops, *_ in items:
@@ -85,7 +88,7 @@ def _length(value: Any, /) -> Any:
     if isinstance(value, SetValue | SequenceValue):
         return value.size if isinstance(value, SetValue) else value.length
     if (isinstance(value, Items) and value.is_iterator) or type(value) in VALUE_CLASSES:
-        refuse("this has no length", USE_A_LIST)
+        refuse("this has no length", f"{USE_A_LIST}, or of its fields, with [ ]")
     return _total([each._replace(value=1) for each in items_of(value)])
 
 
@@ -151,7 +154,8 @@ def _extreme(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any = N
     some = first_item(items) if default is MISSING else first_of(items)
     for value, there, loops, *_ in items:
         if not isinstance(value, Number) and type(value) is not int:
-            refuse("min() and max() compare only whole numbers", "Use default=None, or keep the best in a `for` loop")
+            instead = "Use default=None, or keep the best in a `for` loop" if isinstance(value, float) else _RANK
+            refuse("min() and max() compare only whole numbers", instead)
         numbers.append(merged(there, value, some))
         for loop in reversed(loops):
             numbers[-1] = wrap(loop.closed(t.Op.LARGEST if is_max else t.Op.SMALLEST, t.INTEGER, term_of(numbers[-1])))
@@ -161,7 +165,7 @@ def _extreme(is_max: bool, /, *values: Any, default: Any = MISSING, key: Any = N
 
 def _sorted(values: Any, /, *, reverse: Any = False, key: Any = None) -> Any:
     if key or not _ascends(items := items_of(values)):
-        refuse("sorted() takes only a dict's keys or items, or a set of numbers, and no key=", "Use min or max")
+        refuse("sorted() takes only a dict's keys or items, or a set of numbers, and no key=", _RANK)
     return as_list(backwards(items) if concrete(reverse) else items)
 
 
@@ -196,7 +200,7 @@ def _iterator(values: Any, change: Callable[[list[Item]], list[Item]]) -> Items:
 def _reversed(values: Any, /) -> Items:
     now = as_it_is(present(values))
     if now.is_iterator if isinstance(now, Items) else not isinstance(now, Reversible | SequenceValue | MapValue):
-        refuse("this cannot be reversed", USE_A_LIST)
+        refuse("this cannot be reversed", f"{USE_A_LIST}, or of its fields, with [ ]")
     return _iterator(values, backwards)
 
 

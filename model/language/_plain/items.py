@@ -58,7 +58,7 @@ class Items(Opaque):
         self._unused_since = self.is_iterator and state_now()
 
     def _refuse(self, *_: object) -> NoReturn:
-        instead = "Use for, in, len, or [0] or [-1] of a list. The item after x is min(y for y in items if y > x)"
+        instead = "Use for, in, len, or [0] or [-1] of a list. The next number is min(y for y in items if y > x)"
         refuse(f"this operation is not supported, since the items of the {self.kind} depend on the state", instead)
 
 

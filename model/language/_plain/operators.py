@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from tidegauge.model.language._internal.composites import Composite
 from tidegauge.model.language._internal.containers import MapValue, RecordValue, SequenceValue
-from tidegauge.model.language._internal.draft import note_choice, symbolic_draft
+from tidegauge.model.language._internal.draft import drafts, note_choice, symbolic_draft
 from tidegauge.model.language._internal.message_values import KindValue, MessageValue
 from tidegauge.model.language._internal.sets import SetValue, empty_set
 from tidegauge.model.language._plain.identity import RELATIONS
@@ -17,6 +17,7 @@ from tidegauge.model.language._plain.items import Item, Items, as_list, expanded
 from tidegauge.model.language._plain.paths import DISABLED, both, decided, either, fail_if, negated, refuse, under
 from tidegauge.model.language._plain.thresholds import note_edges, note_reach, note_threshold
 from tidegauge.model.language._plain.values import (
+    SEE_VALUES,
     STAGED,
     Either,
     as_it_is,
@@ -124,7 +125,7 @@ def _binary(name: str, left: Any, right: Any) -> Any:
     if isinstance(left, SetValue) or isinstance(right, SetValue):
         left = left if isinstance(left, SetValue) else empty_set(right._domain.element) | left
         return apply(left, right)
-    return apply(*map(concrete, pair))
+    return apply(*(concrete(pair, SEE_VALUES) if isinstance(left, str) else concrete(pair)))
 
 
 def _is_list(value: object) -> bool:
@@ -227,6 +228,10 @@ def _contains(item: Any, items: Any) -> Any:
     if isinstance(items, MapValue) and items._domain._is_sparse and isinstance(item, Number):
         missing, key = split(item)
         return both(negated(missing), items.get(key, none) != none)
+    if isinstance(items, MapValue) and isinstance(item, Number | Member) and getattr(drafts[-1], "shows_gaps", False):
+        keys, is_some = items._domain.key, negated(is_none(item))  # only a range shows that a read is guarded
+        if not items._domain._is_sparse:
+            return both(is_some, isinstance(item, Member) or (item + 0 >= keys.low) & (item + 0 <= keys.high))
     if isinstance(item, SetValue | SequenceValue | MapValue | list):  # which a set or a dict could not hash
         refuse("`in` cannot look for a container", "Write any(x == each for each in items)")
     listed = sorted(items, key=repr) if isinstance(items, set | frozenset) else items  # whatever the hash seed

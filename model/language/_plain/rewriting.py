@@ -10,6 +10,7 @@ from typing import Any, Final
 
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._plain.files import RUNTIME
+from tidegauge.model.language._plain.values import SEE_VALUES
 
 _FLOW: Final = "__flow__"
 _PASS_IT: Final = "Pass the value as an argument and return the new one, or keep it in the state"
@@ -159,7 +160,7 @@ def _expression(node: ast.expr) -> ast.expr | None:
         case ast.Starred(value, use):
             return ast.Starred(_call("fixed", _staged(value)) if isinstance(use, ast.Load) else _staged(value), use)
         case ast.FormattedValue(value, conversion, form):
-            return ast.FormattedValue(_call("concrete", _staged(value)), conversion, form and _staged(form))
+            return ast.FormattedValue(_call("concrete", _staged(value), SEE_VALUES), conversion, form and _staged(form))
         case ast.Set(members):
             return _call("set_of", ast.List([*map(_staged, members)], ast.Load()))
         case ast.Dict(keys, values) if None not in keys:

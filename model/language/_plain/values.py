@@ -34,6 +34,8 @@ from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike,
 
 _MOST_CASES: Final = 80
 _TEST_IT: Final = "Test it first, as in `x is not None and x > 0`"
+_COMPARE: Final = "Write it with comparisons, `if` and comprehensions; docs/language.md lists what works on the state"
+SEE_VALUES: Final = "To see values, step through the model with `tidegauge explore`, or run `explain --full` on a trace"
 
 
 class Opaque:
@@ -45,7 +47,7 @@ class Opaque:
         refuse("this operation needs a value that does not depend on the state", "Do it in each branch of an `if`")
 
     __bool__: Any = _refuse
-    __eq__: Any = _refuse
+    __eq__: Any = lambda self, _: self._refuse()  # with the advice of a subclass
 
 
 class Either(Opaque):
@@ -278,6 +280,8 @@ def stored(value: Any, domain: object, is_part: bool = False) -> Any:
             return {name: stored(each, fields.get(name), is_part=True) for name, each in present(value).items()}
         case Sequence(element), list():
             return [stored(each, element) for each in present(value)]
+        case Sequence(), Opaque() if not isinstance(rest, Either):
+            refuse("a list whose length depends on the state cannot be stored", "Append its items in a loop")
         case (Map(), dict()) | (Sequence(), tuple()):
             refuse(f"a {type(rest).__name__} cannot be stored here", "Write a list, or assign and del single entries")
         case Option(none=code), Number() | int():
@@ -308,7 +312,7 @@ def is_concrete(value: Any) -> bool:
     return not isinstance(value, STAGED) and all(map(is_concrete, parts_of(value) or ()))
 
 
-def concrete(value: Any) -> Any:
+def concrete(value: Any, instead: str = _COMPARE) -> Any:
     """The Python value of a parameter, for an operation that has no symbolic form. A member is its name."""
     if isinstance(value, Scalarlike):
         given: Any = value
@@ -316,6 +320,6 @@ def concrete(value: Any) -> Any:
         if node.op in (t.Op.CONSTANT, ex.Op.CONSTANT):
             return None if decided(is_none(value)) else domain.to_json(node.value)
     if isinstance(value, STAGED):
-        instead = "Write it with comparisons, `if` and comprehensions; docs/language.md lists what works on the state"
         refuse("this operation needs a value that does not depend on the state", instead)
-    return value if is_concrete(value) else with_parts(value, [*map(concrete, parts_of(value) or ())])
+    parts = None if is_concrete(value) else parts_of(value)
+    return value if parts is None else with_parts(value, [concrete(each, instead) for each in parts])
