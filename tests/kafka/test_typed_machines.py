@@ -20,6 +20,8 @@ from tidegauge.checker._kafka.machine.original import definition_of
 from tidegauge.checker._kafka.machine.stamps import MESSAGES, STAMPED
 from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
+from tidegauge.model._internal.seen import READ
+from tidegauge.model._internal.switches import switched
 from tidegauge.model.kafka._extension.loader import load_policy
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -78,6 +80,12 @@ def test_both_are_really_wider():
 def test_a_new_copy_has_no_edit(name):
     spec = load_spec(project(name, spec=SMALL))
     assert (spec.protocol_source.pair().edited, design_of(spec).found) == (set(), ())
+
+
+def test_an_original_is_no_file_of_the_users():
+    with switched(READ, set()) as read:
+        definition_of.__wrapped__(STAMPED["small 1"])
+    assert read == set()
 
 
 def test_messages_need_a_machine():

@@ -14,6 +14,8 @@ from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
 from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.toml_file import Document, load_document
 from tidegauge.checker.spec.user_protocol import UserSource
+from tidegauge.model._internal.seen import READ
+from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
@@ -39,7 +41,8 @@ def full_model(base: Original, bounds: Bounds, on_fetch: bool = False) -> KafkaS
 @lru_cache(maxsize=3)
 def definition_of(base: Original) -> Any:
     """The function that stages it."""
-    return UserSource(base.path.name, base.path, FUNCTION)._definition()
+    with switched(READ, set()):  # it is no file of the user's, whose reading would keep a result out of the cache
+        return UserSource(base.path.name, base.path, FUNCTION)._definition()
 
 
 @lru_cache(maxsize=4)
