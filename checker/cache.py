@@ -16,7 +16,9 @@ import sys
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
-from itertools import chain
+from io import FileIO
+from itertools import chain, starmap
+from os.path import isfile
 from pathlib import Path
 
 from tidegauge.checker.files import replace_file
@@ -32,7 +34,7 @@ _PACKAGES = ("site-packages", "dist-packages")
 _RECORD = ".dist-info"
 _DIGEST_BYTES = hashlib.sha256().digest_size
 _ROOT = Path(__file__).resolve().parent.parent
-_IMPORT = re.compile(r"^ *from (tidegauge[\w.]*) import (\([^)]*\)|.*)", re.MULTILINE)
+_IMPORT = re.compile(r"\n *from (tidegauge[\w.]*) import (\([^)]*\)|.*)")  # `^` would be tried at every character
 
 
 @dataclass(frozen=True, slots=True)
@@ -147,26 +149,31 @@ def imported_sources(module: str) -> dict[str, str]:
     while waiting:
         name = waiting.pop()
         if name not in found and (name == module or not name.startswith("tidegauge.compat")):  # it only helps to stage
-            found[name] = _file_of(name).read_text(encoding="utf-8")
-            waiting += _imports_in(found[name])
+            found[name] = _read(_file_of(name)).decode()
+            waiting += chain.from_iterable(starmap(_imported, _IMPORT.findall(f"\n{found[name]}")))
     return found
 
 
 @cache
-def _imports_in(text: str) -> list[str]:
-    imports = []
-    for origin, names in _IMPORT.findall(text):
-        parts = [f"{origin}.{each.split()[0]}" for each in names.strip("()").split(",") if each.strip()]
-        is_package = _file_of(origin).name == "__init__.py"
-        imports += [part if is_package and _file_of(part).is_file() else origin for part in parts]
-    return imports
+def _imported(origin: str, names: str) -> list[str]:
+    """The modules that one `from` statement loads."""
+    if not _file_of(origin).endswith("__init__.py"):
+        return [origin]
+    parts = [f"{origin}.{each.split()[0]}" for each in names.strip("()").split(",") if each.strip()]
+    return [part if isfile(_file_of(part)) else origin for part in parts]  # noqa: PTH113
 
 
 @cache
-def _file_of(module: str) -> Path:
+def _file_of(module: str) -> str:
     is_apart = module.startswith("tidegauge.compat") and not (_ROOT / "compat").is_dir()  # as in a checkout
-    path = _ROOT.joinpath(*module.split(".")[0 if is_apart else 1 :])
-    return path / "__init__.py" if (path / "__init__.py").is_file() else path.with_suffix(".py")
+    path = "/".join((str(_ROOT), *module.split(".")[0 if is_apart else 1 :]))
+    return f"{path}/__init__.py" if isfile(f"{path}/__init__.py") else f"{path}.py"  # noqa: PTH113
+
+
+def _read(file: str) -> bytes:
+    """Without `Path` and a buffer, which cost more than reading: every check hashes hundreds of files."""
+    with FileIO(file) as stream:
+        return stream.readall()
 
 
 def _key_of_files(digests: Mapping[str, str]) -> str:
@@ -182,5 +189,5 @@ def _sources() -> Mapping[str, str]:
         place = Path(folder).relative_to(root).as_posix().removeprefix("tidegauge/")
         for name in names:
             if name.endswith(".py"):
-                found[f"{place}/{name}"] = hashlib.sha256(Path(folder, name).read_bytes()).hexdigest()
+                found[f"{place}/{name}"] = hashlib.sha256(_read(f"{folder}/{name}")).hexdigest()
     return found

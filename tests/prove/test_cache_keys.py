@@ -357,14 +357,14 @@ def test_source_hashes_have(file, is_engine, monkeypatch):
     [(prover, "smt.py"), (prover, "normal_form.py"), (stage, "refunds.py"), (stage, "circuit.py")],
 )
 def test_a_code_hash_has_what_is_imported_late_or_indirectly(module, imported, monkeypatch):
-    before, read = caching.code_hash(module.__name__), Path.read_text
-    monkeypatch.setattr(Path, "read_text", lambda path, **how: read(path, **how) + "\n" * (path.name == imported))
+    before, read = caching.code_hash(module.__name__), caching._read
+    monkeypatch.setattr(caching, "_read", lambda file: read(file) + b"\n" * (Path(file).name == imported))
     assert caching.code_hash.__wrapped__(module.__name__) != before
 
 
 def test_the_source_hash_has_the_actions_that_released_mechanisms_import(monkeypatch):
-    before, read = caching.source_hash(), Path.read_bytes
-    monkeypatch.setattr(Path, "read_bytes", lambda path: read(path) + b"\n" * (path.name == "_kafka_rules.py"))
+    before, read = caching.source_hash(), caching._read
+    monkeypatch.setattr(caching, "_read", lambda file: read(file) + b"\n" * (Path(file).name == "_kafka_rules.py"))
     monkeypatch.setattr(caching, "_sources", caching._sources.__wrapped__)
     assert caching.source_hash.__wrapped__() != before
 
