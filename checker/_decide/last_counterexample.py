@@ -12,7 +12,7 @@ from tidegauge.checker._decide.group import Command
 from tidegauge.checker._decide.replayer import run_of
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._evidence.verdict import Evidence
-from tidegauge.checker.cache import code_hash, key_of
+from tidegauge.checker.cache import key_of, source_hash
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec import Spec
@@ -32,7 +32,7 @@ class LastRun(NamedTuple):
 
 
 def _key(spec: Spec) -> str:
-    return key_of(code_hash(__name__), *(str(each.resolve()) for each in spec.files))
+    return key_of(source_hash(), *(str(each.resolve()) for each in spec.files))
 
 
 def keep_counterexample(spec: Spec, options: Options, outcome: Outcome) -> None:

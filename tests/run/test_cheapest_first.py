@@ -31,7 +31,7 @@ HOLDS, VIOLATED, OPEN = Verdict.HOLDS, Verdict.VIOLATED, Verdict.INCONCLUSIVE
 @pytest.fixture(autouse=True)
 def _own_results(tmp_path, monkeypatch):
     """Machine code and proofs are shared, but the last counterexample is this test's."""
-    monkeypatch.setattr("tidegauge.checker._decide.last_counterexample.code_hash", lambda _: str(tmp_path))
+    monkeypatch.setattr("tidegauge.checker._decide.last_counterexample.source_hash", lambda: str(tmp_path))
 
 
 def checked(*edits, spec=SMALL, command=plans.CHECK, **options):
