@@ -9,6 +9,7 @@ adds them to the path after an import has failed.
 
 from __future__ import annotations
 
+import os
 import sys
 import warnings
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -113,9 +114,9 @@ def _successors(module: str, seen: tuple[str, ...] = ()) -> Iterator[str]:
 
 
 @cache
-def _source(module: str) -> Path | None:
-    path = _ROOT.joinpath(*module.split("."))
-    return next((file for file in (path / "__init__.py", path.with_suffix(".py")) if file.is_file()), None)
+def _source(module: str) -> str | None:
+    path = os.sep.join((str(_ROOT), *module.split(".")))  # noqa: PTH118  # every import asks, and `Path` is slow
+    return next(filter(os.path.isfile, (f"{path}{os.sep}__init__.py", f"{path}.py")), None)
 
 
 def _attribute(module: str, name: str, *, warn: bool) -> Any:
@@ -375,14 +376,12 @@ class Finder:
             is_public = ("._" not in short or short.endswith(".cli")) and short != _PLUGIN
             spec = PathFinder.find_spec(name, path) if is_public or short in _ADAPTED or short in _LOST_NAMES else None
             if spec:
-                spec.loader = _ForwardingLoader(name, str(source))
+                spec.loader = _ForwardingLoader(name, source)
             return spec
         source = next(filter(None, map(_source, _successors(short))), None)
         if source is None:
             return None
-        return ModuleSpec(
-            name, _AliasLoader(name, str(source)), origin=str(source), is_package=source.stem == "__init__"
-        )
+        return ModuleSpec(name, _AliasLoader(name, source), origin=source, is_package=Path(source).stem == "__init__")
 
 
 def _was_in_first_release(module: str) -> bool:
