@@ -47,7 +47,8 @@ _KEPT: Final = (
 def rewritten(tree: ast.Module, file: str) -> ast.Module:
     """A new tree, whose code needs the module `runtime` under the name `RUNTIME`."""
     made: ast.Module = _with_both_bodies(tree)
-    for scope in (each for each in ast.walk(made) if type(each) in _NOT_WITHIN):
+    is_suspect = any(isinstance(each, ast.NamedExpr | ast.ClassDef) for each in ast.walk(tree))  # `made` is far larger
+    for scope in (each for each in (ast.walk(made) if is_suspect else ()) if type(each) in _NOT_WITHIN):
         kinds, what, instead = _NOT_WITHIN[type(scope)]
         for node in (each for each in _in_scope(ast.iter_child_nodes(scope)) if isinstance(each, kinds)):
             raise ModelError(what, where=SourceLocation(file, node.lineno), instead=instead)
