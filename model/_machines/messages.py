@@ -18,12 +18,13 @@ place of such a comparison. It uses what its actor cannot see, so do not copy it
 """
 
 from itertools import permutations
-from typing import Annotated, Literal
+from typing import Annotated
 
 from tidegauge.model.kafka import epoch_cache
 from tidegauge.model.kafka.truncation.policy import FetchCheck, Policy
 from tidegauge.model.plain import (
     BoundedList,
+    Enum,
     FullDict,
     Individual,
     Range,
@@ -99,7 +100,7 @@ class Broker(Struct):
     epoch_start: Offset  # its log end when it became leader
     # Its messages in flight:
     proposal: Proposal
-    isr_response: Annotated[Literal["pending", "accepted", "ineligible"], "Response"]
+    isr_response: Annotated[str, Enum("Response", ("pending", "accepted", "ineligible"))]
     late_fetch: Fetch
 
 

@@ -8,9 +8,11 @@ from command_line import tidegauge
 from further_edits import MORE_CHEATS, MORE_HONEST
 from slow import every
 from studied_edits import CHEATS, HONEST, RIGHT
-from typed_edits import JOINS, SMALL, WRITES, action, after, field, probes, project
+from typed_edits import CRASHES, JOINS, SMALL, WRITES, action, after, field, probes, project
 
+from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._kafka.machine.locality import remote_uses
+from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import apply, evaluate, step_text
@@ -63,6 +65,17 @@ def test_the_strict_gate_fails_until_it_is_declared():
     project("", CHEATS["leader-reads-follower-log"][1])
     assert gate(["propose_expansion"]) == 1
     assert gate(["propose_expansion", "propose_expansion:replicas.log"]) == 0
+
+
+def test_a_crash_sends_nothing():
+    gasp = after(CRASHES, "state.net.note.send(sender=replica, receiver=replica, end=0)")
+    assert (
+        "lose_power:net.note" in design_of(load_spec(project("", (*MORE_HONEST["payload"], *gasp), SMALL))).restricted
+    )
+
+
+def test_a_new_field_makes_no_threshold_of_the_original_the_users():
+    assert not out_of_reach(load_spec(project("", field("Broker", "muted: bool"), SMALL)).changed({"min_insync": 3}))
 
 
 NO_ACTOR = {

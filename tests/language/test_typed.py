@@ -42,7 +42,7 @@ DOMAINS = {
     "FullDict[Node, Entry]": Map(NODE, Record(term=TERM)),
     "dict[Node, Term]": plain.Dict(NODE, TERM),
     "Annotated[BoundedList[Entry], Range(0, 3)]": Sequence(Record(term=TERM), 3),
-    'Annotated[Literal["idle", "busy"], "Phase"]': Enum("Phase", ("idle", "busy")),
+    'Annotated[str, Enum("Phase", ("busy", "idle"))] | None': Option(Enum("Phase", ("busy", "idle"))),
     'Annotated[str, Enum("Phase", ("idle", "busy"))] | None': Option(Enum("Phase", ("idle", "busy"))),
     "Any = Range(1, 5)": Range(1, 5),
 }
@@ -78,6 +78,8 @@ REFUSED = [
     "class State(Individual): ...",
     "class State(Individual, count=2): x: bool",
     "Net = Messages(a=Entry, b=Entry)",
+    'class State(Struct): x: Annotated[Literal["a", "b"], "Phase"]',
+    "nodes = 3",
     "nodes = parameter(3)",
     "more = parameter(nodes + 1)",
     "more = 1 + parameter(1)",
@@ -92,6 +94,13 @@ def test_a_faulty_declaration_is_refused_at_its_line(line):
     )
     ended = tidegauge("check", "mine.toml")
     assert (ended.code, "mine.py:9" in ended.err) == (2, True), ended.err
+
+
+@pytest.mark.parametrize("hint", ["bool", "Node | None", "Term"])
+def test_a_postponed_type_annotates_a_parameter(hint):
+    code = f"class State(Struct): x: {hint}\n@action\ndef act(state: State, x: {hint}) -> None: state.x = x\n"
+    made = staged(code + END.replace("[]", "[act]"), f"from __future__ import annotations\n{HEAD}")
+    assert made.actions[0].parameters[0].domain == DOMAINS[hint]
 
 
 def test_a_flat_file_needs_a_protocol():

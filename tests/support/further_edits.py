@@ -74,6 +74,10 @@ MORE_CHEATS = {
         ),
     ),
     "down": ("extra:replicas.up", (*_FLAG, *action("extra(me: Replica)", "own.flag = True"))),
+    "down-with-a-name-like-a-message": (
+        "extra:replicas.up",
+        (*_TELLS, *action("extra(n_holder: Replica, n: Note)", "require(state.replicas[n.receiver].up)")),
+    ),
     "down-by-a-relaxed-guard": ("follow:replicas.up", ("require(own.up, state.requests", "require(state.requests")),
     "down-with-a-kept-flag": (
         "extra:replicas.up",

@@ -24,7 +24,9 @@ def _kind(protocol: Protocol, action: Action) -> str | None:
 def _first_broker(action: Action) -> str | None:
     """The first parameter if it is a broker, or the receiver if it is a message."""
     first = next((each.name for each in action.parameters), "")
-    first = next((f"{name}_{RECEIVER}" for name in action._messages if first.startswith(f"{name}_")), first)
+    first = {f"{at}_{key}": f"{at}_{RECEIVER}" for at, kind in action._messages.items() for key in kind.keys}.get(
+        first, first
+    )
     brokers = (
         each for each in action.parameters if isinstance(each.domain, Scalarset) and each.domain.name == "Replica"
     )

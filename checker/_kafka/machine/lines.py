@@ -45,7 +45,8 @@ def _statement(owner: str, node: ast.stmt | ast.expr, parts: Sequence[ast.AST]) 
     inside = [each for part in parts for each in ast.walk(part)]
     last = max([node.lineno, *(getattr(each, "end_lineno", 0) for each in inside)])
     text = " ".join((owner, type(node).__name__, *map(ast.dump, parts)))
-    names = frozenset(each.id for each in inside if isinstance(each, ast.Name))
+    used = [e for one in node.args.defaults for e in ast.walk(one)] if isinstance(node, ast.FunctionDef) else inside
+    names = frozenset(each.id for each in used if isinstance(each, ast.Name))  # a header's types reach every field
     binds = frozenset(each.id for each in inside if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store))
     parameters = {each.arg for each in inside if isinstance(each, ast.arg)}
     return _Statement(owner, text, range(node.lineno, last + 1), names, binds | parameters)
@@ -56,7 +57,7 @@ class Lines:
         self.original = original_of(path, tree)
         self._usual = str(self.original.path)
         self._file, self._own = str(path), list(_statements(tree.body))
-        functions = {each.name for each in ast.walk(tree) if isinstance(each, ast.FunctionDef)}
+        functions = {each.name for each in ast.walk(tree) if isinstance(each, ast.FunctionDef | ast.ClassDef)}
         self._outside = {each.owner for each in self._own} - functions
         usual = list(_statements(ast.parse(self.original.path.read_bytes()).body))
         #: For each changed line of either file, the copy's statement. For a deleted one, that is the one before it.

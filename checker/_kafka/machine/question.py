@@ -16,6 +16,7 @@ from tidegauge.checker.spec._internal.edits import Weakening
 from tidegauge.checker.spec._internal.keys import START
 from tidegauge.model.language import Truth, all_of, any_of, implies, invariant, protocol, where
 from tidegauge.model.language import expr as ex
+from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language._internal.step_invariants import StepInvariant, substituted
 from tidegauge.model.language.protocol import Step
 
@@ -209,12 +210,17 @@ def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.
 
 
 def _saves(pair: Pair, step: Step) -> Iterator[tuple[str, str, ex.Expr]]:
-    """No code runs in a crash, so what it leaves in a new variable can depend only on what survives it."""
+    """No code runs in a crash, so it sends nothing, and a new variable can depend only on what survives it."""
     cells, left = pair.copy.cells, {each.cell: each.value for each in step.updates if each.cell in pair.shared}
     if step.action == "lose_power" or any(cells[at].path._variable in _OF_CRASHES[:2] for at in left):
         for each in (each for each in step.updates if each.cell not in left):
             name, same = declared_as(cells[each.cell]), ex.equal(each.value, substituted(each.value, left))
             yield name, f"save in {name} what the crash destroys", ex.conjunction((step.enabled, ex.negate(same)))
+            if (cell := cells[each.cell]).path.names[0] in networks(pair.copy.variables):
+                kept = (
+                    ex.equal(each.value, one) for one in (cell.read(), ex.constant(cell.domain.low, cell.domain.sort))
+                )
+                yield name, f"send {name} as it crashes", ex.conjunction((step.enabled, *map(ex.negate, kept)))
 
 
 def _reads(pair: Pair, step: Step, lines: Lines) -> Iterator[Weakening]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import inspect
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from functools import wraps
 from typing import cast
 
@@ -104,7 +105,7 @@ def _domain(function: Function, parameter: inspect.Parameter, domains: Mapping[s
 def _named(name: str, function: Function, domains: Mapping[str, Scalar]) -> object:
     if name in domains:
         return domains[name]
-    if inner := re.fullmatch(r"(?:Set\(|set\[)(\w+)[)\]]", name):
+    if inner := re.fullmatch(r"Set\((\w+)\)", name):
         element = as_domain(_named(inner[1], function, domains))
         return Set(element) if isinstance(element, Scalar) else None
     if inner := re.fullmatch(r"(\w+)\.(\w+)", name):
@@ -114,4 +115,6 @@ def _named(name: str, function: Function, domains: Mapping[str, Scalar]) -> obje
         for scope in (inspect.getclosurevars(each).nonlocals, each.__globals__):
             if name in scope:
                 return cast(object, scope[name])
+    with suppress(Exception):  # a postponed type, such as `Node | None`
+        return cast(object, eval(name, inspect.unwrap(function).__globals__))
     return None

@@ -26,7 +26,7 @@ _DOMAINS: Final = (Scalar, Map, Record, Sequence, Set)
 _FORMS: Final = {
     int: "Annotated[int, Range(0, 3)]",
     list: "Annotated[BoundedList[Entry], Range(0, 3)]",
-    str: 'Annotated[Literal["idle", "busy"], "Phase"]',
+    str: 'Annotated[str, Enum("Phase", ("idle", "busy"))]',
 }
 
 
@@ -118,12 +118,10 @@ def domain_of(hint: Any) -> Any:
             return Range(numbers.low, numbers.high, *label[-1:])  # `typing` takes ranges with other labels for equal
         case [Range(low=0, high=capacity)] if get_origin(base) in (list, BoundedList):
             return Sequence(domain_of(*get_args(base)), capacity)
-        case [Enum() as names] if base is str:
+        case [Enum() as names] if base is str:  # not a `Literal`, whose order `typing` ignores
             return names
         case [str(name)] if origin is typing.Literal:  # a fixed sender or receiver
             return name
-        case [str(name)] if get_origin(base) is typing.Literal and all(type(each) is str for each in get_args(base)):
-            return Enum(name, get_args(base))
         case [one, other] if origin in (typing.Union, UnionType) and NoneType in (one, other):
             return Option(domain_of(other if one is NoneType else one))
         case [element] if origin is set:
@@ -134,6 +132,7 @@ def domain_of(hint: Any) -> Any:
             if not isinstance(inner := domain_of(value), Range | Enum | Scalarset):
                 raise ModelError("a dict that may lack keys holds only numbers and names", instead="Write FullDict")
             return Map(domain_of(key), Option(inner), _is_sparse=True)
-    kind = {BoundedList: list, typing.Literal: str}.get(origin, origin or hint)
+    kind = (get_origin(base) or base) if origin is Annotated else origin or hint
+    kind = {BoundedList: list, typing.Literal: str}.get(kind, kind)
     forms = _FORMS.get(kind, f"bool, set[X], dict[K, V], FullDict[K, V], X | None, a Struct or {_FORMS[int]}")
     raise ModelError(f"{inspect.formatannotation(hint)} has no finite domain", instead=f"Write {forms}")
