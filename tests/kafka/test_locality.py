@@ -74,6 +74,30 @@ def test_a_crash_sends_nothing():
     )
 
 
+LATE_COPIES = {
+    "controller_refuses_isr:quorum.late_copies": (
+        "new_partition_epoch(state)  # the fix",
+        "outdate_requests(state)  #",
+    ),
+    "controller_accepts_late_copy:quorum.isr": (
+        "quorum.fenced)\n    change_isr(state, isr)",
+        "quorum.fenced)\n    change_isr(state, isr & quorum.isr)",
+    ),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", LATE_COPIES)
+def test_a_late_copy_is_a_request_like_another(name):
+    assert name in design_of(load_spec(project("messages", LATE_COPIES[name], SMALL))).restricted
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("case", ["messages-new-controller-action", "messages-new-partition-epoch-in-an-edit"])
+def test_a_new_partition_epoch_needs_no_declaration(case):
+    assert design_of(load_spec(project(case, ALL_HONEST[case], SMALL))).restricted == []
+
+
 def test_a_new_field_makes_no_threshold_of_the_original_the_users():
     assert not out_of_reach(load_spec(project("", field("Broker", "muted: bool"), SMALL)).changed({"min_insync": 3}))
 
@@ -82,6 +106,7 @@ NO_ACTOR = {
     "missing": ("@action(by=Broker)\ndef write", "@action\ndef write"),
     "another": ("@action(by=Broker)\ndef write", "@action(by=Controller)\ndef write"),
     "as-a-fault": ("@action(by=Broker)\ndef write", "@action(fault=True)\ndef write"),
+    "also-a-fault": ("@action(by=Broker)\ndef write", "@action(by=Broker, fault=True)\ndef write"),
     "new": action("extra(me: Replica)", "own.up = own.up", by='fair="weak"'),
     "no-actor": action("extra(me: Replica)", "own.up = own.up", by="by=Entry"),
     "no-struct": action("extra(me: Replica)", "own.up = own.up", by="by=Replica"),

@@ -98,6 +98,38 @@ MORE_CHEATS = {
         "propose_expansion:replicas.late_fetch",
         ("if fetch.restarted and fetch.epoch ==", "if fetch.epoch =="),
     ),
+    "messages-sender-rewrites-a-fetch": (
+        "register_uncleanly:replicas.late_fetch",
+        after("state.quorum.late_copies.discard(replica)", "own.late_fetch.offset = 0"),
+    ),
+    "messages-sender-marks-a-fetch": (
+        "register_uncleanly:replicas.late_fetch",
+        (
+            *(*after("restarted: bool", "old: bool"), "restarted=False", "restarted=False, old=False"),
+            *after("state.quorum.late_copies.discard(replica)", "own.late_fetch.old = True"),
+            *after(NOTES_LATE, "require(not fetch.old)"),
+        ),
+    ),
+    "messages-fetch-sweeps-a-late-one": (
+        "fetch_nothing:replicas.late_fetch",
+        after(
+            NOTES_TIMELY,
+            "if own.late_fetch.epoch == own.leader_epoch and own.late_fetch.offset == 0:",
+            '    reset(own, "late_fetch")',
+        ),
+    ),
+    "announcement-as-shared-memory": (
+        "elect_preferred:requests.old",
+        (
+            *(
+                *after('of a leader epoch."""', "old: bool"),
+                "Request(leader=leader,",
+                "Request(old=False, leader=leader,",
+            ),
+            *after("require(epoch < epochs)", "for at in range(epochs):", "    state.requests[at].old = at < epoch"),
+            *after(COMMITS, "require(not state.requests[max(number(own.leader_epoch), 0)].old)"),
+        ),
+    ),
     "messages-leader-sees-restart": (
         "late_fetch_arrives:replicas.late_fetch",
         after(NOTES_LATE, "require(not fetch.restarted)"),
@@ -121,6 +153,10 @@ MORE_CHEATS = {
     ),
 }
 MORE_HONEST = {
+    "new-shrink": action("drop(leader: Replica, follower: Replica)", "propose(state, leader, own.isr - {follower})"),
+    "messages-new-partition-epoch-in-an-edit": after(
+        "state.quorum.fenced.remove(replica)", "new_partition_epoch(state)"
+    ),
     "payload": _TELLS,
     "bag": (
         *_TELLS,

@@ -37,7 +37,7 @@ def want_actors(copy: Protocol, original: Protocol) -> None:
     """Raise `ModelError` unless each action is a fault or names its actor, which for Kafka's is the original's."""
     for action in (each for each in copy.actions if each._is_new):
         kind, usual = _kind(copy, action), original.action_named.get(action.name)
-        if usual and kind != (by := _kind(original, usual)):
+        if usual and (kind, action._is_fault) != (by := _kind(original, usual), usual._is_fault):
             instead = f"Write @action({f'by={by}' if by else 'fault=True'}), or give the action another name"
             raise ModelError(f"{action.name} lacks the original's actor", where=action.place, instead=instead)
         if not kind and (action._by or not action._is_fault):

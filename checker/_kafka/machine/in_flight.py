@@ -114,32 +114,31 @@ def _names(keys: Mapping[str, str], cells: Sequence[Cell], end: str, actor: str)
 
 
 def may_change(place: Place, step: Step, parties: Collection[str], twin: Step | None, peers: Sequence[Step]) -> ex.Expr:
-    """Where the step only sends a message of its parties, or consumes one for them. It may also do to a message of the
-    original what its `twin` does, or one of its `peers`, which are the original's steps that its parties could take."""
-    after = partial(substituted, values=effect(step))
+    """Where the step only sends a message of its parties, or consumes one for them. To a message of the original, it
+    may also do what its `twin` does. A new step has `peers` instead: the original's steps of its parties."""
+    after, if_free = partial(substituted, values=effect(step)), {each.number: lowest(each) for each in place.cells}
 
     def agree(cells: Iterable[Cell], other: Step | None = None) -> ex.Expr:
         return ex.conjunction(ex.equal(after(e.read()), effect(other).get(e.number, e.read())) for e in cells)
 
-    is_free, stays = ex.negate(place.is_there), after(place.is_there)
-    sends = ex.conjunction((after(place.is_end(SENDER, parties)), stays))
-    ways = [(agree(place.cells),), (sends, is_free)]
+    sends, ends = after(place.is_end(SENDER, parties)), ex.negate(after(place.is_there))
+    ways = [(agree(place.cells),), (sends, ex.negate(place.is_there))]
     if not place.shipped:
         copies, is_same = place.cells[0].read(), agree(place.cells[1:])
-        # A step that also runs without the message sweeps the network, which no receiver can do.
-        needs = ex.negate(substituted(step.enabled, {each.number: lowest(each) for each in place.cells}))
+        needs = ex.negate(substituted(step.enabled, if_free))  # else it sweeps the network, which no receiver can do
         takes_one = ex.equal(after(copies), ex.add(copies, ex.constant(-1)))
-        ways.append((place.is_end(RECEIVER, parties), needs, takes_one, ex.disjunction((is_same, ex.negate(stays)))))
-        ways.append((sends, is_same, ex.less(copies, after(copies))))
-        return ex.disjunction(map(ex.conjunction, ways))
-    writers = [e for e in (*peers, twin) if e and any(each.number in effect(e) for each in place.shipped)]
-    ways.append((sends, ex.truth(CONTROLLER in parties)))  # it may replace a message, as when its log has no free slot
-    if any(each is twin for each in writers):  # the same message, with other content
-        ways.append((place.is_end(SENDER, parties), ex.equal(stays, substituted(place.is_there, effect(twin)))))
-    # A sender sees the new fields of a message that it remembers, so nobody else may change them.
-    is_free_to_add = place.is_end(SENDER, parties) if place.is_remembered else ex.TRUE
-    added = ex.disjunction((agree(each for each in place.cells if each not in place.shipped), is_free_to_add))
-    ways += ((ex.TRUE if each is twin else each.enabled, agree(place.shipped, each), added) for each in writers)
+        ways.append((place.is_end(RECEIVER, parties), needs, takes_one, ex.disjunction((is_same, ends))))
+        return ex.disjunction(map(ex.conjunction, (*ways, (sends, is_same, ex.less(copies, after(copies))))))
+    # Where the original replaces a message, so may the step, but only with one that it would also send to a free place.
+    if place.shipped[0].number in effect(twin) or place.is_end(SENDER, {CONTROLLER} & {*parties}) is ex.TRUE:
+        is_like_twin = ex.equal(*(substituted(place.is_there, effect(each)) for each in (step, twin)))
+        is_whole = substituted(ex.negate(ends), {} if "unread" in place.cells[0].path.names else if_free)
+        ways += (sends, is_whole), (sends, ends, is_like_twin)
+    # New fields end with their message, or move up in the receiver's queue, unless the sender would see that.
+    may_add = ex.conjunction((sends, ends)) if place.is_remembered else ex.disjunction((ex.negate(sends), ends))
+    added = ex.disjunction((agree(each for each in place.cells if each not in place.shipped), may_add))
+    writers = (e for e in ([twin] if twin else peers) if any(each.number in effect(e) for each in place.shipped))
+    ways += ((ex.TRUE if twin else each.enabled, agree(place.shipped, each), added) for each in writers)
     return ex.disjunction(map(ex.conjunction, ways))
 
 

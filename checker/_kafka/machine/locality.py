@@ -165,7 +165,7 @@ class _Locality:
             is_usual = (ex.equal(update.value, each) for each in (old, usual.get(update.cell, old)))
             allowed = ex.disjunction((*is_usual, is_allowed(place) if place else ex.FALSE))
             if not self._holds(*map(self._one.holds, (allowed, step.enabled, _works(step)))):
-                what = "change a value of {name} that {who} cannot reach"
+                what = "change {name} where it is not {who}'s own, or is a message in flight"
                 yield self._found(step, declared_as(self._cells[update.cell]), what, [update.place])
 
     # Whether a leader treats all fetches alike

@@ -139,6 +139,14 @@ def isr_requests_stay_in_flight(state: Any, after: Any) -> Truth:
     )
 
 
+def late_copies_stay_in_flight(state: Any, after: Any) -> Truth:
+    """Until a new partition epoch, which the leader has yet to read, or until the follower that they name restarts."""
+    old, new = state.quorum, after.quorum
+    stays = old.late_copies.all(lambda e: new.late_copies.has(e) | (~state.replicas[e].up & after.replicas[e].up))
+    is_logged = any_of((new.leader_epoch <= at) & ~after.unread[at][0].isr.is_empty for at in after.unread)
+    return any_of(stays, is_logged, old.leader_epoch != new.leader_epoch, ~new.isr.any(lambda e: new.leader == e))
+
+
 def announcements_stay_in_flight(state: Any, after: Any) -> Truth:
     def is_read(epoch: Any) -> Truth:
         return any_of((own.leader == each) & (own.leader_epoch == epoch) for each, own in after.replicas.items())
@@ -164,6 +172,7 @@ RULES: Final = {
     elections_are_announced: ("quorum.leader", "change the leader or its epoch other than as announce_leader does"),
     leaders_are_elected: ("replicas.leader", "make a broker lead without an election, which Durability may not see"),
     isr_requests_stay_in_flight: ("replicas.proposal", "drop or alter an ISR request that is in flight"),
+    late_copies_stay_in_flight: ("quorum.late_copies", "drop a late ISR request without a new partition epoch"),
     announcements_stay_in_flight: ("requests.isr", "alter what the controller has announced to a new leader"),
     only_running_brokers_are_unfenced: ("quorum.fenced", "unfence a broker that is down"),
 }
@@ -171,8 +180,8 @@ RULES: Final = {
 
 def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
     """The original's steps break the rules only in unreachable states. There, a copy may do so too."""
-    copy = pair.copy
-    rules = protocol("rules", variables=copy.variables, actions=[], invariants=[invariant(each) for each in RULES])
+    copy, applied = pair.copy, [e for e in RULES if pair.base.has_messages or e is not late_copies_stay_in_flight]
+    rules = protocol("rules", variables=copy.variables, actions=[], invariants=[*map(invariant, applied)])
     for usual, cell in enumerate(copy.cells[at] for at in pair.shared):
         is_new = {each[cell.number] for each in copy.initial} - {each[usual] for each in pair.original.initial}
         if is_new and (name := declared_as(cell)) in (*_HISTORY, "next_record", "next_epoch"):
@@ -181,7 +190,7 @@ def weakenings(pair: Pair, lines: Lines) -> Iterator[Weakening]:
         twin = pair.twin(step)
         violations = (cast("StepInvariant", each).violation for each in rules.invariants)
         broken = (ex.conjunction((each(step), ex.negate(each(twin)) if twin else ex.TRUE)) for each in violations)
-        found = [(*said, states) for said, states in zip(RULES.values(), broken, strict=True)]
+        found = [(*RULES[rule], states) for rule, states in zip(applied, broken, strict=True)]
         for name, what, states in (*(_changes(pair, step, twin) if twin else ()), *found, *_saves(pair, step)):
             cells = [cell.number for cell in copy.cells if declared_as(cell) == name]
             yield Weakening(step.action, name, what, lines.of_effect(step, twin, cells), states)
@@ -201,6 +210,8 @@ def _changes(pair: Pair, step: Step, twin: Step) -> Iterator[tuple[str, str, ex.
             why = _FIXED[name]
         elif step.action == "write" and name in ("replicas.log", "replicas.log.id"):
             why = "which holds what the producer sent"
+        elif (step.action, name) == ("controller_accepts_late_copy", "quorum.isr"):
+            why = "although the controller cannot tell a late copy from another request"
         elif name == "acknowledged":  # a step may commit more records than the original's, but not fewer
             why, harm = "which may then lack a record", ex.equal(new, ex.constant(cell.domain.low))
         else:
