@@ -93,7 +93,9 @@ def test_a_late_copy_is_a_request_like_another(name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("case", ["messages-new-controller-action", "messages-new-partition-epoch-in-an-edit"])
+@pytest.mark.parametrize(
+    "case", ["messages-new-controller-action", "messages-new-partition-epoch-in-an-edit", "messages-new-election"]
+)
 def test_a_new_partition_epoch_needs_no_declaration(case):
     assert design_of(load_spec(project(case, ALL_HONEST[case], SMALL))).restricted == []
 

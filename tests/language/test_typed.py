@@ -79,7 +79,6 @@ REFUSED = [
     "class State(Individual, count=2): x: bool",
     "Net = Messages(a=Entry, b=Entry)",
     'class State(Struct): x: Annotated[Literal["a", "b"], "Phase"]',
-    "nodes = 3",
     "nodes = parameter(3)",
     "more = parameter(nodes + 1)",
     "more = 1 + parameter(1)",
@@ -101,6 +100,23 @@ def test_a_postponed_type_annotates_a_parameter(hint):
     code = f"class State(Struct): x: {hint}\n@action\ndef act(state: State, x: {hint}) -> None: state.x = x\n"
     made = staged(code + END.replace("[]", "[act]"), f"from __future__ import annotations\n{HEAD}")
     assert made.actions[0].parameters[0].domain == DOMAINS[hint]
+
+
+@pytest.mark.parametrize("line", ["nodes = 3", "nodes: int = 3", "nodes += 1", "if nodes: _, nodes = 0, 3"])
+def test_a_parameter_keeps_the_value_that_the_verdict_states(line):
+    with pytest.raises(ModelError, match="parameter nodes"):
+        staged(f"{line}\nclass State(Struct): x: bool\n{END}")
+
+
+def test_a_postponed_type_may_name_a_given_domain():
+    code = """
+def mine():
+    Local = Range(0, 1)
+    @action
+    def act(state, x: set[Local]): state.x = x
+    return protocol("mine", variables={"x": Set(Local)}, actions=[act], domains={"Local": Local})
+"""
+    assert len(staged(code, "from __future__ import annotations\nfrom tidegauge.model.plain import *").steps) == 4
 
 
 def test_a_flat_file_needs_a_protocol():

@@ -153,6 +153,12 @@ MORE_CHEATS = {
     ),
 }
 MORE_HONEST = {
+    "messages-new-election": action(
+        "hand_over(replica: Replica)",
+        "require(replica in state.quorum.isr)",
+        "elect(state, replica)",
+        by="by=Controller",
+    ),
     "new-shrink": action("drop(leader: Replica, follower: Replica)", "propose(state, leader, own.isr - {follower})"),
     "messages-new-partition-epoch-in-an-edit": after(
         "state.quorum.fenced.remove(replica)", "new_partition_epoch(state)"

@@ -39,7 +39,9 @@ def want_actors(copy: Protocol, original: Protocol) -> None:
         kind, usual = _kind(copy, action), original.action_named.get(action.name)
         if usual and (kind, action._is_fault) != (by := _kind(original, usual), usual._is_fault):
             instead = f"Write @action({f'by={by}' if by else 'fault=True'}), or give the action another name"
-            raise ModelError(f"{action.name} lacks the original's actor", where=action.place, instead=instead)
+            raise ModelError(
+                f"{action.name} differs from the original in by= or fault=", where=action.place, instead=instead
+            )
         if not kind and (action._by or not action._is_fault):
             instead = "Write @action(by=Broker), @action(by=Controller) or @action(fault=True)"
             raise ModelError(f"{action.name} names no actor", where=action.place, instead=instead)

@@ -144,7 +144,7 @@ def late_copies_stay_in_flight(state: Any, after: Any) -> Truth:
     old, new = state.quorum, after.quorum
     stays = old.late_copies.all(lambda e: new.late_copies.has(e) | (~state.replicas[e].up & after.replicas[e].up))
     is_logged = any_of((new.leader_epoch <= at) & ~after.unread[at][0].isr.is_empty for at in after.unread)
-    return any_of(stays, is_logged, old.leader_epoch != new.leader_epoch, ~new.isr.any(lambda e: new.leader == e))
+    return any_of(stays, is_logged, state.next_epoch != after.next_epoch, ~new.isr.any(lambda e: new.leader == e))
 
 
 def announcements_stay_in_flight(state: Any, after: Any) -> Truth:

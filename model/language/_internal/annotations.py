@@ -116,5 +116,5 @@ def _named(name: str, function: Function, domains: Mapping[str, Scalar]) -> obje
             if name in scope:
                 return cast(object, scope[name])
     with suppress(Exception):  # a postponed type, such as `Node | None`
-        return cast(object, eval(name, inspect.unwrap(function).__globals__))
+        return cast(object, eval(name, inspect.unwrap(function).__globals__, domains))
     return None

@@ -43,13 +43,13 @@ def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
     declared, rest = dict[str, str](), []
     for node in tree.body:
         match _call(node, parameter.__name__):
-            case None if not any(getattr(each, "id", "") in declared for each in getattr(node, "targets", ())):
+            case None:
                 rest.append(node)
             case name, ast.Call(args=[] | [ast.Constant()] as default, keywords=[]) if name not in declared:
                 declared[name] = "=".join((name, *map(ast.unparse, default)))
             case _:
                 where = SourceLocation(file, node.lineno)
-                raise ModelError("a parameter cannot be declared or assigned here", where=where, instead=_FORM)
+                raise ModelError("parameter() is not supported here", where=where, instead=_FORM)
     head, listed = ast.Module([], []), ", ".join(("*", *declared.values())) if declared else ""
     for name, call in filter(None, (_call(each, "protocol") for each in rest)):
         function = ast.parse(f"def {name}({listed}): return {RUN}(locals())[{name!r}]")
@@ -62,4 +62,6 @@ def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
 
 def run(code: CodeType, namespace: dict[str, Any], given: dict[str, Any]) -> dict[str, Any]:
     exec(code, made := {**namespace, **given})
+    for name in (name for name, value in given.items() if made.get(name) is not value):
+        raise ModelError(f"the file assigns its parameter {name}", instead="Give that value another name")
     return made
