@@ -153,6 +153,9 @@ class Range(Scalar):
     def show(self, code: int) -> str:
         return self.label.format(code)
 
+    def __hash__(self) -> int:  # `Annotated` needs one, even if a limit is unknown
+        return hash((self.low, self.high)) if type(self.low) is type(self.high) is int else id(self)
+
 
 class _Named(Scalar):
     """What enumerations and scalarsets share: members with names, coded 0, 1, …"""

@@ -14,9 +14,10 @@ from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Se
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cache, cached_property, partial
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from tidegauge.model._internal.seen import Caution, warn
+from tidegauge.model._internal.switches import UNSTAGED
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.annotations import declared_by, flat_names, messages_of, with_messages
@@ -140,6 +141,8 @@ def protocol(
     `reductions` shrink large searches once they are proved: with the lemmas listed among them, else with `lemmas`.
     `meanings` explain variables in `tidegauge show`, by their names without keys: `{"nodes.term": "…"}`.
     """
+    if form := UNSTAGED.get():
+        return cast("Protocol", form(variables, initial, actions, [*invariants, *lemmas], domains, mechanisms))
     variables = listable(variables, MOST_LEAVES)
     ex.forget()
     stage = _Stage(record := Record(**variables), domains or {}, mechanisms or {}, Staged(cells_of(record)), only=_only)
@@ -166,9 +169,13 @@ def protocol(
         _cautions=tuple(stage.cautions),
         _margins=stage.margins,
     )
-    result.check()
-    want_tellable(result)
-    return result
+    return _checked(result)
+
+
+def _checked(made: Protocol) -> Protocol:
+    made.check()
+    want_tellable(made)
+    return made
 
 
 def adding(

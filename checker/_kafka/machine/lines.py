@@ -23,6 +23,7 @@ class _Statement(NamedTuple):
     lines: range
     names: frozenset[str]
     binds: frozenset[str]
+    number: int  # the largest
 
 
 def _statements(body: Sequence[ast.stmt], owner: str = "") -> Iterator[_Statement]:
@@ -49,7 +50,8 @@ def _statement(owner: str, node: ast.stmt | ast.expr, parts: Sequence[ast.AST]) 
     names = frozenset(each.id for each in used if isinstance(each, ast.Name))  # a header's types reach every field
     binds = frozenset(each.id for each in inside if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store))
     parameters = {each.arg for each in inside if isinstance(each, ast.arg)}
-    return _Statement(owner, text, range(node.lineno, last + 1), names, binds | parameters)
+    number = max((e.value for e in inside if isinstance(e, ast.Constant) and type(e.value) is int), default=0)
+    return _Statement(owner, text, range(node.lineno, last + 1), names, binds | parameters, number)
 
 
 class Lines:
@@ -89,6 +91,9 @@ class Lines:
     def of_effect(self, step: Step, twin: Step | None, cells: Collection[int]) -> SourceLocation:
         updates = (*step.updates, *(twin.updates if twin else ()))
         return self.behind(step.action, [each.place for each in updates if each.cell in cells])
+
+    def largest_number(self) -> int:
+        return max((each.number for at, each in self._edits.items() if at and at.file == self._file), default=0)
 
     def is_edited(self, place: SourceLocation) -> bool:
         return place in self._edits if place.file == self._file else not place.is_ours

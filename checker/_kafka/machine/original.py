@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from dataclasses import replace
 from functools import lru_cache
 from typing import Any, Final, NamedTuple, cast
@@ -51,6 +52,10 @@ def _original(base: Original, on_fetch: bool, **bounds: int) -> Protocol:
     return cast("Protocol", definition_of(base)(policy=load_policy(POLICY), **switches, **bounds))
 
 
+def truncates_on_fetch(actions: Container[str]) -> bool:
+    return "fetch_diverging" in actions and "ask_and_truncate" not in actions
+
+
 def declared_as(cell: Cell) -> str:
     """`replicas.log`, for any part of a log."""
     return ".".join(cell.path._variable.split(".")[:2])
@@ -68,7 +73,7 @@ class Pair(Twins):
     """Raises `ModelError` unless the copy has every variable of the original, with its domain."""
 
     def __init__(self, copy: Protocol, base: Original, bounds: dict[str, int], place: SourceLocation | None) -> None:
-        on_fetch = "fetch_diverging" in copy.action_named and "ask_and_truncate" not in copy.action_named
+        on_fetch = truncates_on_fetch(copy.action_named)
         self.copy, self.base, self.kafka = copy, base, full_model(base, Bounds(**bounds), on_fetch)
         super().__init__(copy, _original(base, on_fetch, **bounds))
         #: The copy's number for each cell of the original.

@@ -15,7 +15,7 @@ from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED
 from tidegauge.checker._kafka.machine.variant import as_variant
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
-from tidegauge.checker.spec.user_protocol import UserSource
+from tidegauge.checker.spec.user_protocol import UserSource, called
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
@@ -46,11 +46,17 @@ class MachineSource(UserSource):
     @prints_aside()
     def as_written(self) -> Protocol:
         full_model(self.lines().original, Bounds(**self.size))._require_size()
-        needs_policy = _defaults(self._definition()).get("policy") is inspect.Parameter.empty
-        copy = self._called_with({"policy": load_policy(POLICY)} if needs_policy else {})
+        copy = self._called_with(self._policy())
         is_users = cache(self.lines().involves_edit)  # the original's own thresholds are not reported
         margins = {owner: {at: sites[at] for at in sites if is_users(at[1])} for owner, sites in copy._margins.items()}
         return replace(copy, _margins=margins)
+
+    def called(self, bounds: Mapping[str, Any]) -> Any:
+        return called(self.path, self._definition(), {**self.bounds(), **bounds, **self._policy()})
+
+    def _policy(self) -> dict[str, Any]:
+        is_needed = _defaults(self._definition()).get("policy") is inspect.Parameter.empty
+        return {"policy": load_policy(POLICY)} if is_needed else {}
 
     def protocol(self) -> Protocol:
         pair, variant = self._parts()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
+from typing import Any
 
 from tidegauge.checker._kafka.machine.original import Departure, declared_as, full_model, spec_of
 from tidegauge.checker._kafka.machine.question import weakenings
@@ -13,8 +14,10 @@ from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.edits import Weakening
 from tidegauge.checker.spec._internal.keys import RESTRICTS
-from tidegauge.checker.spec._internal.traits import Traits
-from tidegauge.checker.spec.toml_file import EXPECT, INVARIANTS, PROGRESS, Document
+from tidegauge.checker.spec._internal.traits import Place, Traits
+from tidegauge.checker.spec.proof import SIZELESS, SIZES
+from tidegauge.checker.spec.sweep import SWEEP
+from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, INVARIANTS, PROGRESS, Document
 from tidegauge.checker.text import listed
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
@@ -57,15 +60,25 @@ class MachineTraits(Traits):
     def without_code(self, _document: Document) -> MachineSource:
         return replace(self.source, is_original=True)
 
+    def symbolic_form(self, fixed: Collection[str], _requested: Collection[str], _place: Place) -> tuple[Any, Any]:
+        from tidegauge.checker._kafka.machine.symbolic import symbolic_machine
+
+        return symbolic_machine(self.source, fixed)
+
+    def require_sizeless(self) -> None:
+        """Code without a symbolic form gets a bounded verdict."""
+
     def edits(self) -> MachineEdits:
         return MachineEdits(self.source)
 
     def completed(self, document: Document) -> Document:
         """Every property of the file is checked and must hold, and no restriction is declared."""
         known, usual = self.source.vocabulary(), spec_of(self.source.lines().original)
+        sized = (*(("bounds", name) for name in SIZES), (SWEEP,), (EXPECT, COUNTS))
+        is_sizeless = self.source.lines().original.is_typed and not any(each in document.lines for each in sized)
         defaults = {
             "title": f"The state machine in {self.source.path.name}",
-            "method": QUICK,
+            "method": SIZELESS if is_sizeless else QUICK,
             INVARIANTS: [*known.invariants],
             PROGRESS: [RECOVERABILITY, *known.progress],
             "reachable": [*known.witnesses],
@@ -88,11 +101,32 @@ class MachineEdits:
     """`Edits` documents the methods."""
 
     def __init__(self, source: MachineSource) -> None:
-        self._source, self._lines = source, source.lines()
+        self._source, self._lines, self.has_edits = source, source.lines(), bool(source.lines()._edits)
         self.as_written, self.is_edited, self.change = source.as_written, self._lines.is_edited, self._lines.change
 
     def variables(self) -> Collection[str]:
         return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))
+
+    def actions(self) -> Collection[str]:
+        return self._source.pair().edited
+
+    def largest_number(self) -> int:
+        source, bounded = self._source, {cell.domain.without_none for cell in self._source.pair().original.cells}
+        parts = (
+            (cell.domain, *(getattr(e, "domain", cell.domain) for e in cell.path.parts)) for cell in source.pair().added
+        )
+        domains = (each.high for some in parts for each in some if each.without_none not in bounded)
+        # These may be computed, or come from another file. Smaller ones are mostly the bounds themselves.
+        sites = (uses for each in source.pair().copy._margins.values() for uses in each.values())
+        met = (e.value for uses in sites for one, _, other, _ in uses for e in (one, other) if e.is_constant)
+        compared = (each for each in map(abs, met) if each > max(source.size.values()))
+        return max(
+            self._lines.largest_number(),
+            *domains,
+            *compared,
+            *(n for at, n in source.sizes if at not in source.size),
+            0,
+        )
 
     def weakenings(self) -> Iterator[Weakening]:
         from tidegauge.checker._kafka.machine.locality import remote_uses

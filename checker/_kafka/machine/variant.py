@@ -5,16 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import cache, partial
-from typing import Final, TypeVar
+from typing import Final, TypeVar, cast
 
 from tidegauge.checker._kafka.machine.original import Pair
+from tidegauge.checker._kafka.machine.visible import VISIBLE, with_visible
 from tidegauge.checker.text import listed
 from tidegauge.checker.trace._internal.stuck import conjuncts
 from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
+from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
+from tidegauge.model.kafka._proofs.lemmas.readings import FURTHER, readings
+from tidegauge.model.kafka._proofs.lemmas.terms import Rules
 from tidegauge.model.kafka._staging.build import assemble, marked, stage
 from tidegauge.model.kafka._staging.whereabouts import whereabouts
 from tidegauge.model.language import expr as ex
@@ -23,29 +27,27 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language._internal.twins import moved
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.marks import ActionFunction, Role
-from tidegauge.model.language.protocol import Action, Cell, Predicate, Protocol, State, Step, Update
+from tidegauge.model.language.protocol import Action, Cell, Predicate, Protocol, State, Step
 from tidegauge.model.language.show import differences
 from tidegauge.model.language.staging import adding
 
 MAIN: Final = ("Durability", "Agreement")
 WITNESS: Final = "RecordAcknowledged"
-#: The record first acknowledged at each offset. Lemmas need it; no step or property depends on its value.
-_VISIBLE: Final = "visible"
 
 _Named = TypeVar("_Named", bound=Predicate)
 
 
 def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
     """The copy's guards, and what its steps do to its own variables, stay as they are."""
-    if _VISIBLE in pair.copy.variables:
-        raise ModelError(f"{_VISIBLE} is the name of a variable that proofs add", where=place, instead="Rename yours")
+    if VISIBLE in pair.copy.variables:
+        raise ModelError(f"{VISIBLE} is the name of a variable that proofs add", where=place, instead="Rename yours")
     model = assemble(pair.kafka.variant, pair.kafka.size)
     # Of Kafka's steps, only the conditions of fairness are needed.
     conditional = {
         each.function.__name__ for each in model.parts if isinstance(each, ActionFunction) and each.fair_where
     }
     kafka = stage(model, _only={step_text(pair.original, e) for e in pair.original.steps if e.action in conditional})
-    ours, copy = {WITNESS, *kafka._on_request}, _with_visible(pair.copy, kafka)
+    ours, copy = {WITNESS, *kafka._on_request}, with_visible(pair.copy, kafka, pair.base.is_typed)
     custom = {".".join(cell.path._variable.split(".")[:depth]) for cell in pair.added for depth in (1, 2)}
     custom -= {".".join(cell.path._variable.split(".")[:depth]) for cell in kafka.cells for depth in (1, 2)}
     actions = {_short(each.name): each for each in kafka.actions}
@@ -79,6 +81,7 @@ def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
         whole,
         invariants=(*whole.invariants, *own(copy.invariants)),
         lemma_sources=(*whole.lemma_sources, *copy.lemma_sources),
+        _readings=cache(partial(_readings, bare, pair, model, whole)),
         _spare_lemmas=lambda: adding(bare, spare(model), model.rules).lemmas,
     )
 
@@ -113,22 +116,16 @@ def _assumptions(pair: Pair, usual: str) -> str:
     return ", and that ".join(filter(None, (usual, kept and f"a crash keeps {kept}")))
 
 
-def _with_visible(copy: Protocol, kafka: Protocol) -> Protocol:
-    wider = replace(copy, variables={**copy.variables, _VISIBLE: kafka.variables[_VISIBLE]})
-    visible = wider.cells[len(copy.cells) :]
-    records = [cell for cell in copy.cells if cell.path._variable == "acknowledged"]
-
-    def updates(step: Step) -> Iterator[Update]:
-        assigned = {each.cell: each.value for each in step.updates}
-        for offset, cell in enumerate(visible if any(each.number in assigned for each in records) else ()):
-            first = none = ex.constant(cell.domain.low)
-            for number, each in enumerate(records):
-                is_there = ex.equal(assigned.get(each.number, each.read()), ex.constant(offset))
-                first = ex.choose(is_there, ex.constant(number), first)
-            yield Update(cell.number, ex.choose(ex.equal(cell.read(), none), first, cell.read()), None, proved=True)
-
-    steps = tuple(replace(step, updates=(*step.updates, *updates(step))) for step in copy.steps)
-    return replace(wider, steps=steps, initial=tuple((*s, *(c.domain.low for c in visible)) for s in copy.initial))
+def _readings(bare: Protocol, pair: Pair, model: Model, usual: Protocol) -> list[Predicate]:
+    """A new offset is a new field of a broker with the domain of its high watermark."""
+    marks = {cell.domain for cell in bare.cells if cell.path._variable == "replicas.high_watermark"}
+    fields = (cell for cell in pair.added if cell.path.names[0] == "replicas" and len(cell.path.names) == 3)
+    offsets = dict.fromkeys(cell.path.names[2] for cell in fields if cell.domain.without_none in marks)
+    known, found = {ex.TRUE, *(each.expr for each in usual.lemmas)}, dict[ex.Expr, Predicate]()
+    for suffix, rules in readings(cast("Rules", model.rules["rules"]), [*offsets]):
+        for each in adding(bare, [*marked(model, Role.LEMMA), *FURTHER], {**model.rules, "rules": rules}).lemmas:
+            found.setdefault(each.expr, replace(each, name=each.name + suffix))
+    return [each for expr, each in found.items() if expr not in known]
 
 
 def _like(usual: Action, own: Action, pair: Pair) -> Action:

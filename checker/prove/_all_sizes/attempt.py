@@ -99,6 +99,7 @@ class Attempt:
             protocol,
             lemma_sources=tuple(each for each in protocol.lemma_sources if each().name not in failures),
             invariants=tuple(each for each in protocol.invariants if each.name not in failures),
+            _readings=tuple,  # they have no symbolic form
         )
         goals = [each for each in self._goals if each.name not in failures]
         first, *more = certificates(left, goals, self._options, self._clock)

@@ -19,13 +19,17 @@ LARGEST_CONSTANT: Final = 30
 
 class Audit:
     """`staged` gives the ordinary staging, and its bounds, with each unknown bound at least as large as asked. Sizes up
-    to `done` have been audited. Raises `ModelError` where the stagings differ, or a constant is too large."""
+    to `done` have been audited. Raises `ModelError` where the stagings differ, or a constant is too large, unless
+    it `stops` before the actions that have one."""
+
+    stops = False
 
     def __init__(self, system: System, staged: Callable[[int], tuple[Protocol, Mapping[str, int]]], done: int) -> None:
         self._system, self._done = system, done
         self._at = cache(lambda size: Finite(system, *staged(size)))
 
     def steps(self, without: Collection[str] = ()) -> None:
+        without = {*without, *(e.name for e in self._system.actions if self.stops and e.largest[0] > LARGEST_CONSTANT)}
         sizes = {each.name: 0 if each.name in without else _size(each) for each in self._system.actions}
         for size in sorted({each for each in sizes.values() if each > self._done}):
             self._at(size).audit(without={name for name in sizes if sizes[name] != size})

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from tidegauge.checker.prove.induction import IN_DOMAINS, Dropped, Reason
 from tidegauge.checker.prove.inductive_step import DOMAINS, Problem, StepPool
@@ -15,7 +15,13 @@ from tidegauge.model.language.protocol import Predicate, Protocol, Step
 def first_failure(
     protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step], assumed: Sequence[Predicate] = ()
 ) -> Dropped | None:
-    """All claims are assumed, so the failure is no consequence of another."""
+    return next(failures(protocol, claims, steps, assumed), None)
+
+
+def failures(
+    protocol: Protocol, claims: Sequence[Predicate], steps: Sequence[Step], assumed: Sequence[Predicate] = ()
+) -> Iterator[Dropped]:
+    """All claims are assumed, so no failure is a consequence of another."""
     known = conjunction((normal_form(protocol.cells), *(each.expr for each in assumed)))
     problem = Problem.of(protocol.cells, steps, known, claims, BUDGET)
     with StepPool(problem, 1) as pool:
@@ -23,5 +29,4 @@ def first_failure(
             for index, state in pool.check([step.number], tuple(range(len(claims)))).items():
                 name = IN_DOMAINS if index == DOMAINS else claims[index].name
                 reason = Reason.UNKNOWN if state is None else Reason.NOT_INDUCTIVE
-                return Dropped(name, reason, state, step.number, (problem.known, *problem.claims))
-    return None
+                yield Dropped(name, reason, state, step.number, (problem.known, *problem.claims))

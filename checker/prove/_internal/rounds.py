@@ -56,6 +56,7 @@ def certificates(
         candidates = {each.name: each for each in (*protocol.lemmas, *goals, *protocol.invariants)}
         with clock.phase("proving invariants"):
             left = [each for name, each in candidates.items() if name not in first.names]
+            left += protocol._readings() if first.dropped else ()
             # Few steps touch one goal, and each other invariant that is false costs a round.
             few = [each for each in goals if each.name not in first.names] if not first.dropped else left
             second = prove(few, given=first)

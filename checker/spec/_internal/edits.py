@@ -22,11 +22,19 @@ class Weakening(NamedTuple):
 
 
 class Edits(Interface):
+    has_edits: bool
+
     def as_written(self) -> Protocol:
         """The copy without Kafka's properties and lemmas, which is quicker to stage."""
 
     def variables(self) -> Collection[str]:
         """Those that a weakening can name."""
+
+    def actions(self) -> Collection[str]:
+        """Those that are new or edited."""
+
+    def largest_number(self) -> int:
+        """Of those in the edited lines, the new bounds and the new domains."""
 
     def weakenings(self) -> Iterator[Weakening]:
         """The ways in which a step of the copy may change the question."""

@@ -92,10 +92,14 @@ def sizes_text(spec: Spec, lifted: Collection[str]) -> str:
     return f"{fixed}; any {listed([name.replace('_', ' ') for name in lifted])}" if lifted else fixed
 
 
+def is_for_all_sizes(bounds: Collection[tuple[str, int | str]]) -> bool:
+    return bool(bounds) and not any(name in SIZES and isinstance(value, int) for name, value in bounds)
+
+
 def scope_text(bounds: Collection[tuple[str, int | str]]) -> str:
     """`for all sizes (3 replicas, min insync 2)`, or `within bounds (…)`: where a verdict was reached."""
     fixed = {name: value for name, value in bounds if isinstance(value, int)}
-    if bounds and not fixed.keys() & set(SIZES):
+    if is_for_all_sizes(bounds):
         return f"for all sizes ({in_words(fixed)})"
     return f"within bounds ({in_words(dict(bounds))})" if bounds else ""
 

@@ -108,7 +108,7 @@ class Traits:
         self, _fixed: Collection[str], _requested: Collection[str], place: Place
     ) -> tuple[Form, dict[str, int]]:
         """The form, and the least value of each bound that is unknown in it. Raises `UsageError` if there is none."""
-        what = "a custom protocol or edited machine has no symbolic form, because its bounds are plain numbers"
+        what = "a custom protocol has no symbolic form, because its bounds are plain numbers"
         raise UsageError(what, where=place("protocol"), instead="Use the Kafka model with custom mechanisms")
 
     def require_sizeless(self) -> None:

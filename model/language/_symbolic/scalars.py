@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, NoReturn
 
+from tidegauge.model._internal.switches import UNSTAGED
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import scalars
 from tidegauge.model.language._internal import composites
@@ -101,7 +102,9 @@ class _Scalar(Value):
 
     def __repr__(self) -> str:
         """Ordinary staging shows the value of whatever does not depend on the state."""
-        if not symbolic_draft() or any(each.op in (Op.STATE, Op.NEXT) for each in t.walk([self._term])):
+        if not (symbolic_draft() or UNSTAGED.get()) or any(
+            each.op in (Op.STATE, Op.NEXT) for each in t.walk([self._term])
+        ):
             return super().__repr__()
         return str(self._code() if self._term.domain is t.INTEGER else self._term.domain.show(self._code()))
 

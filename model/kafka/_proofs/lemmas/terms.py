@@ -32,6 +32,7 @@ class Rules:
     keeps_empty_epochs: bool = False  # a follower may have the cache entry of an epoch without records
     checkpoints: bool = False  # a crash restores an earlier high watermark
     resumed_epoch: int | None = None  # a given initial state has records of this epoch, and its leader has yet to start
+    counted_end: str = ""  # a design's own offset of each broker, below which a record counts
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,6 +160,7 @@ class Broker:
         ends = [own.log.length, *([own.flushed] if self._rules.flushes_first else [])]
         if features.counts_recovered:
             ends[-1] = maximum(own.flushed, own.recovered)
+        ends += [getattr(own, self._rules.counted_end)] if self._rules.counted_end else []
         for each in self.responses:
             cut = self._rules.policy.cut_by(own, EpochEnd(each.epoch, each.diverges_at))
             ends.append(where(each.diverges_at >= 0, cut.offset, own.log.length))

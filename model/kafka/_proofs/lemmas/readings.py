@@ -1,0 +1,50 @@
+"""Other readings of Kafka's lemmas, for a design that changes what a crash destroys. No lemma is trusted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import product
+
+from tidegauge.model.kafka._proofs.lemmas.commits import keepers_of, settled_commits
+from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka.core.state import Epoch, Offset, State
+from tidegauge.model.language import Truth, all_of, any_of, count, lemma
+
+
+@lemma
+def own_offset_is_in_the_log(state: State, *, rules: Rules) -> Truth:
+    """A broker's new offset is at most its log end."""
+    brokers = [state.replicas[each] for each in state.replicas] if rules.counted_end else []
+    return all_of(getattr(own, rules.counted_end) <= own.log.length for own in brokers)
+
+
+@lemma
+def some_disk_keeps_each_commit(state: State, *, rules: Rules) -> Truth:
+    """Some replica has stored each committed record, and each leader that it may yet follow has that in its log."""
+    stored, appended = (each_broker(state, each) for each in (rules, replace(rules, counted_end="")))
+
+    def is_kept(offset: Offset, epoch: Epoch) -> Truth:
+        keepers, _ = settled_commits(state, stored, offset, epoch)
+        return any_of([*keepers.values()]) & settled_commits(state, appended, offset, epoch)[1]
+
+    return all_of(state.visible[at].is_none | any_of(is_kept(at, e) for e in state.requests) for at in state.visible)
+
+
+@lemma
+def enough_replicas_keep_commits(state: State, *, rules: Rules, min_insync: int) -> Truth:
+    """For each committed record, min.insync.replicas brokers keep it or are recovering."""
+    everyone = each_broker(state, rules)
+    excused = [state.recovering.has(name) for name, _ in everyone]
+    return all_of(count([*map(any_of, excused, keepers_of(state, everyone, at))]) >= min_insync for at in state.visible)
+
+
+FURTHER = (own_offset_is_in_the_log, some_disk_keeps_each_commit, enough_replicas_keep_commits)
+
+
+def readings(rules: Rules, offsets: Sequence[str]) -> Iterator[tuple[str, Rules]]:
+    """With and without the exemption for crashed brokers, and with each of a broker's new `offsets` as its log end.
+    Each comes with what a lemma's name gains."""
+    for end, durable in product(("", *offsets), (False, True)):
+        words = ", ".join(filter(None, (end and f"up to {end}", "also after a crash" * durable)))
+        yield words and f" ({words})", replace(rules, durable=durable, counted_end=end)
