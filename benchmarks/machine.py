@@ -1,46 +1,52 @@
-"""The safety verdict after a one-line edit of the state machine, beside `check --policy kip-279` from an empty cache.
+"""A check of each state machine, unedited and after an edit.
 
 python benchmarks/machine.py
 
-Times are CPU seconds with one worker. The unedited copy starts with an empty cache, which the edits then share.
+Times are CPU seconds with one worker. Each row starts with an empty cache, which its checks then share.
 """
 
 from __future__ import annotations
 
+import shutil
+from collections.abc import Iterator
 from contextlib import chdir
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from command_cost import command_cost
 
+RELEASED = Path(__file__).resolve().parents[1] / "tests/data/releases/45f1759e/machine"
 JOINS_AT = "max(own.high_watermark, own.epoch_start)"
-RIGHT = {
-    "none": (JOINS_AT, JOINS_AT),
-    "join at the log end": (JOINS_AT, "len(own.log)"),
-    "append below min ISR": ("len(own.isr) >= min_insync, not own.log", "not own.log"),
+#: What replaces it, and the exit code.
+EDITS = {"unedited": (JOINS_AT, 0), "loses": ("own.high_watermark", 1), "right": ("len(own.log)", 0)}
+#: The options of `new`, and the method.
+ROWS = {
+    "from 0.6.0": (None, "quick"),
+    "small": ((), "quick"),
+    "messages": (("--messages",), "quick"),
+    "small, all sizes": ((), "all-sizes"),
+    "messages, all sizes": (("--messages",), "all-sizes"),
 }
-WRONG = {
-    "join at the high watermark": (JOINS_AT, "own.high_watermark"),
-    "ignore a joining replica": ("(own.isr | own.proposal.isr)", "own.isr"),
-    "keep old fetches": ("other.positions[replica] = None", "pass"),
-    "commit below min ISR": ("len(own.isr) >= min_insync, offset <", "offset <"),
-}
-CHECK = ("check", "mine/machine.py", "--invariant=Durability", "--invariant=Agreement", "--workers=1")
+
+
+def seconds(options: tuple[str, ...] | None, method: str) -> Iterator[float]:
+    with TemporaryDirectory(prefix="tidegauge-bench-") as name, chdir(name):
+        if options is None:
+            shutil.copytree(RELEASED, "mine")
+        else:
+            command_cost(["new", "mine", "--machine", *options], f"{name}/cache")
+        file = Path("mine/machine.py")
+        file.with_suffix(".toml").write_text(f'protocol = "machine.py"\nmethod = "{method}"\n', encoding="utf-8")
+        text = file.read_text(encoding="utf-8")
+        for new, code in EDITS.values():
+            file.write_text(text.replace(JOINS_AT, new), encoding="utf-8")
+            yield command_cost(["check", str(file), "--workers=1", "--quiet"], f"{name}/cache", code=code)[0]
 
 
 def main() -> None:
-    with TemporaryDirectory(prefix="tidegauge-bench-") as name, chdir(name):
-        beside, _ = command_cost(["check", "--policy=kip-279", "--workers=1", "--quiet"], f"{name}/cache")
-    print(f"{'check --policy kip-279':28} {beside:5.1f} s")
-    with TemporaryDirectory(prefix="tidegauge-bench-") as name, chdir(name):
-        command_cost(["new", "mine", "--machine"], f"{name}/cache")
-        file = Path(name, "mine/machine.py")
-        text = file.read_text(encoding="utf-8")
-        for edit, (old, new) in (RIGHT | WRONG).items():
-            assert text.count(old) == 1
-            file.write_text(text.replace(old, new), encoding="utf-8")
-            seconds, _ = command_cost([*CHECK, "--quiet"], f"{name}/cache", code=int(edit in WRONG))
-            print(f"{edit:28} {seconds:5.1f} s: {seconds / beside:.2f}", flush=True)
+    print(f"{'':20}", *(f"{name:>9}" for name in EDITS))
+    for name, row in ROWS.items():
+        print(f"{name:20}", *(f"{each:9.1f}" for each in seconds(*row)), flush=True)
 
 
 if __name__ == "__main__":

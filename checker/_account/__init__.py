@@ -20,4 +20,6 @@ class Account:
     failure: str = ""  # a sentence on the step that induction failed on
     counterexample: Any = None  # the `InductionCounterexample` for that
     false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes
+    to_write: tuple[str, ...] = ()  # lines on the false lemmas, and on the claims that need a further one
+    sizes: str = ""  # of a machine: why the verdict has its bounds, or what limits one for all sizes
     warnings: tuple[str, ...] = ()  # about what was not asked

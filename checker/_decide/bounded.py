@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from tidegauge.checker._decide.recovery import RecoveryCheck
     from tidegauge.checker.spec import Spec
 
-_STAGES = (
+STAGES = (
     "No short counterexample",
     "Proof within bounds, or a deep counterexample",
     "Search for whatever is still open",
@@ -72,7 +72,7 @@ def run_bounded_plan(check: BoundedCheck, recovery: RecoveryCheck | None = None)
         method = AUTO
     check = replace(check, options=replace(_for_progress(protocol, options), method=method))
     if method != SEARCH:
-        check.stages = Checklist(check.clock.observer, *_STAGES, *[RECOVERABILITY] * bool(recovery))
+        check.stages = Checklist(check.clock.observer, *STAGES, *[RECOVERABILITY] * bool(recovery))
     check.run_plan(plans.bounded(check, recovery))
     if method == SEARCH and check.limit and not isinstance(check.limit, LimitReached):
         raise check.limit  # Ctrl-C before there was anything to report

@@ -10,17 +10,21 @@ from tidegauge.checker._decide.actions import custom_actions
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.induction import Proof
 from tidegauge.checker._decide.learning import LemmaLearning
+from tidegauge.checker._decide.replayer import without_needless_steps
 from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker._internal.notes import tell_so_far
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.text import listed
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.protocol import Protocol, State
+from tidegauge.model.language.protocol import Predicate, Protocol, State
 from tidegauge.model.language.show import differences
 
 if TYPE_CHECKING:
     from tidegauge.checker.certify.result import InductionCounterexample
     from tidegauge.checker.prove.induction import Dropped, InductionCertificate
+
+_MOST_CAUSES = 5
 
 
 def failed_step(check: BoundedCheck) -> Iterator[Evidence]:
@@ -28,29 +32,50 @@ def failed_step(check: BoundedCheck) -> Iterator[Evidence]:
     if cause := _cause(check):
         check.note(failure=_failure(check, cause))
     if cause and (check.is_large or check.needs_proof) and (given := check.shared(Proof).failed()):
-        from tidegauge.checker._learn.refutation import refuted
         from tidegauge.checker.certify.diagnosis import counterexample
         from tidegauge.checker.prove.circuit import TooWide
 
         whole, shown = check.whole, None
-        lost = [each for each in whole.lemmas if each.name not in given.names and each.place and each.place.is_ours]
         with suppress(TooWide), check.clock.phase("finding the cause"), prints_aside():
-            check.note(false_lemmas=tuple(refuted(whole, lost, given, check.options.kept())) if lost else ())
-            cause = _in_custom_code(whole, given, cause) if lost else cause
+            if any(each.name not in given.names for each in whole.lemmas):
+                cause = _first_cause(check, given) or cause
             shown = counterexample(whole, cause)
         check.note(failure=_failure(check, cause), counterexample=shown)
-        for line in (check.account.failure, *(_lines(shown) if shown else ()), "Looking for a bug and for lemmas."):
+        lines = check.account.failure, *(_lines(shown) if shown else ()), *check.account.to_write
+        for line in (*lines, "Looking for a bug and for lemmas."):
             tell_so_far(check.clock.observer, line)
     yield from ()
 
 
-def _in_custom_code(protocol: Protocol, given: InductionCertificate, cause: Dropped) -> Dropped:
-    """The first step with custom code that breaks a lemma although all of them hold before it, or else the `cause`."""
-    from tidegauge.checker.prove._internal.first_failure import first_failure
+def _first_cause(check: BoundedCheck, given: InductionCertificate) -> Dropped | None:
+    """Notes the lemmas that are false, and the claims that a step breaks although all others hold before it."""
+    from tidegauge.checker._learn.refutation import refuted
+    from tidegauge.checker.prove._internal.first_failure import failures
 
-    false = {each.name for each in given.dropped if each.step is None}
-    steps = [step for name in custom_actions(protocol) for step in protocol.steps if step.action == name]
-    return first_failure(protocol, [each for each in protocol.lemmas if each.name not in false], steps) or cause
+    whole, lines, swaps = check.whole, [], given.group.transpositions()
+    lost = [each for each in whole.lemmas if each.name not in given.names]
+    runs = [*map(without_needless_steps, refuted(whole, lost, given, check.options.kept()))]
+    for run in runs:
+        steps = "; ".join(step_text(whole, each) for each in run.steps) or "the initial state"
+        lines += [f"False: {_described(run.predicate)}", f"  Refuted by {steps}."]
+    edits = traits_of(check.spec.protocol_source).edits() if check.spec else None
+    false, first = [each.predicate.name for each in runs], edits.actions() if edits else custom_actions(whole)
+    claims = {each.name: each for each in (*lost, *check.provable) if each.name not in (*false, *given.names)}
+    unlike = (e for e in whole.steps if all((whole.permuted_step(e, swap) or e).number >= e.number for swap in swaps))
+    steps_first = sorted(unlike, key=lambda each: each.action not in first)
+    found = [*failures(whole, [*claims.values()], steps_first, given.proved)]
+    names = [name for name in dict.fromkeys(each.name for each in found) if name in claims]
+    for name in names[:_MOST_CAUSES]:
+        actions = dict.fromkeys(whole.steps[each.step or 0].action for each in found if each.name == name)
+        lines += [f"Needs a lemma: {_described(claims[name])}", f"  Broken by {listed([*actions])}."]
+    lines += [f"These need one too: {listed(names[_MOST_CAUSES:])}."] if names[_MOST_CAUSES:] else []
+    check.note(false_lemmas=tuple(e.predicate.name for e in runs if e.predicate.place and e.predicate.place.is_ours))
+    check.note(to_write=tuple(lines))
+    return next(iter(found), None)
+
+
+def _described(claim: Predicate) -> str:
+    return " ".join((f"{claim.name}.", *claim.summary.split()))
 
 
 def _lines(found: InductionCounterexample) -> Iterator[str]:
@@ -103,6 +128,5 @@ def _failure(check: BoundedCheck, cause: Dropped) -> str:
         return f"Induction fails: {cause.name} is false initially."
     step = step_text(check.whole, check.whole.steps[cause.step])
     claim = f"that {cause.name}" if cause.name[0].islower() and " " in cause.name else cause.name
-    false = check.account.false_lemmas
-    refuted = f" A run refutes {listed(false)}, which no added lemma can repair." if false else ""
+    refuted = f" A run refutes {listed(check.account.false_lemmas)}." if check.account.false_lemmas else ""
     return f"Induction fails: {step} is not shown to preserve {claim}.{refuted}"

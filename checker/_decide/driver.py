@@ -13,7 +13,8 @@ from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.proof import SIZELESS, SIZES
+from tidegauge.checker.verdict import Verdict
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 if TYPE_CHECKING:
@@ -49,7 +50,14 @@ def _others(
     spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None = None
 ) -> Outcome:
     if spec.document.data.get("method") != SIZELESS:
-        return at_own_bounds(spec, options, clock, command, recovery)
+        outcome = at_own_bounds(spec, options, clock, command, recovery)
+        is_chosen = any(spec._is_own(*key) for key in (("method",), *(("bounds", name) for name in SIZES)))
+        if is_chosen or outcome.verdict is not Verdict.HOLDS or not traits_of(spec.protocol_source).edits():
+            return outcome
+        return replace(
+            outcome,
+            _account=replace(outcome._account, sizes=f'For all sizes, write method = "{SIZELESS}" in the spec.'),
+        )
     from tidegauge.checker._decide.sizes.answer import at_chosen_bounds
 
     return at_chosen_bounds(spec, options, clock, command, recovery)

@@ -1,6 +1,7 @@
 """What runs when. A check has up to three groups of goals, and `driver.py` runs their plans in this order:
 
-1. the invariants: `bounded` at the spec's bounds, or `all_sizes` if it leaves those to the checker;
+1. the invariants: `bounded` at the spec's bounds, or `all_sizes` if it leaves those to the checker. A new machine has
+   `machine_sizes`, which begins with `bounded`;
 2. temporal properties: in the last search of `bounded`, or by `liveness` at small bounds of their own;
 3. `Recoverability`: `recovery`, which a second worker may begin at once. Its searches for a stall also run early, among
    the methods of the invariants. A stall ends any `check` that expects no violation, except under `search`.
@@ -30,6 +31,7 @@ from tidegauge.checker.options import QUICK, SEARCH
 if TYPE_CHECKING:
     from tidegauge.checker._decide.recovery import RecoveryCheck
     from tidegauge.checker._decide.sizes.liveness import LivenessCheck
+    from tidegauge.checker._decide.sizes.machine import MachineCheck
 
 CHECK: Final = Command(may_stop_early=True, replays_last=True)
 GATE: Final = Command(judges_idle=True)
@@ -76,8 +78,8 @@ def bounded(check: BoundedCheck, later: RecoveryCheck | None = None) -> Plan:
     if looks_for_bugs := check.is_quick or not check.command.has_searched:
         yield from cheap_answers(check, later)
     check.stages.next(not check.refuted)
-    if later and later.may_end_all and not check.provable:  # the invariants are proved, so a stall is likeliest
-        yield later.interjected(lambda: [later.stored_proof(), later.stuck_state(batches=3)])
+    if not check.provable:  # the invariants are proved, so a stall is likeliest
+        yield from brief_stall_search(later)
     yield actions.actions(check, BRIEFLY)  # sees which actions run; induction may show that the others never do
     yield induction.induction(check)
     if looks_for_bugs:
@@ -197,6 +199,11 @@ def last_stall(check: RecoveryCheck | None) -> Plan:
         yield check.interjected(lambda: [last_counterexample(check.own)])
 
 
+def brief_stall_search(check: RecoveryCheck | None) -> Plan:
+    if check and check.may_end_all:
+        yield check.interjected(lambda: [check.stored_proof(), check.stuck_state(batches=3)])
+
+
 def stall_search(check: RecoveryCheck | None) -> Plan:
     """Takes seconds, where learning lemmas may take minutes. After a stuck state, the invariants stay open."""
     if check and check.may_end_all:
@@ -221,12 +228,47 @@ def all_sizes(check: AllSizesCheck, later: RecoveryCheck | None) -> Plan:
     yield check.run_bounded(small := check.small_check(FIRST_STATES), one_size)
     check.stages.next(not small.unproved)
     if not small.unproved:  # at its first failure, it tries the larger bounds
+        check.announce()
         yield growth.all_sizes_induction(check, deep_bugs)
     if check.is_open:
         yield from stall_search(later)
         yield growth.larger_bounds(check, deep_bugs)
     if small.unproved:  # learned lemmas are for one size, so they only add to an inconclusive result
         yield check.run_bounded(check.small_check(FIRST_STATES, tests_vacuity=False), bounded)
+
+
+def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
+    """Decides a machine at its own bounds, and then for all sizes, or else at bounds above the numbers of its edit."""
+    if (last := last_run(check.spec, check.options, check.command)) and not last.is_stall and last.bounds:
+        yield check.run_bounded(check.bounded(check.at(SMALL | last.bounds)), lambda own: [last_counterexample(own)])
+    yield check.run_bounded(own := check.own, partial(bounded, later=later))
+    own.stages.next(not own.undecided)
+    if not own.undecided:
+        check.announce("all sizes" if check.is_written else "larger bounds")
+        yield from brief_stall_search(later)
+    if check.is_written:  # the written lemmas prove it at its own bounds
+        yield growth.with_few_replicas(check, deep_bugs) if check.largest_number > 2 else ()
+        yield growth.all_sizes_induction(check, deep_bugs)
+        yield check.wider_proof(lambda wider: [induction.induction(wider)]) if check.is_open else ()
+    else:
+        yield check.more_elections(partial(deep_bugs, states=10_000_000))
+    if check.is_open and not check.is_widened:
+        yield growth.larger_bounds(check, deep_bugs)
+        yield () if check.is_written or own.undecided else check.wider_proof(by_learning)
+    if not own.undecided:
+        yield check.later_actions(lambda wider: [actions.actions(wider, BRIEFLY)])
+        yield check.other_clusters(other_cluster)
+
+
+def by_learning(check: BoundedCheck) -> Plan:
+    yield induction.induction(check)
+    yield learning.recalled_lemmas(check)
+    yield learning.learning(check, 60_000)
+
+
+def other_cluster(check: BoundedCheck) -> Plan:
+    yield known_runs.known_runs(check)
+    yield from deep_bugs(check)
 
 
 def longer_logs(check: AllSizesCheck) -> Plan:
@@ -246,9 +288,10 @@ def one_size(check: BoundedCheck) -> Plan:
     yield from () if check.unproved else remainder(check)
 
 
-def deep_bugs(check: BoundedCheck) -> Plan:
+def deep_bugs(check: BoundedCheck, states: int = BRIEFLY) -> Plan:
     """For bounds at which induction fails."""
-    yield deep.width(check, min(BRIEFLY, check.options.max_states or BRIEFLY))
+    states = min(states, check.options.max_states or states)
+    yield deep.with_negative_cache(check, states, deep.width(check, states))
     if check.has_fault:  # the width search has no trace to a model error
         yield searches.trial_search(check, 2 * LAST_SEARCH)
 

@@ -6,7 +6,7 @@ import gc
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._decide.bounded_check import BoundedCheck
@@ -27,6 +27,7 @@ from tidegauge.checker.prove._internal.rounds import confirmed, prove_as_asked
 from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.prove.induction import InductionCertificate
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.trace import Trace, compact
@@ -47,6 +48,8 @@ def with_chosen_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
     """Chooses those that the spec leaves open. Logs are longer than any number in the user's code, if affordable."""
     if spec.method != SIZELESS and not spec._is_unsized:
         return spec
+    if traits_of(spec.protocol_source).edits():  # a machine has bounds of its own
+        return replace(spec, method=AUTO, _is_unsized=False)
     check = AllSizesCheck(spec, (), options, clock, Command())
     size = min(max(SMALL["records"], check.largest_number + 2), _MOST_RECORDS)
     bounds = SMALL | {"log_size": size, "records": size}  # fewer records or crashes hide known stalls
@@ -93,7 +96,10 @@ class RecoveryCheck(Group):
     @cached_property
     def _lemmas(self) -> InductionCertificate:
         with self.clock.phase("proving lemmas"), prints_aside():
-            return prove_as_asked(self.roomy, self.roomy.lemmas, self.options, self.clock.observer)
+            prove = partial(prove_as_asked, roomy := self.roomy, options=self.options, observer=self.clock.observer)
+            first = prove(roomy.lemmas)
+            lost = [each for each in roomy.lemmas if each.name not in first.names]
+            return prove([*lost, *roomy._readings()], given=first) if lost and roomy._readings() else first
 
     @cached_property
     def _refusal(self) -> str:

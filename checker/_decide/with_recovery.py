@@ -22,6 +22,7 @@ from tidegauge.checker.outcome import InvariantOutcome, Outcome
 from tidegauge.checker.processes import Team
 from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.text import listed, steps_text
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.model._internal.seen import warn
@@ -66,6 +67,12 @@ def with_recovery(outcome: Outcome, check: RecoveryCheck, team: Team) -> Outcome
         found = found or check.run_plan([listed_runs(check.own)] if is_listed else plans.recovery(check)).result()
         with clock.phase("staging", to_the_end=found.trace is not None):
             missing = out_of_reach(own) if command.tests_vacuity and not found.trace else {}
+        if missing and outcome.invariants and all(is_for_all_sizes(each._bounds) for each in outcome.invariants):
+            places = listed([*{each._threshold: None for each in missing.values()}])
+            found = replace(
+                found, _provisos=(*found._provisos, f"These bounds do not reach the threshold at {places}.")
+            )
+            missing = {}
         return with_thresholds(_joined(spec, replace(outcome, phases=clock.seconds), found), missing)
     except ModelFault as fault:
         return replace(_joined(spec, outcome, _OPEN), fault=spec.rephrase(fault)).or_fault()

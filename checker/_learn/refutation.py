@@ -1,4 +1,4 @@
-"""Claims that a random walk refutes. No further lemma can repair those."""
+"""Claims that a random walk refutes."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from tidegauge.checker._learn.system import System
 from tidegauge.checker._learn.walks import Sample, Walker
 from tidegauge.checker.cache import Cache
 from tidegauge.checker.prove.induction import InductionCertificate
-from tidegauge.checker.trace import replay
+from tidegauge.checker.trace import Trace, replay
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Predicate, Protocol
 
@@ -20,8 +20,8 @@ _SWEEPS: Final = 16
 
 def refuted(
     protocol: Protocol, claims: Sequence[Predicate], given: InductionCertificate, cache: Cache
-) -> Iterator[str]:
-    """Their names, each once the evaluator has replayed its run. Raises `TooWide`."""
+) -> Iterator[Trace]:
+    """A run to each, which the evaluator has replayed. Raises `TooWide`."""
     system = System(protocol, given, Net(cache), lambda _: None)
     initial = [Sample(system.encoded(state)) for state in protocol.initial]
     walker, left = Walker(system, initial[0]), dict(enumerate(claims))
@@ -31,4 +31,4 @@ def refuted(
         for at in [at for at in left if rows[at].any()]:
             trace = replay(protocol, left.pop(at), *walker.run_to(batch.sample(int(lanes(rows[at])[0]))))
             if not evaluate(claims[at].expr, trace.states[-1]):
-                yield claims[at].name
+                yield trace

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 import tlc
 from source_tree import ROOT
+from typed_edits import project, redesign
 
 from tidegauge.checker._tla.export import exported
 from tidegauge.checker.options import Options
@@ -103,3 +104,13 @@ def test_tlc_makes_no_network_connection():
     assert tlc.counts(tlc.run(module, prefix=watch)) == counts
     calls = Path("calls").read_text()
     assert ("execve" in calls, "AF_INET" in calls) == (True, False), calls
+
+
+@pytest.mark.parametrize(
+    ("name", "edit", "bounds"), [("", "right-flush", TWO_EPOCHS), ("messages", "right-log-end", ONE_EPOCH)]
+)
+def test_an_edited_machine_has_the_same_states(name, edit, bounds):
+    edits = ("max(own.high_watermark, own.epoch_start)", "len(own.log)") if name else redesign(edit)
+    spec = load_spec(project(name, edits)).changed(bounds | {"crashes": 1, "losses": 1})
+    module, _, counts, _ = export(spec)
+    assert tlc.counts(tlc.run(module)) == counts

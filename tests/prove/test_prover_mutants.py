@@ -33,7 +33,7 @@ def copy(tmp_path_factory):
     folder = tmp_path_factory.mktemp("mutated")
     for name in ("tidegauge", "checker", "model", "specs", "counterexamples", "docs", "tests"):
         shutil.copytree(ROOT / name, folder / name, symlinks=True, ignore=shutil.ignore_patterns("__pycache__", "data"))
-    for name in ("policies", "restrictions"):
+    for name in ("policies", "restrictions", "releases/45f1759e", "redesigns"):
         shutil.copytree(ROOT / "tests/data" / name, folder / "tests/data" / name)
     shutil.copy(ROOT / "pyproject.toml", folder)
     ended = run_tests(folder, *sorted({each.test for each in MUTANTS}))

@@ -40,7 +40,15 @@ MORE_CHEATS = {
     ),
     "swept-network": (
         "become_leader:net.note",
-        (*_TELLS, *after(TAKES_OVER, "state.net.note.discard(receiver=leader)")),
+        (
+            *_TELLS,
+            *after(
+                TAKES_OVER,
+                "for each in Replica:",
+                "    if state.net.note.any(sender=each, receiver=leader):",
+                "        state.net.note.discard(sender=each, receiver=leader)",
+            ),
+        ),
     ),
     "message-taken-back": (
         "tell:net.note",

@@ -3,6 +3,8 @@
 from pathlib import Path
 from textwrap import dedent
 
+from source_tree import ROOT
+
 from tidegauge.checker._kafka.new.start import start_machine
 
 SMALL = "bounds = { log_size = 2, records = 2, epochs = 3, crashes = 1, losses = 1 }"
@@ -20,6 +22,14 @@ def project(name, edits=(), spec=None):
     if spec is not None:
         file.with_suffix(".toml").write_text(f'protocol = "machine.py"\n{spec}\n', encoding="utf-8")
     return file
+
+
+def redesign(name):
+    """The hunks of `tests/data/redesigns/NAME.diff`."""
+    hunks = (ROOT / f"tests/data/redesigns/{name}.diff").read_text(encoding="utf-8").split("@@\n")[1:]
+    return tuple(
+        "".join(line[1:] for line in each.splitlines(True) if line[0] != sign) for each in hunks for sign in "+-"
+    )
 
 
 def after(old, *lines):

@@ -14,6 +14,7 @@ from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker._decide.sizes.liveness import LIMITS, LivenessCheck, resized
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Evidence, judged
+from tidegauge.checker._internal.notes import tell_so_far
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, Options
@@ -25,7 +26,7 @@ from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.text import agreeing, listed
 from tidegauge.checker.verdict import Stopped, Verdict
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, SourceLocation
 
 BoundedPlan: TypeAlias = Callable[[BoundedCheck], Plan]
 MOST_RECORDS: Final = 9
@@ -49,6 +50,7 @@ class AllSizesCheck(Group):
     command: Command
     checks: list[BoundedCheck] = field(default_factory=list, init=False)  # those whose evidence it has
     grown: set[int] = field(default_factory=set, init=False)  # numbers of replicas with which the bounds were raised
+    has_failed_step: bool = field(default=False, init=False)  # in the induction for all sizes
     obstacle: str = field(default="No counterexample was found, and the induction for all sizes fails.", init=False)
 
     @cached_property
@@ -70,12 +72,21 @@ class AllSizesCheck(Group):
         return lifted_bounds(self.spec, kept_counts(self.spec))
 
     @cached_property
-    def largest_number(self) -> int:
-        """Of those that meet an offset or an epoch in an action. Code without a symbolic form may have any."""
+    def constant(self) -> tuple[int, SourceLocation | None] | None:
+        """The largest that meets an offset or an epoch in an action. None for code without a symbolic form."""
         with suppress(ModelError), self.clock.phase("staging"), prints_aside():
             form, _ = symbolic_form(with_fewest_replicas(self.spec), {*self.spec.all_bounds()} - {*SIZES})
-            return max(each.largest[0] for each in form.actions())
-        return MOST_RECORDS
+            return max((each.largest for each in form.actions()), key=lambda each: each[0])
+        return None
+
+    @property
+    def largest_number(self) -> int:
+        return self.constant[0] if self.constant else MOST_RECORDS
+
+    @property
+    def ceiling(self) -> Mapping[str, int]:
+        """How far the bounds grow, if induction cannot say where a bug may be."""
+        return {}
 
     @property
     def verdicts(self) -> list[InvariantOutcome]:
@@ -99,6 +110,9 @@ class AllSizesCheck(Group):
             names.setdefault(scope_text(each._bounds), []).append(each.name)
         how = ", by learned lemmas" * bool(self.last and self.last.account.learned)
         return " ".join(f"{listed(some)} {agreeing(len(some), 'are')} proved {at}{how}." for at, some in names.items())
+
+    def announce(self, what: str = "all sizes") -> None:
+        tell_so_far(self.clock.observer, f"{self.covered()} Trying {what}.")
 
     # For methods
 

@@ -6,21 +6,25 @@ from dataclasses import replace
 
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.background import background_worker, warm_cache
-from tidegauge.checker._decide.bounded import at_own_bounds, needing_search
+from tidegauge.checker._decide.bounded import STAGES, at_own_bounds, needing_search, with_method
+from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.checklist import Checklist
 from tidegauge.checker._decide.group import Command, Plan
-from tidegauge.checker._decide.outcomes import outcome_of
+from tidegauge.checker._decide.outcomes import cut_short, outcome_of
 from tidegauge.checker._decide.recovery import RecoveryCheck
 from tidegauge.checker._decide.sizes.all_sizes_check import AllSizesCheck
 from tidegauge.checker._decide.sizes.liveness import LIMITS
-from tidegauge.checker.limits import reason_of
+from tidegauge.checker._decide.sizes.machine import MachineCheck
+from tidegauge.checker.limits import LimitReached, reason_of
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
 from tidegauge.checker.outcome import InvariantOutcome, Outcome, unfinished
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed
 from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
@@ -30,11 +34,16 @@ def at_chosen_bounds(
     """Given bounds, a query or another method ask for a bounded verdict. Liveness has small bounds of its own,
     unless it is all that is asked of given ones."""
     safety = [name for name in spec.invariants if name not in spec.vocabulary().progress]
+    is_plain = not (spec.queries or options.method or needing_search(options))
+    if traits_of(spec.protocol_source).edits():
+        is_asked = is_plain and spec.method == SIZELESS and (command.may_stop_early or command.judges_idle)
+        if is_asked and 0 < len(safety) == len(spec.invariants):
+            return _of_a_machine(spec, options, clock, command, recovery)
+        return at_own_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
     check = AllSizesCheck(spec, safety, options, clock, command)
     if not (safety or spec.queries):
         is_free = spec.method == SIZELESS or spec._is_unsized
         return _live_alone(check) if is_free else at_own_bounds(spec, options, clock, command, recovery)
-    is_plain = not (spec.queries or options.method or needing_search(options))
     if is_plain and spec.method == SIZELESS:
         helps = options.cache and options.workers > 1 + bool(recovery)  # that has a worker already
         live = [f"{listed(check.live.names)} at small bounds"] * bool(check.live.names)
@@ -46,6 +55,28 @@ def at_chosen_bounds(
     if is_plain and spec._is_unsized and (check.run_plan(plans.longer_logs(check)).is_refuted or check.limit):
         return _outcome(check)
     return _bounded(check, recovery, is_plain and command.may_stop_early and not (spec.unbounded or spec._is_unsized))
+
+
+def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, later: RecoveryCheck | None) -> Outcome:
+    try:
+        own = BoundedCheck.of(spec, with_method(replace(spec, method=QUICK), options, command), clock, command)
+        own.stages = Checklist(clock.observer, *STAGES, "Proof for all sizes", *[RECOVERABILITY] * bool(later))
+        check = MachineCheck(spec, spec.invariants, options, clock, command, own=own)
+        check.run_plan(plans.machine_sizes(check, later))
+        if check.last is not own and check.is_refuted:
+            return _outcome(check)
+        if check.is_refuted or check.is_open:
+            return check.bounded_outcome()
+    except LimitReached as limit:
+        return cut_short(spec.invariants, limit, clock)
+    except ModelFault as fault:
+        raise spec.rephrase(fault) from fault
+    from tidegauge.checker.prove._all_sizes.audit import LARGEST_CONSTANT
+
+    own.limiting = {*spec.all_bounds()} - {*check.lifted, "replicas"}  # other clusters were tried
+    number, place = (not check.limit and check.constant) or (0, None)
+    unaudited = f"The audit of this proof does not reach the number {number}{f' at {place.portable}' if place else ''}."
+    return check.noted(_outcome(check), unaudited * (number > LARGEST_CONSTANT))
 
 
 def _live_alone(check: AllSizesCheck) -> Outcome:

@@ -14,6 +14,7 @@ from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.prove._all_sizes.solver import Context
 from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import staged_above, symbolic_form
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 
@@ -26,6 +27,7 @@ def attempt_at(spec: Spec, lifted: Collection[str], options: Options, clock: Clo
         attempt = Attempt(finite, tuple(unknown), spec.invariants, options, clock, context)
     with clock.phase("comparing stagings"):
         above = Audit(finite.system, partial(staged_above, spec, lifted), min(SMALL[name] for name in lifted))
+        above.stops = bool(traits_of(spec.protocol_source).edits())  # a machine's verdict says so
         attempt.audit(above, has_code=bool(spec.code))
     attempt.at_small_bounds()
     return attempt

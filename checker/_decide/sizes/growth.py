@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from dataclasses import replace
+from itertools import takewhile
 from typing import Final
 
 from tidegauge.checker._decide.actions import custom_actions
@@ -16,15 +17,16 @@ from tidegauge.checker._decide.sizes.all_sizes_check import (
     with_fewest_replicas,
 )
 from tidegauge.checker._evidence.verdict import Evidence, Inductive
-from tidegauge.checker._internal.notes import tell_so_far
 from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.proof import COUNTS
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 
 MOST_EPOCHS: Final = 7
+MOST_CRASHES: Final = 5
 #: The code, a search or the solver does not take the bounds.
-_TOO_LARGE: Final = (ModelError, SpecError, UsageError, TooWide)
+TOO_LARGE: Final = (ModelError, SpecError, UsageError, TooWide)
 
 
 def all_sizes_induction(check: AllSizesCheck, plan: BoundedPlan) -> Iterator[Evidence]:
@@ -32,12 +34,12 @@ def all_sizes_induction(check: AllSizesCheck, plan: BoundedPlan) -> Iterator[Evi
     from tidegauge.checker._decide.sizes.attempt import attempt_at
     from tidegauge.checker.prove._all_sizes.solver import Context, tuned
 
-    tell_so_far(check.clock.observer, f"{check.covered()} Trying all sizes.")
     spec = check.at(SMALL)
     try:
         with tuned():
             attempt = attempt_at(spec, check.lifted, check.options, check.clock, Context(0, None))
             for step in attempt.failed_steps():
+                check.has_failed_step = True
                 yield from larger_bounds(check, plan, step.partition("(")[0])
                 if check.is_refuted:
                     return
@@ -56,7 +58,7 @@ def larger_bounds(check: AllSizesCheck, plan: BoundedPlan, action: str = "") -> 
 
 def with_few_replicas(check: AllSizesCheck, plan: BoundedPlan, action: str = "") -> Iterator[Evidence]:
     for spec in _not_inductive(check, action, with_fewest_replicas):
-        with suppress(*_TOO_LARGE):
+        with suppress(*TOO_LARGE):
             yield from check.from_fewest_replicas(spec, plan)
 
 
@@ -67,31 +69,37 @@ def _not_inductive(check: AllSizesCheck, action: str, searched: Callable[[Spec],
     if replicas in check.grown or not check.is_open:
         return
     check.grown.add(replicas)
-    specs = [replace(check.at(bounds), reachable=()) for bounds in _growing()]
+    sizes = {tuple(bounds[name] for name in check.lifted): bounds for bounds in _growing()}  # crashes may be fixed
+    wanted = (each for each in sizes.values() if all(each[name] <= most for name, most in check.ceiling.items()))
+    specs = [replace(check.at(bounds), reachable=()) for bounds in wanted]
     is_suspect = action or (check.small and check.small.unproved)
-    if is_suspect or _fails(check, searched(specs[-1]), action) is not False:
-        yield from (each for each in specs if not check.is_refuted and _fails(check, searched(each), action))
+    if check.ceiling:
+        yield from takewhile(lambda _: not check.is_refuted, specs)
+    elif is_suspect or fails(check, searched(specs[-1]), [action]) is not False:
+        yield from (each for each in specs if not check.is_refuted and fails(check, searched(each), [action]))
 
 
 def _growing() -> Iterator[dict[str, int]]:
-    """Longer logs and more epochs apart, since a search gets less far with both. One record does not fit the log, so
-    that a full log can diverge."""
+    """Longer logs, more epochs and more crashes apart, since a search gets less far with all. One record does not fit
+    the log, so that a full log can diverge."""
     log_size, epochs = SMALL["log_size"], SMALL["epochs"]
     for more in range(1, MOST_RECORDS - log_size):
         if epochs + more <= MOST_EPOCHS:
             yield SMALL | {"records": log_size + more, "epochs": epochs + more}
         yield SMALL | {"log_size": log_size + more, "records": log_size + more + 1}
+        if SMALL["crashes"] + more <= MOST_CRASHES:
+            yield SMALL | dict.fromkeys(COUNTS, SMALL["crashes"] + more)
     for size in (log_size + 2, MOST_RECORDS - 1):
-        yield SMALL | {"log_size": size, "records": size + 1, "epochs": MOST_EPOCHS}
+        yield dict.fromkeys(COUNTS, MOST_CRASHES) | {"log_size": size, "records": size + 1, "epochs": MOST_EPOCHS}
 
 
-def _fails(check: AllSizesCheck, spec: Spec, action: str) -> bool | None:
-    """Whether the action, or else one that runs custom code, breaks a lemma or an invariant. None if unknown."""
+def fails(check: AllSizesCheck, spec: Spec, actions: Collection[str]) -> bool | None:
+    """Whether one of the actions, or else one with custom code, breaks a lemma or an invariant. None if unknown."""
     from tidegauge.checker.prove._internal.first_failure import first_failure
 
-    with suppress(*_TOO_LARGE), check.clock.phase("trying larger bounds"), prints_aside():
+    with suppress(*TOO_LARGE), check.clock.phase("trying larger bounds"), prints_aside():
         whole = spec.full_protocol()
-        names = [action] if action in whole.action_named else custom_actions(whole) or whole.action_named
+        names = whole.action_named.keys() & actions or custom_actions(whole) or whole.action_named
         steps = [each for each in whole.steps if each.action in names]
         return first_failure(whole, (*whole.lemmas, *whole.selecting(spec.invariants).invariants), steps) is not None
     return None

@@ -25,7 +25,8 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
                 texts += [("In ", f", {one.name} is checked only {scope_text(one._bounds)}.") for one in live]
             else:
                 merges = "" if findings.text("weakened") else findings.text("merges")  # or a remark has it
-                rules = findings.text("fixes"), merges and f"The model merges {merges}", spec.notes
+                rules: tuple[str, ...] = findings.text("fixes"), merges and f"The model merges {merges}", spec.notes
+                rules += each.outcome._account.sizes, *each.outcome._account.warnings
                 texts += [("", f": {' '.join(text.split())}") for text in rules if text]
             provisos = (" ".join(one._provisos) for one in holding if one._provisos)
             for text in (*texts, *(("Within bounds, ", f" can always recover. {one}") for one in provisos)):

@@ -1,0 +1,170 @@
+"""The methods that only an edited machine has: a bounded proof in place of one for all sizes, and other clusters."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Final
+
+from tidegauge.checker._decide.actions import ActionCoverage
+from tidegauge.checker._decide.bounded_check import BoundedCheck
+from tidegauge.checker._decide.outcomes import outcome_of
+from tidegauge.checker._decide.sizes import growth
+from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, AllSizesCheck, BoundedPlan
+from tidegauge.checker._decide.sizes.liveness import resized
+from tidegauge.checker._evidence.verdict import Evidence
+from tidegauge.checker._internal.sliced import flags_text
+from tidegauge.checker.exercise import with_thresholds
+from tidegauge.checker.limits import reason_of
+from tidegauge.checker.options import QUICK
+from tidegauge.checker.outcome import Exercise, Outcome
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.edits import Edits
+from tidegauge.checker.spec._internal.meaning import scope_text
+from tidegauge.checker.spec.proof import SIZES
+from tidegauge.checker.spec.wording import checking
+from tidegauge.checker.text import steps_text
+from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped
+
+#: The least bounds of a proof by written lemmas, and the most that is affordable with those and with learned ones.
+WRITTEN, MOST_WRITTEN, MOST_LEARNED = 8, 12, 6
+#: `len(isr) >= 2` fails in the first, and a leader that waits for two followers in the second.
+CLUSTERS: Final = ({"replicas": 3, "min_insync": 3}, {"replicas": 5, "min_insync": 3, "log_size": 2, "records": 2})
+_LONG_ENOUGH: Final = "A run is long enough to test the edit."
+_LONGER: Final = "A longer run may still fail."
+_LEARNED: Final = "The proof needs learned lemmas, which hold for one size. Write them as lemmas to get all sizes."
+
+
+@dataclass
+class MachineCheck(AllSizesCheck):
+    """`own` is the check at the spec's bounds, and `wider` one whose bounds are above the numbers of the edit."""
+
+    own: BoundedCheck = field(kw_only=True)
+    wider: BoundedCheck | None = field(default=None, init=False)
+    warnings: list[str] = field(default_factory=list, init=False)
+    run_later: set[str] = field(default_factory=set, init=False)  # actions that first run beyond the spec's bounds
+
+    @property
+    def small(self) -> BoundedCheck:
+        return self.own
+
+    @cached_property
+    def edits(self) -> Edits:
+        edits = traits_of(self.spec.protocol_source).edits()
+        assert edits is not None
+        return edits
+
+    @property
+    def is_written(self) -> bool:
+        return not (self.own.unproved or self.own.account.learned)
+
+    @property
+    def is_widened(self) -> bool:
+        return self.wider is not None and not self.wider.undecided and not self.wider.limit
+
+    @cached_property
+    def above_the_edit(self) -> int:
+        return max(self.edits.largest_number(), (self.constant or (0,))[0]) + 2
+
+    @property
+    def ceiling(self) -> Mapping[str, int]:
+        """Where the written lemmas fail at every size. An edited restart may count crashes without a number."""
+        crashes = growth.MOST_CRASHES if any(each.startswith("register") for each in self.edits.actions()) else 3
+        least = {} if self.is_written else {"log_size": 4, "epochs": 5, "crashes": crashes}
+        return {name: max(each, self.above_the_edit) for name, each in least.items()}
+
+    def _above(self, size: int) -> Spec:
+        return self.at({name: max(least, size) for name, least in SMALL.items()})
+
+    # Methods
+
+    def wider_proof(self, plan: BoundedPlan) -> Iterator[Evidence]:
+        """Learned lemmas hold for one size, and are learned anew for the least bounds that will do."""
+        size = max(self.above_the_edit, WRITTEN) if self.is_written else self.above_the_edit
+        if size > (MOST_WRITTEN if self.is_written else MOST_LEARNED):
+            return
+        if (spec := self._above(size)).all_bounds() == self.spec.all_bounds():
+            self.wider = self.own
+            return
+        with suppress(*growth.TOO_LARGE):
+            self.wider = replace(self.bounded(replace(spec, reachable=())), needs_proof=True, limiting=None)
+            yield from self.run_bounded(self.wider, plan)
+
+    def more_elections(self, plan: BoundedPlan) -> Iterator[Evidence]:
+        """An election rule may need six epochs to go wrong, and a long search even with short logs."""
+        protocol, edited = self.own.whole, self.edits.actions()
+        assigned = {protocol.cells[e.cell].path.names for s in protocol.steps if s.action in edited for e in s.updates}
+        for epochs in (5, 6) if ("next_epoch",) in assigned else ():
+            if not self.is_refuted:
+                yield from self.run_bounded(
+                    self.bounded(replace(self.at(SMALL | {"epochs": epochs}), reachable=())), plan
+                )
+
+    def later_actions(self, plan: BoundedPlan) -> Iterator[Evidence]:
+        """Looks for the actions that the spec's bounds keep from running."""
+        coverage = self.own.shared(ActionCoverage)
+        if (
+            idle := {*coverage.idle, *coverage.unseen} - {*self.spec.never_enabled}
+        ) and self.above_the_edit <= MOST_WRITTEN:
+            with suppress(*growth.TOO_LARGE):
+                check = self.bounded(replace(self._above(max(self.above_the_edit, 5)), reachable=()))
+                self.run_later = idle & check.run_plan(plan(check)).taken
+                self._pass_on_end(check)
+        yield from ()
+
+    def other_clusters(self, plan: BoundedPlan) -> Iterator[Evidence]:
+        """Where an edited action breaks a lemma, runs the plan. Only a counterexample gives a warning."""
+        own = self.spec.all_bounds()
+        for bounds in (
+            each for each in CLUSTERS if self.edits.has_edits and any(own[at] != each[at] for at in CLUSTERS[0])
+        ):
+            with suppress(*growth.TOO_LARGE):
+                spec = replace(resized(self.spec, bounds, self.safety), reachable=())
+                edits = traits_of(spec.protocol_source).edits()  # `>= 2` is no edit where min ISR is 2
+                if edits and edits.actions() and growth.fails(self, spec, edits.actions()):
+                    self._warn_of((check := self.bounded(spec)).run_plan(plan(check)), bounds)
+        yield from ()
+
+    def _warn_of(self, check: BoundedCheck, bounds: Mapping[str, int]) -> None:
+        for trace in filter(None, map(check.trace_to, check.refuted[:1])):
+            found = f"{trace.predicate.name} is violated in {steps_text(len(trace.steps))}"
+            cluster = f"With {bounds['replicas']} replicas and min ISR {bounds['min_insync']}"
+            self.warnings.append(f"{cluster}, {found}: `{checking(self.spec)} {flags_text(dict(bounds))}`.")
+        if check.limit:
+            raise check.limit
+
+    # The result
+
+    def bounded_outcome(self) -> Outcome:
+        """Of the widest proof, with the witnesses and actions of the check at the spec's bounds."""
+        outcome, why = outcome_of(self.own, QUICK), _LEARNED if self.own.account.learned else self.obstacle
+        if self.own.undecided or self.own.refuted or self.is_moot:
+            return outcome
+        if self.limit:  # the verdict must not depend on it
+            why = self.obstacle if (stopped := reason_of(self.limit)) is Stopped.SOME_SIZES else f"{stopped.text}."
+            return outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, f"Larger sizes are open: {why}", stopped))
+        if self.wider and self.is_widened:
+            wider, exercises = outcome_of(self.wider, QUICK), {each.name: each.exercise for each in outcome.invariants}
+            # If a step fails only for all sizes, a threshold may hide a bug from the wider bounds too.
+            untested = {at: e for at, e in exercises.items() if e and (self.has_failed_step or not e._threshold)}
+            found = (replace(each, exercise=each.unexercised or untested.get(each.name)) for each in wider.invariants)
+            outcome = replace(outcome, invariants=tuple(found))
+            return self.noted(outcome, f"{why} These bounds are above the numbers found in the edit. {_LONGER}")
+        tried = f"No proof was found {scope_text(self.wider.scope.bounds)}." if self.wider else ""
+        why = f"{why} {tried or 'Bounds above every number in the edit are out of reach.'} {_LONGER}"
+        number, place = self.constant or (0, None)
+        is_beyond = number >= min(self.spec.all_bounds()[name] for name in SIZES)
+        if is_beyond or (self.wider and self.is_written):  # lemmas that fail only at larger bounds show a threshold too
+            missing = Exercise(False, _LONG_ENOUGH, _threshold=place.portable if place and is_beyond else "")
+            outcome = with_thresholds(outcome, {each.name: each.unexercised or missing for each in outcome.invariants})
+        return self.noted(outcome, why)
+
+    def noted(self, outcome: Outcome, sizes: str) -> Outcome:
+        idle, unseen = (
+            tuple(e for e in of if e not in self.run_later) for of in (outcome.never_enabled, outcome._unseen)
+        )
+        account = replace(outcome._account, sizes=sizes, warnings=tuple(self.warnings))
+        return replace(outcome, never_enabled=idle, _unseen=unseen, _account=account)

@@ -1,0 +1,217 @@
+"""A new machine is decided for all sizes, or else at bounds above the numbers of its edit."""
+
+import json
+import shlex
+from pathlib import Path
+
+import machine_edits
+import pytest
+from command_line import tidegauge
+from slow import every
+from typed_edits import COMMITS, JOINS, after, field, project, redesign
+
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.bounded_check import BoundedCheck
+from tidegauge.checker._decide.causes import failed_step
+from tidegauge.checker._decide.induction import induction
+from tidegauge.checker._decide.sizes.attempt import attempt_at
+from tidegauge.checker._decide.sizes.machine import MachineCheck
+from tidegauge.checker._kafka.machine import symbolic
+from tidegauge.checker._restrictions.design import design_of
+from tidegauge.checker.limits import LimitReached
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import Options
+from tidegauge.checker.prove._all_sizes.solver import Context
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.verdict import Stopped
+from tidegauge.model.errors import ModelError
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+FILE = "mine/machine.py"
+SAFETY = "progress = []"
+LIFTED = ("log_size", "records", "epochs", "crashes", "losses")
+TINY = {"replicas": 2, "log_size": 2, "records": 2, "epochs": 2, "crashes": 1, "losses": 1}
+
+
+def check(*options):
+    ended = tidegauge("check", FILE, "--workers=1", "--memory-limit=5G", "--json=-", *options)
+    return ended.code, json.loads(ended.out)
+
+
+def gate(spec):
+    """With every restriction declared."""
+
+    declared = design_of(load_spec(FILE)).restricted
+    Path("mine/machine.toml").write_text(f'protocol = "machine.py"\nrestricts = {json.dumps(declared)}\n{spec}')
+    return tidegauge("gate", "mine", "--strict", "--workers=1", "--memory-limit=5G").code
+
+
+def machine_check(edit=()):
+    spec, options = load_spec(project("", edit, SAFETY)), Options(method="quick", workers=1)
+    own = BoundedCheck.of(spec, options, clock := options.clock(SILENT), plans.CHECK)
+    return MachineCheck(spec, spec.invariants, options, clock, plans.CHECK, own=own)
+
+
+@pytest.mark.parametrize(
+    ("spec", "method"),
+    [
+        ("", "all-sizes"),
+        ("bounds = { crashes = 1 }", "all-sizes"),
+        ("bounds = { epochs = 2 }", "quick"),
+        ('method = "auto"', "auto"),
+    ],
+)
+def test_the_method_of_a_new_project(spec, method):
+    assert load_spec(project("", spec=spec)).method == method
+
+
+def test_a_released_copy_stays_bounded():
+    machine_edits.project()
+    assert load_spec(FILE).method == "quick"
+
+
+NUMBERS = {
+    "none": ((), 0),
+    "literal": (after(JOINS, "require(len(own.log) != 7)"), 7),
+    "domain": (field("Broker", "tries: Annotated[int, Range(0, 2 * replicas)]"), 6),
+    "computed": (after(JOINS, "require(len(own.log) // (replicas * replicas) == 0)"), 9),
+    "key": (field("Broker", "tried: set[Annotated[int, Range(0, replicas + replicas)]]"), 6),
+    "offset": (field("Broker", "flushed: Offset | None"), 0),
+    "bound": (("min_insync = parameter(2)", "min_insync = parameter(2)\nlag = parameter(5)"), 5),
+}
+
+
+@pytest.mark.parametrize("case", every(2, NUMBERS))
+def test_the_largest_number_of_an_edit(case):
+    edit, number = NUMBERS[case]
+    assert traits_of(load_spec(project("", edit)).protocol_source).edits().largest_number() == number
+
+
+def audited(spec):
+    options = Options(workers=1)
+    return attempt_at(spec._resized(TINY), LIFTED, options, options.clock(SILENT), Context())
+
+
+@pytest.mark.parametrize("kind", ["typed", pytest.param("released", marks=pytest.mark.slow)])
+def test_both_stagings_derive_the_same_history(kind):
+    project("", spec=SAFETY) if kind == "typed" else machine_edits.project(spec=SAFETY)
+    assert {"Durability", "Agreement"} <= {*audited(load_spec(FILE)).small[0].names}
+
+
+@pytest.mark.slow
+def test_the_audit_notices_if_they_do_not(monkeypatch):
+    monkeypatch.setattr(symbolic, "noting_visible", lambda action, _: action)
+    with pytest.raises(ModelError):
+        audited(load_spec(project("", spec=SAFETY)))
+
+
+@pytest.mark.slow
+def test_a_bound_has_no_text():
+    edit = "Epoch = Annotated", 'RELAXED = str(log_size) == "16"\nEpoch = Annotated'
+    with pytest.raises(ModelError):
+        symbolic_form(load_spec(project("", edit)))
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_threshold_counts_if_a_step_fails_for_all_sizes():
+    hidden = "offset > 2 and len(own.log) > offset + offset + offset + 1"
+    project("", (COMMITS, f"require(({hidden}) or {COMMITS[8:]}"))
+    assert gate(SAFETY) == 1
+
+
+@pytest.mark.slow
+def test_flushing_is_proved_by_other_readings_alone():
+    own = machine_check(redesign("flush-before-ack-fix")).own
+    assert not own.run_plan([induction(own)]).unproved
+
+
+@pytest.mark.slow
+def test_a_failed_proof_says_what_to_write():
+    own = machine_check(redesign("majority-tails-fix")).own
+    own.needs_proof = True
+    lines = own.run_plan([induction(own), failed_step(own)]).account.to_write
+    false = [line.split()[1].rstrip(".") for line in lines if line.startswith("False:")]
+    assert false == [*own.account.false_lemmas] != []
+    assert any("advance_high_watermark" in line for line in lines if line.startswith("  Broken by"))
+
+
+@pytest.mark.slow
+def test_a_limit_after_the_bounded_proof_is_no_pass(monkeypatch):
+    def ended(*_):
+        raise LimitReached(Stopped.TIME_LIMIT)
+
+    monkeypatch.setattr(plans.growth, "all_sizes_induction", ended)
+    project("", spec=SAFETY)
+    code, result = check()
+    assert (code, result["invariants"]["Durability"]["scope"]["log_size"]) == (3, 3)
+
+
+WRONG = ["lag-3", "lag-5", "from-epoch-6", "conditional-limit", "truncate-log-5", "drop-at-most-3", "third-restart"]
+BUGS = [
+    "best-log-recovery-bug",
+    "best-log-recovery-fix",
+    "best-log-recovery-fix-unfenced",
+    "diverging-fetch-counts-bug",
+]
+BUGS += ["flush-before-ack-bug", "majority-tails-bug", "witness-bug", "witness-fix-stalls"]
+
+
+@pytest.mark.slow
+@pytest.mark.sampled(1)
+@pytest.mark.parametrize("name", [*(f"wrong-{each}" for each in WRONG), *BUGS])
+def test_a_wrong_design_is_violated(name):
+    project("", redesign(name))
+    assert check()[0] == 1
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_limit_of_999_does_not_pass():
+    project("", redesign("wrong-truncate-log-999"))
+    assert gate(SAFETY) == 1
+
+
+#: With the log size of the proof, or `unbounded`.
+RIGHT = dict.fromkeys(
+    ["log-end", "write-below-min-isr", "controller-shrinks", "flush", "shrink-at-lag-5", "min-999"], "unbounded"
+)
+RIGHT |= {"joinable-with-lemma": "unbounded", "commit-several-by-id": "unbounded", "commit-several": 8, "joinable": 3}
+RIGHT = {f"right-{name}": size for name, size in RIGHT.items()}
+RIGHT |= {"flush-before-ack-fix": 8, "diverging-fetch-counts-fix": "unbounded", "witness-fix": "unbounded"}
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", RIGHT)
+def test_a_right_design_passes_the_strict_gate(name):
+    project("", redesign(name))
+    code, result = check()
+    assert (
+        code,
+        result["invariants"]["Durability"]["scope"]["log_size"],
+    ) == (0, RIGHT[name])
+    assert gate("") == 0
+
+
+@pytest.mark.slow
+@pytest.mark.sampled(1)
+@pytest.mark.parametrize("name", ["two-for-min-isr", "majority", "wait-for-two"])
+def test_a_rule_for_three_replicas_gets_a_warning_with_its_command(name):
+    project("", redesign(f"replicas-{name}"), SAFETY)
+    code, result = check()
+    (warning,) = result["warnings"]
+    assert (code, tidegauge(*shlex.split(warning.split("`")[1])[1:], "--workers=1").code) == (0, 1)
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_released_copy_is_told_how_to_ask_for_all_sizes():
+    machine_edits.project(spec=SAFETY)
+    line = check()[1]["sizes"].partition("write ")[2].partition(" in ")[0]
+    Path("mine/machine.toml").write_text(f'protocol = "machine.py"\n{SAFETY}\n{line}')
+    code, result = check()
+    assert (code, set(result["unbounded"])) == (0, set(LIFTED))
