@@ -245,7 +245,7 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
     own.stages.next(not own.undecided)
     if not own.undecided:
         check.announce("all sizes" if check.is_written else "larger bounds")
-        yield from brief_stall_search(later)
+        yield from brief_stall_search(later) if own.short_search else ()  # or else `bounded` has made it
     if check.is_written:  # the written lemmas prove it at its own bounds
         yield growth.with_few_replicas(check, deep_bugs) if check.largest_number > 2 else ()
         yield growth.all_sizes_induction(check, deep_bugs)

@@ -24,7 +24,7 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.prove._all_sizes.solver import Context
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.symbolic import symbolic_form
+from tidegauge.checker.spec._internal.symbolic import for_induction, symbolic_form
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import ModelError
 
@@ -88,6 +88,15 @@ NUMBERS = {
 def test_the_largest_number_of_an_edit(case):
     edit, number = NUMBERS[case]
     assert traits_of(load_spec(project("", edit)).protocol_source).edits().largest_number() == number
+
+
+def test_the_bare_protocol_has_the_same_steps_and_claims():
+    def parts(protocol):
+        steps = [(each.enabled, [(e.cell, e.value) for e in each.updates]) for each in protocol.steps]
+        return protocol.initial, steps, sorted((e.name, repr(e.expr)) for e in (*protocol.lemmas, *protocol.invariants))
+
+    spec = load_spec(project("", redesign("right-joinable-with-lemma"), SAFETY))._resized(TINY)
+    assert repr(parts(for_induction(spec))) == repr(parts(spec.full_protocol()))
 
 
 def audited(spec):

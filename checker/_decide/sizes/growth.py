@@ -19,6 +19,7 @@ from tidegauge.checker._decide.sizes.all_sizes_check import (
 from tidegauge.checker._evidence.verdict import Evidence, Inductive
 from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.symbolic import for_induction
 from tidegauge.checker.spec.proof import COUNTS
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelError, SpecError, UsageError
@@ -98,7 +99,7 @@ def fails(check: AllSizesCheck, spec: Spec, actions: Collection[str]) -> bool | 
     from tidegauge.checker.prove._internal.first_failure import first_failure
 
     with suppress(*TOO_LARGE), check.clock.phase("trying larger bounds"), prints_aside():
-        whole = spec.full_protocol()
+        whole = for_induction(spec)
         names = whole.action_named.keys() & actions or custom_actions(whole) or whole.action_named
         steps = [each for each in whole.steps if each.action in names]
         return first_failure(whole, (*whole.lemmas, *whole.selecting(spec.invariants).invariants), steps) is not None

@@ -33,6 +33,8 @@ from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped
 WRITTEN, MOST_WRITTEN, MOST_LEARNED = 8, 12, 6
 #: `len(isr) >= 2` fails in the first, and a leader that waits for two followers in the second.
 CLUSTERS: Final = ({"replicas": 3, "min_insync": 3}, {"replicas": 5, "min_insync": 3, "log_size": 2, "records": 2})
+#: Induction starts from any state, so it needs less room than a search.
+_TINY: Final = {"log_size": 2, "records": 2, "epochs": 2}
 _LONG_ENOUGH: Final = "A run is long enough to test the edit."
 _LONGER: Final = "A longer run may still fail."
 _LEARNED: Final = "The proof needs learned lemmas, which hold for one size. Write them as lemmas to get all sizes."
@@ -117,14 +119,11 @@ class MachineCheck(AllSizesCheck):
 
     def other_clusters(self, plan: BoundedPlan) -> Iterator[Evidence]:
         """Where an edited action breaks a lemma, runs the plan. Only a counterexample gives a warning."""
-        own = self.spec.all_bounds()
-        for bounds in (
-            each for each in CLUSTERS if self.edits.has_edits and any(own[at] != each[at] for at in CLUSTERS[0])
-        ):
+        own, clusters = self.spec.all_bounds(), CLUSTERS if self.edits.actions() else ()
+        for bounds in (each for each in clusters if any(own[at] != each[at] for at in CLUSTERS[0])):
             with suppress(*growth.TOO_LARGE):
                 spec = replace(resized(self.spec, bounds, self.safety), reachable=())
-                edits = traits_of(spec.protocol_source).edits()  # `>= 2` is no edit where min ISR is 2
-                if edits and edits.actions() and growth.fails(self, spec, edits.actions()):
+                if growth.fails(self, spec._resized(_TINY), self.edits.actions()):
                     self._warn_of((check := self.bounded(spec)).run_plan(plan(check)), bounds)
         yield from ()
 

@@ -92,6 +92,9 @@ class Lines:
         updates = (*step.updates, *(twin.updates if twin else ()))
         return self.behind(step.action, [each.place for each in updates if each.cell in cells])
 
+    def reaches_edit(self, function: str) -> bool:
+        return bool(self._used_by({function}))
+
     def largest_number(self) -> int:
         return max((each.number for at, each in self._edits.items() if at and at.file == self._file), default=0)
 

@@ -12,7 +12,7 @@ from typing import Any, Final
 from tidegauge.checker._kafka.machine.lines import FUNCTION, Lines
 from tidegauge.checker._kafka.machine.original import POLICY, Pair, definition_of, full_model
 from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED
-from tidegauge.checker._kafka.machine.variant import as_variant
+from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import UserSource, called
@@ -27,10 +27,12 @@ BOUNDS: Final = {"replicas": 3, "log_size": 3, "records": 3, "epochs": 4, "crash
 
 @dataclass(frozen=True)
 class MachineSource(UserSource):
-    """With `is_original`, it stands for the machine that its file is a copy of."""
+    """With `is_original`, it stands for the machine that its file is a copy of. With `is_bare`, it has
+    only steps, invariants and lemmas."""
 
     _is_machine = True
     is_original: bool = False
+    is_bare: bool = False
 
     @property
     def size(self) -> dict[str, int]:
@@ -59,6 +61,8 @@ class MachineSource(UserSource):
         return {"policy": load_policy(POLICY)} if is_needed else {}
 
     def protocol(self) -> Protocol:
+        if self.is_bare:
+            return with_claims(self.as_written(), self.lines().original, Bounds(**self.size))
         pair, variant = self._parts()
         return replace(pair.original, _on_request=variant._on_request) if self.is_original else self._checked(variant)
 

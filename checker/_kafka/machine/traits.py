@@ -60,6 +60,9 @@ class MachineTraits(Traits):
     def without_code(self, _document: Document) -> MachineSource:
         return replace(self.source, is_original=True)
 
+    def for_induction(self) -> MachineSource:
+        return replace(self.source, is_bare=True)
+
     def symbolic_form(self, fixed: Collection[str], _requested: Collection[str], _place: Place) -> tuple[Any, Any]:
         from tidegauge.checker._kafka.machine.symbolic import symbolic_machine
 
@@ -101,14 +104,14 @@ class MachineEdits:
     """`Edits` documents the methods."""
 
     def __init__(self, source: MachineSource) -> None:
-        self._source, self._lines, self.has_edits = source, source.lines(), bool(source.lines()._edits)
+        self._source, self._lines = source, source.lines()
         self.as_written, self.is_edited, self.change = source.as_written, self._lines.is_edited, self._lines.change
 
     def variables(self) -> Collection[str]:
         return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))
 
     def actions(self) -> Collection[str]:
-        return self._source.pair().edited
+        return [*filter(self._lines.reaches_edit, self._source.pair().copy.action_named)]
 
     def largest_number(self) -> int:
         source, bounded = self._source, {cell.domain.without_none for cell in self._source.pair().original.cells}

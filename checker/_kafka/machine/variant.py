@@ -7,12 +7,14 @@ from dataclasses import replace
 from functools import cache, partial
 from typing import Final, TypeVar, cast
 
-from tidegauge.checker._kafka.machine.original import Pair
+from tidegauge.checker._kafka.machine.original import Pair, full_model, truncates_on_fetch
+from tidegauge.checker._kafka.machine.stamps import Original
 from tidegauge.checker._kafka.machine.visible import VISIBLE, with_visible
 from tidegauge.checker.text import listed
 from tidegauge.checker.trace._internal.stuck import conjuncts
 from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
 from tidegauge.model.kafka._extension.assembly import Model
@@ -84,6 +86,21 @@ def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
         _readings=cache(partial(_readings, bare, pair, model, whole)),
         _spare_lemmas=lambda: adding(bare, spare(model), model.rules).lemmas,
     )
+
+
+def with_claims(copy: Protocol, base: Original, bounds: Bounds) -> Protocol:
+    """Only the steps, invariants and lemmas of `as_variant`. They need no staging of the original."""
+    full = full_model(base, bounds, truncates_on_fetch(copy.action_named))
+    kafka = stage(model := assemble(full.variant, full.size), _only=set())
+    bare = replace(
+        with_visible(copy, kafka, base.is_typed),
+        invariants=(),
+        _stagers={},
+        _on_request=kafka._on_request,
+        _context=kafka._context,
+    )
+    whole = adding(bare, [*marked(model, Role.LEMMA)], model.rules)._including(MAIN)
+    return replace(whole, invariants=(*whole.invariants, *(each for each in copy.invariants if each.name not in MAIN)))
 
 
 def _short(action: str) -> str:

@@ -22,8 +22,6 @@ class Weakening(NamedTuple):
 
 
 class Edits(Interface):
-    has_edits: bool
-
     def as_written(self) -> Protocol:
         """The copy without Kafka's properties and lemmas, which is quicker to stage."""
 
@@ -31,7 +29,7 @@ class Edits(Interface):
         """Those that a weakening can name."""
 
     def actions(self) -> Collection[str]:
-        """Those that are new or edited."""
+        """Those that run an edited line, even if that makes no difference at these bounds."""
 
     def largest_number(self) -> int:
         """Of those in the edited lines, the new bounds and the new domains."""

@@ -28,11 +28,15 @@ def lifted_bounds(spec: Spec, kept: Collection[str]) -> tuple[str, ...]:
     return tuple(name for name in (*SIZES, *counts) if name in used)
 
 
+def for_induction(spec: Spec) -> Protocol:
+    return replace(spec, protocol_source=traits_of(spec.protocol_source).for_induction()).full_protocol()
+
+
 def staged_above(spec: Spec, bounds: Collection[str], size: int) -> tuple[Protocol, dict[str, int]]:
     """The ordinary staging with these bounds raised to at least `size`, and all its bounds."""
     with sized_for_proofs():
         larger = spec._resized({name: max(spec.all_bounds()[name], size) for name in bounds})
-        return larger.full_protocol(), larger.all_bounds()
+        return for_induction(larger), larger.all_bounds()
 
 
 def symbolic_form(spec: Spec, fixed: Collection[str] = ()) -> tuple[Form, dict[str, int]]:

@@ -104,6 +104,10 @@ class Traits:
         """With invariants that are staged only on request."""
         return vocabulary_of(self.source.protocol()._including(requested))
 
+    def for_induction(self) -> ProtocolSource:
+        """With the same steps, invariants and lemmas, and perhaps nothing else."""
+        return self.source
+
     def symbolic_form(
         self, _fixed: Collection[str], _requested: Collection[str], place: Place
     ) -> tuple[Form, dict[str, int]]:
