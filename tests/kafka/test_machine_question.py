@@ -178,7 +178,7 @@ def test_other_edits_need_no_declaration(name):
 def test_the_original_obeys_the_rules():
     project()
     source = load_spec("mine/machine.py").protocol_source
-    pair = Pair(source.pair().copy, source.size, None)
+    pair = Pair(source.pair().copy, source.pair().base, source.size, None)
     assert not pair.edited
     pair.edited, pair.twin = set(pair.copy.action_named), lambda _: None
     found = [each.name for each in weakened(pair.copy, weakenings(pair, source.lines()))]

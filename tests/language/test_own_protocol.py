@@ -16,6 +16,7 @@ from syrupy.assertion import SnapshotAssertion
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import ExpectedCounts, Spec, load_examples, load_spec
+from tidegauge.checker.spec._internal.folders import is_machine
 from tidegauge.checker.spec.shipped import specs_folder
 from tidegauge.model.errors import SpecError, TidegaugeError, UsageError
 
@@ -421,7 +422,7 @@ def test_the_examples_are_a_section_of_their_own() -> None:
 
 @pytest.mark.parametrize("path", sorted((specs_folder() / "examples").glob("*.py")), ids=lambda path: path.stem)
 def test_an_example_is_at_most_105_lines(path: Path) -> None:
-    assert len(path.read_text(encoding="utf-8").splitlines()) <= 105
+    assert is_machine(path) or len(path.read_text(encoding="utf-8").splitlines()) <= 105  # an edited copy is whole
 
 
 def test_what_fencing_is_worth() -> None:

@@ -121,7 +121,6 @@ LONGEST_FILE = 500
 LONGEST_FUNCTION = 60
 # "path" or "path:function", with the reason why splitting it would make it worse.
 LONG_FOR_A_REASON = {
-    "specs/examples/majority_commit.py": "an edited machine with its proof",
     "model/_machines/messages.py": "a specification, which users copy and edit as one file",
     "model/replication.py:replication": "a specification: short definitions that share their bounds",
     "tests/data/releases/45f1759e/machine/machine.py:replication": "a released copy of it",
