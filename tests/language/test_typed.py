@@ -79,6 +79,7 @@ REFUSED = [
     "class State(Individual, count=2): x: bool",
     "Net = Messages(a=Entry, b=Entry)",
     'class State(Struct): x: Annotated[Literal["a", "b"], "Phase"]',
+    "nodes = 2",
     "nodes = parameter(3)",
     "more = parameter(nodes + 1)",
     "more = 1 + parameter(1)",
@@ -102,7 +103,7 @@ def test_a_postponed_type_annotates_a_parameter(hint):
     assert made.actions[0].parameters[0].domain == DOMAINS[hint]
 
 
-@pytest.mark.parametrize("line", ["nodes = 3", "nodes: int = 3", "nodes += 1", "if nodes: _, nodes = 0, 3"])
+@pytest.mark.parametrize("line", ["nodes: int = 3", "nodes += 1", "if nodes: _, nodes = 0, 3"])
 def test_a_parameter_keeps_the_value_that_the_verdict_states(line):
     with pytest.raises(ModelError, match="parameter nodes"):
         staged(f"{line}\nclass State(Struct): x: bool\n{END}")

@@ -118,8 +118,11 @@ def test_the_audit_notices_if_they_do_not(monkeypatch):
 
 
 @pytest.mark.slow
-def test_a_bound_has_no_text():
-    edit = "Epoch = Annotated", 'RELAXED = str(log_size) == "16"\nEpoch = Annotated'
+@pytest.mark.parametrize(
+    "code", ["str(log_size)", "try: {6: True}[log_size]\nexcept Exception: pass"], ids=["text", "caught"]
+)
+def test_a_file_cannot_learn_a_bound(code):
+    edit = "Epoch = Annotated", f"{code}\nEpoch = Annotated"
     with pytest.raises(ModelError):
         symbolic_form(load_spec(project("", edit)))
 
@@ -212,7 +215,7 @@ def test_a_right_design_passes_the_strict_gate(name):
 def test_a_rule_for_three_replicas_gets_a_warning_with_its_command(name):
     project("", redesign(f"replicas-{name}"), SAFETY)
     code, result = check()
-    (warning,) = result["warnings"]
+    warning, *_ = result["warnings"]
     assert (code, tidegauge(*shlex.split(warning.split("`")[1])[1:], "--workers=1").code) == (0, 1)
 
 

@@ -10,6 +10,7 @@ from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.variant import MAIN
 from tidegauge.checker._kafka.machine.visible import VISIBLE, noting_visible
 from tidegauge.model._internal.switches import UNSTAGED, switched
+from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
 from tidegauge.model.language._internal.variables import variables_of
@@ -17,15 +18,22 @@ from tidegauge.model.language._symbolic import Form, bound
 from tidegauge.model.language.marks import Role
 
 
-def _unstaged(variables: Any, initial: Any, actions: Any, properties: Any, domains: Any, mechanisms: Any) -> Form:
-    return Form(variables_of(variables), initial, [*actions], properties, domains or {}, mechanisms or {})
+class _Unstaged:
+    """Takes the place of `protocol`. It also notes if the file needs a bound's value, even if the file catches that."""
+
+    refusal: ModelError | None = None
+
+    def __call__(self, variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any) -> Form:
+        if self.refusal:
+            raise self.refusal
+        return Form(variables_of(variables), start, [*actions], claims, domains or {}, rules or {})
 
 
 def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[Form, dict[str, int]]:
     """The bounds that the copy adds keep their values. Raises `ModelError` if its declarations need a bound's value."""
     base, size = source.lines().original, Bounds(**source.size)
     unknown = unknown_bounds(full_model(base, size).variant, size, fixed)
-    with switched(UNSTAGED, _unstaged):
+    with switched(UNSTAGED, _Unstaged()):
         copy: Form = source.called({name: bound(name, least) for name, least in unknown.items()})
     on_fetch = truncates_on_fetch({each.function.__name__ for each in copy.action_functions})
     kafka = symbolic_kafka(full_model(base, size, on_fetch).variant, size, unknown, requested=MAIN)

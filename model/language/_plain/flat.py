@@ -43,13 +43,13 @@ def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
     declared, rest = dict[str, str](), []
     for node in tree.body:
         match _call(node, parameter.__name__):
-            case None:
+            case None if declared.keys().isdisjoint(getattr(each, "id", "") for each in getattr(node, "targets", ())):
                 rest.append(node)
             case name, ast.Call(args=[] | [ast.Constant()] as default, keywords=[]) if name not in declared:
                 declared[name] = "=".join((name, *map(ast.unparse, default)))
             case _:
                 where = SourceLocation(file, node.lineno)
-                raise ModelError("parameter() is not supported here", where=where, instead=_FORM)
+                raise ModelError("a parameter cannot be declared or assigned here", where=where, instead=_FORM)
     head, listed = ast.Module([], []), ", ".join(("*", *declared.values())) if declared else ""
     for name, call in filter(None, (_call(each, "protocol") for each in rest)):
         function = ast.parse(f"def {name}({listed}): return {RUN}(locals())[{name!r}]")
