@@ -117,14 +117,33 @@ def test_the_audit_notices_if_they_do_not(monkeypatch):
         audited(load_spec(project("", spec=SAFETY)))
 
 
+LEARNING = {
+    "text": "str(log_size)",
+    "caught": "try: {6: True}[log_size]\nexcept Exception: pass",
+    "divided": "try: log_size / 2\nexcept Exception: pass",
+}
+END = "witnesses=[record_acknowledged],\n)"
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "code", ["str(log_size)", "try: {6: True}[log_size]\nexcept Exception: pass"], ids=["text", "caught"]
-)
-def test_a_file_cannot_learn_a_bound(code):
-    edit = "Epoch = Annotated", f"{code}\nEpoch = Annotated"
+@pytest.mark.parametrize("name", LEARNING)
+def test_a_file_cannot_learn_a_bound(name):
+    edit = "Epoch = Annotated", f"{LEARNING[name]}\nEpoch = Annotated"
     with pytest.raises(ModelError):
         symbolic_form(load_spec(project("", edit)))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "code",
+    ["RELAXED = False", "other = protocol('other', variables=State, initial=initial, actions=actions)"],
+    ids=["after", "second"],
+)
+def test_a_machine_ends_with_its_protocol(code):
+    spec = load_spec(project("", (END, f"{END}\n{code}")))
+    with pytest.raises(ModelError) as refusal:
+        symbolic_form(spec)
+    assert Path(refusal.value.where.file).read_text().splitlines()[refusal.value.where.line - 1] == code
 
 
 @pytest.mark.slow

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
+import ast
 from collections.abc import Collection
 from typing import Any
 
+from tidegauge.checker._kafka.machine.lines import FUNCTION
 from tidegauge.checker._kafka.machine.original import full_model, truncates_on_fetch
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.variant import MAIN
 from tidegauge.checker._kafka.machine.visible import VISIBLE, noting_visible
 from tidegauge.model._internal.switches import UNSTAGED, switched
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
 from tidegauge.model.language._internal.variables import variables_of
@@ -18,22 +20,35 @@ from tidegauge.model.language._symbolic import Form, bound
 from tidegauge.model.language.marks import Role
 
 
-class _Unstaged:
-    """Takes the place of `protocol`. It also notes if the file needs a bound's value, even if the file catches that."""
+def _unstaged(variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any) -> Form:
+    """Takes the place of `protocol`."""
+    return Form(variables_of(variables), start, [*actions], claims, domains or {}, rules or {})
 
-    refusal: ModelError | None = None
 
-    def __call__(self, variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any) -> Form:
-        if self.refusal:
-            raise self.refusal
-        return Form(variables_of(variables), start, [*actions], claims, domains or {}, rules or {})
+def _want_one_meaning(source: MachineSource) -> None:
+    """Refuse what could run otherwise with unknown bounds. A `try` can learn that a bound is unknown. And the actions
+    run only after the whole file, so a statement after `protocol(...)` would change them in this form alone."""
+    why = "Proofs for all sizes and the export to TLA+ run the file without values for its bounds"
+    trees = source._syntax_of_files()
+    for path, tree in trees.items():
+        for node in (each for each in ast.walk(tree) if isinstance(each, ast.Try | ast.TryStar)):
+            where = SourceLocation(str(path), node.lineno)
+            raise ModelError("the file has a try statement", where=where, why=why, instead="Test with if")
+    tree = next(iter(trees.values()))
+    functions = [each for each in tree.body if isinstance(each, ast.FunctionDef) and each.name == FUNCTION]
+    last = (tree if source.lines().original.is_typed else [tree, *functions][-1]).body[-1]
+    uses = [each for each in ast.walk(tree) if isinstance(each, ast.Name) and each.id == "protocol"]
+    if uses != [getattr(getattr(last, "value", None), "func", None)]:
+        where, instead = SourceLocation(str(source.path), last.lineno), "Move other statements before that call"
+        raise ModelError("the machine does not end with its only protocol(...)", where=where, why=why, instead=instead)
 
 
 def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[Form, dict[str, int]]:
     """The bounds that the copy adds keep their values. Raises `ModelError` if its declarations need a bound's value."""
+    _want_one_meaning(source)
     base, size = source.lines().original, Bounds(**source.size)
     unknown = unknown_bounds(full_model(base, size).variant, size, fixed)
-    with switched(UNSTAGED, _Unstaged()):
+    with switched(UNSTAGED, _unstaged):
         copy: Form = source.called({name: bound(name, least) for name, least in unknown.items()})
     on_fetch = truncates_on_fetch({each.function.__name__ for each in copy.action_functions})
     kafka = symbolic_kafka(full_model(base, size, on_fetch).variant, size, unknown, requested=MAIN)

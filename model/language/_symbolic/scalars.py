@@ -29,7 +29,7 @@ class Refused(ModelError):
         why = "Proofs for all sizes and the export to TLA+ run the model without values for its bounds"
         super().__init__(what, where=here(), why=why, instead=instead)
         self.variables = frozenset().union(*(each.free for each in needed))
-        if draft := symbolic_draft() or UNSTAGED.get():
+        if draft := symbolic_draft():
             draft.refusal = draft.refusal or self  # even if the function catches it
 
 
