@@ -122,7 +122,7 @@ LEARNING = {
     "caught": "try: {6: True}[log_size]\nexcept Exception: pass",
     "divided": "try: log_size / 2\nexcept Exception: pass",
 }
-END = "witnesses=[record_acknowledged],\n)"
+ACTIONS_END, END = "*(lose_power, register_uncleanly),\n]", "witnesses=[record_acknowledged],\n)"
 
 
 @pytest.mark.slow
@@ -135,12 +135,16 @@ def test_a_file_cannot_learn_a_bound(name):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "code",
-    ["RELAXED = False", "other = protocol('other', variables=State, initial=initial, actions=actions)"],
-    ids=["after", "second"],
+    ("line", "code"),
+    [
+        (END, "RELAXED = False"),
+        (ACTIONS_END, "other = protocol('other', variables=State, initial=initial, actions=actions)"),
+        (ACTIONS_END, "replication = False"),
+    ],
+    ids=["after", "second", "rebound"],
 )
-def test_a_machine_ends_with_its_protocol(code):
-    spec = load_spec(project("", (END, f"{END}\n{code}")))
+def test_a_machine_ends_with_its_protocol(line, code):
+    spec = load_spec(project("", (line, f"{line}\n{code}")))
     with pytest.raises(ModelError) as refusal:
         symbolic_form(spec)
     assert Path(refusal.value.where.file).read_text().splitlines()[refusal.value.where.line - 1] == code

@@ -37,10 +37,18 @@ def _want_one_meaning(source: MachineSource) -> None:
     tree = next(iter(trees.values()))
     functions = [each for each in tree.body if isinstance(each, ast.FunctionDef) and each.name == FUNCTION]
     last = (tree if source.lines().original.is_typed else [tree, *functions][-1]).body[-1]
-    uses = [each for each in ast.walk(tree) if isinstance(each, ast.Name) and each.id == "protocol"]
-    if uses != [getattr(getattr(last, "value", None), "func", None)]:
+    if getattr(call := getattr(getattr(last, "value", None), "func", None), "id", "") != "protocol":
         where, instead = SourceLocation(str(source.path), last.lineno), "Move other statements before that call"
-        raise ModelError("the machine does not end with its only protocol(...)", where=where, why=why, instead=instead)
+        raise ModelError("the machine does not end with protocol(...)", where=where, why=why, instead=instead)
+    parts = [call if each is getattr(last, "value", None) else each for each in ast.iter_child_nodes(last)]
+    own = {name: name.id for part in filter(None, parts) for name in _names(part)}
+    for name in (each for each in _names(tree) if each.id in own.values() and each not in own):
+        where, instead = SourceLocation(str(source.path), name.lineno), "Use that name in the last statement only"
+        raise ModelError(f"the machine uses {name.id} before its end", where=where, why=why, instead=instead)
+
+
+def _names(tree: ast.AST) -> list[ast.Name]:
+    return [each for each in ast.walk(tree) if isinstance(each, ast.Name)]
 
 
 def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[Form, dict[str, int]]:
