@@ -151,6 +151,13 @@ def test_a_machine_ends_with_its_protocol(line, code):
 
 
 @pytest.mark.slow
+def test_the_last_statement_may_be_annotated():
+    edits = "\nactions =", "\nactions: object =", "\nreplication =", "\nreplication: object ="
+    _, unknown = symbolic_form(load_spec(project("", edits)))
+    assert "log_size" in unknown
+
+
+@pytest.mark.slow
 @pytest.mark.thorough
 def test_a_threshold_counts_if_a_step_fails_for_all_sizes():
     hidden = "offset > 2 and len(own.log) > offset + offset + offset + 1"

@@ -40,7 +40,7 @@ def _want_one_meaning(source: MachineSource) -> None:
     if getattr(call := getattr(getattr(last, "value", None), "func", None), "id", "") != "protocol":
         where, instead = SourceLocation(str(source.path), last.lineno), "Move other statements before that call"
         raise ModelError("the machine does not end with protocol(...)", where=where, why=why, instead=instead)
-    parts = [call if each is getattr(last, "value", None) else each for each in ast.iter_child_nodes(last)]
+    parts = [call, getattr(last, "target", None), *getattr(last, "targets", ())]
     own = {name: name.id for part in filter(None, parts) for name in _names(part)}
     for name in (each for each in _names(tree) if each.id in own.values() and each not in own):
         where, instead = SourceLocation(str(source.path), name.lineno), "Use that name in the last statement only"
