@@ -35,8 +35,8 @@ def _want_one_meaning(source: MachineSource) -> None:
             where = SourceLocation(str(path), node.lineno)
             raise ModelError("the file has a try statement", where=where, why=why, instead="Test with if")
     tree = next(iter(trees.values()))
-    functions = [each for each in tree.body if isinstance(each, ast.FunctionDef) and each.name == FUNCTION]
-    last = (tree if source.lines().original.is_typed else [tree, *functions][-1]).body[-1]
+    bodies = [each.body for each in tree.body if isinstance(each, ast.FunctionDef) and each.name == FUNCTION]
+    last = (tree.body if source.lines().original.is_typed else [tree.body, *bodies][-1])[-1]
     if getattr(call := getattr(getattr(last, "value", None), "func", None), "id", "") != "protocol":
         where, instead = SourceLocation(str(source.path), last.lineno), "Move other statements before that call"
         raise ModelError("the machine does not end with protocol(...)", where=where, why=why, instead=instead)
