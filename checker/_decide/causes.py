@@ -71,7 +71,7 @@ def _first_cause(check: BoundedCheck, given: InductionCertificate) -> Dropped | 
     lines += [f"These need one too: {listed(names[_MOST_CAUSES:])}."] if names[_MOST_CAUSES:] else []
     check.note(false_lemmas=tuple(e.predicate.name for e in runs if e.predicate.place and e.predicate.place.is_ours))
     check.note(to_write=tuple(lines))
-    return next(iter(found), None)
+    return found[0] if found and first else None  # without custom code, the order of the steps says nothing
 
 
 def _described(claim: Predicate) -> str:

@@ -147,12 +147,16 @@ def test_a_right_edit_with_messages_is_proved(name):
 @pytest.mark.slow
 @pytest.mark.thorough
 @pytest.mark.parametrize(
-    ("edit", "violated"),
-    [(shrink_task("own.task.isr"), "LeaderInIsr"), (HONEST["messages-join-when-ready"], "Recoverability")],
+    ("edit", "options", "violated"),
+    [
+        (shrink_task("own.task.isr"), (), "Durability"),
+        (shrink_task("own.task.isr"), ("--invariant=LeaderInIsr",), "LeaderInIsr"),
+        (HONEST["messages-join-when-ready"], (), "Recoverability"),
+    ],
 )
-def test_a_faulty_design_with_messages_is_not(edit, violated):
+def test_a_faulty_design_with_messages_is_not(edit, options, violated):
     project("messages", edit)
-    code, text = check()
+    code, text = check(*options)
     assert (code, violated in text.partition("violated")[0]) == (1, True)
 
 
