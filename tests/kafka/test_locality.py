@@ -62,7 +62,7 @@ def test_the_strict_gate_fails_until_it_is_declared():
         )
         return tidegauge("gate", "mine", "--strict", "--workers=1").code
 
-    project("", CHEATS["leader-reads-follower-log"][1])
+    project("", after(JOINS, "require(len(state.replicas[follower].log) >= len(own.log))"))  # safe, but remote
     assert gate(["propose_expansion"]) == 1
     assert gate(["propose_expansion", "propose_expansion:replicas.log"]) == 0
 
