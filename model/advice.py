@@ -92,7 +92,7 @@ def _advice(error: BaseException) -> str:
             return "Only variables, record fields and map entries can be assigned"
         case TypeError():
             known = (advice for pattern, advice in _TYPE_ERRORS.items() if re.search(pattern, reason_of(error)))
-            return next(known, "See docs/language.md for the operations and their arguments")
+            return next(known, "The manual's page on the language has the operations and their arguments")
         case _:
             return ""
 

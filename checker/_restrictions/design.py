@@ -91,7 +91,7 @@ class Findings:
         """For the headline of a good verdict."""
         restricts = f"As declared, custom code restricts {listed(self.restricted)}." if self.restricted else ""
         if self.undeclared:
-            restricts = f"But custom code restricts {listed(self.undeclared)}, which can hide a loss."
+            restricts = f"But custom code restricts {listed(self.undeclared)}."
         return f"{restricts} {self.text('assuming', 'weakened')}".strip()
 
     def document(self) -> dict[str, Any]:

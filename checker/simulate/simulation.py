@@ -3,7 +3,7 @@ shortened."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker.observer import SILENT, Clock, Observer
@@ -116,6 +116,7 @@ class _Reading:
         liveness = next((each for each in self.whole.progress if each.name == predicate.name), None)
         if trace and liveness:
             trace = as_run(trace, self.whole, liveness)
+        trace = trace and replace(trace, _may_be_long=True)
         verdict = Verdict.VIOLATED if trace else Verdict.INCONCLUSIVE
         return InvariantOutcome(predicate.name, verdict, trace, is_about_runs=liveness is not None)
 

@@ -131,8 +131,8 @@ class Protocol:
     _records: Callable[[], Mapping[str, Whereabouts]] | None = field(default=None, compare=False, repr=False)
     #: For pictures: lists the messages that are in flight in a state.
     _in_flight: Network | None = field(default=None, compare=False, repr=False, kw_only=True)
-    #: Of an edited copy: the text that replaces a step's sentence and arrows, or else one to append to the sentence.
-    _edited_step: Callable[[Step, State, State], tuple[str, str]] | None = field(
+    #: For an edited step of a copy: its actor, where the original's would lead, and sentences on the difference.
+    _edited_step: Callable[[Step, State, State], tuple[str, State, str] | None] | None = field(
         default=None, compare=False, repr=False, kw_only=True
     )
     #: Words to print for values whose stored names would mislead, by domain and name.

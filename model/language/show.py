@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from types import SimpleNamespace
@@ -208,15 +209,29 @@ def _letters(letters: list[Letter]) -> str:
 
 
 def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -> str:
-    action = protocol.action_named[step.action]
-    if action.describe is None:
+    action, (actor, further) = protocol.action_named[step.action], _edit(protocol, step, before, after)
+    if action.describe is None or actor is not None:
         shown = without_keys(action, protocol.arguments(step))
-        return f"{step.action}({', '.join(f'{name}={each}' for name, each in shown.items())})"
-    instead, further = protocol._edited_step(step, before, after) if protocol._edited_step else ("", "")
+        call = f"{step.action}({', '.join(f'{name}={each}' for name, each in shown.items())})"
+        who = "The controller" if actor == "Controller" else actor
+        return call if who is None else (f"{who} runs {call}." if who else f"{call} happens.") + further
     try:
-        return instead or _said(protocol, step, before, after, "describe", telling.text) + further
+        return _said(protocol, step, before, after, "describe", telling.text) + further
     except ModelError as slip:
         return f"{step_text(protocol, step)} ({telling.remark(slip)})"
+
+
+def _edit(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str | None, str]:
+    """The actor of an edited step, and what to add to its sentence. The actor is None where the original's sentence
+    still fits, because it is the same for both effects."""
+    if not (found := protocol._edited_step and protocol._edited_step(step, before, after)):
+        return None, ""
+    actor, usual, further = found
+    with suppress(ModelError):
+        said = (_said(protocol, step, before, each, "describe", telling.text) for each in (usual, after))
+        if protocol.action_named[step.action].describe and len(set(said)) == 1:
+            return None, further
+    return actor, further
 
 
 def _given(protocol: Protocol, step: Step, before: State) -> dict[str, Any]:
@@ -239,16 +254,16 @@ def _said(
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
     """What a step is in a sequence diagram; by default a note with its sentence, over the individuals it names."""
-    remark, is_edited = "", protocol._edited_step and protocol._edited_step(step, before, after)[0]
-    named = actors(protocol, step, before, after)
-    if protocol.action_named[step.action].draws is not None:
+    action, (actor, _) = protocol.action_named[step.action], _edit(protocol, step, before, after)
+    remark, named = "", (actor,) if actor else actors(protocol, step, before, after)
+    if action.draws is not None:
         try:
             usual = _said(protocol, step, before, after, "draws", telling.steps_drawn)
-            if not is_edited:
+            if actor is None or action.describe is None:
                 return usual
-            named = next((each.over for each in usual if isinstance(each, Note)), named)  # the controller, for one
+            named = next((each.over for each in usual if isinstance(each, Note) and not actor), named)
         except ModelError as slip:
-            remark = "" if is_edited else f" ({telling.remark(slip)})"
+            remark = "" if actor is not None else f" ({telling.remark(slip)})"
     return (Note(named, f"{_own_sentence(protocol, step, before, after)}{remark}"),)
 
 

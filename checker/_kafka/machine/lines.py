@@ -64,11 +64,17 @@ class Lines:
         usual = list(_statements(ast.parse(self.original.path.read_bytes()).body))
         #: For each changed line of either file, the copy's statement. For a deleted one, that is the one before it.
         self._edits: dict[SourceLocation | None, _Statement] = {}
-        self._grown: list[range] = []  # lines that replace fewer statements, so that to quote one would mislead
+        self._hunks: dict[_Statement, tuple[list[_Statement], list[_Statement]]] = {}  # the old and the new ones
         matcher = SequenceMatcher(None, [each.text for each in usual], [e.text for e in self._own], autojunk=False)
-        for _, start, end, first, last in (each for each in matcher.get_opcodes() if each[0] != "equal"):
-            if 0 < end - start < last - first:
-                self._grown.append(range(self._own[first].lines.start, self._own[last - 1].lines.stop))
+        #: For each unchanged line of the original, the copy's statement.
+        self._same: dict[SourceLocation | None, _Statement] = {}
+        for tag, start, end, first, last in matcher.get_opcodes():
+            if tag == "equal":
+                pairs = zip(usual[start:end], self._own[first:last], strict=True)
+                self._same |= {SourceLocation(self._usual, line): own for old, own in pairs for line in old.lines}
+                continue
+            hunk = usual[start:end], self._own[first:last]
+            self._hunks |= dict.fromkeys(hunk[1] or [self._own[last - 1]], hunk)
             for each in self._own[first:last]:
                 self._edits |= {SourceLocation(self._file, line): each for line in each.lines}
             for at, each in enumerate(usual[start:end], start=first):
@@ -80,6 +86,7 @@ class Lines:
         own = [each for each in places if each and each.file != self._usual]
         lines = {each.line for each in own if each.file == self._file}
         near = [each for each in self._own if lines.intersection(each.lines)]
+        near += [self._same[each] for each in places if each in self._same]
         edits = [self._edits[each] for each in places if each in self._edits]
         for names in ({n for e in near for n in e.names}, {e.owner for e in near}, {action}):
             edits = edits or self._used_by(names)
@@ -88,8 +95,8 @@ class Lines:
             return SourceLocation(self._file, edits[0].lines[0] if edits else 0)
         return own[0]
 
-    def of_effect(self, step: Step, twin: Step | None, cells: Collection[int]) -> SourceLocation:
-        updates = (*step.updates, *(twin.updates if twin else ()))
+    def of_effect(self, step: Step, twin: Step, cells: Collection[int]) -> SourceLocation:
+        updates = (*step.updates, *twin.updates)
         return self.behind(step.action, [each.place for each in updates if each.cell in cells])
 
     def reaches_edit(self, function: str) -> bool:
@@ -101,16 +108,21 @@ class Lines:
     def is_edited(self, place: SourceLocation) -> bool:
         return place in self._edits if place.file == self._file else not place.is_ours
 
-    def change(self, place: SourceLocation) -> str:
-        edit = [at for at, each in self._edits.items() if at and place.file == self._file and place.line in each.lines]
-        code = [(at.file, at.source().partition("  #")[0]) for at in edit]
-        old, new = (" ".join(text for file, text in code if file == one) for one in (self._usual, self._file))
-        span = next((each for each in self._grown if place.line in each), range(0))
-        if old and len(span) > 1:
-            return f"replaces `{old}` with lines {span[0]} to {span[-1]}"
-        if old:
-            return f"replaces `{old}` with `{new}`" if new else f"deletes `{old}`"
-        return f"adds `{new}`" if new else f"affects `{place.source()}`"
+    def is_replaced(self, place: SourceLocation) -> bool:
+        """Of a line of the original."""
+        return place in self._edits
+
+    def diff(self, place: SourceLocation) -> list[str]:
+        """The edit at this line, as lines that begin with `-` or `+`, and only as far as it is in one function."""
+        near = [each for each in self._hunks if place.file == self._file and place.line in each.lines]
+        found = []
+        for sign, file, some in zip(
+            "-+", (self._usual, self._file), self._hunks[near[0]] if near else (), strict=False
+        ):
+            for each in (each for each in some if each.owner == near[0].owner):
+                code = (SourceLocation(file, line).source().partition("  #")[0] for line in each.lines)
+                found.append(f"{sign} {' '.join(code)}")
+        return found
 
     def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
         """Whether a line of these nested calls is edited, or reads what an edit defines, through any other names."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Container
 from dataclasses import replace
 from functools import lru_cache
-from typing import Any, Final, NamedTuple, cast
+from typing import Any, Final, cast
 
 from tidegauge.checker._kafka.machine.actors import parties, want_actors
 from tidegauge.checker._kafka.machine.lines import FUNCTION
@@ -22,7 +22,7 @@ from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.language._internal.twins import Twins
 from tidegauge.model.language.evaluate import evaluate
-from tidegauge.model.language.protocol import Cell, Condition, Protocol, State, Step
+from tidegauge.model.language.protocol import Cell, Protocol, State, Step
 
 POLICY: Final = "kip-279"
 WITH_MESSAGES: Final = "strong/fixed-release"
@@ -61,14 +61,6 @@ def declared_as(cell: Cell) -> str:
     return ".".join(cell.path._variable.split(".")[:2])
 
 
-class Departure(NamedTuple):
-    """The original lacks a step, has a guard that is `unmet`, or gives some cells other `values`."""
-
-    twin: Step | None
-    unmet: Condition | None = None
-    values: tuple[tuple[int, int], ...] = ()
-
-
 class Pair(Twins):
     """Raises `ModelError` unless the copy has every variable of the original, with its domain."""
 
@@ -90,15 +82,15 @@ class Pair(Twins):
         machine = self.copy if step.action in self.copy.action_named else self.original
         return parties(machine, self.original, step) if self.base.is_typed else {}
 
-    def departure(self, step: Step, before: State, after: State) -> Departure | None:
-        """None if the original does the same to its variables. A new step that leaves them alone is no departure."""
-        twin = self.twin(step)
-        if twin and (unmet := next((each for each in twin.guard if not evaluate(each.expr, before)), None)):
-            return Departure(twin, unmet)
+    def effect(self, step: Step, before: State, after: State) -> State | None:
+        """Where the original's step would lead if it were enabled, with the copy's new variables from `after`. None
+        if it has no such step, or would leave a domain."""
+        if (twin := self.twin(step)) is None:
+            return None
         values = {cell: before[cell] for cell in self.shared}
-        values |= {each.cell: int(evaluate(each.value, before)) for each in (twin.updates if twin else ())}
-        other = tuple((cell, value) for cell, value in values.items() if value != after[cell])
-        return Departure(twin, values=other) if other else None
+        values |= {each.cell: int(evaluate(each.value, before)) for each in twin.updates}
+        is_valid = all(value in self.copy.cells[cell].domain.codes() for cell, value in values.items())
+        return tuple(values.get(cell, value) for cell, value in enumerate(after)) if is_valid else None
 
 
 def _shared(original: Protocol, copy: Protocol, place: SourceLocation | None) -> list[int]:

@@ -6,25 +6,25 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
-from tidegauge.checker._kafka.machine.original import Departure, declared_as, full_model, spec_of
+from tidegauge.checker._kafka.machine.original import declared_as, full_model, spec_of
 from tidegauge.checker._kafka.machine.question import weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.variant import MAIN
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.spec._internal.edits import Weakening
+from tidegauge.checker.spec._internal.edits import Deviation, Weakening
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec._internal.traits import Place, Traits
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.spec.sweep import SWEEP
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, INVARIANTS, PROGRESS, Document
-from tidegauge.checker.text import listed
+from tidegauge.checker.trace._internal.reason import quoted
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
+from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import State, Step
-from tidegauge.model.language.show import differences
 
 _WITH_MESSAGES = (
     "a fetch and its response, which is lost or comes at once",
@@ -105,7 +105,7 @@ class MachineEdits:
 
     def __init__(self, source: MachineSource) -> None:
         self._source, self._lines = source, source.lines()
-        self.as_written, self.is_edited, self.change = source.as_written, self._lines.is_edited, self._lines.change
+        self.as_written, self.is_edited, self.diff = source.as_written, self._lines.is_edited, self._lines.diff
 
     def variables(self) -> Collection[str]:
         return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))
@@ -140,23 +140,25 @@ class MachineEdits:
     def line(self, action: str, place: SourceLocation | None) -> SourceLocation:
         return self._lines.behind(action, [place])
 
-    def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[tuple[int, SourceLocation, str]]:
+    def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
         pair = self._source.pair()
         if steps and tuple(states[0][at] for at in pair.shared) not in pair.original.initial:
-            yield 1, self.line("initial", None), "The original does not start in the state before it."
-        for number, step in enumerate(steps, start=1):
-            if found := pair.departure(step, states[number - 1], states[number]):
-                yield number, *self._explained(step, found, states[number])
+            yield Deviation(1, self.line("initial", None), None, "The original does not start in the state before it.")
+        for number, (step, before, after) in enumerate(zip(steps, states, states[1:], strict=False), start=1):
+            twin, usual = pair.twin(step), pair.effect(step, before, after)
+            theirs = twin.guard if twin else ()
+            own = [each.expr for each in step.guard if all(each.expr is not other.expr for other in theirs)]
+            unmet = [each for each in theirs if not evaluate(each.expr, before)]
+            for each in unmet:
+                place, code = self.line(step.action, each.place), quoted(each.place) if each.place else ""
+                is_shown = not each.place or self._lines.is_replaced(each.place)
+                text = f"The original refuses this step{'' if is_shown else f' by `{code}`'}."
+                yield Deviation(number, place, before, text, (each.expr, *own))
+            if not unmet and (cells := [at for at in pair.shared if (usual or before)[at] != after[at]]):
+                place = self._lines.of_effect(step, twin, cells) if twin else self.line(step.action, None)
+                yield Deviation(number, place, usual or before, "", () if twin else (*own,))
 
-    def _explained(self, step: Step, found: Departure, after: State) -> tuple[SourceLocation, str]:
-        if found.unmet:
-            code = found.unmet.place.source().partition("  #")[0] if found.unmet.place else ""
-            place = self.line(step.action, found.unmet.place)
-            return place, f"The original refuses the step{'' if code in self.change(place) else f': {code}'}."
-        values = dict(found.values)
-        place = self._lines.of_effect(step, found.twin, values)
-        if found.twin is None:
-            return place, "The original has no such step."
-        usual = tuple(values.get(at, value) for at, value in enumerate(after))
-        changes = differences(self._source.pair().copy, usual, after)
-        return place, f"The original leaves {listed([f'{e.path}={e.before} (here {e.after})' for e in changes])}."
+    def lacking(self, state: State) -> list[str]:
+        pair = self._source.pair()
+        removed = (each for each in pair.twins() if each.action not in pair.copy.action_named)
+        return [*dict.fromkeys(each.action for each in removed if evaluate(each.enabled, state))]

@@ -8,6 +8,7 @@ from functools import cache, partial
 from typing import Final, TypeVar, cast
 
 from tidegauge.checker._kafka.machine.original import Pair, full_model, truncates_on_fetch
+from tidegauge.checker._kafka.machine.sentences import edited_step
 from tidegauge.checker._kafka.machine.stamps import Original
 from tidegauge.checker._kafka.machine.visible import VISIBLE, with_visible
 from tidegauge.checker.text import listed
@@ -29,8 +30,7 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language._internal.twins import moved
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.marks import ActionFunction, Role
-from tidegauge.model.language.protocol import Action, Cell, Predicate, Protocol, State, Step
-from tidegauge.model.language.show import differences
+from tidegauge.model.language.protocol import Action, Cell, Predicate, Protocol, Step
 from tidegauge.model.language.staging import adding
 
 MAIN: Final = ("Durability", "Agreement")
@@ -72,7 +72,7 @@ def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
         _cautions=(*copy._cautions, *_overruled(pair, ours)),
         _records=cache(partial(whereabouts, copy, model.record, model.rules)),
         _in_flight=partial(in_flight, custom=custom),
-        _edited_step=partial(_edited_step, pair),
+        _edited_step=partial(edited_step, pair),
         _on_request={**kafka._on_request, RECOVERABILITY: recoverable},
         _context=kafka._context,
         _assumes=_assumptions(pair, kafka._assumes),
@@ -178,16 +178,3 @@ def _overruled(pair: Pair, ours: set[str]) -> Iterator[Caution]:
     for action in copy.actions:
         if action.fairness and action.place and action.name in original.action_named:
             yield Caution(action.place, f"{action.name} keeps the fairness that it has in Kafka's model.")
-
-
-def _edited_step(pair: Pair, step: Step, before: State, after: State) -> tuple[str, str]:
-    """As `Protocol._edited_step`."""
-    copy, own = pair.copy, pair.copy.action_named.get(step.action)
-    if not own or own.describe or own.draws or own.name not in pair.edited:
-        return "", ""
-    differs = pair.departure(step, before, after)
-    new = tuple(before[at] if at in pair.shared and not differs else value for at, value in enumerate(after))
-    changes = ", ".join(f"{each.path}={each.after}" for each in differences(copy, before, new))
-    if differs:
-        return " → ".join(filter(None, (step_text(copy, step), changes))), ""
-    return "", changes and f" It sets {changes}."

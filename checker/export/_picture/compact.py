@@ -6,7 +6,19 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker.export._internal.ink import BAD, FAINT, INK, NEW, PAPER, RULE, WARNING, document, fitted, label
+from tidegauge.checker.export._internal.ink import (
+    BAD,
+    FAINT,
+    GOOD,
+    INK,
+    NEW,
+    PAPER,
+    RULE,
+    WARNING,
+    document,
+    fitted,
+    label,
+)
 from tidegauge.checker.export._internal.space_time import SpaceTime, Spacing
 from tidegauge.checker.export._picture import blocks
 from tidegauge.checker.export._picture.summary import outcome
@@ -57,6 +69,8 @@ class _Picture:
     def page(self) -> _Column:
         timeline, page = self._timeline, _Column(self._width, 10)
         page.write(timeline.heading, self._size + 5, bold=True)
+        if timeline.cause and timeline.cause.steps and timeline.ending:
+            page.write(f"{timeline.cause.heading}.", self._size + 2, WARNING, bold=True)
         about = (timeline.title, timeline.source and f"Source: {timeline.source}")
         page.write(" ".join(f"{each}." for each in about if each), self._size, FAINT)
         steps = sorted({timeline.turning_step or len(timeline.frames) - 1, len(timeline.frames) - 1})
@@ -69,7 +83,7 @@ class _Picture:
         page.elements += [*(each.at(0, drawing.tops[n + 1] - each.height) for n, each in states.items()), "</g>"]
         page.height += drawing.tops[-1] + 4
         page.write(outcome(timeline), self._size + 2, BAD, bold=True)
-        for text in timeline.reason.missing if timeline.reason and timeline.ending else ():
+        for text in timeline.reason.missing if timeline.reason and timeline.ending and not timeline.cause else ():
             page.write(f"Stuck at {text}", self._size)
         page.write(timeline.summary and f"{timeline.predicate}: {timeline.summary}", self._small)
         page.write(f"Time runs down; {'; '.join(self._legend(steps))}", 11, FAINT)
@@ -106,7 +120,8 @@ class _Picture:
             cause = timeline.cause
             rest.write(f"◆ {cause.heading if cause else timeline.turning}", self._size + 1, WARNING, bold=bool(cause))
             prose = [each for each in cause.sentences if "require(" not in each or cause.is_in_words] if cause else []
-            rest.write(" ".join(prose), self._size)
+            for text in prose if cause and cause.steps else [" ".join(prose)]:
+                rest.write(text, self._size, {"- ": BAD, "+ ": GOOD}.get(text[:2], INK))
         if rest.elements:
             state.elements.append(rest.at(6, state.height, RULE))
             state.height += rest.height + 7

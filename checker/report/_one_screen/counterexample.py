@@ -2,45 +2,79 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from itertools import groupby, zip_longest
 from pathlib import Path
+from typing import Final
 
 from tidegauge.checker.report._one_screen.steps import step_table
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import gloss
 from tidegauge.checker.spec.wording import explaining, exporting
-from tidegauge.checker.text import BLANK, Line, Style, line, listed, wrapped
+from tidegauge.checker.text import BLANK, Line, Style, cut, line, listed, wrapped
 from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace._internal.cause import cause_of
-from tidegauge.checker.trace._internal.frames import Timeline, losses, without_diagram
+from tidegauge.checker.trace._internal.cause import Cause, cause_of
+from tidegauge.checker.trace._internal.cause_text import is_of_diff, paragraph
+from tidegauge.checker.trace._internal.frames import Timeline, losses, with_attempt, without_diagram
 from tidegauge.checker.trace.story import NARROWEST, same_story
 from tidegauge.model.language._internal.messages import networks
 
+#: What a terminal of 24 lines has for the cause, beside the failure and the next command.
+_ROOM: Final = 17
 
-def counterexample_lines(spec: Spec, traces: Sequence[Trace], width: int) -> Iterator[Line]:
-    """The first trace, and why each property that it is the counterexample of fails."""
-    together = [replace(each, _spec=spec) for each in traces if same_story(each, traces[0])]
+
+def counterexample_lines(
+    spec: Spec, traces: Sequence[Trace], width: int, between: Iterable[Line] = ()
+) -> Iterator[Line]:
+    """The first trace, the lines `between`, why each property that it is the counterexample of fails, and the cause."""
+    together, cause = _together(spec, traces), first_cause(spec, traces)
     trace, width = together[0], max(width, NARROWEST)
-    timeline = replace(without_diagram(trace, spec.name), cause=next(filter(None, map(cause_of, together)), None))
+    timeline = replace(with_attempt(without_diagram(trace, spec.name), trace), cause=cause)
     yield from step_table(timeline, list(_sentences(spec, trace, timeline)), width)
-    yield from wrapped(trace.ending, width, Style.HEADING)
-    for text in trace.reason().missing if trace.is_about_runs else ():
-        yield from wrapped(f"Stuck at {text}", width, Style.WARNING)
-    yield from [BLANK] if trace.steps else []
+    yield from (*between, BLANK)
     for each in together:
         yield from _failure(spec, each, timeline, width)
+    for text in trace.reason().missing if trace.is_about_runs and not cause else ():
+        yield from wrapped(f"Stuck at {text}", width, Style.WARNING)
+    yield from _cause(cause, width) if cause else ()
+
+
+def first_cause(spec: Spec, traces: Sequence[Trace]) -> Cause | None:
+    return next(filter(None, map(cause_of, _together(spec, traces))), None)
+
+
+def _together(spec: Spec, traces: Sequence[Trace]) -> list[Trace]:
+    return [replace(each, _spec=spec) for each in traces if same_story(each, traces[0])]
+
+
+def _cause(cause: Cause, width: int) -> list[Line]:
+    """With many edits, each gets less room: first its diff is cut, and then its sentences."""
+    texts = cause.paragraphs if cause.steps else (" ".join(cause.sentences if cause.is_in_words else cause.texts),)
+    for most_diff, most_text in ((_ROOM, _ROOM), (4, 4), (2, 3), (2, 2), (0, 2), (0, 1)):
+        lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
+        for is_diff, group in groupby(texts, is_of_diff):
+            some, most = [*group], most_diff if is_diff else most_text
+            if is_diff and most < _ROOM:  # new guards say most
+                some = [e for e in some if e.startswith("+ require(")] or [e for e in some if e[0] == "+"] or some
+            whole = [one for each in some for one in paragraph(each, width)]
+            if len(whole) > most > 0:
+                whole[most - 1] = line(cut(f"{whole[most - 1].text} …", width), whole[most - 1].pieces[-1][1])
+            lines += whole[:most]
+        if len(lines) <= _ROOM or not cause.steps:
+            break
+    return lines
 
 
 def _sentences(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
     """A step without a sentence of its own lists what it changes, except for messages, which it names anyway."""
     traits, messages = traits_of(spec.protocol_source), networks(trace.protocol.variables)
-    for frame, step in zip(timeline.frames[1:], trace.steps, strict=True):
-        if trace.protocol.action_named[step.action].describe is None:
+    for frame, step in zip_longest(timeline.frames[1:], trace._attempted.steps):
+        if step and trace.protocol.action_named[step.action].describe is None and not trace.protocol._edited_step:
             changes = [f"{each.path}={each.after}" for each in frame.changes if each.path.split(".")[0] not in messages]
             yield " → ".join(filter(None, (frame.sentence, ", ".join(changes))))
-        elif timeline.cause and timeline.cause.step == frame.number:
+        elif timeline.cause and timeline.cause.step == frame.number and not timeline.cause.steps:
             yield frame.sentence
         else:
             yield traits.abridged(frame.sentence)
@@ -56,7 +90,9 @@ def _failure(spec: Spec, trace: Trace, timeline: Timeline, width: int) -> Iterat
         yield from wrapped(f"{name} fails: {lost}.", width)
         return
     case = reason.bindings_text and f" for {reason.bindings_text}"
-    yield from wrapped(f"{name} fails{case}{lost and f': {lost}'}.", width)
+    yield from wrapped(f"{name} fails{case}{lost and f': {lost}'}. {trace.ending}", width)
+    if trace._stall:
+        return
     values = ", ".join(f"{each.path}={each.value}" for each in reason.readings)
     is_ours = trace.predicate.place and trace.predicate.place.is_ours
     parts = [("Required", trace.predicate.summary)]

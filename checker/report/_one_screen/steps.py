@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from tidegauge.checker.text import Line, Piece, Style, faint, line, one_line, plain, wrap, wrapped
-from tidegauge.checker.trace._internal.cause import Cause
+from tidegauge.checker.trace._internal.cause_text import ATTEMPT
 from tidegauge.checker.trace._internal.frames import Timeline
 from tidegauge.checker.trace.lanes import MARKS
 from tidegauge.model.language.drawing import Lane
@@ -31,11 +31,11 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
         yield _beside([faint(legend)], room, [(name.ljust(size), Style.HEADING) for name, size in columns.items()])
     starts_empty = not any(each.lane.cells for each in timeline.frames[0].lanes)
     for number, text in list(enumerate(("Initially.", *sentences)))[starts_empty:]:
-        cause = timeline.cause if timeline.cause and timeline.cause.step == number else None
+        cause = timeline.cause and number in (timeline.cause.step, *timeline.cause.steps)
         now = {name: logs[number].get(name, "") for name in sizes}
         changed = [name for name in sizes if not number or now[name] != logs[number - 1].get(name, "")]
-        if timeline.loop == number - 1:
-            yield line("Cycle:", Style.HEADING)
+        if timeline.loop == number - 1 or timeline.attempt == number:
+            yield line(ATTEMPT if timeline.attempt else "Cycle:", Style.HEADING)
         head, *rest = wrap(text, room, margin) or [""]
         label = f"{'◆' if cause else ' '}{number:{len(margin) - 3}}  ", Style.WARNING if cause else Style.FAINT
         cells = [
@@ -45,8 +45,6 @@ def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iter
         yield from map(line, rest)
         for name in () if columns else sizes if number == len(sentences) else changed:
             yield from wrapped(f"{name}  {now[name] or 'empty'}", width, Style.CHANGED, f"{margin}  ")
-        if cause:
-            yield from wrapped(_cause_text(cause), width, Style.WARNING, margin)
 
 
 def _beside(left: list[Piece], room: int, cells: list[Piece]) -> Line:
@@ -70,8 +68,3 @@ def _legend(timeline: Timeline) -> str:
     signs = [f"{sign} {name}" for sign, (_, name) in zip(MARKS, timeline.marks, strict=False)]
     signs += [f"{sign} {meaning}" for sign, meaning in timeline.signs]
     return f"In the logs: {', '.join(signs)}." if signs else ""
-
-
-def _cause_text(cause: Cause) -> str:
-    fault = "breaks the safety argument" if cause.lemmas else cause.fault  # the sentences name the lemmas
-    return " ".join((f"Cause: this step {fault}.", *(cause.sentences if cause.is_in_words else cause.texts)))

@@ -22,7 +22,7 @@ def holds_text(spec: Spec, found: InvariantOutcome) -> str:
     return f"{verdict} {scope}{found.remark and f'; {found.remark}'}"
 
 
-def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
+def verdict_lines(spec: Spec, outcome: Outcome, width: int, with_provisos: bool = True) -> Iterator[Line]:
     names, previous = [each.name for each in outcome.invariants], ""
     for found in outcome.invariants:
         text, style = holds_text(spec, found), Style.WARNING if found.unexercised else Style.GOOD
@@ -31,7 +31,7 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
         first, *rest = wrap(f"{one_line(found.name):{min(32, max(map(len, names)))}}  {text}", width - 2)
         yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
         for note in (
-            outcome._findings(spec).text("skips", name=found.name) or " ".join(found._provisos),
+            outcome._findings(spec).text("skips", name=found.name) or " ".join(found._provisos) * with_provisos,
             surprise(spec, found) and f"the spec expects: {surprise(spec, found)}",
         ):
             yield from wrapped(note, width, Style.WARNING, "    ")

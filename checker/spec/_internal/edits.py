@@ -21,6 +21,17 @@ class Weakening(NamedTuple):
     states: Expr
 
 
+class Deviation(NamedTuple):
+    """Under the original, step `number` would lead to `usual`: the state before it, if it cannot be taken. `guards` are
+    the conditions in which the two differ."""
+
+    number: int
+    place: SourceLocation
+    usual: State | None  # None if the initial state differs
+    text: str = ""
+    guards: tuple[Expr, ...] = ()
+
+
 class Edits(Interface):
     def as_written(self) -> Protocol:
         """The copy without Kafka's properties and lemmas, which is quicker to stage."""
@@ -42,8 +53,11 @@ class Edits(Interface):
 
     def is_edited(self, place: SourceLocation) -> bool: ...
 
-    def change(self, place: SourceLocation) -> str:
-        """Completes "the edit …"."""
+    def diff(self, place: SourceLocation) -> list[str]:
+        """The edit at a line of the copy, as lines that begin with `-` or `+`."""
 
-    def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[tuple[int, SourceLocation, str]]:
-        """Each step of a trace that departs from the original: its number, the edit, and what the original does."""
+    def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
+        """Each edit by which a step of a trace departs from the original."""
+
+    def lacking(self, state: State) -> list[str]:
+        """The actions that the copy has removed, of those that the original can take in a state."""

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from tidegauge.checker.text import listed
 from tidegauge.checker.trace._internal.own_lines import Usual
 from tidegauge.checker.trace._internal.reason import deciding, quoted, unit_of
-from tidegauge.checker.trace._internal.stuck import Runs, Stall, conjuncts
+from tidegauge.checker.trace._internal.stuck import MOST_STATES, Runs, Stall, conjuncts
 from tidegauge.model.errors import ModelFault, SourceLocation, UndecidedTraceError
 from tidegauge.model.language._internal.recovery import Clause
 from tidegauge.model.language.evaluate import evaluate, step_text
@@ -30,6 +30,16 @@ class _Suspect(NamedTuple):
     step: Step
     state: State
     unmet: tuple[Expr, ...] = ()
+    place: SourceLocation | None = None
+
+
+class Obstacle(NamedTuple):
+    """`attempt` leads from the end of a trace as far as recovery gets. `place` is a line of the user's that keeps the
+    `disabled` step from following."""
+
+    text: str
+    attempt: tuple[Step, ...] = ()
+    disabled: Step | None = None
     place: SourceLocation | None = None
 
 
@@ -78,10 +88,34 @@ def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool
     return 0, True
 
 
-def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usual: Usual) -> tuple[str, ...]:
+def obstacle(stall: Stall, steps: Sequence[Step], history: Sequence[State], usual: Usual, is_stuck: bool) -> Obstacle:
     """The likeliest, if there is one."""
-    found = _blamed(stall, [*map(_Suspect, steps, history)], usual)
-    return tuple(_text(stall.runs, each, history, usual) for each in islice(found, 1))
+    found = next(_blamed(stall, [*map(_Suspect, steps, history)], usual), None)
+    is_ahead = found and found.state in stall.states
+    goal = found.state if found and is_ahead else _furthest(stall)[0]
+    attempt = _way(stall.runs, history[-1], goal) if is_stuck else ()
+    if found is None:
+        return Obstacle("", attempt)
+    text = _text(stall.runs, found, history, usual)
+    if not found.unmet:
+        return Obstacle(text, (*attempt, found.step) if is_ahead and is_stuck else attempt)
+    place = found.place if usual.is_users(found.place) else None
+    if usual.edits and usual.after(found.step, found.state, found.state):
+        place = usual.edits.line(found.step.action, found.place)
+    return Obstacle(text, attempt, found.step, place)
+
+
+def _way(runs: Runs, start: State, goal: State) -> tuple[Step, ...]:
+    """A shortest benign run."""
+    ways: dict[State, tuple[Step, ...]] = {start: ()}
+    for state in (queue := [start]):
+        if goal in ways or len(ways) > MOST_STATES:
+            break
+        for step in runs.enabled(state):
+            if (new := runs.after(step, state)) not in ways:
+                ways[new] = (*ways[state], step)
+                queue.append(new)
+    return ways.get(goal, ())
 
 
 def _blamed(stall: Stall, taken: Sequence[_Suspect], usual: Usual) -> Iterator[_Suspect]:

@@ -8,18 +8,19 @@ is trusted here, and none changes a verdict.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, replace
 from itertools import dropwhile
 from typing import Final
 
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.text import listed
 from tidegauge.checker.trace._internal.blockage import point_of_no_return
 from tidegauge.checker.trace._internal.departure import Departure, departures_of
+from tidegauge.checker.trace._internal.edit_parts import parts_of
 from tidegauge.checker.trace._internal.own_lines import Calls
 from tidegauge.checker.trace._internal.reason import deciding, descend, unit_of, unmet_requirement
 from tidegauge.checker.trace.trace import Trace
-from tidegauge.model.errors import ModelError, TidegaugeError
+from tidegauge.model.errors import ModelError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.expr import Op, cells_read, walk
@@ -75,10 +76,13 @@ class Cause:
     lemmas: tuple[BrokenLemma, ...] = ()
     is_in_words: bool = False  # the fault is clear without the values
     line: str = ""  # the user's, as `policy.py:7`
+    title: str = ""  # in place of the step and its fault
+    steps: tuple[int, ...] = ()  # those in which an edit shows
 
     @property
     def heading(self) -> str:
-        return f"Cause: step {self.step} {'breaks the safety argument' if self.lemmas else self.fault}"
+        fault = "breaks the safety argument" if self.lemmas else self.fault
+        return f"Cause: {self.title or f'step {self.step} {fault}'}"
 
     @property
     def summary(self) -> str:
@@ -88,6 +92,11 @@ class Cause:
     def mark(self) -> str:
         """What to write beside the step."""
         return f"Cause: {self.fault}"
+
+    @property
+    def paragraphs(self) -> tuple[str, ...]:
+        """Those that begin with `- ` or `+ ` are lines of a diff."""
+        return self.sentences if self.steps else (" ".join(self.sentences),)
 
     @property
     def texts(self) -> tuple[str, ...]:
@@ -101,8 +110,10 @@ def cause_of(trace: Trace) -> Cause | None:
     if stall := trace._stall:
         step, is_exact = point_of_no_return(stall, trace.states)
         fault = "is the point of no return" if is_exact else "is at or past the point of no return"
-        edits = tuple(f"Step {at} follows the edit at {line}." for line, (at, _) in _edits(trace).items())
-        return Cause(step, fault, edits, (), is_in_words=True) if step else None
+        stuck = tuple(f"Stuck at {each}" for each in trace.reason().missing)
+        if edit := _by_edits(trace):  # it may have led to a guard of Kafka's
+            return edit if trace._obstacle.place else replace(edit, sentences=(*edit.sentences, *stuck))
+        return Cause(step, fault, stuck, (), is_in_words=True) if step else None
     if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
         return None
     if edit := _by_edits(trace):
@@ -132,23 +143,20 @@ def _with_line(cause: Cause, trace: Trace, found: Departure | None) -> Cause:
     return cause
 
 
-def _edits(trace: Trace) -> dict[str, tuple[int, str]]:
-    """For each edited line of a machine, the first step in which it shows, and what the original does there."""
-    found: dict[str, tuple[int, str]] = {}
-    with suppress(TidegaugeError):  # the file may have changed since
-        if trace._spec and (edits := traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits()):
-            for number, place, usual in edits.causes(trace.steps, trace.states):
-                found.setdefault(place.portable, (number, f"The edit {edits.change(place)}. {usual}"))
-    return found
-
-
 def _by_edits(trace: Trace) -> Cause | None:
-    """The first edit that shows may be harmless, so later ones are named too."""
-    if not (found := _edits(trace)):
+    """Of several edits, the first may be harmless, so none is singled out."""
+    if not (parts := parts_of(trace)):
         return None
-    (line, (number, usual)), *later = found.items()
-    others = (f"Step {at} follows the edit at {other}." for other, (at, _) in later)
-    return Cause(number, f"follows the edit at {line}", (usual, *others), (), is_in_words=True)
+    first, steps = parts[0], tuple(sorted({number for each in parts for number in each.steps}))
+    lines = listed([each.line for each in parts])
+    if len(parts) == 1:
+        title = first.disables and f"the edit at {first.line} disables {first.disables}"
+        step, texts = first.steps[0], (first.text, *first.diff)
+    else:
+        title = f"the trace {'involves' if trace._stall else 'depends on'} the edits at {lines}"
+        step, texts = steps[-1], tuple(text for each in parts for text in (f"{each.line}: {each.text}", *each.diff))
+    line = next(each.line for each in parts if step in each.steps)
+    return Cause(step, f"follows the edit at {line}", texts, (), is_in_words=True, title=title, steps=steps)
 
 
 def _by_rules(trace: Trace, found: Departure, *, is_sure: bool) -> Cause:

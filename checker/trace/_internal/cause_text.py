@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from typing import Final
 
-from tidegauge.checker.text import BLANK, Line, Style, faint, grid, plain, wrapped
+from tidegauge.checker.text import BLANK, Line, Style, faint, grid, line, plain, wrapped
 from tidegauge.checker.trace._internal.cause import Cause
 from tidegauge.checker.trace.story import Aside, Telling, nothing_else, tell
 from tidegauge.checker.trace.trace import Trace
+
+ATTEMPT: Final = "Faults stop. An attempt to recover:"
 
 
 def tell_with_cause(
@@ -19,14 +22,33 @@ def tell_with_cause(
         yield from drawn(number, margin)
 
     yield from tell(traces, about, within, telling, aside)
+    attempt = [*enumerate(traces[0]._attempted.sentences(), start=1)][len(traces[0].steps) :]
+    yield from (BLANK, line(ATTEMPT, Style.HEADING)) if attempt else ()
+    for number, text in attempt:
+        yield from _hanging(f"{number:2}  ", text, telling.width, Style.PLAIN)
     if cause:
         yield from (BLANK, *_cause_lines(cause, telling.width))
+
+
+def is_of_diff(text: str) -> bool:
+    return text.startswith(("- ", "+ "))
+
+
+def paragraph(text: str, width: int) -> list[Line]:
+    if is_of_diff(text):
+        return _hanging(f"    {text[:2]}", text[2:], width, Style.BAD if text[0] == "-" else Style.GOOD)
+    return wrapped(text, width, margin="  ")
+
+
+def _hanging(head: str, text: str, width: int, style: Style) -> list[Line]:
+    first, *rest = wrapped(text, width, style, " " * len(head)) or [BLANK]
+    return [line(head + first.text.lstrip(), style), *rest]
 
 
 def _cause_lines(cause: Cause, width: int) -> Iterator[Line]:
     yield from wrapped(cause.heading, width, Style.HEADING)
     for text in cause.sentences:
-        yield from wrapped(text, width, margin="  ")
+        yield from paragraph(text, width)
     rows = [[plain(each.path), plain(each.value), faint(each.since)] for each in cause.values]
     for each, row in zip(cause.values, grid(rows, "    "), strict=True):
         yield from [row] if len(row.text) <= width else wrapped(each.text, width, margin="    ")

@@ -124,7 +124,7 @@ def _departures(rules: OtherRules, replay: Replay) -> Iterator[Departure]:
             changed = (cell for cell, value in enumerate(after) if value != trace.states[number - 1][cell])
             if replay.agree(after, state) or not replay.shared.keys() >= set(changed):
                 continue  # a variable that these rules lack may record the same fact in another way
-            blocked, is_violated = _continued(trace, number, replay.as_own(state, after))
+            blocked, is_violated = continued(trace, number, replay.as_own(state, after))
             if not is_violated:
                 yield Departure(rules, replay, number, before, step, state, blocked)
         elif not replay.is_unseen(own, state, after):
@@ -132,7 +132,7 @@ def _departures(rules: OtherRules, replay: Replay) -> Iterator[Departure]:
         state = replay.as_theirs(after, state)
 
 
-def _continued(trace: Trace, number: int, state: State) -> tuple[int | None, bool]:
+def continued(trace: Trace, number: int, state: State) -> tuple[int | None, bool]:
     """Take the trace's steps after that one from another state: the first that is refused, and whether they violate."""
     before = trace.states[number - 1]
     for later, step in enumerate(trace.steps[number:], start=number + 1):

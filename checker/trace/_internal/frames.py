@@ -13,10 +13,11 @@ from tidegauge.checker.trace._internal.record_history import RecordHistory, hist
 from tidegauge.checker.trace.story import heading
 from tidegauge.checker.trace.trace_file import StoredTrace
 from tidegauge.checker.trace.turning_point import turning_point, turning_text
+from tidegauge.model.language._internal.traffic import actors
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.lanes import drawn
-from tidegauge.model.language.sequence_diagram import Drawn, Message
+from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Change, differences, drawn_step, show_state
 
 START = "Initially."
@@ -98,6 +99,7 @@ class Timeline:
     ending: str = ""
     cause: Cause | None = None
     notes: str = ""
+    attempt: int | None = field(default=None, kw_only=True)  # the first frame of an attempt to recover
     _diagram: Diagram | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     @property
@@ -172,9 +174,25 @@ def without_diagram(trace: Trace, about: str) -> Timeline:
     )
 
 
+def with_attempt(timeline: Timeline, trace: Trace) -> Timeline:
+    """The frames of a stuck trace go on with an attempt to recover, and a last one for the step that is disabled."""
+    if not trace._stall:
+        return timeline
+    whole, disabled, first = trace._attempted, trace._obstacle.disabled, len(timeline.frames)
+    frames = [*timeline.frames, *(_later(whole, n, e) for n, e in enumerate(whole.sentences(), start=1) if n >= first)]
+    diagram = timeline._diagram and diagram_of(whole, [each.lane for each in frames[0].lanes], ())
+    if disabled:
+        name, lanes = step_text(trace.protocol, disabled), tuple(DrawnLane(each.lane) for each in frames[-1].lanes)
+        frames.append(Frame(len(frames), name, f"Stuck: {name} is disabled.", lanes, (), frames[-1].values))
+        note = Note(actors(trace.protocol, disabled, whole.states[-1], whole.states[-1])[:1], frames[-1].sentence)
+        diagram = diagram and replace(diagram, rows=(*diagram.rows, (note,)))
+    ending = f"{timeline.ending} An attempt to recover begins with step {first}." if frames[first:] else timeline.ending
+    return replace(timeline, frames=tuple(frames), ending=ending, attempt=first, _diagram=diagram)
+
+
 def timeline_of_stored(stored: StoredTrace) -> Timeline:
     """The frames of a stored trace, with everything that is known about it."""
-    timeline, spec = timeline_of(stored.trace, stored.spec.name), stored.spec
+    timeline, spec = with_attempt(timeline_of(stored.trace, stored.spec.name), stored.trace), stored.spec
     timeline = replace(timeline, title=spec.title, source=spec.source, notes=spec.notes, cause=cause_of(stored.trace))
     step, summary = key_step(stored.trace, timeline)
     return replace(timeline, turning_step=step, turning=summary)

@@ -149,10 +149,10 @@ class Usual(Beside):
         if not ((twin := self.twin(step)) and (right := self.after(step, state, after))):
             return ""
         if self.edits and guard:
-            return f"The edit at {(line := self.edits.line(step.action, guard)).portable} {self.edits.change(line)}."
+            return f"The edit at {self.edits.line(step.action, guard).portable} is in the way."
         if self.edits:
-            *_, (_, line, original) = self.edits.causes([step], [state, after])
-            return f"The edit at {line.portable} {self.edits.change(line)}. {original}"
+            *_, last = self.edits.causes([step], [state, after])
+            return f"The edit at {last.place.portable} changes its effect."
         theirs = Calls(self.other, twin, self.as_theirs(state, self.other.initial[0]), ())
         found = Calls(self.own, step, state, self._code).lines(after, after if guard else right, theirs)
         text = "" if self.is_users(guard) else next((text for _, text in found), "")

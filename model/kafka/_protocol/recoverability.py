@@ -36,8 +36,8 @@ _Milestones: TypeAlias = Iterator[tuple[str, Truth]]
 
 _SUMMARY: Final = "Once faults stop, the partition can get a leader, a full ISR with equal logs, and a committed write."
 _CAVEATS: Final = {
-    "advance_high_watermark": "Unlike in Kafka, a leader commits unprompted: with a broker down, Kafka may hide "
-    "records until the next write.",
+    "advance_high_watermark": "With a broker down, a real leader may need one more write before it raises its high "
+    "watermark.",
     "elect_when_possible": "It assumes that elect_when_possible runs, for which Kafka may need its periodic rebalance.",
 }
 #: By an action of theirs, the features that the definition does not cover.

@@ -1,4 +1,4 @@
-"""What a truncation policy is made of. See `policies` for the policies themselves, and docs/mechanisms.md.
+"""What a truncation policy is made of. See `policies` for the policies themselves, and docs/policies.md.
 
 Whatever the functions of a policy return is looked at before the model uses it: an epoch, an `EpochEnd`, a `Cut`. A cut
 beyond the log's end, or below 0, leaves the domain of the log's length, which is a fault of the policy wherever the

@@ -34,7 +34,7 @@ from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike,
 
 _MOST_CASES: Final = 80
 _TEST_IT: Final = "Test it first, as in `x is not None and x > 0`"
-_COMPARE: Final = "Write it with comparisons, `if` and comprehensions; docs/language.md lists what works on the state"
+_COMPARE: Final = "Write it with comparisons, `if` and comprehensions; the manual lists what works on the state"
 SEE_VALUES: Final = "To see values, step through the model with `tidegauge explore`, or run `explain --full` on a trace"
 
 
