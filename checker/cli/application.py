@@ -168,9 +168,6 @@ def run(arguments: Sequence[str]) -> int:
             "inconclusive: out of memory; use --memory-limit to stop earlier with partial results",
             ExitCode.INCONCLUSIVE,
         )
-    except BrokenPipeError:
-        _write_no_more()
-        return ExitCode.PASSED
     except OSError as error:
         what = "" if error.filename is None else f" {os.fsdecode(error.filename)}"
         return _report(f"error: operating system error{what}: {error.strerror or error}.", OutputError.exit_code)
@@ -185,12 +182,26 @@ def _interruptible() -> contextlib.AbstractContextManager[None]:
     return Interruption(*heeded).heeded(_by=interrupt)
 
 
+class _Forgiving(io.FileIO):
+    """A reader may close its pipe early. click would turn that into an exit with 1, whatever the result."""
+
+    def write(self, data: Any) -> int:
+        with contextlib.suppress(BrokenPipeError):
+            return super().write(data)
+        return len(data)
+
+
 def _prepare_streams() -> None:
     """Output to a closed stream is discarded, and a character that a stream cannot encode is not an error."""
     for name in ("stdout", "stderr"):
         stream = getattr(sys, name)
         if stream is None:
             setattr(sys, name, open(os.devnull, "w", encoding="utf-8"))  # noqa: SIM115, PTH123  # for good
+        elif stream is getattr(sys, f"__{name}__") and not stream.isatty():
+            stream.flush()
+            buffer = io.BufferedWriter(_Forgiving(stream.fileno(), "w", closefd=False))
+            by_line = stream.line_buffering or stream.write_through
+            setattr(sys, name, io.TextIOWrapper(buffer, stream.encoding, "replace", line_buffering=by_line))
         elif isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(errors="replace")
 

@@ -67,6 +67,29 @@ def test_a_closed_pipe_changes_nothing(arguments: tuple[str, ...]) -> None:
     assert (process.returncode, without_progress(err)) == (1, "")
 
 
+@pytest.mark.parametrize("arguments", [("--version",), ("--help",), ("check", "--help"), ("lab", "run", "--help")])
+def test_help_into_a_closed_pipe_ends_quietly(arguments: tuple[str, ...]) -> None:
+    reading, writing = os.pipe()
+    os.close(reading)
+    with started(*arguments, stdout=writing) as process:
+        os.close(writing)
+        _, err = process.communicate()
+    assert (process.returncode, err) == (0, "")
+
+
+def test_a_failed_gate_fails_although_nothing_reads_its_annotations() -> None:
+    bounds = "replicas = 2\nlog_size = 1\nrecords = 1\nepochs = 2"
+    head = 'extends = "published/truncate-to-high-watermark"\ninvariants = ["WeakIsr"]\nreachable = []'
+    Path("wrong.toml").write_text(f'{head}\n[bounds]\n{bounds}\n[expect]\nWeakIsr = "holds"\n', encoding="utf-8")
+    reading, writing = os.pipe()
+    os.close(reading)
+    with started(
+        "gate", "wrong.toml", "--annotations=github", "--workers=1", stdout=writing, stderr=writing
+    ) as process:
+        os.close(writing)
+    assert process.returncode == 1
+
+
 def test_a_closed_standard_output_changes_nothing() -> None:
     ended = subprocess.run(
         ["sh", "-c", '"$@" >&-', "sh", sys.executable, "-m", "tidegauge.checker.cli", *VIOLATES],
