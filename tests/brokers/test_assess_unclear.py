@@ -366,6 +366,43 @@ def test_unclear_input_names_the_line(text, part):
     assert f"file0:{line_of(text, part)}" in unclear_places(text)
 
 
+@pytest.mark.parametrize(
+    ("container", "name", "is_unclear"),
+    [
+        ("topicOperator", "MAX_QUEUE_SIZE", False),
+        ("topicOperator", "MAX_BATCH_SIZE", False),
+        ("topicOperator", "MAX_BATCH_LINGER_MS", False),
+        ("topicOperator", "FULL_RECONCILIATION_INTERVAL_MS", False),
+        ("topicOperator", "ENABLE_ADDITIONAL_METRICS", False),
+        ("topicOperator", "SKIP_CLUSTER_CONFIG_REVIEW", False),
+        ("topicOperator", "USE_FINALIZERS", False),
+        ("topicOperator", "ALTERABLE_TOPIC_CONFIG", True),  # the others in a topic's config are ignored
+        ("topicOperator", "NAMESPACE", True),
+        ("topicOperator", "RESOURCE_LABELS", True),
+        ("topicOperator", "KAFKA_BOOTSTRAP_SERVERS", True),
+        ("topicOperator", "FEATURE_GATES", True),
+        ("topicOperator", "CRUISE_CONTROL_ENABLED", True),
+        ("topicOperator", "CRUISE_CONTROL_HOSTNAME", True),
+        ("topicOperator", "CRUISE_CONTROL_PORT", True),
+        ("topicOperator", "MAX_UNKNOWN_SIZE", True),
+        ("userOperator", "WORK_QUEUE_SIZE", False),
+        ("userOperator", "CONTROLLER_THREAD_POOL_SIZE", False),
+        ("userOperator", "BATCH_MAXIMUM_BLOCK_TIME_MS", False),
+        ("userOperator", "SCRAM_SHA_PASSWORD_LENGTH", False),
+        ("userOperator", "ACLS_ADMIN_API_SUPPORTED", False),
+        ("userOperator", "CA_VALIDITY", False),
+        ("userOperator", "KAFKA_ADMIN_CLIENT_CONFIGURATION", True),  # it can name classes to load
+        ("userOperator", "JAVA_OPTS", True),
+        ("userOperator", "JAVA_SYSTEM_PROPERTIES", True),
+        ("kafka", "MAX_QUEUE_SIZE", True),
+    ],
+)
+def test_only_a_variable_that_tunes_an_operator_is_harmless(container, name, is_unclear):
+    template = f"template: {{{container}Container: {{env: [{{name: STRIMZI_{name}, value: '8192'}}]}}}}"
+    text = f"{KAFKA}    {template}" if container == "kafka" else KAFKA.replace("{}}", f"{{}}, {template}}}")
+    assert unclear_places(text) == ({f"file0:{line_of(text, 'template')}"} if is_unclear else set())
+
+
 @pytest.mark.parametrize("text", HARMLESS, ids=range(len(HARMLESS)))
 def test_what_is_harmless_is_not_unclear(text):
     assert not unclear_places(text)

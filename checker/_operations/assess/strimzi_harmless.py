@@ -78,6 +78,12 @@ _INERT_KINDS: Final = re.compile(
 _GROUPS: Final = r"v1|.*\b(?:k8s|strimzi|openshift|istio|coreos|bitnami|cert-manager|secrets|traefik|policy)\b.*"
 _BROKEN: Final = re.compile(r"(?![\w.]*jaas\.config=).*[\n\r]")
 _PAIR: Final = re.compile(r"""(?<![\w.-])([\w.-]++)["']?[ \t]*+[=:][ \t]*+["']?([\w$-]++)""")
+#: By container, what only tunes an operator or concerns users (TopicOperatorConfig and UserOperatorConfig, read).
+_TUNING: Final = re.compile(
+    r"(?:topic|user)OperatorContainer STRIMZI_(?:FULL_RECONCILIATION_INTERVAL_MS|ENABLE_ADDITIONAL_METRICS)"
+    r"|topicOperatorContainer STRIMZI_(?:MAX_(?:QUEUE_SIZE|BATCH_SIZE|BATCH_LINGER_MS)|SKIP_CLUSTER_CONFIG_REVIEW)"
+    r"|userOperatorContainer STRIMZI_(?:\w+_(?:SIZE|MS|LENGTH|PREFIX|PATTERN)|(?:CA|ACLS|MAINTENANCE)_\w+|LABELS)"
+)
 _CLIENT_KINDS: Final = ("KafkaBridge", "KafkaConnect", "KafkaConnector")
 
 
@@ -153,15 +159,17 @@ def _leaves(tree: Tree, name: str = "") -> Iterator[tuple[str, Tree]]:
         yield from (leaf for each in values for leaf in _leaves(each, key))
 
 
-def _check_fields(inputs: Inputs, tree: Tree, known: str, kind: str) -> None:
+def _check_fields(inputs: Inputs, tree: Tree, known: str, kind: str, parent: str = "") -> None:
     for where in tree.others(known):
         inputs.unclear(where, "this field may change the settings, or shows that they are not in effect")
     nested = {*_FIELDS, "spec", "env", "volumeMounts", "javaSystemProperties", "-XX"}
     for key in (key for key in known.split() if key in nested and (key != "volumes" or "tolerations" not in known)):
         for child in filter(None, [tree[key]] if tree[key].items is None else tree[key].sequence()):
             if (fields := _FIELDS.get(kind if key == "spec" else key)) and child.pairs:
-                _check_fields(inputs, child, fields, kind)
-            elif key == "env":
+                _check_fields(inputs, child, fields, kind, key)
+            elif key == "env" and (child["name"].text or "").startswith("STRIMZI_CRUISE_CONTROL_"):
+                inputs.unclear(child.where, "this variable may keep a new replication factor from being applied")
+            elif key == "env" and not _TUNING.fullmatch(f"{parent} {child['name'].text}"):
                 text = "$X" if child["valueFrom"] else child["value"].text or ""
                 check_variable(inputs, child["name"].text or "", text, child.where, are_properties=False)
             elif key == "volumeMounts" and not normal(child["mountPath"].text or "").startswith("/mnt"):
