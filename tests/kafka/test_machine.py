@@ -151,7 +151,7 @@ def test_a_line_that_became_several_is_reported_with_all_of_them():
     lines = load_spec(FILE).protocol_source.lines()
     place = lines.behind("advance_high_watermark", [])
     assert place.line == line
-    assert lines.change(place).endswith(f"{line} to {line + 2}")
+    assert [each[0] for each in lines.diff(place)] == [*"-+++"]
 
 
 def test_a_renamed_variable_is_one_error():
@@ -210,4 +210,5 @@ def test_an_edited_step_of_the_controller_is_drawn_in_its_lane():
     start = protocol.initial[0]
     step, end = next(each for each in successors(protocol, start) if each[0].action == "fence")
     [note] = drawn_step(protocol, step, start, end)
-    assert (note.over, note.text.partition("(")[0]) == (("Controller",), "fence")
+    assert note.over == ("Controller",)
+    assert "quorum.isr={A, B, C}" in note.text

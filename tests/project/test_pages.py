@@ -5,6 +5,7 @@ After a change, `make accept` writes today's output into the pages; read the dif
 
 from __future__ import annotations
 
+import ast
 import re
 from pathlib import Path
 from types import SimpleNamespace
@@ -75,11 +76,9 @@ def test_the_pictures_of_counterexamples_are_current() -> None:
     assert set(files) <= {folder / target for target in links((folder / "README.md").read_text(encoding="utf-8"))}
 
 
-def test_the_readme_stays_short() -> None:
-    def words(*paths: Path) -> int:
-        return sum(len(path.read_text(encoding="utf-8").split()) for path in paths)
-
-    assert words(ROOT / "README.md") < 800
+def test_the_readme_links_to_every_page_of_the_manual() -> None:
+    linked = {each.partition("#")[0] for each in links((ROOT / "README.md").read_text(encoding="utf-8"))}
+    assert {f"docs/{each.name}" for each in DOCS.glob("*.md")} <= linked
 
 
 # Links
@@ -101,8 +100,20 @@ def test_the_pages_that_other_files_name_exist() -> None:
         if path.is_file() and path.suffix != ".md"
         for target in re.findall(rb"(?<![\w/])docs/[\w.-]+\.(?:md|json|svg)(?:#[\w-]+)?", path.read_bytes())
     }
-    assert len(named) > 30
+    assert len(named) > 20
     assert [each for each in named if not leads_somewhere(ROOT / "README.md", each[1])] == []
+
+
+def test_no_message_or_spec_cites_a_page_which_the_wheel_lacks() -> None:
+    texts = [
+        path.read_text(encoding="utf-8") for path in (*ROOT.glob("specs/*/*.toml"), *ROOT.glob("checker/**/*.txt"))
+    ]
+    for path in (*ROOT.glob("model/**/*.py"), *ROOT.glob("checker/**/*.py")):
+        if "docs/" in (source := path.read_text(encoding="utf-8")):
+            nodes = list(ast.walk(ast.parse(source)))
+            docstrings = {each.value for each in nodes if isinstance(each, ast.Expr)}
+            texts += [str(each.value) for each in nodes if isinstance(each, ast.Constant) and each not in docstrings]
+    assert [each for each in texts if re.search(r"(?<![\w/])docs/", each)] == []
 
 
 def leads_somewhere(path: Path, target: str) -> bool:

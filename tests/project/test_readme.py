@@ -5,13 +5,16 @@
 
 from __future__ import annotations
 
+import os
 import re
+import shutil
+import subprocess
 from pathlib import Path
 from typing import Final
 
 import click
 import pytest
-from command_line import elsewhere
+from command_line import CommandExit, elsewhere, started
 from exercise import STEP, do, unmarked
 from pages import FENCED
 from slow import slow_unless
@@ -38,6 +41,7 @@ def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeyp
     Path("tests").symlink_to(ROOT / "tests")
 
 
+FIRST: Final = (ROOT / "README.md", ROOT / "docs/getting-started.md")
 #: The other pages are slow.
 QUICK: Final = ("ARCHITECTURE", "language")
 
@@ -47,11 +51,37 @@ QUICK: Final = ("ARCHITECTURE", "language")
     [
         pytest.param(path, id=path.stem, marks=slow_unless(path.stem in QUICK))
         for path in PAGES
-        if STEP.search(path.read_text(encoding="utf-8"))
+        if STEP.search(path.read_text(encoding="utf-8")) and path not in FIRST
     ],
 )
 def test_a_page_can_be_followed(path: Path, request: pytest.FixtureRequest) -> None:
     do(path, accept=request.config.getoption("update_snapshots"))
+
+
+@pytest.mark.slow
+def test_the_readme_and_then_the_tutorial_can_be_followed_in_a_fresh_clone(tmp_path, monkeypatch, request):
+    """Each command runs the clone's own code, at its top."""
+    clone, accept = tmp_path / "clone", request.config.getoption("update_snapshots")
+    tracked = subprocess.run(["git", "ls-files", "-z"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    for name in filter(None, tracked.split("\0")):
+        (clone / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(ROOT / name, clone / name, follow_symlinks=False)
+
+    def run(*arguments):
+        process = started(*arguments, env={**os.environ, "PYTHONPATH": str(clone)})
+        out, err = process.communicate(timeout=900)
+        assert "changed rules" not in " ".join(out.split())
+        return CommandExit(process.returncode, out, err)
+
+    monkeypatch.chdir(clone)
+    monkeypatch.setattr("exercise.tidegauge", run)
+    do(FIRST[0], accept)
+    if accept:
+        shutil.copy("out.svg", ROOT / "docs/first-edit.svg")
+    assert Path("out.svg").read_bytes() == (ROOT / "docs/first-edit.svg").read_bytes(), (
+        'make accept ARGS="-m slow -k clone"'
+    )
+    do(FIRST[1], accept)
 
 
 def test_every_command_is_run_or_marked() -> None:

@@ -95,8 +95,8 @@ class Lines:
             return SourceLocation(self._file, edits[0].lines[0] if edits else 0)
         return own[0]
 
-    def of_effect(self, step: Step, twin: Step, cells: Collection[int]) -> SourceLocation:
-        updates = (*step.updates, *twin.updates)
+    def of_effect(self, step: Step, twin: Step | None, cells: Collection[int]) -> SourceLocation:
+        updates = (*step.updates, *(twin.updates if twin else ()))
         return self.behind(step.action, [each.place for each in updates if each.cell in cells])
 
     def reaches_edit(self, function: str) -> bool:

@@ -70,7 +70,7 @@ def _summary(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
         yield from hanging("- ", ", ".join(_given(result)), width)
         for text, style in verdict_texts(result):
             yield from hanging("- ", text, width, style)
-    yield from wrapped(f"Known bugs of Kafka {found.release.checked} (docs/losses.md)", width, Style.HEADING)
+    yield from wrapped(f"Known bugs of Kafka {found.release.checked}", width, Style.HEADING)
     for text in bug_texts(found):
         yield from hanging("- ", text, width)
     yield from wrapped(ASSUMPTIONS, width)
@@ -109,7 +109,7 @@ def _details(found: Assessment, stored: Stored, width: int) -> Iterator[Line]:
     for name, loss, evidence in _unmodelled(found):
         yield from wrapped(f"{name}: {loss.failures}", width, margin="  ")
         yield from wrapped(f"evidence: {evidence}", width, Style.FAINT, "    ")
-    yield line("  docs/losses.md describes each, as do --report and --json.", Style.FAINT)
+    yield line("  --report and --json describe each.", Style.FAINT)
 
 
 def _title(found: Assessment) -> str:

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import re
 import textwrap
 from collections.abc import Iterable
 from html import escape
+from itertools import chain
 
 from tidegauge.checker.spec.sources import pieces
 from tidegauge.checker.text import printable, wrap
@@ -68,4 +70,5 @@ def xml(text: str) -> str:
 def fitted(text: str, width: float, size: int) -> list[str]:
     """`wrap` keeps a word or a value in brackets whole, which is not possible if it is longer than a line."""
     most = max(10, int(width / (size * LETTER)))
-    return [part for line in wrap(text, most) for part in textwrap.wrap(line, most + 2) or [line]]
+    lines = (re.split(r"(?<=\()|(?<=\])(?=\.)", line) if len(line) > most + 2 else [line] for line in wrap(text, most))
+    return [part for line in chain(*lines) for part in textwrap.wrap(line, most + 2) or [line]]
