@@ -108,21 +108,12 @@ class Lines:
     def is_edited(self, place: SourceLocation) -> bool:
         return place in self._edits if place.file == self._file else not place.is_ours
 
-    def is_replaced(self, place: SourceLocation) -> bool:
-        """Of a line of the original."""
-        return place in self._edits
-
-    def diff(self, place: SourceLocation) -> list[str]:
+    def diff(self, place: SourceLocation) -> Iterator[str]:
         """The edit at this line, as lines that begin with `-` or `+`, and only as far as it is in one function."""
-        near = [each for each in self._hunks if place.file == self._file and place.line in each.lines]
-        found = []
-        for sign, file, some in zip(
-            "-+", (self._usual, self._file), self._hunks[near[0]] if near else (), strict=False
-        ):
-            for each in (each for each in some if each.owner == near[0].owner):
-                code = (SourceLocation(file, line).source().partition("  #")[0] for line in each.lines)
-                found.append(f"{sign} {' '.join(code)}")
-        return found
+        for own in [each for each in self._hunks if place.file == self._file and place.line in each.lines][:1]:
+            for sign, file, some in zip("-+", (self._usual, self._file), self._hunks[own], strict=True):
+                for lines in (each.lines for each in some if each.owner == own.owner):
+                    yield " ".join((sign, *(SourceLocation(file, at).source().partition("  #")[0] for at in lines)))
 
     def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
         """Whether a line of these nested calls is edited, or reads what an edit defines, through any other names."""

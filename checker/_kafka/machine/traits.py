@@ -151,7 +151,7 @@ class MachineEdits:
             unmet = [each for each in theirs if not evaluate(each.expr, before)]
             for each in unmet:
                 place, code = self.line(step.action, each.place), quoted(each.place) if each.place else ""
-                is_shown = not each.place or self._lines.is_replaced(each.place)
+                is_shown = not each.place or each.place.source().partition("  #")[0] in " ".join(self.diff(place))
                 text = f"The original refuses this step{'' if is_shown else f' by `{code}`'}."
                 yield Deviation(number, place, before, text, (each.expr, *own))
             if not unmet and (cells := [at for at in pair.shared if (usual or before)[at] != after[at]]):

@@ -6,19 +6,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker.export._internal.ink import (
-    BAD,
-    FAINT,
-    GOOD,
-    INK,
-    NEW,
-    PAPER,
-    RULE,
-    WARNING,
-    document,
-    fitted,
-    label,
-)
+from tidegauge.checker.export._internal.ink import BAD, FAINT, INK, NEW, PAPER, RULE, WARNING, document, fitted, label
 from tidegauge.checker.export._internal.space_time import SpaceTime, Spacing
 from tidegauge.checker.export._picture import blocks
 from tidegauge.checker.export._picture.summary import outcome
@@ -121,7 +109,7 @@ class _Picture:
             rest.write(f"◆ {cause.heading if cause else timeline.turning}", self._size + 1, WARNING, bold=bool(cause))
             prose = [each for each in cause.sentences if "require(" not in each or cause.is_in_words] if cause else []
             for text in prose if cause and cause.steps else [" ".join(prose)]:
-                rest.write(text, self._size, {"- ": BAD, "+ ": GOOD}.get(text[:2], INK))
+                rest.write(text, self._size, {"- ": FAINT, "+ ": BAD}.get(text[:2], INK))
         if rest.elements:
             state.elements.append(rest.at(6, state.height, RULE))
             state.height += rest.height + 7

@@ -29,8 +29,8 @@ def counterexample_lines(
     spec: Spec, traces: Sequence[Trace], width: int, between: Iterable[Line] = ()
 ) -> Iterator[Line]:
     """The first trace, the lines `between`, why each property that it is the counterexample of fails, and the cause."""
-    together, cause = _together(spec, traces), first_cause(spec, traces)
-    trace, width = together[0], max(width, NARROWEST)
+    together = [replace(each, _spec=spec) for each in traces if same_story(each, traces[0])]
+    trace, width, cause = together[0], max(width, NARROWEST), next(filter(None, map(cause_of, together)), None)
     timeline = replace(with_attempt(without_diagram(trace, spec.name), trace), cause=cause)
     yield from step_table(timeline, list(_sentences(spec, trace, timeline)), width)
     yield from (*between, BLANK)
@@ -39,14 +39,6 @@ def counterexample_lines(
     for text in trace.reason().missing if trace.is_about_runs and not cause else ():
         yield from wrapped(f"Stuck at {text}", width, Style.WARNING)
     yield from _cause(cause, width) if cause else ()
-
-
-def first_cause(spec: Spec, traces: Sequence[Trace]) -> Cause | None:
-    return next(filter(None, map(cause_of, _together(spec, traces))), None)
-
-
-def _together(spec: Spec, traces: Sequence[Trace]) -> list[Trace]:
-    return [replace(each, _spec=spec) for each in traces if same_story(each, traces[0])]
 
 
 def _cause(cause: Cause, width: int) -> list[Line]:

@@ -53,7 +53,7 @@ class Edits(Interface):
 
     def is_edited(self, place: SourceLocation) -> bool: ...
 
-    def diff(self, place: SourceLocation) -> list[str]:
+    def diff(self, place: SourceLocation) -> Iterator[str]:
         """The edit at a line of the copy, as lines that begin with `-` or `+`."""
 
     def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:

@@ -42,11 +42,11 @@ def _obstacles(trace: Trace, edits: Edits | None) -> Iterator[Part]:
         return
     stuck, whole = trace._obstacle, trace._attempted
     if stuck.place and stuck.disabled:
-        diff = edits.diff(stuck.place) if edits else []
+        diff = [*edits.diff(stuck.place)] if edits else []
         yield Part(stuck.place.portable, (len(whole.states),), f"Stuck at {stuck.text}", diff, stuck.disabled.action)
     elif edits and (lacking := edits.lacking(whole.states[-1])):
         place, text = edits.line("actions", None), f"The original could go on with {listed(lacking)}."
-        yield Part(place.portable, (len(whole.steps),), text, edits.diff(place), listed(lacking))
+        yield Part(place.portable, (len(whole.steps),), text, [*edits.diff(place)], listed(lacking))
 
 
 def _deviations(trace: Trace, edits: Edits) -> Iterator[Part]:
@@ -54,7 +54,7 @@ def _deviations(trace: Trace, edits: Edits) -> Iterator[Part]:
     found, sentences = list(edits.causes(whole.steps, whole.states)), whole.sentences()
     for each in [each for each in found if trace._stall or _is_needed(trace, each)] or found:
         said = (f"Step {each.number}:", sentences[each.number - 1], each.text, _values(whole, each))
-        yield Part(each.place.portable, (each.number,), " ".join(filter(None, said)), edits.diff(each.place))
+        yield Part(each.place.portable, (each.number,), " ".join(filter(None, said)), [*edits.diff(each.place)])
 
 
 def _is_needed(trace: Trace, found: Deviation) -> bool:

@@ -1,0 +1,180 @@
+"""What a report says of an edited step, and of the edits that a trace depends on."""
+
+import json
+import re
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+from typed_edits import COMMITS, CRASHES, JOINS, NOTES, SMALL, action, after, field, project, redesign
+
+from tidegauge.checker.export._picture.summary import outcome
+from tidegauge.checker.export.formats import FORMATS, ExportOptions
+from tidegauge.checker.report._one_screen.counterexample import counterexample_lines
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.text import text_of
+from tidegauge.checker.trace import WALK, replay
+from tidegauge.checker.trace._internal.cause import cause_of
+from tidegauge.checker.trace._internal.frames import timeline_of_stored
+from tidegauge.checker.trace.trace_file import StoredTrace, render, reread
+from tidegauge.model.language.evaluate import enabled, step_text
+from tidegauge.model.language.sequence_diagram import Message
+from tidegauge.model.language.show import drawn_step
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+ANY = (COMMITS, COMMITS.replace("all(", "any("))
+PAST = (JOINS, JOINS.replace(">=", ">"))
+LOSS = (
+    "write(leader=A)",
+    "fetch_record(follower=B, leader=A)",
+    "fetch_nothing(follower=B, leader=A)",
+    "advance_high_watermark(leader=A)",
+    "fence_leader_and_elect(replica=A, successor=C)",
+    "become_leader(leader=C, epoch=1)",
+)
+CRASH = ("lose_power(replica=B, kept=0)",)
+
+
+def traced(edits, names, goal="Durability"):
+    spec = load_spec(project("", edits, SMALL))
+    protocol = spec.full_protocol()
+    steps = {step_text(protocol, each): each for each in protocol.steps}
+    start = next(each for each in protocol.initial if enabled(steps[LOSS[0]], each))
+    predicate = next((each for each in protocol.properties if each.name == goal), WALK)
+    return replace(replay(protocol, predicate, start, [steps[each] for each in names]), _spec=spec)
+
+
+def lines_of(cause):
+    text = Path("mine/machine.py").read_text(encoding="utf-8").splitlines()
+    return [text[int(each) - 1].strip() for each in re.findall(r"machine\.py:(\d+)", cause.heading)]
+
+
+def diff_of(cause):
+    return [each for each in cause.sentences if each[:2] in ("- ", "+ ")]
+
+
+def test_an_edited_guard_keeps_its_sentence_and_shows_its_values_and_diff():
+    trace = traced(ANY, LOSS)
+    cause = cause_of(trace)
+    assert "advance_high_watermark" not in trace.sentences()[3]
+    assert (cause.step, cause.steps, lines_of(cause)) == (4, (4,), [ANY[1]])
+    assert diff_of(cause) == [f"- {ANY[0]}", f"+ {ANY[1]}"]
+    assert all(each in cause.sentences[0] for each in ("positions[B]=1", "positions[C]=none"))
+
+
+def test_an_edited_effect_keeps_its_arrows_and_lists_only_the_differences():
+    trace = traced((NOTES, NOTES.replace("own.log", "source.log")), LOSS[:2], "")
+    assert re.findall(r"\S+=\S+", trace.sentences()[1]) == ["replicas[A].positions[B]=1"]
+    drawn = drawn_step(trace.protocol, trace.steps[1], *trace.states[1:])
+    assert [(each.sender, each.receiver) for each in drawn if isinstance(each, Message)] == [("B", "A"), ("A", "B")]
+
+
+def test_a_sentence_that_no_longer_fits_gives_way_to_the_actor():
+    appends = "append(own, state.next_record, number(own.leader_epoch))"
+    (sentence,) = traced((appends, "pass"), LOSS[:1], "").sentences()
+    assert sentence.startswith("A runs write(leader=A)")
+    assert re.findall(r"\S+=\S+", sentence)[1:] == ["replicas[A].log=[]"]
+
+
+def test_a_new_action_is_drawn_at_its_actor():
+    asks = action("ask(replica: Replica)", "state.quorum.asked = True", by="by=Controller")
+    trace = traced((*field("Controller", "asked: bool"), *asks), ["ask(replica=B)"], "")
+    (note,) = drawn_step(trace.protocol, trace.steps[0], *trace.states)
+    assert (note.over, "quorum.asked=yes" in note.text) == (("Controller",), True)
+
+
+def test_a_harmless_edit_that_comes_first_is_not_blamed():
+    harmless = after("state.next_record += 1", "own.epoch_start = 1")
+    trace = traced((*ANY, *harmless), LOSS)
+    assert "epoch_start" in trace.sentences()[0]
+    assert lines_of(cause_of(trace)) == [ANY[1]]
+
+
+def test_edits_that_are_all_needed_are_all_listed():
+    notes = (NOTES, NOTES.replace("own.log", "source.log"))
+    cause = cause_of(traced((*ANY, *notes), (*LOSS[:2], *LOSS[3:])))
+    assert (cause.steps, lines_of(cause)) == ((2, 3), [notes[1], ANY[1]])
+
+
+def test_a_refusal_is_traced_through_the_helper_that_was_edited():
+    """The action has another edit, which is nearer."""
+    nobody = ("return (state.quorum.isr or state.quorum.eligible) - state.quorum.fenced", "return set()")
+    other = after("announce_leader(state, None)", "state.quorum.asked = False")
+    trace = traced(
+        (*nobody, *other, *field("Controller", "asked: bool")), ["fence_leader(replica=A)"], "Recoverability"
+    )
+    assert "return set()" in lines_of(cause_of(trace))
+
+
+def test_a_stuck_state_goes_on_to_the_disabled_step():
+    trace = traced(PAST, CRASH, "Recoverability")
+    stored = StoredTrace(trace, trace._spec, "")
+    timeline, actions = timeline_of_stored(stored), [each.action for each in trace._attempted.steps]
+    assert {"register_uncleanly", "unfence", "fetch_nothing"} <= set(actions[1:])
+    assert "lose_power" not in actions[1:]
+    assert (timeline.attempt, len(timeline._space_time.rows)) == (2, len(actions) + 2)
+    assert (timeline.frames[-1].step, timeline.cause.step) == (
+        "propose_expansion(leader=A, follower=B)",
+        len(actions) + 1,
+    )
+    assert (lines_of(timeline.cause), diff_of(timeline.cause)) == ([PAST[1]], [f"- {PAST[0]}", f"+ {PAST[1]}"])
+    assert outcome(timeline)
+    written = {name: each.write(stored, ExportOptions()) for name, each in FORMATS.items()}
+    assert len(json.loads(written["json"])["steps"]) == 1
+    assert "machine.py:" in written["html"].partition("</header>")[0]
+    assert all("machine.py" in written[name] for name in ("svg", "dot", "mermaid"))
+
+
+def test_a_removed_action_is_named_where_recovery_needs_it():
+    mark = "@action(by=Broker)\n"
+    removed = ("propose_shrink, propose_expansion, ", "propose_shrink, ", f"{mark}def propose_exp", "def propose_exp")
+    assert "propose_expansion" in cause_of(traced(removed, CRASH, "Recoverability")).heading
+
+
+def test_a_deleted_line_is_in_the_diff():
+    edits = load_spec(project("", (f"{CRASHES}\n", "pass\n", "    state.next_record += 1\n", ""), SMALL))
+    lines = edits.protocol_source.lines()
+    assert list(lines.diff(lines.behind("write", []))) == ["- state.next_record += 1"]
+
+
+@pytest.mark.parametrize("is_long", [False, True])
+def test_a_saved_trace_remembers_that_it_may_not_be_a_shortest_one(is_long):
+    trace = replace(traced(ANY, LOSS), _may_be_long=is_long)
+    text = render(trace, trace._spec)
+    schema("trace").validate(json.loads(text))
+    stored = reread(text, trace._spec)
+    assert stored.trace._may_be_long == is_long
+    assert ("shorter" in timeline_of_stored(stored).heading) == is_long
+
+
+def test_the_cause_comes_last():
+    trace = traced(ANY, LOSS)
+    text = text_of(counterexample_lines(trace._spec, [trace], 80))
+    assert text.index("◆4") < text.index("Durability fails") < text.index("Cause") < text.index("any(")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["majority-tails-bug", "witness-fix-stalls", "flush-before-ack-bug"])
+def test_the_last_screen_has_the_failure_the_cause_and_the_command(name):
+    ended = tidegauge("check", str(project("", redesign(name))), "--workers=1")
+    lines = ended.out.splitlines()
+    screen = [part for each in lines for part in re.findall(".{1,80}|^$", each)][-24:]
+    assert ended.code == 1
+    assert all(
+        any(each in line for line in screen) for each in (" fails", "◆ Cause", "machine.py:", "tidegauge export")
+    )
+    assert lines.index("") - next(at for at, each in enumerate(lines) if each.startswith("  bounds")) <= 3
+    saved = json.loads(Path(lines[-1].split()[2]).read_text(encoding="utf-8"))
+    assert ("shortest" in saved) == ("shorter trace" in ended.unwrapped)
+
+
+@pytest.mark.slow
+def test_a_pass_has_each_caveat_once():
+    ended = tidegauge(
+        "check", str(project("", (JOINS, "require(number(own.positions[follower]) >= len(own.log))"), SMALL))
+    )
+    caveats = ("stopped uncleanly", "re-election", "a fetch and its response", "hide a loss", "one more write")
+    assert (ended.code, [ended.unwrapped.count(each) for each in caveats]) == (0, [1] * len(caveats))
+    assert all(each in ended.unwrapped.partition(". ")[0] for each in ("assumption", "fixes", "restrictions"))
