@@ -35,7 +35,7 @@ def test_a_proof_names_its_bounds_and_the_custom_actions_that_it_needs():
     found = recovery(spec := design(pardon()))
     assert (found.verdict, found.method, dict(found._bounds)) == (Verdict.HOLDS, "proof", spec.used_bounds())
     assert ["pardon" in each for each in found._provisos] == [False, True, False]
-    assert "unprompted" in found._provisos[-1]
+    assert "one more write" in found._provisos[-1]
 
 
 STUCK = {

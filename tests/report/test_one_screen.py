@@ -40,8 +40,8 @@ def test_kip_101_fits_one_screen_with_what_qualifies_its_verdict():
     lines = ended.out.splitlines()
     assert len(lines) <= 43
     assert max(map(len, lines)) <= 80
-    assert {"merges", "assumes", "bounds", "notes"} <= {each.split()[0] for each in lines if each}
-    assert all(each in "".join(lines[-6:]) for each in ("no acks=all loss", "no divergence below the high watermark"))
+    assert {"bounds", "rules", "notes"} <= {each.split()[0] for each in lines if each}
+    assert all(each in "".join(lines[-24:]) for each in ("no acks=all loss", "no divergence below", "Cause: step 9"))
     assert tidegauge(*shlex.split(lines[-2])[1:]).out.startswith("Agreement")
 
 

@@ -222,7 +222,7 @@ def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options)
     assert len(proof.out.splitlines()) <= 16
     assert max(map(len, proof.out.splitlines())) <= 80
     assert "unreleased" in proof.out
-    for word in ("rejoined", "merges", "unreleased", "unprompted", "skips"):
+    for word in ("rejoined", "merges", "unreleased", "one more write", "skips"):
         assert proof.out.count(word) == gate.out.count(word) <= 1
 
 
