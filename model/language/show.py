@@ -213,6 +213,7 @@ def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -
     if action.describe is None or actor is not None:
         shown = without_keys(action, protocol.arguments(step))
         call = f"{step.action}({', '.join(f'{name}={each}' for name, each in shown.items())})"
+        call = call if actor is None else call.removesuffix("()")
         who = "The controller" if actor == "Controller" else actor
         return call if who is None else (f"{who} runs {call}." if who else f"{call} happens.") + further
     try:
