@@ -131,8 +131,8 @@ class Protocol:
     _records: Callable[[], Mapping[str, Whereabouts]] | None = field(default=None, compare=False, repr=False)
     #: For pictures: lists the messages that are in flight in a state.
     _in_flight: Network | None = field(default=None, compare=False, repr=False, kw_only=True)
-    #: For an edited step of a copy: its actor, where the original's would lead, and sentences on the difference.
-    _edited_step: Callable[[Step, State, State], tuple[str, State, str] | None] | None = field(
+    #: For an edited step of a copy: its actor, a state for the original's sentence, and the differences in words.
+    _edited_step: Callable[[Step, State, State], tuple[str, State | None, str] | None] | None = field(
         default=None, compare=False, repr=False, kw_only=True
     )
     #: Words to print for values whose stored names would mislead, by domain and name.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator
-from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from types import SimpleNamespace
@@ -209,30 +208,22 @@ def _letters(letters: list[Letter]) -> str:
 
 
 def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -> str:
-    action, (actor, further) = protocol.action_named[step.action], _edit(protocol, step, before, after)
-    if action.describe is None or actor is not None:
+    action, edit = protocol.action_named[step.action], _edit(protocol, step, before, after)
+    actor, usual, further = edit or ("", after, "")
+    if action.describe is None or usual is None:
         shown = without_keys(action, protocol.arguments(step))
         call = f"{step.action}({', '.join(f'{name}={each}' for name, each in shown.items())})"
-        call = call if actor is None else call.removesuffix("()")
-        who = "The controller" if actor == "Controller" else actor
-        return call if who is None else (f"{who} runs {call}." if who else f"{call} happens.") + further
+        who, name = "The controller" if actor == "Controller" else actor, call.removesuffix("()")
+        return (f"{who} runs {name}." if who else f"{name} happens.") + further if edit else call
     try:
-        return _said(protocol, step, before, after, "describe", telling.text) + further
+        said = _said(protocol, step, before, usual, "describe", telling.text)
+        return f"{'In the original: ' * (usual != after)}{said}{further}"
     except ModelError as slip:
-        return f"{step_text(protocol, step)} ({telling.remark(slip)})"
+        return f"{step_text(protocol, step)} ({telling.remark(slip)}){further}"
 
 
-def _edit(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str | None, str]:
-    """The actor of an edited step, and what to add to its sentence. The actor is None where the original's sentence
-    still fits, because it is the same for both effects."""
-    if not (found := protocol._edited_step and protocol._edited_step(step, before, after)):
-        return None, ""
-    actor, usual, further = found
-    with suppress(ModelError):
-        said = (_said(protocol, step, before, each, "describe", telling.text) for each in (usual, after))
-        if protocol.action_named[step.action].describe and len(set(said)) == 1:
-            return None, further
-    return actor, further
+def _edit(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str, State | None, str] | None:
+    return protocol._edited_step(step, before, after) if protocol._edited_step else None
 
 
 def _given(protocol: Protocol, step: Step, before: State) -> dict[str, Any]:
@@ -255,16 +246,17 @@ def _said(
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
     """What a step is in a sequence diagram; by default a note with its sentence, over the individuals it names."""
-    action, (actor, _) = protocol.action_named[step.action], _edit(protocol, step, before, after)
+    action = protocol.action_named[step.action]
+    actor, usual, _ = _edit(protocol, step, before, after) or ("", after, "")
     remark, named = "", (actor,) if actor else actors(protocol, step, before, after)
     if action.draws is not None:
         try:
-            usual = _said(protocol, step, before, after, "draws", telling.steps_drawn)
-            if actor is None or action.describe is None:
-                return usual
-            named = next((each.over for each in usual if isinstance(each, Note) and not actor), named)
+            drawn = _said(protocol, step, before, after, "draws", telling.steps_drawn)
+            if usual == after or action.describe is None:
+                return drawn
+            named = next((each.over for each in drawn if isinstance(each, Note) and not actor), named)
         except ModelError as slip:
-            remark = "" if actor is not None else f" ({telling.remark(slip)})"
+            remark = f" ({telling.remark(slip)})" * (usual == after)
     return (Note(named, f"{_own_sentence(protocol, step, before, after)}{remark}"),)
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from command_line import schema, tidegauge
-from typed_edits import COMMITS, CRASHES, JOINS, NOTES, SMALL, action, after, field, project, redesign
+from typed_edits import COMMITS, CRASHES, JOINS, NOTES, RAISES, SMALL, action, after, field, project, redesign
 
 from tidegauge.checker.export._picture.summary import outcome
 from tidegauge.checker.export.formats import FORMATS, ExportOptions
@@ -64,18 +64,46 @@ def test_an_edited_guard_keeps_its_sentence_and_shows_its_values_and_diff():
     assert all(each in cause.sentences[0] for each in ("positions[B]=1", "positions[C]=none"))
 
 
-def test_an_edited_effect_keeps_its_arrows_and_lists_only_the_differences():
+def test_an_edited_effect_lists_only_the_differences():
     trace = traced((NOTES, NOTES.replace("own.log", "source.log")), LOSS[:2], "")
     assert re.findall(r"\S+=\S+", trace.sentences()[1]) == ["replicas[A].positions[B]=1"]
+    assert trace.sentences()[1].startswith("In the original")
+
+
+def test_a_step_with_the_originals_effect_keeps_its_arrows():
+    trace = traced((*field("Broker", "heard: bool"), *after(NOTES, "source.heard = True")), LOSS[:2], "")
     drawn = drawn_step(trace.protocol, trace.steps[1], *trace.states[1:])
     assert [(each.sender, each.receiver) for each in drawn if isinstance(each, Message)] == [("B", "A"), ("A", "B")]
 
 
-def test_a_sentence_that_no_longer_fits_gives_way_to_the_actor():
-    appends = "append(own, state.next_record, number(own.leader_epoch))"
-    (sentence,) = traced((appends, "pass"), LOSS[:1], "").sentences()
-    assert sentence.startswith("A runs write(leader=A)")
-    assert re.findall(r"\S+=\S+", sentence)[1:] == ["replicas[A].log=[]"]
+def test_a_step_that_the_original_neither_allows_nor_matches_has_only_its_actor():
+    sentence = traced((*ANY, RAISES, "pass"), LOSS[:4], "").sentences()[-1]
+    assert sentence.startswith("A runs advance_high_watermark(leader=A)")
+    assert re.findall(r"\S+=\S+", sentence)[1:] == ["replicas[A].high_watermark=0"]
+
+
+def test_an_edited_effect_is_listed_beside_the_guard_of_its_step():
+    guard = "require(own.leader == leader, len(own.isr) >= min_insync, not"
+    acknowledges = after("state.next_record += 1", "if len(own.isr) < min_insync:", "    state.acknowledged[0] = 0")
+    steps = ("fence(replica=B)", "fence(replica=C)", "leader_replays_partition(leader=A)", LOSS[0])
+    edits = (guard, "require(own.leader == leader, not", *acknowledges)
+    cause = cause_of(traced(edits, (*steps, "lose_power(replica=A, kept=0)")))
+    assert len(lines_of(cause)) == 2
+    assert diff_of(cause)[-2:] == ["+ if len(own.isr) < min_insync:", "+     state.acknowledged[0] = 0"]
+
+
+def test_the_edit_that_sets_a_new_variable_is_listed_if_a_guard_needs_it():
+    hasty = (COMMITS, f"require(own.heard or {COMMITS.removeprefix('require(')}")
+    cause = cause_of(
+        traced((*field("Broker", "heard: bool"), *after(NOTES, "source.heard = True"), *hasty), (*LOSS[:2], *LOSS[3:]))
+    )
+    assert lines_of(cause) == ["source.heard = True", hasty[1]]
+
+
+def test_a_stall_is_not_blamed_on_harmless_edits():
+    harmless = ("    state.requests[epoch].isr = set()", "    pass", *after(CRASHES, "state.quorum.crashed = True"))
+    trace = traced((*PAST, *harmless, *field("Controller", "crashed: bool")), CRASH, "Recoverability")
+    assert lines_of(cause_of(trace)) == [PAST[1]]
 
 
 def test_a_new_action_is_drawn_at_its_actor():

@@ -102,7 +102,7 @@ def test_a_counterexample_needs_no_spec_and_serves_every_command():
     line = project(*FLAG, *after("state.next_record += 1", "own.flag = True"), *COMMIT_BELOW_MIN_ISR)
     Path("mine/machine.toml").unlink()
     assert (ended := check("--replicas=2", "--verbose")).code == 1
-    for text in ("advance_high_watermark(leader=", "appends m0", ".flag=yes", f"machine.py:{line}"):
+    for text in ("- require(own.leader == leader, len(own.isr) >= min_insync, offset", "appends m0", ".flag=yes", f"machine.py:{line}"):
         assert text in ended.unwrapped
     trace = "tidegauge-out/machine-Durability.json"
     assert tidegauge("explain", trace).code == 2
@@ -211,4 +211,4 @@ def test_an_edited_step_of_the_controller_is_drawn_in_its_lane():
     step, end = next(each for each in successors(protocol, start) if each[0].action == "fence")
     [note] = drawn_step(protocol, step, start, end)
     assert note.over == ("Controller",)
-    assert "quorum.isr={A, B, C}" in note.text
+    assert "quorum.isr={A, B} (not {A})" in note.text

@@ -24,6 +24,7 @@ class _Statement(NamedTuple):
     names: frozenset[str]
     binds: frozenset[str]
     number: int  # the largest
+    column: int
 
 
 def _statements(body: Sequence[ast.stmt], owner: str = "") -> Iterator[_Statement]:
@@ -51,7 +52,7 @@ def _statement(owner: str, node: ast.stmt | ast.expr, parts: Sequence[ast.AST]) 
     binds = frozenset(each.id for each in inside if isinstance(each, ast.Name) and isinstance(each.ctx, ast.Store))
     parameters = {each.arg for each in inside if isinstance(each, ast.arg)}
     number = max((e.value for e in inside if isinstance(e, ast.Constant) and type(e.value) is int), default=0)
-    return _Statement(owner, text, range(node.lineno, last + 1), names, binds | parameters, number)
+    return _Statement(owner, text, range(node.lineno, last + 1), names, binds | parameters, number, node.col_offset)
 
 
 class Lines:
@@ -111,9 +112,10 @@ class Lines:
     def diff(self, place: SourceLocation) -> Iterator[str]:
         """The edit at this line, as lines that begin with `-` or `+`, and only as far as it is in one function."""
         for own in [each for each in self._hunks if place.file == self._file and place.line in each.lines][:1]:
-            for sign, file, some in zip("-+", (self._usual, self._file), self._hunks[own], strict=True):
-                for lines in (each.lines for each in some if each.owner == own.owner):
-                    yield " ".join((sign, *(SourceLocation(file, at).source().partition("  #")[0] for at in lines)))
+            old, new = ([each for each in some if each.owner == own.owner] for some in self._hunks[own])
+            for sign, file, each in (*(("-", self._usual, e) for e in old), *(("+", self._file, e) for e in new)):
+                code = " ".join(SourceLocation(file, at).source().partition("  #")[0] for at in each.lines)
+                yield f"{sign} {' ' * (each.column - min(e.column for e in (*old, *new)))}{code}"
 
     def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
         """Whether a line of these nested calls is edited, or reads what an edit defines, through any other names."""

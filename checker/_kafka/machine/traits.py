@@ -154,9 +154,11 @@ class MachineEdits:
                 is_shown = not each.place or each.place.source().partition("  #")[0] in " ".join(self.diff(place))
                 text = f"The original refuses this step{'' if is_shown else f' by `{code}`'}."
                 yield Deviation(number, place, before, text, (each.expr, *own))
-            if not unmet and (cells := [at for at in pair.shared if (usual or before)[at] != after[at]]):
-                place = self._lines.of_effect(step, twin, cells) if twin else self.line(step.action, None)
-                yield Deviation(number, place, usual or before, "", () if twin else (*own,))
+            unset = tuple(value if at in pair.shared else before[at] for at, value in enumerate(after))
+            for other in (usual, unset) if usual else (before,):  # its effect on Kafka's variables, and on new ones
+                if cells := [at for at, value in enumerate(after) if value != other[at]]:
+                    place = self._lines.of_effect(step, twin, cells) if twin else self.line(step.action, None)
+                    yield Deviation(number, place, other, "", () if twin else (*own,))
 
     def lacking(self, state: State) -> list[str]:
         pair = self._source.pair()

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby, zip_longest
@@ -49,7 +50,7 @@ def _cause(cause: Cause, width: int) -> list[Line]:
         for is_diff, group in groupby(texts, is_of_diff):
             some, most = [*group], most_diff if is_diff else most_text
             if is_diff and most < _ROOM:  # new guards say most
-                some = [e for e in some if e.startswith("+ require(")] or [e for e in some if e[0] == "+"] or some
+                some = [e for e in some if re.match(r"\+ +require", e)] or [e for e in some if e[0] == "+"] or some
             whole = [one for each in some for one in paragraph(each, width)]
             if len(whole) > most > 0:
                 whole[most - 1] = line(cut(f"{whole[most - 1].text} …", width), whole[most - 1].pieces[-1][1])
@@ -82,7 +83,7 @@ def _failure(spec: Spec, trace: Trace, timeline: Timeline, width: int) -> Iterat
         yield from wrapped(f"{name} fails: {lost}.", width)
         return
     case = reason.bindings_text and f" for {reason.bindings_text}"
-    yield from wrapped(f"{name} fails{case}{lost and f': {lost}'}. {trace.ending}", width)
+    yield from wrapped(f"{name} fails{case}{lost and f': {lost}'}. {timeline.ending}", width)
     if trace._stall:
         return
     values = ", ".join(f"{each.path}={each.value}" for each in reason.readings)

@@ -41,6 +41,7 @@ class Obstacle(NamedTuple):
     attempt: tuple[Step, ...] = ()
     disabled: Step | None = None
     place: SourceLocation | None = None
+    changed: Step | None = None  # would help if it had Kafka's effect
 
 
 def stall_of_cycle(protocol: Protocol, liveness: LivenessProperty, states: Sequence[State]) -> Stall:
@@ -62,7 +63,8 @@ def never_text(stall: Stall) -> str:
 
 
 def futile_text(stall: Stall) -> str:
-    tried = (sentence(stall.runs.protocol, each.step, each.state, each.state) for each in _futile(stall)[:1])
+    own, some = stall.runs.protocol, _futile(stall)[:1]  # the cause says more of an edited step
+    tried = (step_text(own, e.step) if own._edited_step else sentence(own, e.step, e.state, e.state) for e in some)
     return "".join(f" Changes nothing: {each.rstrip('.')}." for each in tried)
 
 
@@ -98,7 +100,7 @@ def obstacle(stall: Stall, steps: Sequence[Step], history: Sequence[State], usua
         return Obstacle("", attempt)
     text = _text(stall.runs, found, history, usual)
     if not found.unmet:
-        return Obstacle(text, (*attempt, found.step) if is_ahead and is_stuck else attempt)
+        return Obstacle(text, (*attempt, found.step) if is_ahead and is_stuck else attempt, changed=found.step)
     place = found.place if usual.is_users(found.place) else None
     if usual.edits and usual.after(found.step, found.state, found.state):
         place = usual.edits.line(found.step.action, found.place)
@@ -204,7 +206,8 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual)
     if len(paths) > _MOST_VALUES:
         paths = [*filter(since, paths)] or paths
     values = [f"{at} = {now[at]}" + f" (since step {since(at)})" * (0 < since(at) < len(before)) for at in paths]
-    found, own = f", where {listed(values[-_MOST_VALUES:])}" if values else "", usual.difference(step, state, place)
+    found = f", where {listed(values[-_MOST_VALUES:])} before the step" if values else ""
+    own = usual.difference(step, state, place)
     guard = f" by `{re.sub(_HANDLER, _BODY, quoted(place))}` in {place.portable}" if place and not own else ""
     assigned = listed(sorted(each.portable for each in lines if each and usual.is_users(each))[:_MOST_VALUES])
     kafka = "Kafka can take this step." if unmet and usual.after(step, state, state) else ""

@@ -112,7 +112,8 @@ def cause_of(trace: Trace) -> Cause | None:
         fault = "is the point of no return" if is_exact else "is at or past the point of no return"
         stuck = tuple(f"Stuck at {each}" for each in trace.reason().missing)
         if edit := _by_edits(trace):  # it may have led to a guard of Kafka's
-            return edit if trace._obstacle.place else replace(edit, sentences=(*edit.sentences, *stuck))
+            is_said = trace._obstacle.place or trace._obstacle.changed
+            return edit if is_said else replace(edit, sentences=(*edit.sentences, *stuck))
         return Cause(step, fault, stuck, (), is_in_words=True) if step else None
     if trace.is_about_runs or not trace.is_counterexample or predicate.name == NO_DEADLOCK or predicate.place is None:
         return None
@@ -153,7 +154,7 @@ def _by_edits(trace: Trace) -> Cause | None:
         title = first.disables and f"the edit at {first.line} disables {first.disables}"
         step, texts = first.steps[0], (first.text, *first.diff)
     else:
-        title = f"the trace {'involves' if trace._stall else 'depends on'} the edits at {lines}"
+        title = f"the trace depends on the edits at {lines}"
         step, texts = steps[-1], tuple(text for each in parts for text in (f"{each.line}: {each.text}", *each.diff))
     line = next(each.line for each in parts if step in each.steps)
     return Cause(step, f"follows the edit at {line}", texts, (), is_in_words=True, title=title, steps=steps)

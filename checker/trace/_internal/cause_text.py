@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Iterator, Sequence
 from typing import Final
 
@@ -36,13 +37,18 @@ def is_of_diff(text: str) -> bool:
 
 def paragraph(text: str, width: int) -> list[Line]:
     if is_of_diff(text):
-        return _hanging(f"    {text[:2]}", text[2:], width, Style.BAD if text[0] == "-" else Style.GOOD)
+        return _hanging(
+            f"    {text.removesuffix(text[2:].lstrip())}",
+            text[2:].lstrip(),
+            width,
+            Style.BAD if text[0] == "-" else Style.GOOD,
+        )
     return wrapped(text, width, margin="  ")
 
 
 def _hanging(head: str, text: str, width: int, style: Style) -> list[Line]:
-    first, *rest = wrapped(text, width, style, " " * len(head)) or [BLANK]
-    return [line(head + first.text.lstrip(), style), *rest]
+    lines = textwrap.wrap(text, width, initial_indent=head, subsequent_indent=" " * len(head), break_on_hyphens=False)
+    return [line(each, style) for each in lines]
 
 
 def _cause_lines(cause: Cause, width: int) -> Iterator[Line]:

@@ -139,4 +139,6 @@ def continued(trace: Trace, number: int, state: State) -> tuple[int | None, bool
         if not enabled(step, state):
             return later, False
         before, state = state, apply(trace.protocol, step, state)
+    if trace._stall:
+        return None, bool(replace(trace, states=(state,))._stall)
     return None, not holds_on_arrival(trace.predicate, before, state)

@@ -9,10 +9,11 @@ from typing import Final, NamedTuple
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Deviation, Edits
 from tidegauge.checker.text import listed
+from tidegauge.checker.trace._internal.blockage import Obstacle
 from tidegauge.checker.trace._internal.departure import continued
 from tidegauge.checker.trace._internal.reason import deciding, unit_of
 from tidegauge.checker.trace.trace import Trace
-from tidegauge.model.errors import ModelFault, TidegaugeError
+from tidegauge.model.errors import ModelFault, TidegaugeError, UndecidedTraceError
 from tidegauge.model.language.show import show_state
 
 _MOST_VALUES: Final = 8
@@ -31,35 +32,32 @@ def parts_of(trace: Trace) -> list[Part]:
     found: dict[str, Part] = {}
     with suppress(TidegaugeError):  # the file may have changed since
         edits = traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits() if trace._spec else None
-        for each in (*_obstacles(trace, edits), *(_deviations(trace, edits) if edits else ())):
+        for each in _parts(trace._attempted, trace._obstacle if trace._stall else Obstacle(""), edits):
             first = found.setdefault(each.line, each)
             found[each.line] = first._replace(steps=tuple(dict.fromkeys((*first.steps, *each.steps))))
     return [*found.values()]
 
 
-def _obstacles(trace: Trace, edits: Edits | None) -> Iterator[Part]:
-    if not trace._stall:
-        return
-    stuck, whole = trace._obstacle, trace._attempted
+def _parts(trace: Trace, stuck: Obstacle, edits: Edits | None) -> Iterator[Part]:
     if stuck.place and stuck.disabled:
         diff = [*edits.diff(stuck.place)] if edits else []
-        yield Part(stuck.place.portable, (len(whole.states),), f"Stuck at {stuck.text}", diff, stuck.disabled.action)
-    elif edits and (lacking := edits.lacking(whole.states[-1])):
-        place, text = edits.line("actions", None), f"The original could go on with {listed(lacking)}."
-        yield Part(place.portable, (len(whole.steps),), text, [*edits.diff(place)], listed(lacking))
-
-
-def _deviations(trace: Trace, edits: Edits) -> Iterator[Part]:
-    whole = trace._attempted
-    found, sentences = list(edits.causes(whole.steps, whole.states)), whole.sentences()
-    for each in [each for each in found if trace._stall or _is_needed(trace, each)] or found:
-        said = (f"Step {each.number}:", sentences[each.number - 1], each.text, _values(whole, each))
+        yield Part(stuck.place.portable, (len(trace.states),), f"Stuck at {stuck.text}", diff, stuck.disabled.action)
+    if edits is None:
+        return
+    found, sentences = [*edits.causes(trace.steps, trace.states)], trace.sentences()
+    needed = [each for each in found if trace.steps[each.number - 1] == stuck.changed or _is_needed(trace, each)]
+    if not (needed or stuck.place) and trace._stall and (lacking := listed(edits.lacking(trace.states[-1]))):
+        text = f"The design lacks {lacking}, with which the original could go on."
+        yield Part(edits.line("actions", None).portable, (len(trace.steps),), text, [], lacking)
+        return
+    for each in needed if needed or stuck.place else found:
+        said = (f"Step {each.number}:", sentences[each.number - 1], each.text, _values(trace, each))
         yield Part(each.place.portable, (each.number,), " ".join(filter(None, said)), [*edits.diff(each.place)])
 
 
 def _is_needed(trace: Trace, found: Deviation) -> bool:
     """Whether the other steps would do no harm if the original had taken this one, or refused it."""
-    with suppress(ModelFault):
+    with suppress(ModelFault, UndecidedTraceError):
         return found.usual is None or not continued(trace, found.number, found.usual)[1]
     return True
 
@@ -71,4 +69,4 @@ def _values(trace: Trace, found: Deviation) -> str:
     paths = [*dict.fromkeys(unit_of(str(trace.protocol.cells[cell].path), shown) for cell in cells)]
     more = [f"{len(paths) - _MOST_VALUES} more"] * (len(paths) > _MOST_VALUES)
     values = listed([*(f"{path}={shown[path]}" for path in paths[:_MOST_VALUES]), *more])
-    return values and f"Its guard saw {values}."
+    return values and f"Before it, the guard's variables were {values}."

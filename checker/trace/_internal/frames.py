@@ -13,7 +13,6 @@ from tidegauge.checker.trace._internal.record_history import RecordHistory, hist
 from tidegauge.checker.trace.story import heading
 from tidegauge.checker.trace.trace_file import StoredTrace
 from tidegauge.checker.trace.turning_point import turning_point, turning_text
-from tidegauge.model.language._internal.traffic import actors
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.lanes import drawn
@@ -184,8 +183,7 @@ def with_attempt(timeline: Timeline, trace: Trace) -> Timeline:
     if disabled:
         name, lanes = step_text(trace.protocol, disabled), tuple(DrawnLane(each.lane) for each in frames[-1].lanes)
         frames.append(Frame(len(frames), name, f"Stuck: {name} is disabled.", lanes, (), frames[-1].values))
-        note = Note(actors(trace.protocol, disabled, whole.states[-1], whole.states[-1])[:1], frames[-1].sentence)
-        diagram = diagram and replace(diagram, rows=(*diagram.rows, (note,)))
+        diagram = diagram and replace(diagram, rows=(*diagram.rows, (Note((), frames[-1].sentence),)))
     ending = f"{timeline.ending} An attempt to recover begins with step {first}." if frames[first:] else timeline.ending
     return replace(timeline, frames=tuple(frames), ending=ending, attempt=first, _diagram=diagram)
 
