@@ -165,6 +165,56 @@ def test_a_threshold_counts_if_a_step_fails_for_all_sizes():
     assert gate(SAFETY) == 1
 
 
+def relaxed(condition, top=""):
+    """The leader commits alone under the condition."""
+    return COMMITS, f"require(({condition}) or {COMMITS[8:]}", "Epoch = Annotated", f"{top}\nEpoch = Annotated"
+
+
+#: Each loses a record only beyond bounds of 8. With the text of the line that hides that.
+HIDING = {
+    "text": (relaxed("RELAXED", 'RELAXED = {"16": True}.get(str(log_size), False)'), "str("),
+    "quotient": (relaxed("offset > 2 and len(own.log) // 3 > offset"), "// 3"),
+    "product": (relaxed("offset > 2 and len(own.log) > offset * offset"), "offset * offset"),
+    "key": (relaxed("RELAXED", "RELAXED = log_size in {16}"), "{16}"),
+    "branch": (relaxed("RELAXED", "RELAXED = True if crashes > 15 else False"), "> 15"),
+    "text in an action": (relaxed('str(log_size) == "16"'), "str("),
+    "method": (relaxed("RELAXED", "RELAXED = log_size.bit_length() > 4"), "bit_length"),
+    "fraction": (relaxed("RELAXED", "RELAXED = log_size / 4 > 3"), "/ 4"),
+    "caught": (relaxed("RELAXED", "try: RELAXED = {16: True}[log_size]\nexcept KeyError: RELAXED = False"), "try"),
+    "after a refusal": (
+        (*redesign("right-commit-several"), JOINS, f"require(len(own.log) // 3 // 3 > 0 or {JOINS[8:]}"),
+        "// 3",
+    ),
+}
+OPEN = {
+    "unedited": (),
+    "loop": redesign("right-commit-several"),
+    "factor": after(JOINS, "require(2 * len(own.log) >= len(own.isr) * own.high_watermark - 9)"),
+    "majority": after(JOINS, "require(len(own.isr) // 2 < replicas // 2 + 1)"),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", HIDING)
+def test_the_line_that_hides_a_number(name):
+    edit, code = HIDING[name]
+    assert code in machine_check(edit).opaque_line.source()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", OPEN)
+def test_sums_and_numbers_of_a_fixed_range_hide_nothing(name):
+    assert machine_check(OPEN[name]).opaque_line is None
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", ["text", "quotient"])
+def test_a_hidden_number_does_not_pass(name):
+    project("", HIDING[name][0])
+    assert gate(SAFETY) == 1
+
+
 @pytest.mark.slow
 def test_flushing_is_proved_by_other_readings_alone():
     own = machine_check(redesign("flush-before-ack-fix")).own

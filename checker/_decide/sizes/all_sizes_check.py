@@ -26,7 +26,9 @@ from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.checker.text import agreeing, listed
 from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model._internal.switches import OPAQUE, switched
 from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.language._symbolic import Refused
 
 BoundedPlan: TypeAlias = Callable[[BoundedCheck], Plan]
 MOST_RECORDS: Final = 9
@@ -78,6 +80,19 @@ class AllSizesCheck(Group):
             form, _ = symbolic_form(with_fewest_replicas(self.spec), {*self.spec.all_bounds()} - {*SIZES})
             return max((each.largest for each in form.actions()), key=lambda each: each[0])
         return None
+
+    @cached_property
+    def opaque_line(self) -> SourceLocation | None:
+        """Where an action does more with a bound, an offset or an epoch than add and compare, which hides numbers."""
+        with switched(OPAQUE, []) as found, self.clock.phase("staging"), prints_aside():
+            try:
+                form, _ = symbolic_form(self.spec, {*self.spec.all_bounds()} - {*self.lifted})
+                for each in form.action_functions:
+                    with suppress(Refused):  # one refusal must not hide the other actions
+                        replace(form, action_functions=[each]).actions()
+            except ModelError as error:  # it runs with numbers, so any other error may be for want of one
+                found += [] if isinstance(error, Refused) else [error.where]
+        return next(filter(None, found), None)
 
     @property
     def largest_number(self) -> int:

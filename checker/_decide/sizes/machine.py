@@ -86,7 +86,7 @@ class MachineCheck(AllSizesCheck):
     def wider_proof(self, plan: BoundedPlan) -> Iterator[Evidence]:
         """Learned lemmas hold for one size, and are learned anew for the least bounds that will do."""
         size = max(self.above_the_edit, WRITTEN) if self.is_written else self.above_the_edit
-        if size > (MOST_WRITTEN if self.is_written else MOST_LEARNED):
+        if size > (MOST_WRITTEN if self.is_written else MOST_LEARNED) or self.opaque_line:
             return
         if (spec := self._above(size)).all_bounds() == self.spec.all_bounds():
             self.wider = self.own
@@ -153,10 +153,13 @@ class MachineCheck(AllSizesCheck):
             outcome = replace(outcome, invariants=tuple(found))
             return self.noted(outcome, f"{why} These bounds are above the numbers found in the edit. {_LONGER}")
         tried = f"No proof was found {scope_text(self.wider.scope.bounds)}." if self.wider else ""
+        if line := self.opaque_line:
+            tried = f"No bounds are known to be enough, since {line.portable} may hide a number."
         why = f"{why} {tried or 'Bounds above every number in the edit are out of reach.'} {_LONGER}"
         number, place = self.constant or (0, None)
         is_beyond = number >= min(self.spec.all_bounds()[name] for name in SIZES)
-        if is_beyond or (self.wider and self.is_written):  # lemmas that fail only at larger bounds show a threshold too
+        # Lemmas that fail only at larger bounds show a threshold too.
+        if is_beyond or line or (self.wider and self.is_written):
             missing = Exercise(False, _LONG_ENOUGH, _threshold=place.portable if place and is_beyond else "")
             outcome = with_thresholds(outcome, {each.name: each.unexercised or missing for each in outcome.invariants})
         return self.noted(outcome, why)

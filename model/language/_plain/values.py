@@ -28,6 +28,7 @@ from tidegauge.model.language._plain.paths import (
     under,
 )
 from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.scalars import note_opaque
 from tidegauge.model.language.domains import INT, Map, Option, Range, Record, Sequence
 from tidegauge.model.language.quantifiers import where
 from tidegauge.model.language.scalars import Choice, Member, Number, Scalarlike, Truth, none
@@ -319,6 +320,7 @@ def concrete(value: Any, instead: str = _COMPARE) -> Any:
         node, domain = (given._term, given._term.domain) if is_symbolic(value) else (value.expr, value.domain)
         if node.op in (t.Op.CONSTANT, ex.Op.CONSTANT):
             return None if decided(is_none(value)) else domain.to_json(node.value)
+        note_opaque(node)
     if isinstance(value, STAGED):
         refuse("this operation needs a value that does not depend on the state", instead)
     parts = None if is_concrete(value) else parts_of(value)

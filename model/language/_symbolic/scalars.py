@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, NoReturn
 
-from tidegauge.model._internal.switches import UNSTAGED
+from tidegauge.model._internal.switches import OPAQUE, UNSTAGED
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import scalars
 from tidegauge.model.language._internal import composites
@@ -35,10 +35,20 @@ class Refused(ModelError):
 
 def unsupported(what: str, instead: str = "Write it with other operations of the language") -> Callable[..., NoReturn]:
     def refuse(*values: object, **_: object) -> NoReturn:
-        needed = (each._term for each in values if isinstance(each, Value))
+        for each in (needed := [each._term for each in values if isinstance(each, Value)]):
+            note_opaque(each)
         raise Refused(f"{what} has no symbolic form", instead, *needed)
 
     return refuse
+
+
+def note_opaque(*terms: Term) -> None:
+    """They are not just added and compared. If each grows with the bounds, no constant says what size is enough."""
+    if (found := OPAQUE.get()) is not None:
+        draft, parts = symbolic_draft(), ([e] if e.domain is t.INTEGER else t.walk([e]) for e in terms)
+        is_fixed = draft._is_fixed if draft else lambda each: each.op is Op.CONSTANT
+        if all(any(each.domain is t.INTEGER and not is_fixed(each) for each in some) for some in parts):
+            found.append(here())
 
 
 class Value:
@@ -60,6 +70,7 @@ class Value:
         return _result(t.negate((self == other)._term), self, other)
 
     def __hash__(self) -> int:
+        note_opaque(self._term)
         raise Refused("a Python set or dictionary needs the value of this key", "Use a function of it", self._term)
 
     def __repr__(self) -> str:
@@ -94,6 +105,7 @@ class _Scalar(Value):
 
     def _code(self) -> int:
         if self._term.op is not Op.CONSTANT:
+            note_opaque(self._term)
             raise Refused("Python needs a value here that depends on the bounds", _CHOOSE, self._term)
         return int(self._term.value)
 
@@ -124,9 +136,14 @@ class Truth(_Scalar, scalars.Truth):
         return Truth(t.negate(self._term))
 
 
+def _product(one: Term, other: Term) -> Term:
+    note_opaque(one, other)
+    return t.arithmetic(Op.MULTIPLY, one, other)
+
+
 class Number(_Scalar, scalars.Number):
     __add__ = __radd__ = _operator(partial(t.arithmetic, Op.ADD))
-    __mul__ = __rmul__ = _operator(partial(t.arithmetic, Op.MULTIPLY))
+    __mul__ = __rmul__ = _operator(_product)
     __sub__ = _operator(partial(t.arithmetic, Op.SUBTRACT))
     __rsub__ = _operator(partial(t.arithmetic, Op.SUBTRACT), True)
     __lt__, __gt__ = _operator(partial(t.compare, Op.LESS)), _operator(partial(t.compare, Op.LESS), True)
