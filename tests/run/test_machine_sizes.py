@@ -150,6 +150,25 @@ def test_a_machine_ends_with_its_protocol(line, code):
     assert Path(refusal.value.where.file).read_text().splitlines()[refusal.value.where.line - 1] == code
 
 
+WRAPPER = "from tidegauge.model.plain import protocol as made\ndef protocol(*a, **k): return made(*a, **k)"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("edit", "code"),
+    [
+        (("\nreplication =", "\nreplication: (RELAXED := False) ="), "RELAXED"),
+        (("Epoch = Annotated", f"{WRAPPER}\nEpoch = Annotated"), "def protocol"),
+    ],
+    ids=["annotation", "wrapper"],
+)
+def test_no_code_runs_after_the_protocol_is_made(edit, code):
+    spec = load_spec(project("", edit))
+    with pytest.raises(ModelError) as refusal:
+        symbolic_form(spec)
+    assert code in refusal.value.where.source()
+
+
 @pytest.mark.slow
 def test_the_last_statement_may_be_annotated():
     edits = "\nactions =", "\nactions: object =", "\nreplication =", "\nreplication: object ="

@@ -34,17 +34,29 @@ def _want_one_meaning(source: MachineSource) -> None:
         for node in (each for each in ast.walk(tree) if isinstance(each, ast.Try | ast.TryStar)):
             where = SourceLocation(str(path), node.lineno)
             raise ModelError("the file has a try statement", where=where, why=why, instead="Test with if")
+        for other in filter(_defines_protocol, ast.walk(tree)):  # it could run code after the real one
+            where = SourceLocation(str(path), getattr(other, "lineno", 0))
+            raise ModelError("the file defines its own protocol", where=where, why=why, instead="Use another name")
     tree = next(iter(trees.values()))
     bodies = [each.body for each in tree.body if isinstance(each, ast.FunctionDef) and each.name == FUNCTION]
     last = (tree.body if source.lines().original.is_typed else [tree.body, *bodies][-1])[-1]
     if getattr(call := getattr(getattr(last, "value", None), "func", None), "id", "") != "protocol":
         where, instead = SourceLocation(str(source.path), last.lineno), "Move other statements before that call"
         raise ModelError("the machine does not end with protocol(...)", where=where, why=why, instead=instead)
+    if isinstance(last, ast.AnnAssign) and not isinstance(last.annotation, ast.Name | ast.Constant):  # it runs last
+        where, instead = SourceLocation(str(source.path), last.lineno), "Write one name, or put it in quotes"
+        raise ModelError("the annotation of the last statement is code", where=where, why=why, instead=instead)
     parts = [call, getattr(last, "target", None), *getattr(last, "targets", ())]
     own = {name: name.id for part in filter(None, parts) for name in _names(part)}
     for name in (each for each in _names(tree) if each.id in own.values() and each not in own):
         where, instead = SourceLocation(str(source.path), name.lineno), "Use that name in the last statement only"
         raise ModelError(f"the machine uses {name.id} before its end", where=where, why=why, instead=instead)
+
+
+def _defines_protocol(node: ast.AST) -> bool:
+    if isinstance(node, ast.Name):
+        return node.id == "protocol" and isinstance(node.ctx, ast.Store)
+    return getattr(node, "asname" if isinstance(node, ast.alias) else "name", "") == "protocol"
 
 
 def _names(tree: ast.AST) -> list[ast.Name]:
