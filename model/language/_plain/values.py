@@ -320,7 +320,8 @@ def concrete(value: Any, instead: str = _COMPARE) -> Any:
         node, domain = (given._term, given._term.domain) if is_symbolic(value) else (value.expr, value.domain)
         if node.op in (t.Op.CONSTANT, ex.Op.CONSTANT):
             return None if decided(is_none(value)) else domain.to_json(node.value)
-        note_opaque(node)
+        if is_symbolic(value):
+            note_opaque(given._term)
     if isinstance(value, STAGED):
         refuse("this operation needs a value that does not depend on the state", instead)
     parts = None if is_concrete(value) else parts_of(value)
