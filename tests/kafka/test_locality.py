@@ -67,6 +67,15 @@ def test_the_strict_gate_fails_until_it_is_declared():
     assert gate(["propose_expansion", "propose_expansion:replicas.log"]) == 0
 
 
+def test_no_step_runs_while_down_if_nothing_crashes():
+    marks = (
+        *field("Broker", "mark: bool"),
+        *action("mark(leader: Replica)", "require(own.leader == leader)", "own.mark = True"),
+    )
+    source = load_spec(project("", marks, "bounds = { crashes = 0, losses = 0 }")).protocol_source
+    assert list(remote_uses(source.pair(), source.lines())) == []
+
+
 def test_a_crash_sends_nothing():
     gasp = after(CRASHES, "state.net.note.send(sender=replica, receiver=replica, end=0)")
     assert (

@@ -102,7 +102,12 @@ def test_a_counterexample_needs_no_spec_and_serves_every_command():
     line = project(*FLAG, *after("state.next_record += 1", "own.flag = True"), *COMMIT_BELOW_MIN_ISR)
     Path("mine/machine.toml").unlink()
     assert (ended := check("--replicas=2", "--verbose")).code == 1
-    for text in ("- require(own.leader == leader, len(own.isr) >= min_insync, offset", "appends m0", ".flag=yes", f"machine.py:{line}"):
+    for text in (
+        "- require(own.leader == leader, len(own.isr) >= min_insync, offset",
+        "appends m0",
+        ".flag=yes",
+        f"machine.py:{line}",
+    ):
         assert text in ended.unwrapped
     trace = "tidegauge-out/machine-Durability.json"
     assert tidegauge("explain", trace).code == 2

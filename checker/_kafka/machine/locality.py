@@ -215,6 +215,7 @@ class _Locality:
         }
         own = (each for each in self._cells if each in reset and owner(each) in self._up)
         claims = [ex.disjunction((self._up[each.path.names[1]].read(), ex.negate(is_set([each])))) for each in own]
+        claims += [each.read() for each in self._up.values()]  # true if the bounds allow no crash
         kept, before = (
             [each for each in claims if all(evaluate(each, state) for state in copy.initial)],
             list[ex.Expr](),
