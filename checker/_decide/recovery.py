@@ -220,6 +220,17 @@ class RecoveryCheck(Group):
             yield self.own.reached(within, QUICK)
 
 
+def stall_in_longer_logs(check: RecoveryCheck) -> InvariantOutcome | None:
+    """A full log excuses the final write, which would hide a machine that stops writing at just that length."""
+    edits, own = traits_of(check.spec.protocol_source).edits(), check.own.spec
+    size = min(edits.largest_number() + 2, _MOST_RECORDS) if edits and check.spec.method == SIZELESS else 0
+    if own and size > SMALL["records"]:
+        with suppress(*_FAILURES):
+            longer = RecoveryCheck(own._resized({"log_size": size, "records": size}), check.options, check.clock)
+            return found if (found := longer.run_plan([longer.look()]).result()).trace else None
+    return None
+
+
 def stall_in(spec: Spec, options: Options, clock: Clock) -> InvariantOutcome | None:
     """Searches for a stuck state in a spec that has not asked for one."""
     with suppress(KeyboardInterrupt, *_FAILURES):

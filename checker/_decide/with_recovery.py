@@ -10,7 +10,7 @@ from tidegauge.checker._decide.background import proof_from
 from tidegauge.checker._decide.bounded import needing_search
 from tidegauge.checker._decide.checklist import announce_last
 from tidegauge.checker._decide.known_runs import listed_runs
-from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in, with_chosen_bounds
+from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in, stall_in_longer_logs, with_chosen_bounds
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._internal.notes import tell_so_far
 from tidegauge.checker._recovery.certificate import Unproved
@@ -65,6 +65,7 @@ def with_recovery(outcome: Outcome, check: RecoveryCheck, team: Team) -> Outcome
                 out_of_reach(own)  # its staging is kept, and the wait is idle
             found = proof_from(team)
         found = found or check.run_plan([listed_runs(check.own)] if is_listed else plans.recovery(check)).result()
+        found = (found.verdict is Verdict.HOLDS and stall_in_longer_logs(check)) or found
         with clock.phase("staging", to_the_end=found.trace is not None):
             missing = out_of_reach(own) if command.tests_vacuity and not found.trace else {}
         if missing and outcome.invariants and all(is_for_all_sizes(each._bounds) for each in outcome.invariants):

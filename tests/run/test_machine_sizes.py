@@ -8,12 +8,13 @@ import machine_edits
 import pytest
 from command_line import tidegauge
 from slow import every
-from typed_edits import COMMITS, JOINS, after, field, project, redesign
+from typed_edits import COMMITS, JOINS, WRITES, after, field, project, redesign
 
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.causes import failed_step
 from tidegauge.checker._decide.induction import induction
+from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in_longer_logs
 from tidegauge.checker._decide.sizes.attempt import attempt_at
 from tidegauge.checker._decide.sizes.machine import MachineCheck
 from tidegauge.checker._kafka.machine import symbolic
@@ -159,10 +160,11 @@ WRAPPER = "from tidegauge.model.plain import protocol as made\ndef protocol(*a, 
     [
         (("\nreplication =", "\nreplication: (RELAXED := False) ="), "RELAXED"),
         (("Epoch = Annotated", f"{WRAPPER}\nEpoch = Annotated"), "def protocol"),
+        (("Epoch = Annotated", "ON = isinstance(log_size, int) and log_size > 20\nEpoch = Annotated"), "isinstance"),
     ],
-    ids=["annotation", "wrapper"],
+    ids=["annotation", "wrapper", "type test"],
 )
-def test_no_code_runs_after_the_protocol_is_made(edit, code):
+def test_no_code_may_run_otherwise_with_unknown_bounds(edit, code):
     spec = load_spec(project("", edit))
     with pytest.raises(ModelError) as refusal:
         symbolic_form(spec)
@@ -182,6 +184,14 @@ def test_a_threshold_counts_if_a_step_fails_for_all_sizes():
     hidden = "offset > 2 and len(own.log) > offset + offset + offset + 1"
     project("", (COMMITS, f"require(({hidden}) or {COMMITS[8:]}"))
     assert gate(SAFETY) == 1
+
+
+@pytest.mark.slow
+def test_a_leader_that_stops_writing_at_a_full_log_is_stuck():
+    spec = load_spec(project("", after(WRITES, "require(len(own.log) < 3)")))
+    options = Options(workers=1)
+    found = stall_in_longer_logs(RecoveryCheck(spec, options, options.clock(SILENT)))
+    assert ([each.action for each in found.trace.steps].count("write"), dict(found.trace.bounds)["log_size"]) == (3, 5)
 
 
 def relaxed(condition, top=""):

@@ -26,14 +26,20 @@ def _unstaged(variables: Any, start: Any, actions: Any, claims: Any, domains: An
 
 
 def _want_one_meaning(source: MachineSource) -> None:
-    """Refuse what could run otherwise with unknown bounds. A `try` can learn that a bound is unknown. And the actions
-    run only after the whole file, so a statement after `protocol(...)` would change them in this form alone."""
+    """Refuse what could run otherwise with unknown bounds. A `try` or a type test can learn that a bound is unknown.
+    And the actions run only after the whole file, so a statement after `protocol(...)` would change them in this form
+    alone."""
     why = "Proofs for all sizes and the export to TLA+ run the file without values for its bounds"
     trees = source._syntax_of_files()
     for path, tree in trees.items():
         for node in (each for each in ast.walk(tree) if isinstance(each, ast.Try | ast.TryStar)):
             where = SourceLocation(str(path), node.lineno)
             raise ModelError("the file has a try statement", where=where, why=why, instead="Test with if")
+        for test in (
+            e for e in ast.walk(tree) if isinstance(e, ast.Call) and ast.unparse(e.func) in ("isinstance", "type")
+        ):
+            where = SourceLocation(str(path), test.lineno)
+            raise ModelError("the file tests a Python type", where=where, why=why, instead="Test a value")
         for other in filter(_defines_protocol, ast.walk(tree)):  # it could run code after the real one
             where = SourceLocation(str(path), getattr(other, "lineno", 0))
             raise ModelError("the file defines its own protocol", where=where, why=why, instead="Use another name")
