@@ -100,6 +100,13 @@ def test_the_edit_that_sets_a_new_variable_is_listed_if_a_guard_needs_it():
     assert lines_of(cause) == ["source.heard = True", hasty[1]]
 
 
+def test_of_two_new_variables_that_a_step_sets_only_the_needed_one_is_named():
+    sets = after(NOTES, "source.seen = True", "source.heard = True")
+    hasty = (COMMITS, f"require(own.heard or {COMMITS.removeprefix('require(')}")
+    trace = traced((*field("Broker", "seen: bool", "heard: bool"), *sets, *hasty), (*LOSS[:2], *LOSS[3:]))
+    assert lines_of(cause_of(trace)) == ["source.heard = True", hasty[1]]
+
+
 def test_a_stall_is_not_blamed_on_harmless_edits():
     harmless = ("    state.requests[epoch].isr = set()", "    pass", *after(CRASHES, "state.quorum.crashed = True"))
     trace = traced((*PAST, *harmless, *field("Controller", "crashed: bool")), CRASH, "Recoverability")

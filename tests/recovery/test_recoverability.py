@@ -15,6 +15,7 @@ from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.trace._internal.blockage import point_of_no_return
 from tidegauge.checker.trace._internal.cause import cause_of
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
@@ -24,9 +25,10 @@ DATA = ROOT / "tests/data/stalls"
 CLEARS = 'lambda state: [reset(own, "barred") for own in state.replicas.values()] and None'
 
 
-def test_a_stall_has_its_point_of_no_return_and_its_guard():
+def test_a_stall_names_its_guard_and_the_step_that_it_disables():
     trace = recovery(design(BARRED)).trace
-    assert trace.steps[cause_of(trace).step - 1].action == "lose_power"
+    assert all(each in cause_of(trace).heading for each in ("mine.py:9", "propose_expansion"))
+    assert trace.steps[point_of_no_return(trace._stall, trace.states)[0] - 1].action == "lose_power"
     (guard,) = trace.reason().missing
     assert all(each in guard for each in ("propose_expansion", ".barred = yes", "mine.py:9"))
 

@@ -161,8 +161,10 @@ WRAPPER = "from tidegauge.model.plain import protocol as made\ndef protocol(*a, 
         (("\nreplication =", "\nreplication: (RELAXED := False) ="), "RELAXED"),
         (("Epoch = Annotated", f"{WRAPPER}\nEpoch = Annotated"), "def protocol"),
         (("Epoch = Annotated", "ON = isinstance(log_size, int) and log_size > 20\nEpoch = Annotated"), "isinstance"),
+        (("Epoch = Annotated", 'ON = hasattr(log_size, "real") and log_size > 20\nEpoch = Annotated'), "hasattr"),
+        (("Epoch = Annotated", "match log_size:\n    case int(): pass\nEpoch = Annotated"), "int()"),
     ],
-    ids=["annotation", "wrapper", "type test"],
+    ids=["annotation", "wrapper", "isinstance", "hasattr", "match"],
 )
 def test_no_code_may_run_otherwise_with_unknown_bounds(edit, code):
     spec = load_spec(project("", edit))
@@ -199,11 +201,12 @@ def relaxed(condition, top=""):
     return COMMITS, f"require(({condition}) or {COMMITS[8:]}", "Epoch = Annotated", f"{top}\nEpoch = Annotated"
 
 
-#: Each loses a record only beyond bounds of 8. With the text of the line that hides that.
+#: Most lose a record only beyond bounds of 8. With the text of the line that may hide that.
 HIDING = {
     "text": (relaxed("RELAXED", 'RELAXED = {"16": True}.get(str(log_size), False)'), "str("),
     "quotient": (relaxed("offset > 2 and len(own.log) // 3 > offset"), "// 3"),
     "product": (relaxed("offset > 2 and len(own.log) > offset * offset"), "offset * offset"),
+    "ratio": (relaxed("len(own.log) > 5 * offset and offset > 1"), "5 * offset"),
     "key": (relaxed("RELAXED", "RELAXED = log_size in {16}"), "{16}"),
     "branch": (relaxed("RELAXED", "RELAXED = True if crashes > 15 else False"), "> 15"),
     "text in an action": (relaxed('str(log_size) == "16"'), "str("),
@@ -218,7 +221,7 @@ HIDING = {
 OPEN = {
     "unedited": (),
     "loop": redesign("right-commit-several"),
-    "factor": after(JOINS, "require(2 * len(own.log) >= len(own.isr) * own.high_watermark - 9)"),
+    "factor": after(JOINS, "require(2 * len(own.isr) * len(own.isr) >= own.high_watermark - 9)"),
     "majority": after(JOINS, "require(len(own.isr) // 2 < replicas // 2 + 1)"),
 }
 
@@ -228,6 +231,12 @@ OPEN = {
 def test_the_line_that_hides_a_number(name):
     edit, code = HIDING[name]
     assert code in machine_check(edit).opaque_line.source()
+
+
+@pytest.mark.slow
+def test_a_file_without_any_symbolic_form_may_hide_one_too():
+    edit = field("Broker", "tier: Annotated[int, Range(1, 2)] | None")
+    assert machine_check(edit).opaque_line.portable == "machine.py"
 
 
 @pytest.mark.slow

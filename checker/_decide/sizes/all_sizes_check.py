@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from pathlib import Path
 from typing import Any, Final, TypeAlias
 
 from tidegauge.checker._decide.bounded_check import BoundedCheck
@@ -90,8 +91,9 @@ class AllSizesCheck(Group):
                 for each in form.action_functions:
                     with suppress(Refused):  # one refusal must not hide the other actions
                         replace(form, action_functions=[each]).actions()
-            except ModelError as error:  # it runs with numbers, so any other error may be for want of one
-                found += [] if isinstance(error, Refused) else [error.where]
+            except ModelError as error:  # then no action was inspected
+                is_users = error.where and Path(error.where.file).resolve() in map(Path.resolve, self.spec.code)
+                found.append(error.where if is_users else SourceLocation(str(self.spec.code[0]), 0))
         return next(filter(None, found), None)
 
     @property

@@ -35,10 +35,8 @@ def _want_one_meaning(source: MachineSource) -> None:
         for node in (each for each in ast.walk(tree) if isinstance(each, ast.Try | ast.TryStar)):
             where = SourceLocation(str(path), node.lineno)
             raise ModelError("the file has a try statement", where=where, why=why, instead="Test with if")
-        for test in (
-            e for e in ast.walk(tree) if isinstance(e, ast.Call) and ast.unparse(e.func) in ("isinstance", "type")
-        ):
-            where = SourceLocation(str(path), test.lineno)
+        for test in filter(_tests_type, ast.walk(tree)):
+            where = SourceLocation(str(path), getattr(test, "lineno", 0))
             raise ModelError("the file tests a Python type", where=where, why=why, instead="Test a value")
         for other in filter(_defines_protocol, ast.walk(tree)):  # it could run code after the real one
             where = SourceLocation(str(path), getattr(other, "lineno", 0))
@@ -57,6 +55,15 @@ def _want_one_meaning(source: MachineSource) -> None:
     for name in (each for each in _names(tree) if each.id in own.values() and each not in own):
         where, instead = SourceLocation(str(source.path), name.lineno), "Use that name in the last statement only"
         raise ModelError(f"the machine uses {name.id} before its end", where=where, why=why, instead=instead)
+
+
+def _tests_type(node: ast.AST) -> bool:
+    if isinstance(node, ast.Call):
+        return (name := ast.unparse(node.func)) in ("isinstance", "type", "hasattr") or (name, len(node.args)) == (
+            "getattr",
+            3,
+        )
+    return isinstance(node, ast.MatchClass) or getattr(node, "attr", "") == "__class__"
 
 
 def _defines_protocol(node: ast.AST) -> bool:

@@ -154,11 +154,14 @@ class MachineEdits:
                 is_shown = not each.place or each.place.source().partition("  #")[0] in " ".join(self.diff(place))
                 text = f"The original refuses this step{'' if is_shown else f' by `{code}`'}."
                 yield Deviation(number, place, before, text, (each.expr, *own))
-            unset = tuple(value if at in pair.shared else before[at] for at, value in enumerate(after))
-            for other in (usual, unset) if usual else (before,):  # its effect on Kafka's variables, and on new ones
-                if cells := [at for at, value in enumerate(after) if value != other[at]]:
-                    place = self._lines.of_effect(step, twin, cells) if twin else self.line(step.action, None)
-                    yield Deviation(number, place, other, "", () if twin else (*own,))
+            undone = {at: (usual if usual and at in pair.shared else before)[at] for at in range(len(after))}
+            cells = (at for at, value in undone.items() if value != after[at])
+            lines = {
+                at: self._lines.of_effect(step, twin, [at]) if twin else self.line(step.action, None) for at in cells
+            }
+            for place in dict.fromkeys(lines.values()):
+                other = tuple(undone[at] if lines.get(at) == place else value for at, value in enumerate(after))
+                yield Deviation(number, place, other, "", () if twin else (*own,))
 
     def lacking(self, state: State) -> list[str]:
         pair = self._source.pair()

@@ -90,8 +90,8 @@ def point_of_no_return(stall: Stall, states: Sequence[State]) -> tuple[int, bool
     return 0, True
 
 
-def obstacle(stall: Stall, steps: Sequence[Step], history: Sequence[State], usual: Usual, is_stuck: bool) -> Obstacle:
-    """The likeliest, if there is one."""
+def obstacles(stall: Stall, steps: Sequence[Step], history: Sequence[State], usual: Usual, is_stuck: bool) -> Obstacle:
+    """Finds the likeliest. If there is none, its text is empty."""
     found = next(_blamed(stall, [*map(_Suspect, steps, history)], usual), None)
     is_ahead = found and found.state in stall.states
     goal = found.state if found and is_ahead else _furthest(stall)[0]

@@ -42,12 +42,12 @@ def unsupported(what: str, instead: str = "Write it with other operations of the
     return refuse
 
 
-def note_opaque(*terms: Term) -> None:
-    """They are not just added and compared. If each grows with the bounds, no constant says what size is enough."""
+def note_opaque(term: Term) -> None:
+    """It is not just added and compared. If it grows with the bounds, no constant says what size is enough."""
     if (found := OPAQUE.get()) is not None:
-        draft, parts = symbolic_draft(), ([e] if e.domain is t.INTEGER else t.walk([e]) for e in terms)
+        draft, parts = symbolic_draft(), [term] if term.domain is t.INTEGER else t.walk([term])
         is_fixed = draft._is_fixed if draft else lambda each: each.op is Op.CONSTANT
-        if all(any(each.domain is t.INTEGER and not is_fixed(each) for each in some) for some in parts):
+        if any(each.domain is t.INTEGER and not is_fixed(each) for each in parts):
             found.append(here())
 
 
@@ -137,7 +137,8 @@ class Truth(_Scalar, scalars.Truth):
 
 
 def _product(one: Term, other: Term) -> Term:
-    note_opaque(one, other)
+    note_opaque(one)
+    note_opaque(other)
     return t.arithmetic(Op.MULTIPLY, one, other)
 
 
