@@ -208,8 +208,8 @@ def _letters(letters: list[Letter]) -> str:
 
 
 def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -> str:
-    action, edit = protocol.action_named[step.action], _edit(protocol, step, before, after)
-    actor, usual, further = edit or ("", after, "")
+    action, edited = protocol.action_named[step.action], protocol._edited_step
+    actor, usual, further = (edit := edited and edited(step, before, after)) or ("", after, "")
     if action.describe is None or usual is None:
         shown = without_keys(action, protocol.arguments(step))
         call = f"{step.action}({', '.join(f'{name}={each}' for name, each in shown.items())})"
@@ -220,10 +220,6 @@ def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -
         return f"{'In the original: ' * (usual != after)}{said}{further}"
     except ModelError as slip:
         return f"{step_text(protocol, step)} ({telling.remark(slip)}){further}"
-
-
-def _edit(protocol: Protocol, step: Step, before: State, after: State) -> tuple[str, State | None, str] | None:
-    return protocol._edited_step(step, before, after) if protocol._edited_step else None
 
 
 def _given(protocol: Protocol, step: Step, before: State) -> dict[str, Any]:
@@ -246,8 +242,8 @@ def _said(
 
 def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> tuple[Drawn, ...]:
     """What a step is in a sequence diagram; by default a note with its sentence, over the individuals it names."""
-    action = protocol.action_named[step.action]
-    actor, usual, _ = _edit(protocol, step, before, after) or ("", after, "")
+    action, edited = protocol.action_named[step.action], protocol._edited_step
+    actor, usual, _ = (edited and edited(step, before, after)) or ("", after, "")
     remark, named = "", (actor,) if actor else actors(protocol, step, before, after)
     if action.draws is not None:
         try:

@@ -236,7 +236,7 @@ def test_the_line_that_hides_a_number(name):
 @pytest.mark.slow
 def test_a_file_without_any_symbolic_form_may_hide_one_too():
     edit = field("Broker", "tier: Annotated[int, Range(1, 2)] | None")
-    assert machine_check(edit).opaque_line.portable == "machine.py"
+    assert machine_check(edit).opaque_line.portable_file == "machine.py"
 
 
 @pytest.mark.slow

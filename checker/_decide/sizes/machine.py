@@ -154,7 +154,7 @@ class MachineCheck(AllSizesCheck):
             return self.noted(outcome, f"{why} These bounds are above the numbers found in the edit. {_LONGER}")
         tried = f"No proof was found {scope_text(self.wider.scope.bounds)}." if self.wider else ""
         if line := self.opaque_line:
-            tried = f"No bounds are known to be enough, since {line.portable} may hide a number."
+            tried = f"No bounds are known to be enough, since {line.portable.removesuffix(':0')} may hide a number."
         why = f"{why} {tried or 'Bounds above every number in the edit are out of reach.'} {_LONGER}"
         number, place = self.constant or (0, None)
         is_beyond = number >= min(self.spec.all_bounds()[name] for name in SIZES)
