@@ -4,6 +4,7 @@ import json
 import re
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from command_line import schema, tidegauge
@@ -160,6 +161,12 @@ def test_a_stuck_state_goes_on_to_the_disabled_step():
     assert len(json.loads(written["json"])["steps"]) == 1
     assert "machine.py:" in written["html"].partition("</header>")[0]
     assert all("machine.py" in written[name] for name in ("svg", "dot", "mermaid"))
+
+
+def test_a_stall_by_two_lines_of_one_effect_names_those_lines():
+    lines = ["source.epoch_start = 1", "source.positions[follower] = None"]
+    (text,) = traced((NOTES, "\n    ".join(lines)), CRASH, "Recoverability").reason().missing
+    assert sorted(lines_of(SimpleNamespace(heading=text))) == lines
 
 
 def test_a_removed_action_is_named_where_recovery_needs_it():

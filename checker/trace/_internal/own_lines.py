@@ -151,8 +151,8 @@ class Usual(Beside):
         if self.edits and guard:
             return f"The edit at {self.edits.line(step.action, guard).portable} is in the way."
         if self.edits:
-            last = min(self.edits.causes([step], [state, after]), key=lambda each: each.usual != right)
-            return f"The edit at {last.place.portable} changes its effect."
+            lines = [each.place.portable for each in self.edits.causes([step], [state, after]) if not each.text]
+            return f"The edit at {' and '.join(lines)} changes its effect."
         theirs = Calls(self.other, twin, self.as_theirs(state, self.other.initial[0]), ())
         found = Calls(self.own, step, state, self._code).lines(after, after if guard else right, theirs)
         text = "" if self.is_users(guard) else next((text for _, text in found), "")
