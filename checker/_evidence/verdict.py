@@ -94,8 +94,8 @@ class Recovers(Evidence):
     @classmethod
     def of(cls, certificate: RecoveryCertificate, spec: Spec | None, has_qualifying: bool) -> Recovers:
         goal, used = certificate.goal, certificate.actions
-        spare = f"It may use {dict(goal.spare)['epochs']} more epochs, and needs no write where a bound forbids one."
-        provisos = [f"Recovery is possible, not certain: an ISR may still flap forever. {spare}"]
+        spare = f"It may use {dict(goal.spare)['epochs']} more epochs, and skip the write at a bound."
+        provisos = [f"It is not certain: an ISR may flap forever. {spare}"]
         if custom := [name for name in goal.custom if name in used]:
             provisos.append(f"It assumes that {listed(custom)} eventually {agreeing(len(custom), 'run')}.")
         provisos += [text for name, text in goal.caveats if name in used]

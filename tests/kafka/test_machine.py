@@ -119,7 +119,8 @@ def test_a_counterexample_needs_no_spec_and_serves_every_command():
 @pytest.mark.slow
 def test_a_wrong_new_action_is_the_cause():
     line = project(*new_action("own.log.truncate(0)"), spec=SMALL)
-    assert f"edit at machine.py:{line + 3}." in check().unwrapped
+    said = check().unwrapped
+    assert all(each in said for each in (f"edit at machine.py:{line + 1}.", "own.log.truncate(0)"))
 
 
 @pytest.mark.slow

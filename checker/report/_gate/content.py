@@ -68,7 +68,8 @@ class Entry:
             if trace.is_about_runs:
                 stuck = [f"Stuck at {_VALUES.sub('', each)}" for each in trace.reason().missing]
                 stuck = stuck or [_first(e.finding.fact) for e in self.items if e.finding.kind is Kind.RESTRICTED]
-                return " ".join((f"{what}.", _first(trace.ending), *stuck))
+                diff = [f"`{each}`" for each in (cause.sentences if cause else ()) if each[:2] in ("- ", "+ ")]
+                return " ".join((f"{what}.", _first(trace.ending), *stuck, *diff[:2]))
             return f"{what}: {cause.summary}." if cause else f"{what}."
         if self.judged.surprises or not (spec and outcome):
             return "".join(_first(each.finding.sentence) for each in self.items[:1])

@@ -210,6 +210,6 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual)
     own = usual.difference(step, state, place)
     guard = f" by `{re.sub(_HANDLER, _BODY, quoted(place))}` in {place.portable}" if place and not own else ""
     assigned = listed(sorted(each.portable for each in lines if each and usual.is_users(each))[:_MOST_VALUES])
-    kafka = "Kafka can take this step." if unmet and usual.after(step, state, state) else ""
+    kafka = "Kafka takes this step." if unmet and usual.after(step, state, state) else ""
     first = f"{step_text(protocol, step)}{', which is disabled' * bool(unmet)}{guard}{found}."
     return " ".join(filter(None, (first, own or (assigned and f"It may be waiting for {assigned} to run."), kafka)))

@@ -36,8 +36,7 @@ _Milestones: TypeAlias = Iterator[tuple[str, Truth]]
 
 _SUMMARY: Final = "Once faults stop, the partition can get a leader, a full ISR with equal logs, and a committed write."
 _CAVEATS: Final = {
-    "advance_high_watermark": "With a broker down, a real leader may need one more write before it raises its high "
-    "watermark.",
+    "advance_high_watermark": "With a broker down, Kafka may need one more write before it commits a record.",
     "elect_when_possible": "It assumes that elect_when_possible runs, for which Kafka may need its periodic rebalance.",
 }
 #: By an action of theirs, the features that the definition does not cover.
