@@ -28,7 +28,7 @@ def tell_with_cause(
     for number, text in attempt:
         yield from _hanging(f"{number:2}  ", text, telling.width, Style.PLAIN)
     if cause:
-        yield from (BLANK, *_cause_lines(cause, telling.width))
+        yield from (BLANK, *_cause_lines(cause, telling.width, "◆ " * (cause.step > len(traces[0].steps))))
 
 
 def is_of_diff(text: str) -> bool:
@@ -51,8 +51,8 @@ def _hanging(head: str, text: str, width: int, style: Style) -> list[Line]:
     return [line(each, style) for each in lines]
 
 
-def _cause_lines(cause: Cause, width: int) -> Iterator[Line]:
-    yield from wrapped(cause.heading, width, Style.HEADING)
+def _cause_lines(cause: Cause, width: int, mark: str) -> Iterator[Line]:
+    yield from wrapped(mark + cause.heading, width, Style.HEADING)
     for text in cause.sentences:
         yield from paragraph(text, width)
     rows = [[plain(each.path), plain(each.value), faint(each.since)] for each in cause.values]
