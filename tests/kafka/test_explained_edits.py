@@ -14,6 +14,7 @@ from tidegauge.checker.export._picture.summary import outcome
 from tidegauge.checker.export.formats import FORMATS, ExportOptions
 from tidegauge.checker.report._one_screen.counterexample import counterexample_lines
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.text import text_of
 from tidegauge.checker.trace import WALK, replay
 from tidegauge.checker.trace._internal.cause import cause_of
@@ -126,6 +127,13 @@ def test_a_harmless_edit_that_comes_first_is_not_blamed():
     trace = traced((*ANY, *harmless), LOSS)
     assert "epoch_start" in trace.sentences()[0]
     assert lines_of(cause_of(trace)) == [ANY[1]]
+
+
+def test_an_unedited_commit_is_no_deviation():
+    """It changes `visible`, which only proofs add."""
+    steps = (*LOSS[:3], "fetch_record(follower=C, leader=A)", "fetch_nothing(follower=C, leader=A)", LOSS[3])
+    trace = traced(PAST, steps, "")
+    assert list(traits_of(trace._spec.protocol_source).edits().causes(trace.steps, trace.states)) == []
 
 
 def test_edits_that_are_all_needed_are_all_listed():

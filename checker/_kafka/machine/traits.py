@@ -154,7 +154,7 @@ class MachineEdits:
                 is_shown = not each.place or each.place.source().partition("  #")[0] in " ".join(self.diff(place))
                 text = f"The original refuses this step{'' if is_shown else f' by `{code}`'}."
                 yield Deviation(number, place, before, text, (each.expr, *own))
-            undone = {at: (usual if usual and at in pair.shared else before)[at] for at in range(len(after))}
+            undone = {at: (usual if usual and at in pair.shared else before)[at] for at in range(len(pair.copy.cells))}
             cells = (at for at, value in undone.items() if value != after[at])
             lines = {
                 at: self._lines.of_effect(step, twin, [at]) if twin else self.line(step.action, None) for at in cells
