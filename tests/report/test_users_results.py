@@ -223,7 +223,7 @@ def test_the_proof_of_a_new_project_is_short_and_its_gate_hides_nothing(options)
     assert max(map(len, proof.out.splitlines())) <= 80
     assert "unreleased" in proof.out
     for word in ("rejoined", "merges", "unreleased", "one more write", "skips"):
-        assert proof.out.count(word) == gate.out.count(word) <= 1
+        assert proof.unwrapped.count(word) == gate.unwrapped.count(word) <= 1
 
 
 def test_a_gate_has_the_notes_of_a_spec_that_holds():
