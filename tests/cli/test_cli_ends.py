@@ -57,24 +57,17 @@ def test_a_full_disk_is_reported(arguments: tuple[str, ...]) -> None:
     assert len(without_progress(err).splitlines()) == 1
 
 
-@pytest.mark.parametrize("arguments", [VIOLATES, (*VIOLATES, "--json", "-")])
+HELP = [("--version",), ("--help",), ("check", "--help"), ("lab", "run", "--help")]
+
+
+@pytest.mark.parametrize("arguments", [VIOLATES, (*VIOLATES, "--json", "-"), *HELP])
 def test_a_closed_pipe_changes_nothing(arguments: tuple[str, ...]) -> None:
     reading, writing = os.pipe()
     os.close(reading)
     with started(*arguments, stdout=writing) as process:
         os.close(writing)
         _, err = process.communicate()
-    assert (process.returncode, without_progress(err)) == (1, "")
-
-
-@pytest.mark.parametrize("arguments", [("--version",), ("--help",), ("check", "--help"), ("lab", "run", "--help")])
-def test_help_into_a_closed_pipe_ends_quietly(arguments: tuple[str, ...]) -> None:
-    reading, writing = os.pipe()
-    os.close(reading)
-    with started(*arguments, stdout=writing) as process:
-        os.close(writing)
-        _, err = process.communicate()
-    assert (process.returncode, err) == (0, "")
+    assert (process.returncode, without_progress(err)) == (0 if arguments in HELP else 1, "")
 
 
 def test_a_failed_gate_fails_although_nothing_reads_its_annotations() -> None:
