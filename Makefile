@@ -25,7 +25,7 @@ NO_PACKAGES = the packages named in pyproject.toml could not be installed; the l
 .DELETE_ON_ERROR:
 # Two installations must not write to .venv at once.
 .NOTPARALLEL:
-.PHONY: help install check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples clean
+.PHONY: help install check check-all gate test test-tools test-slow test-thorough test-cluster test-kafka test-fixes test-peers test-pythons layout lint format accept docs bench bench-larger bench-proofs mutants counterexamples sketches clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1: /p' $(MAKEFILE_LIST) | awk -F': ' '{ printf "  make %-16s %s\n", $$1, $$2 }'
@@ -130,6 +130,9 @@ mutants: $(INSTALLED) ## mutate the model and report which specs catch it
 counterexamples: $(INSTALLED) ## write the files of counterexamples/ that are missing or no longer replay
 	$(BIN)/python -m tidegauge.checker.suite.counterexamples
 	$(BIN)/python tests/support/doc_tables.py
+
+sketches: $(INSTALLED) ## plan the recovery of each machine again, if a test refuses its stored plans
+	$(BIN)/python tests/support/sketches.py
 
 clean: ## remove what was made, .venv included
 	rm -rf $(VENV) build dist tidegauge-out .mypy_cache .pytest_cache .ruff_cache .hypothesis

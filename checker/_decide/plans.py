@@ -187,7 +187,7 @@ def recovery(check: RecoveryCheck) -> Plan:
     """Looks for a stuck state, and else for a *sketch*: lemmas, and lists of steps that recover from every state."""
     yield check.stored_proof()  # of this very protocol
     yield check.stuck_state(batches=3)
-    yield check.earlier_sketch()  # that of the last version, which often still does
+    yield check.earlier_sketch()  # that of the last version, or of the unedited machine; it often still does
     yield check.stuck_state()
     check.require_coverage()  # or no sketch could be accepted
     yield check.new_sketch()

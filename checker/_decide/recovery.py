@@ -116,6 +116,12 @@ class RecoveryCheck(Group):
         return key_of(code_hash(__name__), *(str(each.resolve()) for each in self.spec.files))
 
     @property
+    def _earlier(self) -> Sketch | None:
+        """The sketch of the project's last version. A machine starts with that of its original."""
+        edits = traits_of(self.spec.protocol_source).edits()
+        return recall(self.options.kept(), self._lasting_key, Sketch) or (Sketch.read(edits.sketch) if edits else None)
+
+    @property
     def _was_fruitless(self) -> bool:
         return bool(recall(self.options.kept(), key_of(self._exact_key, "look"), bool))
 
@@ -172,12 +178,8 @@ class RecoveryCheck(Group):
 
     def earlier_sketch(self) -> Iterator[Evidence]:
         """Checks it only where a run without the store would give the same verdict."""
-        earlier = recall(self.options.kept(), self._lasting_key, Sketch)
-        if (
-            earlier
-            and self._engine.has_qualifying
-            and not (restored(self.roomy, earlier.lemmas).lemmas and self._refusal)
-        ):
+        earlier = self._earlier if self._engine.has_qualifying else None
+        if earlier and not (restored(self.roomy, earlier.lemmas).lemmas and self._refusal):
             with suppress(Unproved):
                 yield self._proof(replace(earlier, has_qualifying=True))
 
@@ -187,8 +189,8 @@ class RecoveryCheck(Group):
 
     def new_sketch(self) -> Iterator[Evidence]:
         """Searches for one, starting from the earlier one. This may also find a stuck state that the samples missed."""
-        has_qualifying, earlier = self._engine.has_qualifying, recall(self.options.kept(), self._lasting_key, Sketch)
-        found = self._engine.sketch(self._lemmas, earlier or Sketch())
+        has_qualifying = self._engine.has_qualifying
+        found = self._engine.sketch(self._lemmas, self._earlier or Sketch())
         del self._engine
         gc.collect()  # the engine's parts refer to each other, and the checker needs their memory
         if isinstance(found, Trace):

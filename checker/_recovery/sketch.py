@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from pathlib import Path
 
 from tidegauge.checker._recovery.certificate import Plans
 from tidegauge.model.language.evaluate import step_text
@@ -20,6 +22,11 @@ class Sketch:
     def of(cls, protocol: Protocol, plans: Plans, lemmas: object) -> Sketch:
         names = [step_text(protocol, step) for step in protocol.steps]
         return cls({key: [[names[step] for step in plan] for plan in own] for key, own in plans.items()}, lemmas)
+
+    @classmethod
+    def read(cls, path: Path) -> Sketch:
+        stored = json.loads(path.read_bytes())
+        return cls({(clause, rung): plans for clause, rung, plans in stored["plans"]}, stored["lemmas"])
 
     def plans_in(self, protocol: Protocol) -> Plans:
         """Without the steps that it lacks."""

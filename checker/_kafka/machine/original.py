@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 from collections.abc import Container
 from dataclasses import replace
 from functools import lru_cache
@@ -14,15 +15,13 @@ from tidegauge.checker._kafka.policy import POLICIES
 from tidegauge.checker._kafka.spec.source import KafkaSource, kafka_source
 from tidegauge.checker.spec.table import Table
 from tidegauge.checker.spec.toml_file import Document, load_document
-from tidegauge.checker.spec.user_protocol import UserSource
-from tidegauge.model._internal.seen import READ
-from tidegauge.model._internal.switches import switched
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.language._internal.twins import Twins
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Cell, Protocol, State, Step
+from tidegauge.model.user_code import run, written_in_language
 
 POLICY: Final = "kip-279"
 WITH_MESSAGES: Final = "strong/fixed-release"
@@ -41,9 +40,8 @@ def full_model(base: Original, bounds: Bounds, on_fetch: bool = False) -> KafkaS
 
 @lru_cache(maxsize=3)
 def definition_of(base: Original) -> Any:
-    """The function that stages it."""
-    with switched(READ, set()):  # it is no file of the user's, whose reading would keep a result out of the cache
-        return UserSource(base.path.name, base.path, FUNCTION)._definition()
+    """The function that stages it. The file is ours and frozen, so it needs no inspection."""
+    return run(base.path, written_in_language("machine", ""), ast.parse(base.path.read_bytes()))[FUNCTION]
 
 
 @lru_cache(maxsize=4)

@@ -20,6 +20,10 @@ class Original(NamedTuple):
     is_typed: bool = True
     has_messages: bool = False
 
+    @property
+    def sketch(self) -> Path:
+        return Path(__file__).parent / "sketches" / ("messages.json" if self.has_messages else "small.json")
+
 
 UNSTAMPED: Final = Original(_FOLDER / "replication.py", is_typed=False)
 SMALL: Final = Original(_FOLDER / "_machines/small.py")

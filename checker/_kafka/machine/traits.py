@@ -106,6 +106,7 @@ class MachineEdits:
     def __init__(self, source: MachineSource) -> None:
         self._source, self._lines = source, source.lines()
         self.as_written, self.is_edited, self.diff = source.as_written, self._lines.is_edited, self._lines.diff
+        self.sketch = self._lines.original.sketch
 
     def variables(self) -> Collection[str]:
         return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
+from pathlib import Path
 from typing import NamedTuple
 from typing import Protocol as Interface
 
@@ -33,6 +34,9 @@ class Deviation(NamedTuple):
 
 
 class Edits(Interface):
+    #: The file with the original's plans of recovery. They are checked like any others.
+    sketch: Path
+
     def as_written(self) -> Protocol:
         """The copy without Kafka's properties and lemmas, which is quicker to stage."""
 

@@ -1,0 +1,38 @@
+"""A machine starts with its original's plans of recovery. They spare a search, and are never believed."""
+
+import json
+from dataclasses import replace
+
+import pytest
+from sketches import planned, recovery_check, text_of
+
+from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL, UNSTAMPED
+from tidegauge.checker._recovery.sketch import Sketch
+from tidegauge.checker.verdict import Verdict
+
+
+def by_earlier_sketch(check):
+    return check.run_plan([check.stuck_state(batches=3), check.earlier_sketch()]).result().verdict
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("original", [UNSTAMPED, SMALL, MESSAGES], ids=lambda each: each.path.stem)
+def test_they_prove_an_unedited_copy(original, tmp_path):
+    assert by_earlier_sketch(recovery_check(original, tmp_path)) is Verdict.HOLDS, "run make sketches"
+
+
+@pytest.mark.slow
+def test_wrong_ones_prove_nothing_and_are_planned_anew(tmp_path, monkeypatch):
+    stored = Sketch.read(SMALL.sketch)
+    monkeypatch.setattr(Sketch, "read", lambda _: replace(stored, plans={**stored.plans, (0, 0): []}))
+    check = recovery_check(SMALL, tmp_path)
+    assert by_earlier_sketch(check) is Verdict.INCONCLUSIVE
+    assert check.run_plan([check.stuck_state(), check.new_sketch()]).result().verdict is Verdict.HOLDS
+
+
+@pytest.mark.slow
+def test_plans_from_nothing_are_read_as_they_were_written(tmp_path):
+    sketch = planned(recovery_check(SMALL, tmp_path))
+    (file := tmp_path / "sketch.json").write_text(text_of(sketch), encoding="utf-8")
+    assert Sketch.read(file) == sketch
+    assert len(json.loads(file.read_bytes())["plans"]) == len(sketch.plans) > 0
