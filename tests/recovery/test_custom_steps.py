@@ -3,6 +3,7 @@
 import pytest
 from machine_edits import FLAG, NEXT, SMALL, after, new_action, project
 from slow import every
+from source_tree import ROOT
 from stalls import BARRED, NAME, design, pardon, recovery
 
 from tidegauge.checker.options import Options
@@ -296,3 +297,14 @@ def test_an_edit_that_starts_an_epoch_gets_a_spare_one(line):
 @pytest.mark.slow
 def test_a_design_with_an_epoch_for_each_shrink_recovers():
     assert recovery(machine(*EPOCH_ON_SHRINK)).verdict is Verdict.HOLDS
+
+
+def test_a_new_variable_alone_makes_no_step_custom():
+    """It renumbers the cells, and each `min` and `max` of the original must keep its range."""
+    project(*FLAG, spec=SMALL)
+    assert load_spec("mine/machine.py").protocol_source.pair().edited == set()
+
+
+def test_a_design_that_cuts_no_log_keeps_its_released_hash():
+    spec = load_spec(ROOT / "tests/data/stalls/quarantine.toml").changed(invariants=[NAME])
+    assert spec.protocol().content_hash.startswith("91e9c3d4cafd")  # as at 45f1759e

@@ -61,14 +61,16 @@ def substituted(root: Expr, values: Mapping[int, Expr]) -> Expr:
     return substitution([root], values)[root]
 
 
-def substitution(roots: Iterable[Expr], values: Mapping[int, Expr]) -> dict[Expr, Expr]:
+def substitution(roots: Iterable[Expr], values: Mapping[int, Expr], in_range: bool = False) -> dict[Expr, Expr]:
+    """With `in_range`, each value fits its cell, so a minimum or maximum keeps its tight range."""
     made: dict[Expr, Expr] = {}
     for node in ex.walk(roots):
         args = tuple(made[arg] for arg in node.args)
         if node.op is Op.READ:
             made[node] = values.get(node.value, node)
         else:
-            made[node] = node if args == node.args else rebuilt(node, args)
+            new = node if args == node.args else rebuilt(node, args)
+            made[node] = ex._clipped(new, node.low, node.high) if in_range else new
     return made
 
 
