@@ -23,6 +23,8 @@ EPOCH_ON_SHRINK = (ALTERS, f"{SHRINKS}announce_leader(state, leader)")
 FENCES = f"require(state.quorum.leader != replica){NEXT}expire_session(state, replica)"
 MESSAGES = "from tidegauge.model.language import Messages"
 HEARD = ("fenced=Set(Replica),", "fenced=Set(Replica), heard=Set(Replica),")
+HOLDER = ("fenced=Set(Replica),", "fenced=Set(Replica), holder=Option(Replica),")
+RESETS = "state.quorum.eligible = set()"
 CRASH = "lose_power(replica=B, kept=0)"
 WRITE, SHRINK = "write(leader=A)", "propose_shrink(leader=A, follower=B)"
 
@@ -97,6 +99,11 @@ OF_THE_STOPPED = {
         ),
         (CRASH, "extra(replica=B)"),
     ),
+    "named-by-an-entry": (
+        (*HEARD, *new_action(RESETS, "replica not in state.quorum.heard")),
+        (CRASH, "extra(replica=B)"),
+    ),
+    "named-by-a-value": ((*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")), (CRASH, "extra(replica=B)")),
     "named-as-a-message": (
         ("up=Bool(),", "up=Bool(), answers=Bool(),", *LEASE, *new_action(RELEASES, "not own.answers")),
         (CRASH, "extra(replica=B)"),
@@ -135,6 +142,14 @@ OF_OTHERS = {
     "entry-in-an-edit": (
         ('"quorum": ', '"held": Set(Replica), "quorum": ', *after(FENCES, "state.held.add(replica)")),
         (CRASH, "fence(replica=B)"),
+    ),
+    "named-in-an-edit": ((*HOLDER, *after(FENCES, "state.quorum.holder = replica")), (CRASH, "fence(replica=B)")),
+    "named-second": (
+        (
+            *(*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")),
+            *("def extra(state: State,", "def extra(state: State, leader: Replica,"),
+        ),
+        (CRASH, "extra(leader=A, replica=B)"),
     ),
     "from-the-stopped": consumes("sender"),
     "noted-as-fenced": (
@@ -180,15 +195,16 @@ def leased(guard):
     takes = new_action(
         "state.quorum.lease = replica", "is_current_leader(state, replica), state.quorum.lease is None", "take"
     )
-    releases = new_action("state.quorum.lease = None", f"state.quorum.lease == replica, {guard}", "release")
+    releases = new_action("state.quorum.lease = None", guard, "release")
     needs = after("state.next_record < records)", "require(state.quorum.lease == leader)")
     edits = "fenced=Set(Replica),", "fenced=Set(Replica), lease=Option(Replica),", *needs, *takes, *releases
     return machine(*edits, bounds=SMALL.replace("replicas = 2", "replicas = 3"))
 
 
 @pytest.mark.slow
-def test_a_doubt_is_inconclusive_and_names_the_step():
-    outcome = check(leased("own.leader != replica"), Options(workers=1))
+@pytest.mark.parametrize("leader", ["own.leader", "state.quorum.leader"])
+def test_a_doubt_is_inconclusive_and_names_the_step(leader):
+    outcome = check(leased(f"state.quorum.lease == replica, {leader} != replica"), Options(workers=1))
     assert outcome.verdict is Verdict.INCONCLUSIVE
     assert "release(" in outcome.reasons[0].text
 
@@ -196,7 +212,10 @@ def test_a_doubt_is_inconclusive_and_names_the_step():
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("guard", "verdict"),
-    [("own.up, own.leader != replica", Verdict.VIOLATED), ("state.quorum.leader != replica", Verdict.HOLDS)],
+    [
+        ("own.up, state.quorum.lease == replica, own.leader != replica", Verdict.VIOLATED),
+        ("state.quorum.lease != state.quorum.leader", Verdict.HOLDS),
+    ],
 )
 def test_a_guard_decides_the_doubt(guard, verdict):
     assert recovery(leased(guard)).verdict is verdict
@@ -212,12 +231,15 @@ def test_a_needless_step_of_a_stopped_broker_costs_no_proof():
 
 NO_OP = ("require(len(own.log) == len(source.log))", f"{MARKS.replace('own', 'source')}; state.next_record += 1")
 MARKER = new_action(f"{MARKS}; state.next_record += 1", "own.leader == replica")
+FAIR_MARKER = new_action(f"{MARKS}; state.next_record += 1", "own.leader == replica", "marker", '@action(fair="weak")')
 NO_WRITE = ("become_leader, write, ", "become_leader, ", "@action\n    def write", "def write")
 CLIENTS = {
     "edited-original": (NO_OP, {"write"}),
     "new": (MARKER, {"write"}),
     "disabled-write": ((*MARKER, "len(own.isr) >= min_insync, not own.log.is_full", "False"), set()),
     "no-write": ((*NO_OP, *MARKER, *NO_WRITE), {"extra"}),
+    "fair-beside-another": ((*FAIR_MARKER, *MARKER, *NO_WRITE), {"extra"}),
+    "only-fair": ((*FAIR_MARKER, *NO_WRITE), {"marker"}),
 }
 
 

@@ -60,7 +60,8 @@ class _Partition:
         self.parties = twins.parties if twins else lambda _: ()
         self.added, self.custom = added, [step for step in protocol.steps if twins and twins.is_custom(step)]
         writes = [step for step in protocol.steps if self.may_write(step) and not named[step.action]._is_fault]
-        self.writes = [*filter(self.is_clients, writes)]
+        clients = [*filter(self.is_clients, writes)]  # beside a client's action, a fair one is the design's own
+        self.writes = [e for e in clients if e.action in self.kafkas or not named[e.action].fairness] or clients
         self.fills_log = any(named[step.action].fairness for step in writes)
         self.min_insync = self.quorum.min_insync if self.has("quorum.min_insync") else min_insync
         self.is_led = any_of((self.quorum.leader == each) & self.runs(each) for each in self.replicas)

@@ -31,14 +31,18 @@ class Broker:
         self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}  # of each message from or to the broker
         self._payloads: list[tuple[Expr, Expr]] = []  # each cell of a message from the broker, with its copies
         self._entries, self._noted, self._if_present = set[int](), set[int](), {self.up.number: ex.TRUE}
+        self._naming = set[int]()  # the new variables whose value may be the broker
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
+            is_added = any(each in added for each in (variable, *(f"{variable}.{at}" for at in rest[:2])))
             if variable in nets:
                 key = {**dict(zip((kind := nets[variable]._kinds[rest[0]]).keys, rest[1:], strict=False)), **kind.ends}
                 self._noted.update([number] * (name not in key.values()))
                 if rest[-1] == COPIES:
                     self._count(protocol.cells[number], key)
-            elif name in rest and any(each in added for each in (variable, *(f"{variable}.{at}" for at in rest[:2]))):
+            elif is_added and name in rest:
                 (self._entries if variable in added else self._noted).add(number)
+            elif is_added and name in map((domain := protocol.cells[number].domain).show, domain.codes()):
+                self._naming.add(number)
             elif [variable, *rest] == ["quorum", "fenced", name]:
                 self._if_present[number] = ex.FALSE
 
@@ -63,8 +67,9 @@ class Broker:
         after = next((each.value for each in step.updates if each.cell == self.up.number), self.up.read())
         uses, cells = self._uses(step, self._own | self._entries, self._sent), self._protocol.cells
         # What others note about a broker may come from it, unless the step runs only because that broker is gone.
-        if self._name in self._protocol.arguments(step).values():
-            notes = (ex.negate(ex.equal(e.value, cells[e.cell].read())) for e in step.updates if e.cell in self._noted)
+        if self._name in (named := [*self._protocol.arguments(step).values()]):
+            notes = [ex.negate(ex.equal(e.value, cells[e.cell].read())) for e in step.updates if e.cell in self._noted]
+            notes += self._reaches(step, self._noted | self._naming, ()) if named[0] == self._name and not twin else ()
             is_heard = ex.conjunction((substituted(step.enabled, self._if_present), ex.disjunction(notes)))
             uses = ex.disjunction((uses, is_heard))
         if parties and not twin:  # it names its actor, so only a use of the broker's own variables needs judging
