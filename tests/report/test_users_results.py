@@ -21,6 +21,7 @@ from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.outcome import unfinished
 from tidegauge.checker.report._gate.content import Entry, entries, heading
 from tidegauge.checker.report._gate.page import gate_pages
+from tidegauge.checker.report.check import check_report
 from tidegauge.checker.report.console import ProgressLine
 from tidegauge.checker.report.findings import Repository
 from tidegauge.checker.run import check
@@ -30,7 +31,7 @@ from tidegauge.checker.spec.search import find_specs
 from tidegauge.checker.suite._internal.judgement import About, Finding, Gate, Kind, SpecResult
 from tidegauge.checker.suite.gate import load_all, run_gate
 from tidegauge.checker.trace._internal.cause import cause_of
-from tidegauge.checker.verdict import Stopped
+from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped
 
 HERE = Repository("/")
 EARLY_COMMIT = (
@@ -245,3 +246,12 @@ def test_a_gate_says_that_a_sampled_trace_may_not_be_a_shortest_one():
     gate = tidegauge("gate", "mine", "--workers=1")
     assert gate.code == 1
     assert "a shorter trace may exist" in gate.unwrapped
+
+
+def test_the_headline_of_a_first_counterexample_keeps_any_other_limit():
+    spec = load_spec("strong/policy-kip-101")
+    outcome = check(spec, replace(DEFAULTS, method="quick"))
+    assert outcome.explored.stopped is Stopped.FIRST_FOUND
+    limited = outcome.with_reason(InconclusiveReason(ReasonKind.REQUEST, "Out of time.", Stopped.TIME_LIMIT))
+    report = check_report(spec, limited, {}, 500, _short=True)
+    assert [each.text in report[0].text for each in limited.reasons] == [False, True]
