@@ -1,7 +1,8 @@
 """What runs when. A check has up to three groups of goals, and `driver.py` runs their plans in this order:
 
-1. the invariants: `bounded` at the spec's bounds, or `all_sizes` if it leaves those to the checker. A new machine has
-   `machine_sizes`, which begins with `bounded`;
+1. the invariants: `bounded` at the spec's bounds, or `all_sizes` for a policy that leaves those to the checker. A
+   machine from `new` has `machine_sizes`, which begins with `bounded`. At one size, or if it is a copy from 0.6.0, it
+   has only `bounded`;
 2. temporal properties: in the last search of `bounded`, or by `liveness` at small bounds of their own;
 3. `Recoverability`: `recovery`, which a second worker may begin at once. Its searches for a stall also run early, among
    the methods of the invariants. A stall ends any `check` that expects no violation, except under `search`.
@@ -187,7 +188,7 @@ def recovery(check: RecoveryCheck) -> Plan:
     """Looks for a stuck state, and else for a *sketch*: lemmas, and lists of steps that recover from every state."""
     yield check.stored_proof()  # of this very protocol
     yield check.stuck_state(batches=3)
-    yield check.earlier_sketch()  # that of the last version, or of the unedited machine; it often still does
+    yield check.earlier_sketch()  # that of the unedited machine, then that of the last version
     yield check.stuck_state()
     check.require_coverage()  # or no sketch could be accepted
     yield check.new_sketch()

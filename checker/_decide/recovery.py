@@ -116,10 +116,13 @@ class RecoveryCheck(Group):
         return key_of(code_hash(__name__), *(str(each.resolve()) for each in self.spec.files))
 
     @property
-    def _earlier(self) -> Sketch | None:
-        """The sketch of the project's last version. A machine starts with that of its original."""
+    def _earlier(self) -> list[Sketch]:
+        """That of a machine's original, and that of the project's last version, which may use steps that are no longer
+        needed. The verdict would name those."""
         edits = traits_of(self.spec.protocol_source).edits()
-        return recall(self.options.kept(), self._lasting_key, Sketch) or (Sketch.read(edits.sketch) if edits else None)
+        last = recall(self.options.kept(), self._lasting_key, Sketch)
+        original = Sketch.read(edits.sketch) if edits else None
+        return [*filter(None, (original, None if last == original else last))]
 
     @property
     def _was_fruitless(self) -> bool:
@@ -177,11 +180,11 @@ class RecoveryCheck(Group):
             remember(self.options.kept(), key_of(self._exact_key, "look"), not self.is_over)
 
     def earlier_sketch(self) -> Iterator[Evidence]:
-        """Checks it only where a run without the store would give the same verdict."""
-        earlier = self._earlier if self._engine.has_qualifying else None
-        if earlier and not (restored(self.roomy, earlier.lemmas).lemmas and self._refusal):
-            with suppress(Unproved):
-                yield self._proof(replace(earlier, has_qualifying=True))
+        """Checks each only where a run without the store would give the same verdict."""
+        for earlier in self._earlier if self._engine.has_qualifying else ():
+            if not (self.is_over or (restored(self.roomy, earlier.lemmas).lemmas and self._refusal)):
+                with suppress(Unproved):
+                    yield self._proof(replace(earlier, has_qualifying=True))
 
     def require_coverage(self) -> None:
         if self._refusal:
@@ -190,7 +193,7 @@ class RecoveryCheck(Group):
     def new_sketch(self) -> Iterator[Evidence]:
         """Searches for one, starting from the earlier one. This may also find a stuck state that the samples missed."""
         has_qualifying = self._engine.has_qualifying
-        found = self._engine.sketch(self._lemmas, self._earlier or Sketch())
+        found = self._engine.sketch(self._lemmas, [Sketch(), *self._earlier][-1])
         del self._engine
         gc.collect()  # the engine's parts refer to each other, and the checker needs their memory
         if isinstance(found, Trace):

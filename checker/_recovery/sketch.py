@@ -16,7 +16,7 @@ from tidegauge.model.language.protocol import Protocol
 class Sketch:
     plans: Mapping[tuple[int, int], Sequence[Sequence[str]]] = field(default_factory=dict)
     lemmas: object = None  # as `Learned.stored`
-    has_qualifying: bool = False  # as `Engine.has_qualifying`
+    has_qualifying: bool = field(default=False, compare=False)  # as `Engine.has_qualifying`
 
     @classmethod
     def of(cls, protocol: Protocol, plans: Plans, lemmas: object) -> Sketch:

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
-from machine_edits import COMMIT_BELOW_MIN_ISR, FLAG, NEXT, SMALL, after, project
+from machine_edits import COMMIT_BELOW_MIN_ISR, FLAG, NEXT, SMALL, after, new_action, project
 from source_tree import ROOT
 
 from tidegauge.checker._account import LAST
@@ -17,6 +17,7 @@ from tidegauge.checker._decide.check import decided
 from tidegauge.checker._recovery.engine import Engine
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
+from tidegauge.checker.report.check import check_report
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.verdict import Verdict
 from tidegauge.model.language import staging
@@ -74,7 +75,20 @@ def test_the_last_stall_is_decided_anew():
     assert (verdicts(first), first.reasons) == ([HOLDS, HOLDS, VIOLATED], ())
     again = checked(*STALLS, *COMMENT)
     assert (verdicts(again), again._account.replayed) == ([OPEN, OPEN, VIOLATED], LAST)
+    headline = check_report(again._spec or load_spec("mine/machine.py"), again, {}, 500, _short=True)[0].text
+    assert again.reasons[0].text not in headline
     assert verdicts(checked()) == [HOLDS] * 3  # the same steps can be taken
+
+
+@pytest.mark.slow
+def test_a_proof_assumes_no_step_that_only_the_last_version_needed():
+    def assumed(*edits):
+        found = checked(*FLAG, *new_action("own.flag = True", name="warm_up"), *edits, spec="").invariants[-1]
+        assert found.verdict is HOLDS
+        return "warm_up" in " ".join(found._provisos)
+
+    assert assumed("require(offset < len(source.log))", "require(offset < len(source.log), own.flag)")
+    assert not assumed()
 
 
 @pytest.mark.slow
