@@ -28,6 +28,7 @@ from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.prove.induction import InductionCertificate
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.symbolic import kept_counts
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.trace import Trace, compact
@@ -226,12 +227,14 @@ class RecoveryCheck(Group):
 
 
 def stall_in_longer_logs(check: RecoveryCheck) -> InvariantOutcome | None:
-    """A full log excuses the final write, which would hide a machine that stops writing at just that length."""
+    """Samples longer logs and more crashes. A full log excuses the final write, which would hide a machine that stops
+    writing at just that length, and a counter may run out at the next crash."""
     edits, own = traits_of(check.spec.protocol_source).edits(), check.own.spec
     size = min(edits.largest_number() + 2, _MOST_RECORDS) if edits and check.spec.method == SIZELESS else 0
     if own and size > SMALL["records"]:
         with suppress(*_FAILURES):
-            longer = RecoveryCheck(own._resized({"log_size": size, "records": size}), check.options, check.clock)
+            grown = {name: size for name in ("log_size", "records", "crashes") if name not in kept_counts(check.spec)}
+            longer = RecoveryCheck(own._resized(grown), check.options, check.clock)
             return found if (found := longer.run_plan([longer.look()]).result()).trace else None
     return None
 

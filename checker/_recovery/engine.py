@@ -38,7 +38,8 @@ _MOST_WORK: Final = 150_000
 _UNKNOWN: Final = "but the reason may be a bound, a limit, or that no proof deposes a leader with uncommitted records"
 _UNCLEAR: Final = (
     "unless {} acts for a broker that is down, or appends an uncounted record. If the step is that broker's, add "
-    "require(own.up). If it is another's, require that the broker is down, and use none of its variables"
+    "require(own.up). If it is another's, use none of that broker's variables, and do not make it a parameter unless "
+    "it must be down"
 )
 
 

@@ -104,6 +104,21 @@ OF_THE_STOPPED = {
         (CRASH, "extra(replica=B)"),
     ),
     "named-by-a-value": ((*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")), (CRASH, "extra(replica=B)")),
+    "named-second": (
+        (
+            *(*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")),
+            *("def extra(state: State,", "def extra(state: State, leader: Replica,"),
+        ),
+        (CRASH, "extra(leader=A, replica=B)"),
+    ),
+    "named-in-a-relaxed-step": (
+        (
+            *HOLDER,
+            "require(replica in state.quorum.fenced, state.replicas[replica].up)",
+            "state.quorum.holder = replica",
+        ),
+        (CRASH, "fence(replica=B)", "unfence(replica=B)"),
+    ),
     "named-as-a-message": (
         ("up=Bool(),", "up=Bool(), answers=Bool(),", *LEASE, *new_action(RELEASES, "not own.answers")),
         (CRASH, "extra(replica=B)"),
@@ -144,13 +159,6 @@ OF_OTHERS = {
         (CRASH, "fence(replica=B)"),
     ),
     "named-in-an-edit": ((*HOLDER, *after(FENCES, "state.quorum.holder = replica")), (CRASH, "fence(replica=B)")),
-    "named-second": (
-        (
-            *(*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")),
-            *("def extra(state: State,", "def extra(state: State, leader: Replica,"),
-        ),
-        (CRASH, "extra(leader=A, replica=B)"),
-    ),
     "from-the-stopped": consumes("sender"),
     "noted-as-fenced": (
         (*HEARD, *new_action("state.quorum.heard.add(replica)", "replica in state.quorum.fenced")),

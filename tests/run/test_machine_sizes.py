@@ -196,6 +196,18 @@ def test_a_leader_that_stops_writing_at_a_full_log_is_stuck():
     assert ([each.action for each in found.trace.steps].count("write"), dict(found.trace.bounds)["log_size"]) == (3, 5)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("top", "is_stuck"), [("", True), ("bounds = { crashes = 2 }", False)], ids=["open", "stated"])
+def test_a_third_restart_is_sampled_unless_the_spec_limits_crashes(top, is_stuck):
+    counted = after("require(not own.up, replica in state.quorum.fenced)", "require(state.quorum.strikes < 2)")
+    edit = (
+        *field("Controller", "strikes: Annotated[int, Range(0, 2)]"),
+        *after(counted[0], "state.quorum.strikes += 1"),
+    )
+    spec, options = load_spec(project("", (*edit, *counted), top)), Options(workers=1)
+    assert bool(stall_in_longer_logs(RecoveryCheck(spec, options, options.clock(SILENT)))) == is_stuck
+
+
 def relaxed(condition, top=""):
     """The leader commits alone under the condition."""
     return COMMITS, f"require(({condition}) or {COMMITS[8:]}", "Epoch = Annotated", f"{top}\nEpoch = Annotated"

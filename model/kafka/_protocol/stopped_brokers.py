@@ -31,7 +31,6 @@ class Broker:
         self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}  # of each message from or to the broker
         self._payloads: list[tuple[Expr, Expr]] = []  # each cell of a message from the broker, with its copies
         self._entries, self._noted, self._if_present = set[int](), set[int](), {self.up.number: ex.TRUE}
-        self._naming = set[int]()  # the new variables whose value may be the broker
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
             is_added = any(each in added for each in (variable, *(f"{variable}.{at}" for at in rest[:2])))
             if variable in nets:
@@ -42,7 +41,7 @@ class Broker:
             elif is_added and name in rest:
                 (self._entries if variable in added else self._noted).add(number)
             elif is_added and name in map((domain := protocol.cells[number].domain).show, domain.codes()):
-                self._naming.add(number)
+                self._noted.add(number)  # its value may be the broker
             elif [variable, *rest] == ["quorum", "fenced", name]:
                 self._if_present[number] = ex.FALSE
 
@@ -65,12 +64,11 @@ class Broker:
     def acts_while_down(self, step: Step, twin: Step | None, parties: Collection[str]) -> Expr:
         """Apart from its restart. Where the twin runs too, what that uses does not count: it may be the controller."""
         after = next((each.value for each in step.updates if each.cell == self.up.number), self.up.read())
-        uses, cells = self._uses(step, self._own | self._entries, self._sent), self._protocol.cells
-        # What others note about a broker may come from it, unless the step runs only because that broker is gone.
-        if self._name in (named := [*self._protocol.arguments(step).values()]):
-            notes = [ex.negate(ex.equal(e.value, cells[e.cell].read())) for e in step.updates if e.cell in self._noted]
-            notes += self._reaches(step, self._noted | self._naming, ()) if named[0] == self._name and not twin else ()
-            is_heard = ex.conjunction((substituted(step.enabled, self._if_present), ex.disjunction(notes)))
+        uses = self._uses(step, self._own | self._entries, self._sent)
+        # To use what others note about a broker may be to hear from it, unless the step runs only because it is gone.
+        if self._name in self._protocol.arguments(step).values():
+            is_noted = ex.disjunction(self._reaches(step, self._noted, ()))
+            is_heard = ex.conjunction((substituted(step.enabled, self._if_present), is_noted))
             uses = ex.disjunction((uses, is_heard))
         if parties and not twin:  # it names its actor, so only a use of the broker's own variables needs judging
             uses = ex.disjunction((ex.truth(self._name in parties), *self._reaches(step, self._own, ())))
