@@ -233,7 +233,7 @@ def stall_in_longer_logs(check: RecoveryCheck) -> InvariantOutcome | None:
     size = min(edits.largest_number() + 2, _MOST_RECORDS) if edits and check.spec.method == SIZELESS else 0
     if own and size > SMALL["records"]:
         with suppress(*_FAILURES):
-            grown = {name: size for name in ("log_size", "records", "crashes") if name not in kept_counts(check.spec)}
+            grown = {name: size for name in SMALL if name not in ("epochs", *kept_counts(check.spec))}
             longer = RecoveryCheck(own._resized(grown), check.options, check.clock)
             return found if (found := longer.run_plan([longer.look()]).result()).trace else None
     return None

@@ -63,6 +63,14 @@ def consumes(field):
     return extra_with(f'"net": Messages(note=Record({field}=Replica))', body, "extra(replica=B)")
 
 
+def reads(field, how="require(%s)"):
+    """The step sends a message while its broker is up, and looks at it after the crash."""
+    note = f"state.net.note.%s({field}=replica)"
+    looks = how % f"{note % 'count'} > 0"
+    body = f"pass{NEXT}if own.up: {note % 'send'}{NEXT}else: {looks}; state.quorum.eligible = set()"
+    return extra_with(f'"net": Messages(note=Record({field}=Replica))', body, "extra(replica=B)")
+
+
 def addressed(domain, value):
     """A step with another broker as its parameter consumes B's message."""
     net = f'"net": Messages(note=Record(epoch=Epoch, payload=Record(receiver={domain})))'
@@ -86,6 +94,8 @@ OF_THE_STOPPED = {
         '"net": Messages(note=Record(follower=Replica))', "state.net.note.send(follower=replica)"
     ),
     "receiver": consumes("receiver"),
+    "reader": reads("receiver"),
+    "reader-by-a-value": reads("receiver", "state.next_record = 1 if %s else 0"),
     "unnamed-receiver": consumes("follower"),
     "heard": ((*HEARD, *new_action("state.quorum.heard.add(replica)", "True")), (CRASH, "extra(replica=B)")),
     "heard-if-unfenced": (
@@ -159,6 +169,7 @@ OF_OTHERS = {
         (CRASH, "fence(replica=B)"),
     ),
     "named-in-an-edit": ((*HOLDER, *after(FENCES, "state.quorum.holder = replica")), (CRASH, "fence(replica=B)")),
+    "read-from-the-stopped": reads("sender"),
     "from-the-stopped": consumes("sender"),
     "noted-as-fenced": (
         (*HEARD, *new_action("state.quorum.heard.add(replica)", "replica in state.quorum.fenced")),

@@ -189,8 +189,9 @@ def test_a_threshold_counts_if_a_step_fails_for_all_sizes():
 
 
 @pytest.mark.slow
-def test_a_leader_that_stops_writing_at_a_full_log_is_stuck():
-    spec = load_spec(project("", after(WRITES, "require(len(own.log) < 3)")))
+@pytest.mark.parametrize("top", ["", "bounds = { crashes = 2 }"], ids=["open", "stated"])
+def test_a_leader_that_stops_writing_at_a_full_log_is_stuck(top):
+    spec = load_spec(project("", after(WRITES, "require(len(own.log) < 3)"), top))
     options = Options(workers=1)
     found = stall_in_longer_logs(RecoveryCheck(spec, options, options.clock(SILENT)))
     assert ([each.action for each in found.trace.steps].count("write"), dict(found.trace.bounds)["log_size"]) == (3, 5)

@@ -35,7 +35,7 @@ class Broker:
             is_added = any(each in added for each in (variable, *(f"{variable}.{at}" for at in rest[:2])))
             if variable in nets:
                 key = {**dict(zip((kind := nets[variable]._kinds[rest[0]]).keys, rest[1:], strict=False)), **kind.ends}
-                self._noted.update([number] * (name not in key.values()))
+                self._noted.update([number] * (key.get(SENDER) != name))
                 if rest[-1] == COPIES:
                     self._count(protocol.cells[number], key)
             elif is_added and name in rest:
