@@ -71,11 +71,11 @@ def reads(field, how="require(%s)"):
     return extra_with(f'"net": Messages(note=Record({field}=Replica))', body, "extra(replica=B)")
 
 
-def addressed(domain, value):
+def addressed(domain, value, field="receiver"):
     """A step with another broker as its parameter consumes B's message."""
-    net = f'"net": Messages(note=Record(epoch=Epoch, payload=Record(receiver={domain})))'
+    net = f'"net": Messages(note=Record(epoch=Epoch, payload=Record({field}={domain})))'
     takes = f"pass{NEXT}if state.net.note.count(epoch=0): state.net.note.discard(epoch=0)"
-    edit, _ = extra_with(net, f"{takes}{NEXT}else: state.net.note.send(epoch=0, receiver={value})")
+    edit, _ = extra_with(net, f"{takes}{NEXT}else: state.net.note.send(epoch=0, {field}={value})")
     return edit, ("extra(replica=B)", CRASH, "extra(replica=A)")
 
 
@@ -130,14 +130,18 @@ OF_THE_STOPPED = {
         (CRASH, "fence(replica=B)", "unfence(replica=B)"),
     ),
     "named-as-a-message": (
-        ("up=Bool(),", "up=Bool(), answers=Bool(),", *LEASE, *new_action(RELEASES, "not own.answers")),
-        (CRASH, "extra(replica=B)"),
+        (
+            *("up=Bool(),", "up=Bool(), answers=Bool(),", *LEASE),
+            *new_action(RELEASES, "not any(each.answers for each in state.replicas.values())"),
+        ),
+        (CRASH, "extra(replica=A)"),
     ),
     "anonymous": extra_with('"net": Messages(note=Record(epoch=Epoch))', "state.net.note.send(epoch=0)"),
     "second-copy": extra_with(
         '"net": Messages(note=Record(sender=Replica)).bag(2)', "state.net.note.send(sender=replica)", "extra(replica=B)"
     ),
     "receiver-in-payload": addressed("Replica", "replica"),
+    "unnamed-in-payload": addressed("Replica", "replica", "follower"),
     "receiver-in-a-set": addressed("Set(Replica)", "{replica}"),
     "receiver-in-a-record": addressed("Record(broker=Replica)", "record(broker=replica)"),
     "payload": extra_with(
