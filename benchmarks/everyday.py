@@ -161,7 +161,7 @@ def main() -> None:
         parser.error(f"there is no {missing}")
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that no paused process stays behind
     ratios = []
-    print(f"{'':12}{'MiB':>6}{'seconds':>9}" + f"{'other':>9}{'speed-up':>10}" * bool(given.beside))
+    print(f"{'':12}{'MiB':>6}{'seconds':>9}" + f"{'other MiB':>11}{'seconds':>9}{'speed-up':>10}" * bool(given.beside))
     for name in given.series or EVERYDAY:
         with TemporaryDirectory(prefix="tidegauge-bench-") as top:
             folders = [shutil.copytree(ROOT / "tests/data/everyday", Path(top, str(n))) for n in range(len(pythons))]
@@ -172,7 +172,7 @@ def main() -> None:
                 found = costs([turns(*each, case, is_serial) for each in zip(pythons, folders, strict=True)])
                 ours, *others = (each.cpu if is_serial else each.wall for each in found)
                 ratios += [each / ours for each in others if name in (*EVERYDAY, "machine")]
-                beside = "".join(f"{each:9.1f}{each / ours:10.2f}" for each in others)
+                beside = "".join(f"{found[1].mebibytes:11.0f}{each:9.1f}{each / ours:10.2f}" for each in others)
                 print(f"{case.name:12}{found[0].mebibytes:6.0f}{ours:9.1f}{beside}", flush=True)
     if ratios:
         print(f"geometric mean: {geometric_mean(ratios):.2f}")
