@@ -79,6 +79,14 @@ def addressed(domain, value, field="receiver"):
     return edit, ("extra(replica=B)", CRASH, "extra(replica=A)")
 
 
+def read_by_payload(sent_by):
+    """A's step requires a message whose payload names its receiver, and leaves it."""
+    net = '"net": Messages(note=Record(epoch=Epoch, payload=Record(receiver=Replica)))'
+    edit, _ = extra_with(net, "state.net.note.send(epoch=0, receiver=replica)")
+    answers = new_action(RESETS, "state.net.note.count(epoch=0) > 0", "answer")
+    return (*edit, *answers), (f"extra(replica={sent_by})", CRASH, "answer(replica=A)")
+
+
 #: The edit, and a run that ends with a step while B is down.
 OF_THE_STOPPED = {
     "guard": extra(RELEASES, "own.leader != replica"),
@@ -96,6 +104,7 @@ OF_THE_STOPPED = {
     "receiver": consumes("receiver"),
     "reader": reads("receiver"),
     "reader-by-a-value": reads("receiver", "state.next_record = 1 if %s else 0"),
+    "reader-by-payload": read_by_payload("B"),
     "unnamed-receiver": consumes("follower"),
     "heard": ((*HEARD, *new_action("state.quorum.heard.add(replica)", "True")), (CRASH, "extra(replica=B)")),
     "heard-if-unfenced": (
@@ -173,6 +182,7 @@ OF_OTHERS = {
         (CRASH, "fence(replica=B)"),
     ),
     "named-in-an-edit": ((*HOLDER, *after(FENCES, "state.quorum.holder = replica")), (CRASH, "fence(replica=B)")),
+    "payload-for-another": read_by_payload("A"),
     "read-from-the-stopped": reads("sender"),
     "from-the-stopped": consumes("sender"),
     "noted-as-fenced": (

@@ -66,9 +66,9 @@ class Broker:
         after = next((each.value for each in step.updates if each.cell == self.up.number), self.up.read())
         uses = self._uses(step, self._own | self._entries, self._sent)
         # To use what others note about a broker may be to hear from it, unless the step runs only because it is gone.
-        if self._name in self._protocol.arguments(step).values():
+        if (is_named := self._is_named(step)) is not ex.FALSE:
             is_noted = ex.disjunction(self._reaches(step, self._noted, ()))
-            is_heard = ex.conjunction((substituted(step.enabled, self._if_present), is_noted))
+            is_heard = ex.conjunction((is_named, substituted(step.enabled, self._if_present), is_noted))
             uses = ex.disjunction((uses, is_heard))
         if parties and not twin:  # it names its actor, so only a use of the broker's own variables needs judging
             uses = ex.disjunction((ex.truth(self._name in parties), *self._reaches(step, self._own, ())))
@@ -79,6 +79,12 @@ class Broker:
             is_usual = ex.conjunction(each for each in (twin.enabled, as_crashed) if each is not step.enabled)
             uses = ex.choose(is_usual, self._uses(step, self._own - usual, self._sent - usual), uses)
         return ex.conjunction((ex.negate(self.up.read()), ex.negate(after), uses))
+
+    def _is_named(self, step: Step) -> Expr:
+        """By a parameter, or as the receiver in the payload of a message that the guard reads."""
+        reads, by_payload = {*ex.cells_read(step.enabled)}, (e for e in self._copies[RECEIVER] if e.op is Op.IF)
+        pending = (ex.less(ex.constant(0), e) for e in by_payload if reads.intersection(ex.cells_read(e)))
+        return ex.disjunction((ex.truth(self._name in self._protocol.arguments(step).values()), *pending))
 
     def _reaches(self, step: Step, own: Collection[int], sent: Collection[int]) -> list[Expr]:
         found = _dependence([step.enabled, *(each.value for each in step.updates if each.cell not in own)], own)
