@@ -118,8 +118,8 @@ class RecoveryCheck(Group):
 
     @property
     def _earlier(self) -> list[Sketch]:
-        """That of a machine's original, and that of the project's last version, which may use steps that are no longer
-        needed. The verdict would name those."""
+        """Gives the sketch of a machine's original, and then that of the project's last version. The latter may use
+        steps that are no longer needed, which the verdict would name."""
         edits = traits_of(self.spec.protocol_source).edits()
         last = recall(self.options.kept(), self._lasting_key, Sketch)
         original = Sketch.read(edits.sketch) if edits else None

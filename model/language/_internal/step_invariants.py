@@ -61,16 +61,19 @@ def substituted(root: Expr, values: Mapping[int, Expr]) -> Expr:
     return substitution([root], values)[root]
 
 
-def substitution(roots: Iterable[Expr], values: Mapping[int, Expr], in_range: bool = False) -> dict[Expr, Expr]:
-    """With `in_range`, each value fits its cell, so a minimum or maximum keeps its tight range."""
+def substitution(roots: Iterable[Expr], values: Mapping[int, Expr], is_tight: bool = False) -> dict[Expr, Expr]:
+    """With `is_tight`, a minimum or maximum keeps its tight range. As the default, that would change hashes."""
     made: dict[Expr, Expr] = {}
     for node in ex.walk(roots):
         args = tuple(made[arg] for arg in node.args)
         if node.op is Op.READ:
             made[node] = values.get(node.value, node)
+        elif args == node.args:
+            made[node] = node
         else:
-            new = node if args == node.args else rebuilt(node, args)
-            made[node] = ex._clipped(new, node.low, node.high) if in_range else new
+            extremes = (ex.minimum_of, ex.maximum_of) if is_tight and node.op is Op.IF and node.sort == INT else ()
+            same = [each for each in extremes if each(node.args[2], node.args[1]) is node]
+            made[node] = same[0](args[2], args[1]) if same else rebuilt(node, args)
     return made
 
 

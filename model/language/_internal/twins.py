@@ -17,7 +17,7 @@ def moved(roots: Iterable[Expr], source: Protocol, target: Protocol) -> Callable
         cell.number: reads.get((cell.path, cell.domain), constant(initial, cell.domain.sort))
         for cell, initial in zip(source.cells, source.initial[0], strict=True)
     }
-    return substitution(roots, values, in_range=True).__getitem__
+    return substitution(roots, values, is_tight=True).__getitem__
 
 
 class Twins:
