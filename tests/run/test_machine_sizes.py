@@ -206,7 +206,9 @@ def test_a_third_restart_is_sampled_unless_the_spec_limits_crashes(top, is_stuck
         *after(counted[0], "state.quorum.strikes += 1"),
     )
     spec, options = load_spec(project("", (*edit, *counted), top)), Options(workers=1)
-    assert bool(stall_in_longer_logs(RecoveryCheck(spec, options, options.clock(SILENT)))) == is_stuck
+    found = stall_in_longer_logs(RecoveryCheck(spec, options, options.clock(SILENT)))
+    assert bool(found) == is_stuck
+    assert not found or dict(found.trace.bounds).items() >= {"crashes": 4, "losses": 4}.items()
 
 
 def relaxed(condition, top=""):
