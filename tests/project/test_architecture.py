@@ -124,6 +124,7 @@ LONG_FOR_A_REASON = {
     "model/_machines/messages.py": "a specification, which users copy and edit as one file",
     "model/replication.py:replication": "a specification: short definitions that share their bounds",
     "tests/data/releases/45f1759e/machine/machine.py:replication": "a released copy of it",
+    "tests/data/releases/94d1a521/machine/late/machine.py": "a released copy of the machine with messages",
     "tests/data/learning/nats-old-term/raft.py:raft": "a specification, as above",
 }
 

@@ -26,8 +26,9 @@ from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.evaluate import step_text
 
 FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH = "84beac0", "8675894", "4490167", "2d996a79", "13c8ed7a", "2b5f52e4"
-SEVENTH = "45f1759e"
-BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH, SEVENTH: SIXTH}  # their archives have only what changed
+SEVENTH, EIGHTH = "45f1759e", "94d1a521"
+#: Their archives have only what changed.
+BUILDS_ON = {FOURTH: THIRD, FIFTH: FOURTH, SIXTH: FIFTH, SEVENTH: SIXTH, EIGHTH: SEVENTH}
 THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 
 pytestmark = [
@@ -65,6 +66,7 @@ def python(*arguments):
         pytest.param(FIFTH, 212, marks=THOROUGH),
         pytest.param(SIXTH, 218, marks=THOROUGH),
         pytest.param(SEVENTH, 223, marks=THOROUGH),
+        pytest.param(EIGHTH, 225, marks=THOROUGH),
     ],
 )
 def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
@@ -76,7 +78,7 @@ def test_every_spec_loads_and_checks_what_it_expects(released, release, count):
 
 
 def test_every_shipped_spec_and_counterexample_keeps_its_name(released):
-    folder = released / SEVENTH
+    folder = released / EIGHTH
     names = {f"{path.parent.name}/{path.stem}" for path in folder.glob("specs/*/*.toml")}
     assert names - set(shipped_specs()) == set()
     assert all(trace_path(path.stem).name == path.name for path in folder.glob("counterexamples/*"))
@@ -164,9 +166,11 @@ def test_a_trace_of_a_design_that_commits_by_itself_opens_whole(released):
     assert (again["steps"], again["states"]) == (stored["steps"], stored["states"])
 
 
-@pytest.mark.parametrize("name", ["edited/trace.json", "query.json"])
-def test_a_trace_of_a_machine_opens_whole(released, name):
-    path = released / SEVENTH / "machines" / name
+@pytest.mark.parametrize(
+    ("release", "name"), [(SEVENTH, "edited/trace.json"), (SEVENTH, "query.json"), (EIGHTH, "edited/trace.json")]
+)
+def test_a_trace_of_a_machine_opens_whole(released, release, name):
+    path = released / release / "machines" / name
     project = path.parent if "/" in name else ROOT / "tests/data/releases" / SEVENTH / "machine"
     arguments = ("--spec", str(project / "machine.toml"), "--format", "json", "-o", "again.json")
     assert tidegauge("export", str(path), *arguments).code == 0
@@ -199,6 +203,7 @@ def test_there_is_a_record_of_every_kind_of_document(released, release, more):
         (SIXTH, "crashes"),
         (SIXTH, "policy"),
         *((SEVENTH, name) for name in ("policy", "recovery", "machine", "machine-edited")),
+        *((EIGHTH, name) for name in ("machine", "machine-edited")),
         *((FOURTH, name) for name in ("lab", "fuzz", "fuzz-against", "overview", "all-sizes")),
     ],
 )
@@ -279,7 +284,9 @@ def test_the_overview_keeps_its_rows_and_cells(released, is_checked, monkeypatch
         *(pytest.param(each, marks=THOROUGH) for each in ("rule", "mechanism")),
     ],
 )
-@pytest.mark.parametrize("release", [FOURTH, *(pytest.param(each, marks=THOROUGH) for each in (FIFTH, SIXTH, SEVENTH))])
+@pytest.mark.parametrize(
+    "release", [FOURTH, *(pytest.param(each, marks=THOROUGH) for each in (FIFTH, SIXTH, SEVENTH, EIGHTH))]
+)
 def test_the_projects_that_new_made_pass(released, release, name, monkeypatch):
     monkeypatch.chdir(released / release / "projects" / name)
     ended = tidegauge("gate", ".", "--workers", "1")

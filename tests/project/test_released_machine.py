@@ -1,4 +1,4 @@
-"""`model/replication.py` is frozen: stored copies are compared with it, and would be blamed for any change."""
+"""The machines are frozen: stored copies are compared with them, and would be blamed for any change."""
 
 import ast
 import shutil
@@ -11,6 +11,7 @@ from source_tree import ROOT
 
 from tidegauge.checker._kafka.machine.lines import Lines
 from tidegauge.checker._kafka.machine.stamps import UNSTAMPED
+from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka._extension.loader import load_policy
 from tidegauge.model.replication import replication
@@ -19,6 +20,9 @@ RECORD = ROOT / "tests/data/releases/45f1759e"
 COPY = RECORD / "machine/machine.py"
 ROWS = [line.split() for line in (RECORD / "machines.txt").read_text(encoding="utf-8").splitlines()]
 BOUNDS = ("replicas", "log_size", "records", "epochs", "crashes", "losses", "min_insync")
+TYPED = ROOT / "tests/data/releases/94d1a521"
+TYPED_ROWS = [line.split() for line in (TYPED / "machines.txt").read_text(encoding="utf-8").splitlines()]
+THOROUGH = [pytest.mark.slow, pytest.mark.thorough]
 
 
 def test_its_functions_keep_their_text():
@@ -35,15 +39,28 @@ def test_it_keeps_its_content_hashes(policy, fencing, on_fetch, bounds, expected
     assert staged.content_hash == expected
 
 
-def test_no_line_of_a_released_copy_counts_as_edited():
-    text = COPY.read_text(encoding="utf-8")
-    lines = Lines(COPY, ast.parse(text))
-    assert [at for at in range(text.count("\n") + 1) if lines.is_edited(SourceLocation(str(COPY), at))] == []
+@pytest.mark.parametrize(
+    ("name", "bounds", "expected"),
+    [pytest.param(*row, marks=[] if row[1].startswith("2") else THOROUGH) for row in TYPED_ROWS],
+)
+def test_a_typed_project_keeps_its_content_hashes(name, bounds, expected):
+    sizes = dict(zip(BOUNDS, map(int, bounds.split(",")), strict=True))
+    assert load_spec(TYPED / "machine" / name / "machine.toml").changed(sizes).protocol().content_hash == expected
+
+
+@pytest.mark.parametrize("copy", [COPY, TYPED / "machine/small/machine.py", TYPED / "machine/late/machine.py"])
+def test_no_line_of_a_released_copy_counts_as_edited(copy):
+    text = copy.read_text(encoding="utf-8")
+    lines = Lines(copy, ast.parse(text))
+    assert [at for at in range(text.count("\n") + 1) if lines.is_edited(SourceLocation(str(copy), at))] == []
 
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("elsewhere")
-def test_the_released_project_passes_the_strict_gate():
-    shutil.copytree(COPY.parent, Path("mine"))
+@pytest.mark.parametrize(
+    "project", [COPY.parent, *(pytest.param(TYPED / "machine" / each, marks=THOROUGH) for each in ("small", "late"))]
+)
+def test_the_released_project_passes_the_strict_gate(project):
+    shutil.copytree(project, Path("mine"))
     ended = tidegauge("gate", "mine", "--strict", "--workers", "1", "--memory-limit", "2G")
     assert ended.code == 0, ended.out
