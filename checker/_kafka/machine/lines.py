@@ -13,6 +13,8 @@ from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.protocol import Step
 
 FUNCTION = "replication"
+#: The method of `Messages` that adds the actions with each prefix.
+_FAULTS = {"lose": "lossy", "duplicate": "duplicating"}
 
 
 class _Statement(NamedTuple):
@@ -92,7 +94,10 @@ class Lines:
         for names in ({n for e in near for n in e.names}, {e.owner for e in near}, {action}):
             edits = edits or self._used_by(names)
         if edits or not own:
-            edits = edits or [each for each in self._own if each.owner == action] or self._used_by({"actions"})
+            edits = edits or [each for each in self._own if each.owner == action]
+            if method := _FAULTS.get(action.partition("_")[0]):
+                edits = edits or [each for each in self._own if f"attr='{method}'" in each.text]
+            edits = edits or self._used_by({"actions"})
             return SourceLocation(self._file, edits[0].lines[0] if edits else 0)
         return own[0]
 

@@ -81,7 +81,7 @@ class MachineSource(UserSource):
 def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, Protocol]:
     """An edit of the file gives another `function`."""
     pair = Pair(source.as_written(), source.lines().original, source.size, definition(function))
-    return pair, as_variant(pair, definition(function))
+    return pair, as_variant(pair, definition(function), source.lines())
 
 
 @lru_cache(maxsize=2)

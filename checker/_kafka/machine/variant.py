@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import cache, partial
 from typing import Final, TypeVar, cast
 
+from tidegauge.checker._kafka.machine.lines import Lines
 from tidegauge.checker._kafka.machine.original import Pair, full_model, truncates_on_fetch
 from tidegauge.checker._kafka.machine.sentences import edited_step
 from tidegauge.checker._kafka.machine.stamps import Original
@@ -18,6 +19,7 @@ from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
+from tidegauge.model.kafka._display.shipped import told_without
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
 from tidegauge.model.kafka._proofs.lemmas.readings import FURTHER, readings
@@ -39,7 +41,7 @@ WITNESS: Final = "RecordAcknowledged"
 _Named = TypeVar("_Named", bound=Predicate)
 
 
-def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
+def as_variant(pair: Pair, place: SourceLocation | None, lines: Lines) -> Protocol:
     """The copy's guards, and what its steps do to its own variables, stay as they are."""
     if VISIBLE in pair.copy.variables:
         raise ModelError(f"{VISIBLE} is the name of a variable that proofs add", where=place, instead="Rename yours")
@@ -60,7 +62,7 @@ def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
 
     bare = replace(
         copy,
-        actions=tuple(_like(actions[e.name], e, pair) if e.name in actions else e for e in copy.actions),
+        actions=tuple(_like(actions[e.name], e, pair, custom) if e.name in actions else e for e in copy.actions),
         steps=tuple(_fair_steps(pair, copy, kafka)),
         invariants=(),
         witnesses=own(copy.witnesses),
@@ -69,7 +71,7 @@ def as_variant(pair: Pair, place: SourceLocation | None) -> Protocol:
         draws_state=copy.draws_state or partial(lanes, custom=custom),
         _stagers={name: each for name, each in copy._stagers.items() if name not in ours},
         _meanings={**kafka._meanings, **copy._meanings},
-        _cautions=(*copy._cautions, *_overruled(pair, ours)),
+        _cautions=(*copy._cautions, *_overruled(pair, ours, lines)),
         _records=cache(partial(whereabouts, copy, model.record, model.rules)),
         _in_flight=partial(in_flight, custom=custom),
         _edited_step=partial(edited_step, pair),
@@ -145,7 +147,7 @@ def _readings(bare: Protocol, pair: Pair, model: Model, usual: Protocol) -> list
     return [each for expr, each in found.items() if expr not in known]
 
 
-def _like(usual: Action, own: Action, pair: Pair) -> Action:
+def _like(usual: Action, own: Action, pair: Pair, custom: set[str]) -> Action:
     """With further parameters, fairness is for some choice of them, and the usual sentence would omit them."""
     fair_each = None if own.parameters == usual.parameters else tuple(each.name for each in usual.parameters)
     own = replace(own, fairness=usual.fairness, fair_each=fair_each, _is_copied=True)
@@ -154,7 +156,7 @@ def _like(usual: Action, own: Action, pair: Pair) -> Action:
     describe, draws = usual.describe, usual.draws
     if own.name in pair.edited:  # it may ask the leader something else than the original's policy would
         describe, draws = getattr(describe, "func", describe), getattr(draws, "func", draws)
-    return replace(own, describe=describe, draws=draws)
+    return told_without(custom, replace(own, describe=describe, draws=draws))
 
 
 def _fair_steps(pair: Pair, copy: Protocol, kafka: Protocol) -> Iterator[Step]:
@@ -169,10 +171,16 @@ def _fair_steps(pair: Pair, copy: Protocol, kafka: Protocol) -> Iterator[Step]:
             yield replace(step, fair_where=ex.TRUE) if pair.twin(step) else step
 
 
-def _overruled(pair: Pair, ours: set[str]) -> Iterator[Caution]:
+def _overruled(pair: Pair, ours: set[str], lines: Lines) -> Iterator[Caution]:
     copy, original = pair.copy, pair.original
     usual = {each.name: pair.moved(each.expr) for each in (*original.invariants, *original.witnesses)}
     for each in (*copy.invariants, *copy.witnesses, *copy.progress):
+        if (
+            each.name in MAIN
+            and each.place
+            and not (lines.is_edited(each.place) or lines.reaches_edit(each.name.lower()))
+        ):
+            continue  # it may differ all the same, by a new field of an entry
         if each.name in ours and each.place and each.expr is not usual.get(each.name):
             yield Caution(each.place, f"Kafka's {each.name} is checked in place of this one. To check both, rename it.")
     for action in copy.actions:

@@ -10,6 +10,7 @@ from types import SimpleNamespace
 
 from tidegauge.model.kafka._display import network
 from tidegauge.model.kafka._display.phrases import epoch_starts, set_text
+from tidegauge.model.kafka._display.shipped import shipped
 from tidegauge.model.kafka._extension.order import CONTROLLER_ORDER, GLOBAL_ORDER, REPLICA_ORDER
 from tidegauge.model.language._internal.trees import Mail
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane, Mark, Role
@@ -18,23 +19,24 @@ from tidegauge.model.language.show import Snapshot
 
 def lanes(state: Snapshot, custom: Collection[str] = ()) -> tuple[Lane, ...]:
     """The controller first, then the replicas. `custom` has a user's variables, such as `quorum.paused`."""
-    return (_controller(state, custom), *(_replica(state, name, custom) for name in state.replicas))
+    usual = shipped(state, custom)
+    further = _others(state.quorum, CONTROLLER_ORDER, custom, "quorum.") + _others(state, GLOBAL_ORDER, custom)
+    replicas = (
+        _replica(usual, name, _others(own, REPLICA_ORDER, custom, "replicas.")) for name, own in state.replicas.items()
+    )
+    return (_controller(usual, further), *replicas)
 
 
 # The controller
 
 
-def _controller(state: Snapshot, custom: Collection[str]) -> Lane:
+def _controller(state: Snapshot, further: Collection[Fact]) -> Lane:
     quorum = state.quorum
     facts = [Fact("ISR", set_text(quorum.isr))]
     facts += [Fact(name, set_text(members)) for name, field in _SETS.items() if (members := getattr(quorum, field, []))]
     if getattr(quorum, "last_leader", None) is not None:
         facts.append(Fact("last known leader", quorum.last_leader))
-    return Lane(
-        "controller",
-        badges=_decision(quorum),
-        facts=(*facts, *_others(quorum, CONTROLLER_ORDER, custom, "quorum."), *_others(state, GLOBAL_ORDER, custom)),
-    )
+    return Lane("controller", badges=_decision(quorum), facts=(*facts, *further))
 
 
 _SETS = {
@@ -56,14 +58,14 @@ def _decision(quorum: Snapshot) -> tuple[Badge, ...]:
 # Replicas
 
 
-def _replica(state: Snapshot, name: str, custom: Collection[str]) -> Lane:
+def _replica(state: Snapshot, name: str, further: Collection[Fact]) -> Lane:
     replica = state.replicas[name]
     return Lane(
         name,
         cells=tuple(_cell(state, offset, record) for offset, record in enumerate(replica.log)),
         marks=_marks(replica),
         badges=tuple(_badges(state, name)),
-        facts=(*_facts(state, name), *_others(replica, REPLICA_ORDER, custom, "replicas.")),
+        facts=(*_facts(state, name), *further),
         dimmed=not _is_up(replica),
     )
 
@@ -151,11 +153,11 @@ _HISTORY = """
 
 
 def _others(record: Snapshot, drawn: str, custom: Collection[str], prefix: str = "") -> list[Fact]:
-    """A user's variable is shown even if another variant has a hidden one of that name."""
+    """A user's variable is shown even if another variant has one of that name, which is hidden or drawn elsewhere."""
     elsewhere = f"{_HISTORY} {network.VARIABLES} {'min_insync' if prefix == 'replicas.' else ''}".split()
     if getattr(record, "checkpointed", None) == 0:  # idle until the first checkpoint
         elsewhere.append("checkpointed")
-    hidden = [*drawn.split(), *(name for name in elsewhere if prefix + name not in custom)]
+    hidden = [name for name in (*drawn.split(), *elsewhere) if prefix + name not in custom]
     hidden += [name for name, value in vars(record).items() if isinstance(value, Mail)]  # drawn as messages
     texts = {name: _text(value) for name, value in vars(record).items() if name not in hidden}
     return [Fact(name.replace("_", " "), text) for name, text in texts.items() if text]

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from types import SimpleNamespace
 from typing import Any, Final
 
 from tidegauge.model.kafka._display.messages import change_text
 from tidegauge.model.kafka._display.phrases import CONTROLLER, set_text
 from tidegauge.model.kafka._display.replication import answer_text
+from tidegauge.model.kafka._display.shipped import shipped
 from tidegauge.model.language._internal.network import InFlight, StepTest
 from tidegauge.model.language.sequence_diagram import Message
 from tidegauge.model.language.show import Snapshot
@@ -20,13 +20,7 @@ _APPLYING: Final = ("controller_alters_isr", "controller_expands_isr", "controll
 
 def in_flight(state: Snapshot, custom: Collection[str] = ()) -> Iterator[InFlight]:
     """A user's variables, whose paths are in `custom`, stand for no message, whatever their names."""
-
-    def shipped(record: Snapshot, prefix: str) -> Snapshot:
-        return SimpleNamespace(**{name: each for name, each in vars(record).items() if prefix + name not in custom})
-
-    state = shipped(state, "")
-    state.quorum = shipped(state.quorum, "quorum.")
-    state.replicas = {name: shipped(own, "replicas.") for name, own in state.replicas.items()}
+    state = shipped(state, custom)
     yield from _late_copies(state)
     for name, own in state.replicas.items():
         if hasattr(own, "proposal"):

@@ -16,6 +16,7 @@ from tidegauge.model.kafka._assembly.features import MODULES
 from tidegauge.model.kafka._assembly.initial import want_possible
 from tidegauge.model.kafka._display.lanes import lanes
 from tidegauge.model.kafka._display.network import in_flight
+from tidegauge.model.kafka._display.shipped import told_without
 from tidegauge.model.kafka._extension.assembly import SHIPPED_VARIABLES, Model, Structural
 from tidegauge.model.kafka._extension.context import SELECTED
 from tidegauge.model.kafka._extension.features import Choices, is_user_rule
@@ -166,9 +167,10 @@ def _protocol_of(model: Model, only: Container[str] | None = None) -> Protocol:
     shortcuts = {
         "NoDivergenceBelowHighWatermark": tuple(stage for each, stage in sources if rules_out_divergence(each))
     }
+    told = (with_lookup(each, staged, model.rules) for each in actions)
     return replace(
         staged,
-        actions=tuple(with_lookup(each, staged, model.rules) for each in actions),
+        actions=tuple(e if e.place and not e.place.is_ours else told_without(model._custom_variables, e) for e in told),
         _records=records,
         _in_flight=partial(in_flight, custom=model._custom_variables),
         _shown_as=_SHOWN_AS,
