@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 
 from tidegauge.checker._decide.driver import run_groups
 from tidegauge.checker._decide.plans import Command
+from tidegauge.checker._decide.unused_runs import with_unused_runs
+from tidegauge.checker._internal.notes import tell_decided
 from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
@@ -20,7 +22,10 @@ if TYPE_CHECKING:
 @snapshot()
 def decided(spec: Spec, options: Options, observer: Observer, command: Command) -> Outcome:
     """Check a spec, and finish its outcome so that no report has to stage or solve. Raises what `run.check` raises."""
-    outcome = run_groups(spec, options, options.clock(observer), command)
+    outcome = run_groups(spec, options, clock := options.clock(observer), command)
+    if spec.code:  # to compare that with Kafka's may take longer than a stopped process is given
+        tell_decided(observer, outcome)
+    outcome = with_unused_runs(spec, outcome, options, clock)
     return unless_saved(spec, replace(outcome, _found=outcome._findings(spec)) if command.tests_vacuity else outcome)
 
 

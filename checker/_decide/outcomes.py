@@ -4,9 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
+from typing import Final
 
 from tidegauge.checker._decide.actions import ActionCoverage
 from tidegauge.checker._decide.bounded_check import BoundedCheck
+from tidegauge.checker._decide.deep import sampled_witnesses
+from tidegauge.checker._decide.known_runs import stored_witnesses
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker.exercise import with_exercise, with_thresholds
 from tidegauge.checker.limits import LimitReached
@@ -19,13 +23,16 @@ from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.expr import FALSE, TRUE
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
 
+_AFTER_A_STALL: Final = 500_000  # sampled states
+
 
 def outcome_of(check: BoundedCheck, method: str) -> Outcome:
     """Raises a model error that a search has met, unless there is a counterexample too."""
     thresholds = _thresholds(check)
+    _seek_witnesses(check)
     protocol, coverage, outcome = check.protocol, check.shared(ActionCoverage), _extent(check)
     properties = (*protocol.invariants, *protocol.progress)
-    has_looked = not check.limit and (check.searched or not (check.refuted or check.is_moot))
+    has_looked = not check.limit and (check.searched or not check.refuted)
     traces = {each.name: check.trace_to(each) for each in check.with_coverage_goals.witnesses if has_looked}
     outcome = replace(
         outcome,
@@ -48,6 +55,17 @@ def outcome_of(check: BoundedCheck, method: str) -> Outcome:
         outcome = replace(outcome, never_enabled=coverage.idle, _seen=coverage.seen, _unseen=coverage.unseen)
     outcome = with_thresholds(with_exercise(outcome, protocol, check.with_coverage_goals), thresholds)
     return (replace(outcome, _spec=check.spec) if check.scope.is_chosen else outcome).or_fault()
+
+
+def _seek_witnesses(check: BoundedCheck) -> None:
+    """A stall has ended the plan before their turn, but programs read them from its result."""
+    if check.is_moot and not (check.limit or check.refuted):
+        try:
+            for method in (stored_witnesses, partial(sampled_witnesses, states=_AFTER_A_STALL)):
+                for each in method(check) if not all(map(check.trace_to, check.protocol.witnesses)) else ():
+                    check.add(each)
+        except KeyboardInterrupt as interruption:
+            check.limit = interruption
 
 
 def _thresholds(check: BoundedCheck) -> dict[str, Exercise]:

@@ -12,7 +12,7 @@ from tidegauge.checker._decide.checklist import announce_last
 from tidegauge.checker._decide.known_runs import listed_runs
 from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in, stall_in_longer_logs, with_chosen_bounds
 from tidegauge.checker._decide.thresholds import out_of_reach
-from tidegauge.checker._internal.notes import tell_so_far
+from tidegauge.checker._internal.notes import tell_decided, tell_so_far
 from tidegauge.checker._recovery.certificate import Unproved
 from tidegauge.checker.exercise import with_thresholds
 from tidegauge.checker.limits import reason_of
@@ -56,6 +56,7 @@ def with_recovery(outcome: Outcome, check: RecoveryCheck, team: Team) -> Outcome
     if so_far := [f"{each.name}: {each.verdict.value}." for each in outcome.invariants]:
         tell_so_far(clock.observer, " ".join((*so_far, f"Checking {RECOVERABILITY}.")))
     announce_last(RECOVERABILITY, outcome, clock.observer)
+    tell_decided(clock.observer, outcome)
     is_listed = RECOVERABILITY in spec.expect and spec.expect[RECOVERABILITY]._run and not check.options.method
     try:
         own = check.own.spec or spec

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Any, Final
 
 if TYPE_CHECKING:
     from multiprocessing.connection import Connection
@@ -25,18 +25,24 @@ def tell_plan(observer: object, checklist: str) -> None:
     getattr(observer, "_planned", lambda _: None)(checklist)
 
 
+def tell_decided(observer: object, outcome: object) -> None:
+    """An unfinished `Outcome`, which is all that is left if this process is stopped before it ends."""
+    getattr(observer, "_decided", lambda _: None)(outcome)
+
+
 @dataclass(frozen=True, slots=True)
 class Note:
-    """A `value` that reaches `done` ahead of the piece's result."""
+    """A `value` that reaches `done` ahead of the piece's result: a text to show, or else a `partial` result."""
 
     text: str
+    partial: Any = None
 
 
 #: In a worker process, its connection.
 TO_PARENT: Final[list[Connection]] = []
 
 
-def send_note(text: str) -> None:
+def send_note(text: str, partial: object = None) -> None:
     for connection in TO_PARENT:
         with contextlib.suppress(OSError):  # the parent no longer waits
-            connection.send(Note(text))
+            connection.send(Note(text, partial))

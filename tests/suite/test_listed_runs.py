@@ -120,3 +120,35 @@ def test_an_interruption_is_reported_once(monkeypatch):
 def test_an_invariant_without_a_list_is_still_checked():
     outcome = run.check(load_spec(spec(["jump()"], "deadlock = true")))
     assert [each.steps for each in outcome.invariants] == [1, 2]
+
+
+def warnings(command, steps, more="", *options):
+    path = spec(steps, more)
+    Path(path).write_text(Path(path).read_text() + "NoDeadlock = { violated = 2 }\n" * ("deadlock" in more))
+    ended = tidegauge(command, path, "--workers=1", "--json", "out.json", *options)
+    document = json.loads(Path("out.json").read_text())
+    found = (document["specs"][0]["result"] if command == "gate" else document)["warnings"]
+    assert ("violated_by" in ended.out) is bool(found)
+    return ended.code, found
+
+
+@pytest.mark.parametrize(("command", "code"), [("check", 1), ("gate", 0)])
+@pytest.mark.parametrize(
+    ("steps", "more", "reason"),
+    [
+        (["step()"] * 3, "deadlock = true", "NoDeadlock"),
+        (["stop()"], "deadlock = true", "stop()"),
+        (["step()"] * 3, 'method = "search"', "search"),
+    ],
+)
+def test_a_list_that_is_not_used_gets_a_warning_and_keeps_the_exit_code(command, code, steps, more, reason):
+    found, (warning,) = warnings(command, steps, more)
+    assert (found, reason in warning) == (code, True)
+
+
+def test_a_list_that_is_used_gets_no_warning():
+    assert warnings("gate", ["step()"] * 3) == (0, [])
+
+
+def test_a_list_that_an_option_overrides_gets_a_warning():
+    assert len(warnings("check", ["step()"] * 3, "", "--method=quick", "--depth=2")[1]) == 1

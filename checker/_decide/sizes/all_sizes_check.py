@@ -15,11 +15,11 @@ from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker._decide.sizes.liveness import LIMITS, LivenessCheck, resized
 from tidegauge.checker._evidence.scope import Scope
 from tidegauge.checker._evidence.verdict import Evidence, judged
-from tidegauge.checker._internal.notes import tell_so_far
+from tidegauge.checker._internal.notes import tell_decided, tell_so_far
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, Options
-from tidegauge.checker.outcome import InvariantOutcome
+from tidegauge.checker.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec._internal.symbolic import kept_counts, lifted_bounds, symbolic_form
@@ -130,6 +130,8 @@ class AllSizesCheck(Group):
 
     def announce(self, what: str = "all sizes") -> None:
         tell_so_far(self.clock.observer, f"{self.covered()} Trying {what}.")
+        so_far = replace(unfinished((), Stopped.INTERRUPTED), invariants=tuple(self.verdicts), _advice=self.covered())
+        tell_decided(self.clock.observer, so_far)
 
     # For methods
 

@@ -71,15 +71,26 @@ class Entry:
                 diff = [f"`{each}`" for each in (cause.sentences if cause else ()) if each[:2] in ("- ", "+ ")]
                 return " ".join((f"{what}.", _first(trace.ending), *stuck, *diff[:2]))
             return f"{what}: {cause.summary}." if cause else f"{what}."
+        if self.judged.exit_code is ExitCode.INCONCLUSIVE and (decided := self._decided()):
+            return f"{decided} {_first(self.items[0].finding.sentence)}"
         if self.judged.surprises or not (spec and outcome):
             return "".join(_first(each.finding.sentence) for each in self.items[:1])
+        return self._decided() or "."
+
+    def _decided(self) -> str:
+        """The properties that are as expected."""
+        spec, outcome = self.judged.spec, self.judged.outcome
+        if not (spec and outcome):
+            return ""
         names: dict[str, list[str]] = {}
-        for each in outcome.invariants:
+        unexpected = {each.name for each in self.judged.surprises}
+        for each in (each for each in outcome.invariants if each.name not in unexpected):
             expected = f"violated, as expected ({steps_text(each.steps or 0)})"
             text = holds_text(spec, each) if each.verdict is Verdict.HOLDS else expected
             names.setdefault(text, []).append(each.name)
         parts = [f"{listed(some)}: {text}" for text, some in names.items()]
-        return "; ".join([*parts, *(each.fact for each in self.judged.findings if each.name == "proof")]) + "."
+        parts += [each.fact for each in self.judged.findings if each.name == "proof" and each.passed]
+        return f"{'; '.join(parts)}." if parts else ""
 
 
 def _first(sentences: str) -> str:

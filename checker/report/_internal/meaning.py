@@ -32,5 +32,8 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
             for text in (*texts, *(("Within bounds, ", f" can always recover. {one}") for one in provisos)):
                 said.setdefault(text, {})[spec.name] = None
             skips = {one.name: skip for one in holding if (skip := findings.text("skips", name=one.name))} | skips
+        elif isinstance(each, SpecResult) and each.outcome:
+            for warning in each.outcome._account.warnings:
+                said.setdefault(("", f": {warning}"), {})[each.name] = None
     notes = [f"{before}{listed([*names])}{after}" for (before, after), names in said.items()]
     return [*notes, *(f"{name} {text}." for name, text in sorted(skips.items()))]

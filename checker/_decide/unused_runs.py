@@ -1,0 +1,54 @@
+"""Warnings about the runs under `violated_by` that a check has not used. They change no verdict."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+
+from tidegauge.checker._account import LISTED
+from tidegauge.checker._decide.bounded import needing_search
+from tidegauge.checker._decide.replayer import run_of
+from tidegauge.checker.observer import Clock
+from tidegauge.checker.options import SEARCH, Options
+from tidegauge.checker.outcome import InvariantOutcome, Outcome
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.expectations import VIOLATED_BY
+from tidegauge.checker.text import listed
+from tidegauge.checker.trace import compact
+from tidegauge.model.errors import ModelFault, TraceError
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+
+
+def with_unused_runs(spec: Spec, outcome: Outcome, options: Options, clock: Clock) -> Outcome:
+    runs = {name: each._run for name, each in spec.expect.items() if each._run}
+    warnings = list(outcome._account.warnings)
+    for found in (each for each in outcome.invariants if each.name in runs):
+        is_replayed = outcome._account.replayed == LISTED and found.name != RECOVERABILITY
+        if not (found.trace and (is_replayed or run_of(found.trace) == runs[found.name])):
+            why = _flaw(spec, found, clock) or _obstacle(spec, found, options)
+            warnings.append(f"The steps under {VIOLATED_BY} for {found.name} were not used as listed, since {why}.")
+    return replace(outcome, _account=replace(outcome._account, warnings=tuple(warnings)))
+
+
+def _flaw(spec: Spec, found: InvariantOutcome, clock: Clock) -> str:
+    """Empty if they are a counterexample, or if a limit keeps that unknown."""
+    try:
+        with suppress(KeyboardInterrupt), clock.phase("replaying"):
+            protocol = spec.window().protocol()
+            (goal,) = (each for each in (*protocol.invariants, *protocol.progress) if each.name == found.name)
+            compact.replayed({"steps": list(spec.expect[found.name]._run)}, protocol, goal)
+    except (TraceError, ModelFault) as error:
+        return f"they are no counterexample: {str(error).rstrip('.')}"
+    return ""
+
+
+def _obstacle(spec: Spec, found: InvariantOutcome, options: Options) -> str:
+    if options.method or needing_search(options):
+        return "an option chose the method"
+    if found.name == RECOVERABILITY:
+        return "the check ended before their turn"
+    if spec.queries or spec.document.data.get("method") == SEARCH:
+        return "a search was asked for"
+    rule = "lists replace a search only at fixed bounds, if every checked property is an invariant that has one"
+    lacking = [name for name in spec.invariants if not (name in spec.expect and spec.expect[name]._run)]
+    return f"{rule} (none for {listed(lacking)})" if lacking else rule
