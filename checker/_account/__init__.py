@@ -1,4 +1,4 @@
-"""How a verdict was reached or missed. It is for reports only."""
+"""How a verdict was reached or missed. Reports print it, and plans and caches ask whether lemmas were learned."""
 
 from __future__ import annotations
 
@@ -21,5 +21,3 @@ class Account:
     counterexample: Any = None  # the `InductionCounterexample` for that
     false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes
     to_write: tuple[str, ...] = ()  # lines on the false lemmas, and on the claims that need a further one
-    sizes: str = ""  # of a machine: why the verdict has its bounds, or what limits one for all sizes
-    warnings: tuple[str, ...] = ()  # about what was not asked

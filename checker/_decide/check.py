@@ -26,7 +26,7 @@ def decided(spec: Spec, options: Options, observer: Observer, command: Command) 
     if spec.code:  # to compare that with Kafka's may take longer than a stopped process is given
         tell_decided(observer, outcome)
     outcome = with_unused_runs(spec, outcome, options, clock)
-    return unless_saved(spec, replace(outcome, _found=outcome._findings(spec)) if command.tests_vacuity else outcome)
+    return unless_saved(spec, replace(outcome, _found=outcome._about(spec)) if command.tests_vacuity else outcome)
 
 
 def unless_saved(spec: Spec, outcome: Outcome) -> Outcome:

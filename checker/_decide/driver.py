@@ -12,6 +12,7 @@ from tidegauge.checker._decide.outcomes import cut_short
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
 from tidegauge.checker.outcome import Outcome
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.verdict import Verdict
@@ -54,10 +55,7 @@ def _others(
         is_chosen = any(spec._is_own(*key) for key in (("method",), *(("bounds", name) for name in SIZES)))
         if is_chosen or outcome.verdict is not Verdict.HOLDS or not traits_of(spec.protocol_source).edits():
             return outcome
-        return replace(
-            outcome,
-            _account=replace(outcome._account, sizes=f'For all sizes, write method = "{SIZELESS}" in the spec.'),
-        )
+        return outcome._noting(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
     from tidegauge.checker._decide.sizes.answer import at_chosen_bounds
 
     return at_chosen_bounds(spec, options, clock, command, recovery)

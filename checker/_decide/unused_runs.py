@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import replace
 
 from tidegauge.checker._account import LISTED
 from tidegauge.checker._decide.bounded import needing_search
@@ -12,7 +11,9 @@ from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.outcome import InvariantOutcome, Outcome
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec.expectations import VIOLATED_BY
+from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.checker.text import listed
 from tidegauge.checker.trace import compact
 from tidegauge.model.errors import ModelFault, TraceError
@@ -21,13 +22,13 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 def with_unused_runs(spec: Spec, outcome: Outcome, options: Options, clock: Clock) -> Outcome:
     runs = {name: each._run for name, each in spec.expect.items() if each._run}
-    warnings = list(outcome._account.warnings)
     for found in (each for each in outcome.invariants if each.name in runs):
         is_replayed = outcome._account.replayed == LISTED and found.name != RECOVERABILITY
         if not (found.trace and (is_replayed or run_of(found.trace) == runs[found.name])):
             why = _flaw(spec, found, clock) or _obstacle(spec, found, options)
-            warnings.append(f"The steps under {VIOLATED_BY} for {found.name} were not used as listed, since {why}.")
-    return replace(outcome, _account=replace(outcome._account, warnings=tuple(warnings)))
+            text = f"The steps under {VIOLATED_BY} for {found.name} were not used as listed, since {why}."
+            outcome = outcome._noting(Caveat(CaveatKind.UNUSED_RUN, text, EXPECT))
+    return outcome
 
 
 def _flaw(spec: Spec, found: InvariantOutcome, clock: Clock) -> str:

@@ -22,6 +22,7 @@ from tidegauge.checker.outcome import InvariantOutcome, Outcome
 from tidegauge.checker.processes import Team
 from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
 from tidegauge.checker.text import listed, steps_text
 from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
@@ -100,7 +101,7 @@ def with_look(spec: Spec, outcome: Outcome, options: Options, clock: Clock, fail
     if fails:
         return _joined(replace(spec, invariants=(*spec.invariants, RECOVERABILITY)), outcome, found)
     warning = f"{stall_text(found)} --invariant {RECOVERABILITY} shows how."
-    return replace(outcome, _account=replace(outcome._account, warnings=(warning,)))
+    return outcome._noting(Caveat(CaveatKind.STALL, warning))
 
 
 def _joined(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> Outcome:

@@ -11,9 +11,10 @@ from tidegauge.checker._restrictions.difference import BLOCKS, CHANGES, REMOVES,
 from tidegauge.checker._restrictions.lines import with_edited_lines, with_users_lines
 from tidegauge.checker.limits import room_for_depth
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Shown
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS, START
-from tidegauge.checker.spec._internal.meaning import Caveat
+from tidegauge.checker.spec._internal.meaning import assuming_text
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
@@ -23,8 +24,6 @@ from tidegauge.model.errors import ModelError, TidegaugeError, UsageError
 from tidegauge.model.language.protocol import Protocol
 
 _NOT_COMPARED: Final = "The custom code was not compared with Kafka's steps"
-#: The kinds of caveat that say how the model differs from the one that the user asked for.
-WARNINGS: Final = ("merged steps", "wrong name", "bound ignored", "older rules")
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,10 +33,12 @@ class Findings:
     found: tuple[Difference | Caveat, ...]
     declared: Sequence[str] = ()  # under `restricts`
 
-    def caveats(self, *kinds: str) -> list[Caveat]:
-        return [each for kind in kinds for each in self.found if isinstance(each, Caveat) and each.kind == kind]
+    def caveats(self, *kinds: CaveatKind | Shown) -> list[Caveat]:
+        """Those of these kinds, or that are shown in these places, in the order of `CaveatKind`."""
+        wanted = (kind for kind in CaveatKind if kind in kinds or kind.shown in kinds)
+        return [each for kind in wanted for each in self.found if isinstance(each, Caveat) and each.kind == kind]
 
-    def text(self, *kinds: str, name: str | None = None) -> str:
+    def text(self, *kinds: CaveatKind | Shown, name: str | None = None) -> str:
         return " ".join(str(each) for each in self.caveats(*kinds) if name in (None, each.name))
 
     @property
@@ -73,11 +74,12 @@ class Findings:
     @property
     def code_warnings(self) -> list[str]:
         undeclared = " ".join(self.restrictions(self.undeclared).values())
-        return [text for text in (undeclared and f"{undeclared} {self.advice}", self.text("not compared")) if text]
+        texts = undeclared and f"{undeclared} {self.advice}", self.text(CaveatKind.NOT_COMPARED)
+        return [*filter(None, texts), *map(str, self.caveats(Shown.ASIDE))]
 
     @property
     def warnings(self) -> list[str]:
-        return [*map(str, self.caveats(*WARNINGS)), *self.code_warnings]
+        return [*map(str, self.caveats(Shown.WARNING)), *self.code_warnings]
 
     @property
     def intended(self) -> str:
@@ -87,12 +89,16 @@ class Findings:
         return " ".join((*self.restrictions(self.declared).values(), effects)).strip()
 
     @property
+    def assuming(self) -> str:
+        return assuming_text(self.text(CaveatKind.ASSUMES), self.text(CaveatKind.FIXES))
+
+    @property
     def caveat(self) -> str:
         """For the headline of a good verdict."""
         restricts = f"As declared, custom code restricts {listed(self.restricted)}." if self.restricted else ""
         if self.undeclared:
             restricts = f"But custom code restricts {listed(self.undeclared)}."
-        return f"{restricts} {self.text('assuming', 'weakened')}".strip()
+        return " ".join(filter(None, (restricts, self.assuming, self.text(CaveatKind.WEAKENED))))
 
     def document(self) -> dict[str, Any]:
         restrictions = [
@@ -127,7 +133,7 @@ def design_of(spec: Spec, stopped: Stopped | None = None, any_size: Collection[s
         with prints_aside(), sized_for_proofs(), room_for_depth():
             found = tuple(_compared(spec.window(), stopped, {*any_size, *spec.unbounded}))
     except TidegaugeError as error:
-        found = (Caveat("not compared", f"{_NOT_COMPARED}: {error}"),)
+        found = (Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {error}", RESTRICTS),)
     return Findings(found, spec.document.data.get(RESTRICTS, ()))
 
 
@@ -149,7 +155,7 @@ def _compared(spec: Spec, stopped: Stopped | None, any_size: Collection[str]) ->
         has_own = spec.user_invariants and traits.is_shipped
         return _replaced(spec.full_protocol(), spec.protocol_source.protocol(), spec.invariants) if has_own else ()
     if stopped is Stopped.INTERRUPTED or stopped is Stopped.TIME_LIMIT:
-        return [Caveat("not compared", f"{_NOT_COMPARED}: {stopped.text}.")]
+        return [Caveat(CaveatKind.NOT_COMPARED, f"{_NOT_COMPARED}: {stopped.text}.", RESTRICTS)]
     from tidegauge.checker._restrictions.steps import differences, weakened
 
     spec = _above_its_numbers(spec, any_size)

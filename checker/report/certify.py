@@ -10,9 +10,10 @@ from typing import Any, Final
 
 from tidegauge.checker.certify.result import Certification, Claim, Status
 from tidegauge.checker.report._internal.suggestion import suggestion_lines
-from tidegauge.checker.report._proofs.caveats import idle_texts, learned_text
+from tidegauge.checker.report._proofs.caveats import learned_text, objections
 from tidegauge.checker.report._proofs.induction import fitted, induction_document, induction_lines
-from tidegauge.checker.spec._internal.meaning import sizes_text
+from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.meaning import idle_caveats, sizes_text
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of
 from tidegauge.checker.spec.shipped import shipped_specs
@@ -48,7 +49,7 @@ def certify_report(
     yield BLANK
     yield from _table(found.invariants, width)
     for one in (one for one in found.invariants if one.is_proved):
-        text = found._design.text("skips", name=one.name)
+        text = found._design.text(CaveatKind.SKIPS, name=one.name)
         yield from wrapped(text and f"{one.name} {text}.", width, Style.WARNING, "  ")
     is_refuted = any(each.trace for each in found.invariants)
     if trace := found._refutation:
@@ -87,7 +88,7 @@ def _headline(found: Certification) -> str:
     if found.is_proved:
         hold = agreeing(len(claims), "hold")
         proved = f"PROVED: {found.spec.name}. {names} {hold}{sizes or ' in every reachable state at these bounds'}."
-        caveats = learned_text(found._learned, found.spec), *idle_texts(found._idle, found._unseen)
+        caveats = learned_text(found._learned, found.spec), *objections(idle_caveats(found._idle, found._unseen))
         untested = f"Whether every action can run is not known: {found.stopped.text}." if found.stopped else ""
         return " ".join(filter(None, (proved, found._design.caveat, *caveats, untested)))
     for each in (each for each in found.invariants if each.trace):
@@ -102,8 +103,8 @@ def _summary(found: Certification, width: int, short: bool) -> Iterator[Line]:
     spec, search, is_brief = found.spec, found.search, short and found.is_proved
     yield from labelled("rules", "" if is_brief else spec.title, width)
     yield from labelled("built on" if spec.built_on else "changed", rules_text(spec), width)
-    yield from labelled("merges", found._design.text("merges"), width)
-    yield from labelled("assumes", "" if found.is_proved else found._design.text("assumes"), width)
+    yield from labelled("merges", found._design.text(CaveatKind.MERGES), width)
+    yield from labelled("assumes", "" if found.is_proved else found._design.text(CaveatKind.ASSUMES), width)
     yield from labelled("bounds", sizes_text(spec, found.any_size), width)
     yield from labelled("warning", " ".join(found._warnings), width, Style.WARNING)
     yield from labelled("custom code", found._design.intended, width)
@@ -215,7 +216,7 @@ def certification_document(found: Certification) -> dict[str, Any]:
         **spec.model_document(),
         "bounds": spec.all_bounds(),
         **({"all_sizes": list(found.any_size)} if found.any_size else {}),
-        **({"assumes": assumed} if (assumed := found._design.text("assumes")) else {}),
+        **({"assumes": assumed} if (assumed := found._design.text(CaveatKind.ASSUMES)) else {}),
         "warnings": found._warnings,
         **found._design.document(),
         "proved": found.is_proved,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from tidegauge.checker.spec._internal.caveats import CaveatKind, Shown
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.suite._internal.judgement import SpecResult
 from tidegauge.checker.suite.row import Row
@@ -19,21 +20,29 @@ def meaning_notes(results: Iterable[Row | SpecResult]) -> list[str]:
         holding = [found for found in each.outcome.invariants if found.verdict is Verdict.HOLDS] if each.outcome else []
         if (spec := each.spec) and each.outcome and holding:
             findings = each.outcome._findings(spec)
-            texts = [("What holds in ", f" assumes that {text}.") for text in [findings.text("assumes")] if text]
+            texts = [
+                ("What holds in ", f" assumes that {text}.") for text in [findings.text(CaveatKind.ASSUMES)] if text
+            ]
             if isinstance(each, Row):
                 live = (one for one in holding if one.is_about_runs and one._bounds)
                 texts += [("In ", f", {one.name} is checked only {scope_text(one._bounds)}.") for one in live]
             else:
-                merges = "" if findings.text("weakened") else findings.text("merges")  # or a remark has it
-                rules: tuple[str, ...] = findings.text("fixes"), merges and f"The model merges {merges}", spec.notes
-                rules += each.outcome._account.sizes, *each.outcome._account.warnings
+                merges = (
+                    "" if findings.text(CaveatKind.WEAKENED) else findings.text(CaveatKind.MERGES)
+                )  # or a remark has it
+                rules: tuple[str, ...] = (
+                    findings.text(CaveatKind.FIXES),
+                    merges and f"The model merges {merges}",
+                    spec.notes,
+                )
+                rules += tuple(
+                    one.text for one in findings.caveats(CaveatKind.SIZES, Shown.ASIDE) if not one.kind.notice
+                )
                 texts += [("", f": {' '.join(text.split())}") for text in rules if text]
             provisos = (" ".join(one._provisos) for one in holding if one._provisos)
             for text in (*texts, *(("Within bounds, ", f" can always recover. {one}") for one in provisos)):
                 said.setdefault(text, {})[spec.name] = None
-            skips = {one.name: skip for one in holding if (skip := findings.text("skips", name=one.name))} | skips
-        elif isinstance(each, SpecResult) and each.outcome:
-            for warning in each.outcome._account.warnings:
-                said.setdefault(("", f": {warning}"), {})[each.name] = None
+            skipped = {one.name: findings.text(CaveatKind.SKIPS, name=one.name) for one in holding}
+            skips = {name: text for name, text in skipped.items() if text} | skips
     notes = [f"{before}{listed([*names])}{after}" for (before, after), names in said.items()]
     return [*notes, *(f"{name} {text}." for name, text in sorted(skips.items()))]

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome, surprise
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec.wording import bounds_text
 from tidegauge.checker.text import Line, Style, one_line, wrap, wrapped
@@ -31,7 +32,8 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int, with_provisos: bool 
         first, *rest = wrap(f"{one_line(found.name):{min(32, max(map(len, names)))}}  {text}", width - 2)
         yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
         for note in (
-            outcome._findings(spec).text("skips", name=found.name) or " ".join(found._provisos) * with_provisos,
+            outcome._findings(spec).text(CaveatKind.SKIPS, name=found.name)
+            or " ".join(found._provisos) * with_provisos,
             surprise(spec, found) and f"the spec expects: {surprise(spec, found)}",
         ):
             yield from wrapped(note, width, Style.WARNING, "    ")

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable
 
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat
 from tidegauge.checker.spec.wording import bounds_text
-from tidegauge.checker.text import agreeing, count_text, listed
+from tidegauge.checker.text import count_text
 
 
 def learned_text(lemmas: int, spec: Spec | None) -> str:
@@ -14,7 +15,5 @@ def learned_text(lemmas: int, spec: Spec | None) -> str:
     return f"The proof uses {count_text(lemmas, 'learned lemmas')}{bounds}." if lemmas else ""
 
 
-def idle_texts(idle: Sequence[str], unseen: Sequence[str]) -> Iterator[str]:
-    for names, what in ((idle, "never enabled"), (unseen, "not seen to run")):
-        if names:
-            yield f"But {listed(names)} {agreeing(len(names), 'are')} {what}."
+def objections(caveats: Iterable[Caveat]) -> list[str]:
+    return [f"But {each.text}" for each in caveats]

@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
-from typing import NamedTuple
 
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.wording import in_words, merges_text, weakened_text
-from tidegauge.checker.text import listed
-from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.checker.text import agreeing, listed
+from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 _UNCORRECTED = (
@@ -21,25 +21,20 @@ _UNCORRECTED = (
 )
 
 
-class Caveat(NamedTuple):
-    """Something that qualifies a verdict. Where a gate has a notice for it, `kind` is that notice's."""
-
-    kind: str
-    text: str
-    name: str = ""
-    place: SourceLocation | None = None
-
-    def __str__(self) -> str:
-        return f"{self.place.portable}: {self.text}" if self.place else self.text
-
-
 def caveats_of(spec: Spec) -> list[Caveat]:
     """List what qualifies any verdict about the spec. It may stage its protocol."""
-    texts = {"assumes": assumption_of(spec), "assuming": assuming(spec), "fixes": fixes_text(spec)}
-    texts |= {"merges": merges_text(spec), "weakened": weakened_text(spec)}
-    merged = (Caveat("merged", steps) for steps in traits_of(spec.protocol_source).merged_steps())
-    skips = (Caveat("skips", text, name) for name, text in skipped(spec, spec.invariants).items())
+    texts = {CaveatKind.ASSUMES: assumption_of(spec), CaveatKind.FIXES: fixes_text(spec)}
+    texts |= {CaveatKind.MERGES: merges_text(spec), CaveatKind.WEAKENED: weakened_text(spec)}
+    merged = (Caveat(CaveatKind.MERGED, steps) for steps in traits_of(spec.protocol_source).merged_steps())
+    skips = (Caveat(CaveatKind.SKIPS, text, name) for name, text in skipped(spec, spec.invariants).items())
     return [*_warnings(spec), *(Caveat(*each) for each in texts.items() if each[1]), *merged, *skips]
+
+
+def idle_caveats(idle: Sequence[str], unseen: Sequence[str]) -> Iterator[Caveat]:
+    if idle:
+        yield Caveat(CaveatKind.IDLE, f"{listed(idle)} {agreeing(len(idle), 'are')} never enabled.")
+    if unseen:
+        yield Caveat(CaveatKind.UNSEEN, f"{listed(unseen)} {agreeing(len(unseen), 'are')} not seen to run.")
 
 
 def assumption_of(spec: Spec) -> str:
@@ -52,8 +47,11 @@ def assumption_of(spec: Spec) -> str:
 
 def assuming(spec: Spec) -> str:
     """The sentences that go with a good verdict."""
-    assumed = assumption_of(spec)
-    return " ".join(filter(None, (assumed and f"This assumes that {assumed}.", fixes_text(spec))))
+    return assuming_text(assumption_of(spec), fixes_text(spec))
+
+
+def assuming_text(assumed: str, fixes: str) -> str:
+    return " ".join(filter(None, (assumed and f"This assumes that {assumed}.", fixes)))
 
 
 def fixes_text(spec: Spec) -> str:
@@ -111,13 +109,13 @@ def spec_warnings(spec: Spec) -> list[str]:
 
 def _warnings(spec: Spec) -> Iterator[Caveat]:
     traits = traits_of(spec.protocol_source)
-    yield from (Caveat("merged steps", text, name) for name, text in traits.fallback_warnings().items())
-    yield from (Caveat("wrong name", text, place.portable, place) for place, text in traits.slips().items())
+    yield from (Caveat(CaveatKind.FALLBACK, text, name) for name, text in traits.fallback_warnings().items())
+    yield from (Caveat(CaveatKind.MISNAMED, text, place.portable, place) for place, text in traits.slips().items())
     bounds = ""
     with suppress(TidegaugeError), sized_for_proofs(), prints_aside():
         bounds = listed([f"{name} = 0" for name in traits.ignored_bounds()])
     if bounds:
         text = f"The custom crash rule is not limited by {bounds}. To limit it, give 1 or more."
-        yield Caveat("bound ignored", text, "bounds")
+        yield Caveat(CaveatKind.UNLIMITED, text, "bounds")
     if getattr(spec.protocol_source, "_as_in_0_4", False):
-        yield Caveat("older rules", _UNCORRECTED)
+        yield Caveat(CaveatKind.OLDER_RULES, _UNCORRECTED)

@@ -13,9 +13,11 @@ from typing import Final
 
 from tidegauge.checker.outcome import PROOF, Explored, InvariantOutcome, Outcome
 from tidegauge.checker.spec import LEAST_COUNT, Spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec._internal.meaning import scope_text
+from tidegauge.checker.spec.load import KEYS
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import count_text, listed, steps_text
 from tidegauge.checker.trace import Trace
@@ -53,6 +55,7 @@ class Kind(enum.Enum):
     UNHANDLED = "handler never runs"
     UNSELECTED = "property not selected"
     UNUSED = "code not used"
+    CANNOT_FAIL = "cannot fail"
 
 
 class About(enum.Enum):
@@ -83,7 +86,6 @@ _WITH_RESTRICTS: Final = {
     Kind.UNSEEN: Kind.INCONCLUSIVE,
     Kind.UNCOMPARED: Kind.INCONCLUSIVE,
 }
-_CAVEATS: Final = (Kind.MERGED, Kind.MISNAMED, Kind.AMBIGUOUS, Kind.UNLIMITED)
 _CAN_RUN: Final = "is listed under never_enabled, but can run"
 
 
@@ -220,14 +222,13 @@ def judge(spec: Spec, outcome: Outcome, unreduced: Explored | None = None) -> tu
 def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     """Compare the outcome's findings and idle actions with what the spec declares."""
     findings = outcome._findings(spec)
-    for kind, text, name, place in findings.caveats(*(each.value for each in _CAVEATS)):
-        yield Finding(About.SPEC, name, Kind(kind), text, spec.place(name) if name == "bounds" else place)
+    for kind, text, name, place in findings.caveats(*(each for each in CaveatKind if each.notice)):
+        yield Finding(About.SPEC, name, Kind(kind.notice), text, place or _key_named(spec, name))
     for each, text in findings.restrictions(findings.undeclared).items():
         yield Finding(About.SPEC, each.action, Kind.RESTRICTED, f"{text} {findings.advice}", each.place)
-    for about, text in ((Kind.CHANGED, findings.intended), (Kind.UNCOMPARED, findings.text("not compared"))):
-        if text:
-            yield Finding(About.SPEC, RESTRICTS, about, text, spec.place(RESTRICTS))
-    restricted = [each.name for each in findings.caveats("restricted")]
+    if findings.intended:
+        yield Finding(About.SPEC, RESTRICTS, Kind.CHANGED, findings.intended, spec.place(RESTRICTS))
+    restricted = [each.name for each in findings.caveats(CaveatKind.RESTRICTED)]
     for name in restricted if outcome.explored.complete else outcome.never_enabled:
         if name not in spec.never_enabled and not outcome.explored.steps_taken.get(name):
             text = "is never enabled with this custom code: correct the code, increase the bounds, or list the action"
@@ -239,6 +240,10 @@ def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
     for name in outcome._unseen:
         text = "was neither seen to run nor shown to be never enabled; `tidegauge check --coverage` decides that"
         yield Finding(About.ACTION, name, Kind.UNSEEN, text)
+
+
+def _key_named(spec: Spec, name: str) -> SourceLocation | None:
+    return spec.place(name) if name in KEYS else None
 
 
 def undecided(spec: Spec, why: str) -> tuple[Finding, ...]:

@@ -12,8 +12,8 @@ from pathlib import Path
 from tidegauge.checker._restrictions.design import Findings, design_of
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.meaning import Caveat
 from tidegauge.checker.spec._internal.symbolic import lifted_bounds
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.shipped import specs_folder
@@ -28,18 +28,22 @@ _KINDS = (Kind.UNHANDLED, Kind.UNSELECTED, Kind.UNUSED, Kind.UNEXERCISED)
 
 def inspected(spec: Spec, outcome: Outcome) -> Outcome:
     """Add the findings that only a gate asks for: ambiguous code, blocked actions, and those of `[certify]`."""
-    traits, found = traits_of(spec.protocol_source), [*outcome._findings(spec).found]
+    traits, found = traits_of(spec.protocol_source), [*outcome._about(spec).found]
     if spec.proof:
         subject = spec.at_proof_bounds()
         for name, text in traits_of(subject.protocol_source).fallback_warnings().items():
             if name not in traits.fallback():
-                found.append(Caveat("merged steps", f"At the bounds of [certify]: {text}", name, spec.place("certify")))
+                found.append(
+                    Caveat(CaveatKind.FALLBACK, f"At the bounds of [certify]: {text}", name, spec.place("certify"))
+                )
         lifted = lifted_bounds(subject, spec.proof.kept) if spec.code and spec.proof.all_sizes else ()
         found += design_of(subject, outcome.explored.stopped, lifted).found
     cautions = spec.window().protocol()._cautions if spec.code else ()
-    found += [Caveat("ambiguous code", text, at.portable, at) for at, text, is_ambiguity in cautions if is_ambiguity]
+    found += [
+        Caveat(CaveatKind.AMBIGUOUS, text, at.portable, at) for at, text, is_ambiguity in cautions if is_ambiguity
+    ]
     if outcome.explored.complete:
-        found += [Caveat("restricted", "", name) for name in traits.restricted_actions()]
+        found += [Caveat(CaveatKind.RESTRICTED, "", name) for name in traits.restricted_actions()]
     return replace(outcome, _found=Findings(tuple(dict.fromkeys(found))))
 
 
