@@ -10,14 +10,14 @@ from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.checklist import Checklist
 from tidegauge.checker._decide.group import Command
 from tidegauge.checker._decide.known_runs import listed_runs
+from tidegauge.checker._decide.method import fitting_method, needing_search, with_method
 from tidegauge.checker._decide.outcomes import cut_short, outcome_of, replayed_outcome
 from tidegauge.checker.explore._origin.spec_origin import as_begun
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import Clock
-from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
+from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.reduced._internal.advice import advised
-from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed
 from tidegauge.model.errors import ModelFault, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
@@ -61,47 +61,14 @@ def _has_runs(spec: Spec, protocol: Protocol) -> bool:
 
 def run_bounded_plan(check: BoundedCheck, recovery: RecoveryCheck | None = None) -> Outcome:
     """Runs it under the method that fits. Raises `UsageError` for options that do not go together."""
-    options, protocol, method = check.options, check.protocol, check.options.method or SEARCH
-    if method != SEARCH:
-        require_compatible(options)
-    if check.spec and check.spec.unbounded:  # a proof would be about the window only
-        method = SEARCH
-    elif method == QUICK and (
-        not (protocol.invariants or protocol.progress) or check.sought
-    ):  # shortest traces are wanted
-        method = AUTO
-    check = replace(check, options=replace(_for_progress(protocol, options), method=method))
+    method = fitting_method(check)
+    check = replace(check, options=replace(_for_progress(check.protocol, check.options), method=method))
     if method != SEARCH:
         check.stages = Checklist(check.clock.observer, *STAGES, *[RECOVERABILITY] * bool(recovery))
     check.run_plan(plans.bounded(check, recovery))
     if method == SEARCH and check.limit and not isinstance(check.limit, LimitReached):
         raise check.limit  # Ctrl-C before there was anything to report
     return outcome_of(check, method)
-
-
-def with_method(spec: Spec, options: Options, command: Command) -> Options:
-    """With the spec's method, unless one is given or an option needs the complete search. Pinned counts are those of
-    the complete, unreduced search."""
-    own = AUTO if spec.method == SIZELESS or (spec.method == QUICK and not command.may_stop_early) else spec.method
-    options = replace(options, method=options.method or (SEARCH if needing_search(options) else own))
-    return options if spec.counts is None or options.method != SEARCH else replace(options, reductions=False)
-
-
-def needing_search(options: Options) -> list[str]:
-    """The given options that are about the complete search."""
-    given = {
-        "--coverage": options.coverage,
-        "--symmetry=audit": options.symmetry == "audit",
-        "--checkpoint": options.checkpoint is not None,
-        "--resume": options.resume is not None,
-    }
-    return [name for name, is_given in given.items() if is_given]
-
-
-def require_compatible(options: Options) -> None:
-    for option in needing_search(options):
-        what = f"{option} needs the complete search, which the method {options.method} avoids"
-        raise UsageError(what, instead="Use --method search")
 
 
 def _for_progress(protocol: Protocol, options: Options) -> Options:

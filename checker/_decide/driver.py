@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING
 from tidegauge.checker._decide.bounded import at_own_bounds
 from tidegauge.checker._decide.group import Command
 from tidegauge.checker._decide.last_counterexample import keep_counterexample
+from tidegauge.checker._decide.method import Sizes, sizes_for
 from tidegauge.checker._decide.outcomes import cut_short
 from tidegauge.checker.observer import Clock
-from tidegauge.checker.options import Options
+from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -31,6 +32,10 @@ def run_groups(spec: Spec, options: Options, clock: Clock, command: Command) -> 
     outcome = (_with_recovery if recovers else _others)(spec, options, clock, command)
     if command.replays_last:
         keep_counterexample(spec, options, outcome)
+    if command.stalls:
+        from tidegauge.checker._decide.with_recovery import with_look
+
+        outcome = with_look(spec, outcome, options, clock, command.stalls)
     return outcome
 
 
@@ -50,12 +55,21 @@ def _with_recovery(spec: Spec, options: Options, clock: Clock, command: Command)
 def _others(
     spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None = None
 ) -> Outcome:
-    if spec.document.data.get("method") != SIZELESS:
-        outcome = at_own_bounds(spec, options, clock, command, recovery)
-        is_chosen = any(spec._is_own(*key) for key in (("method",), *(("bounds", name) for name in SIZES)))
-        if is_chosen or outcome.verdict is not Verdict.HOLDS or not traits_of(spec.protocol_source).edits():
-            return outcome
-        return outcome._noting(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))
-    from tidegauge.checker._decide.sizes.answer import at_chosen_bounds
+    sizes = sizes_for(spec, options, command)
+    if sizes is Sizes.FIRST:
+        outcome = at_own_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
+    elif sizes is Sizes.OWN:
+        outcome = _with_advice(spec, at_own_bounds(spec, options, clock, command, recovery))
+    else:
+        from tidegauge.checker._decide.sizes.answer import at_chosen_bounds
 
-    return at_chosen_bounds(spec, options, clock, command, recovery)
+        outcome = at_chosen_bounds(sizes, spec, options, clock, command, recovery)
+    return outcome
+
+
+def _with_advice(spec: Spec, outcome: Outcome) -> Outcome:
+    """For a copy from 0.6.0, which has one size unless it asks for more."""
+    is_chosen = any(spec._is_own(*key) for key in (("method",), *(("bounds", name) for name in SIZES)))
+    if is_chosen or outcome.verdict is not Verdict.HOLDS or not traits_of(spec.protocol_source).edits():
+        return outcome
+    return outcome._noting(Caveat(CaveatKind.SIZES, f'For all sizes, write method = "{SIZELESS}" in the spec.'))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import enum
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Self, TypeAlias
@@ -14,6 +15,13 @@ from tidegauge.checker._evidence.verdict import Evidence
 Plan: TypeAlias = Iterable[Iterable[Evidence]]
 
 
+class Stalls(enum.Enum):
+    """What a stuck state means in a spec that does not select `Recoverability`."""
+
+    WARN = enum.auto()
+    FAIL = enum.auto()
+
+
 @dataclass(frozen=True)
 class Command:
     """What a command asks beyond the verdicts."""
@@ -24,6 +32,7 @@ class Command:
     tests_vacuity: bool = True  # whether a proved invariant must be exercised, and actions be seen to run
     has_searched: bool = False  # whether the caller has looked for a counterexample already
     replays_last: bool = False  # whether to try the project's last counterexample first
+    stalls: Stalls | None = None  # without it, none is looked for unasked
 
 
 class Moot(Evidence):

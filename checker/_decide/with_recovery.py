@@ -7,9 +7,10 @@ from typing import Final
 
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.background import proof_from
-from tidegauge.checker._decide.bounded import needing_search
 from tidegauge.checker._decide.checklist import announce_last
+from tidegauge.checker._decide.group import Stalls
 from tidegauge.checker._decide.known_runs import listed_runs
+from tidegauge.checker._decide.method import needing_search
 from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in, stall_in_longer_logs, with_chosen_bounds
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._internal.notes import tell_decided, tell_so_far
@@ -92,13 +93,13 @@ def stall_text(found: InvariantOutcome) -> str:
     return f"The partition can be stuck after {steps_text(len(found.trace.steps))}. {found.trace.ending}"
 
 
-def with_look(spec: Spec, outcome: Outcome, options: Options, clock: Clock, fails: bool) -> Outcome:
+def with_look(spec: Spec, outcome: Outcome, options: Options, clock: Clock, stalls: Stalls) -> Outcome:
     """Searches for a stuck state unasked, and adds it as a violation, or else as a warning."""
     is_over = outcome.verdict is Verdict.VIOLATED or any(each.stopped in _ENDS_ALL for each in outcome.reasons)
     announce_last("No stuck state", outcome, clock.observer)
     if is_over or (found := stall_in(spec, options, clock)) is None:
         return outcome
-    if fails:
+    if stalls is Stalls.FAIL:
         return _joined(replace(spec, invariants=(*spec.invariants, RECOVERABILITY)), outcome, found)
     warning = f"{stall_text(found)} --invariant {RECOVERABILITY} shows how."
     return outcome._noting(Caveat(CaveatKind.STALL, warning))

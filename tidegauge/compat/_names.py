@@ -101,7 +101,7 @@ RENAMED: Final[dict[str, str]] = {
     "checker._operations.assess.replay:run_of": "checker._decide.replayer:run_of",
     **_each("checker.run:*", "compat._run:*", "Opening Remainder replayed_runs with_proved"),
     **_each("checker.certify.run:*", "compat._run:*", "LemmaSearch diagnosed updated"),
-    **_each("checker.run:*", "checker._decide.bounded:*", "needing_search require_compatible"),
+    **_each("checker.run:*", "checker._decide.method:*", "needing_search require_compatible"),
     "checker.run:LAST_SEARCH": "checker._decide.plans:LAST_SEARCH",
     "checker.run:NOBODY": "checker.observer:SILENT",
     "checker.run:Watch": "checker.observer:Observer",

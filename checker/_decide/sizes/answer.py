@@ -1,4 +1,4 @@
-"""Chooses the plan of a spec that leaves its bounds to the checker, and makes its `Outcome`."""
+"""Runs the plan of a spec that leaves its bounds to the checker, and makes its `Outcome`."""
 
 from __future__ import annotations
 
@@ -6,10 +6,11 @@ from dataclasses import replace
 
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.background import background_worker, warm_cache
-from tidegauge.checker._decide.bounded import STAGES, at_own_bounds, needing_search, with_method
+from tidegauge.checker._decide.bounded import STAGES, at_own_bounds
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.checklist import Checklist
 from tidegauge.checker._decide.group import Command, Plan
+from tidegauge.checker._decide.method import Sizes, with_method
 from tidegauge.checker._decide.outcomes import cut_short, outcome_of
 from tidegauge.checker._decide.recovery import RecoveryCheck
 from tidegauge.checker._decide.sizes.all_sizes_check import AllSizesCheck
@@ -20,7 +21,6 @@ from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
 from tidegauge.checker.outcome import InvariantOutcome, Outcome, unfinished
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed
 from tidegauge.checker.verdict import Stopped, Verdict
@@ -29,32 +29,29 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
 
 def at_chosen_bounds(
-    spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None
+    sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None
 ) -> Outcome:
-    """Given bounds, a query or another method ask for a bounded verdict. Liveness has small bounds of its own,
-    unless it is all that is asked of given ones."""
+    if sizes is Sizes.MACHINE:
+        return _of_a_machine(spec, options, clock, command, recovery)
     safety = [name for name in spec.invariants if name not in spec.vocabulary().progress]
-    is_plain = not (spec.queries or options.method or needing_search(options))
-    if traits_of(spec.protocol_source).edits():
-        is_asked = is_plain and spec.method == SIZELESS and (command.may_stop_early or command.judges_idle)
-        if is_asked and 0 < len(safety) == len(spec.invariants):
-            return _of_a_machine(spec, options, clock, command, recovery)
-        return at_own_bounds(replace(spec, method=QUICK), options, clock, command, recovery)
     check = AllSizesCheck(spec, safety, options, clock, command)
-    if not (safety or spec.queries):
-        is_free = spec.method == SIZELESS or spec._is_unsized
-        return _live_alone(check) if is_free else at_own_bounds(spec, options, clock, command, recovery)
-    if is_plain and spec.method == SIZELESS:
-        helps = options.cache and options.workers > 1 + bool(recovery)  # that has a worker already
-        live = [f"{listed(check.live.names)} at small bounds"] * bool(check.live.names)
-        proofs = "Proof at small bounds", "Proof for all sizes, or a deep counterexample"
-        titles = "No short counterexample", *live, *proofs, *[RECOVERABILITY] * bool(recovery)
-        check.stages = Checklist(clock.observer, *titles)
-        with background_worker(warm_cache, replace(spec, invariants=tuple(safety)), options, helps):
-            return _outcome(check.run_plan(plans.all_sizes(check, recovery)))
-    if is_plain and spec._is_unsized and (check.run_plan(plans.longer_logs(check)).is_refuted or check.limit):
+    if sizes is Sizes.LIVENESS:
+        return _live_alone(check)
+    if sizes is Sizes.ALL:
+        return _for_all_sizes(check, recovery)
+    if sizes is Sizes.LONGER_LOGS and (check.run_plan(plans.longer_logs(check)).is_refuted or check.limit):
         return _outcome(check)
-    return _bounded(check, recovery, is_plain and command.may_stop_early and not (spec.unbounded or spec._is_unsized))
+    return _bounded(check, recovery, looks_first=sizes is Sizes.FEWER_REPLICAS)
+
+
+def _for_all_sizes(check: AllSizesCheck, recovery: RecoveryCheck | None) -> Outcome:
+    options, live = check.options, [f"{listed(check.live.names)} at small bounds"] if check.live.names else []
+    proofs = "Proof at small bounds", "Proof for all sizes, or a deep counterexample"
+    last = [RECOVERABILITY] if recovery else []
+    check.stages = Checklist(check.clock.observer, "No short counterexample", *live, *proofs, *last)
+    helps = options.cache and options.workers > (2 if recovery else 1)  # recovery has a worker already
+    with background_worker(warm_cache, replace(check.spec, invariants=tuple(check.safety)), options, helps):
+        return _outcome(check.run_plan(plans.all_sizes(check, recovery)))
 
 
 def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, later: RecoveryCheck | None) -> Outcome:
