@@ -32,6 +32,10 @@ def run_groups(spec: Spec, options: Options, clock: Clock, command: Command) -> 
     outcome = (_with_recovery if recovers else _others)(spec, options, clock, command)
     if command.replays_last:
         keep_counterexample(spec, options, outcome)
+    if command.tests_vacuity and (edits := traits_of(spec.protocol_source).edits()):
+        from tidegauge.checker._decide.world import with_world
+
+        outcome = with_world(spec, edits, outcome, options, clock)
     if command.stalls:
         from tidegauge.checker._decide.with_recovery import with_look
 
@@ -64,7 +68,7 @@ def _others(
         from tidegauge.checker._decide.sizes.answer import at_chosen_bounds
 
         outcome = at_chosen_bounds(sizes, spec, options, clock, command, recovery)
-    return outcome
+    return replace(outcome, _is_sizeless=sizes.is_sizeless)
 
 
 def _with_advice(spec: Spec, outcome: Outcome) -> Outcome:

@@ -29,6 +29,10 @@ class Sizes(enum.Enum):
     FEWER_REPLICAS = "a search with fewer replicas, and then the given bounds"
     GIVEN = "the given bounds, with liveness at its own"
 
+    @property
+    def is_sizeless(self) -> bool:
+        return self in (Sizes.MACHINE, Sizes.ALL)
+
 
 def sizes_for(spec: Spec, options: Options, command: Command) -> Sizes:
     """A spec may leave its bounds to the checker. Given bounds, a query or another method then ask for one size."""
@@ -38,8 +42,7 @@ def sizes_for(spec: Spec, options: Options, command: Command) -> Sizes:
     is_plain = not (spec.queries or options.method or needing_search(options))
     is_sizeless = is_plain and spec.method == SIZELESS
     if traits_of(spec.protocol_source).edits():
-        is_alone = has_safety and not {*spec.invariants} & {*spec.vocabulary().progress} - {"Recoverability"}
-        is_asked = is_sizeless and is_alone and (command.may_stop_early or command.judges_idle)
+        is_asked = is_sizeless and has_safety and (command.may_stop_early or command.judges_idle)
         return Sizes.MACHINE if is_asked else Sizes.FIRST
     if not (has_safety or spec.queries):
         return Sizes.LIVENESS if spec.method == SIZELESS or spec._is_unsized else Sizes.OWN

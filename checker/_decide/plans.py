@@ -297,6 +297,12 @@ def deep_bugs(check: BoundedCheck, states: int = BRIEFLY) -> Plan:
         yield searches.trial_search(check, 2 * LAST_SEARCH)
 
 
+def short_refutation(check: BoundedCheck) -> Plan:
+    """For a claim beside the verdict, which only a run decides."""
+    yield searches.first_states(check, SHORT)
+    yield from deep_bugs(check) if check.is_large else ()
+
+
 def liveness(check: LivenessCheck, largest_number: int) -> Plan:
     """Searches every state at small bounds, with long logs first: a follower may stall only if it has much to drop."""
     long_logs = LIVENESS | dict.fromkeys(("log_size", "records"), max(6, min(largest_number + 2, MOST_RECORDS)))

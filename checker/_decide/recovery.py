@@ -42,7 +42,7 @@ if TYPE_CHECKING:
 
 _MOST_RECORDS: Final = 6
 #: Whatever cuts a search for a stuck state short is no finding.
-_FAILURES: Final = (Unproved, TooWide, ModelError, ModelFault, SpecError, UsageError)
+FAILURES: Final = (Unproved, TooWide, ModelError, ModelFault, SpecError, UsageError)
 
 
 def with_chosen_bounds(spec: Spec, options: Options, clock: Clock) -> Spec:
@@ -161,7 +161,7 @@ class RecoveryCheck(Group):
         """Runs a plan early, as a method of the invariants. Any failure is left for the group's own turn."""
         try:
             yield from self.meanwhile(plan())
-        except _FAILURES:
+        except FAILURES:
             vars(self).pop("_engine", None)
 
     def stored_proof(self) -> Iterator[Evidence]:
@@ -226,22 +226,29 @@ class RecoveryCheck(Group):
             yield self.own.reached(within, QUICK)
 
 
+def above_the_edit(spec: Spec) -> Spec | None:
+    """A machine with longer logs and more crashes, if its edit has a number that calls for them."""
+    edits = traits_of(spec.protocol_source).edits()
+    size = min(edits.largest_number() + 2, _MOST_RECORDS) if edits and spec.method == SIZELESS else 0
+    if size <= SMALL["records"]:
+        return None
+    grown = {name: size for name in SMALL if name not in ("epochs", *kept_counts(spec))}
+    return replace(spec._resized(grown), method=AUTO)
+
+
 def stall_in_longer_logs(check: RecoveryCheck) -> InvariantOutcome | None:
     """Samples longer logs and more crashes. A full log excuses the final write, which would hide a machine that stops
     writing at just that length, and a counter may run out at the next crash."""
-    edits, own = traits_of(check.spec.protocol_source).edits(), check.own.spec
-    size = min(edits.largest_number() + 2, _MOST_RECORDS) if edits and check.spec.method == SIZELESS else 0
-    if own and size > SMALL["records"]:
-        with suppress(*_FAILURES):
-            grown = {name: size for name in SMALL if name not in ("epochs", *kept_counts(check.spec))}
-            longer = RecoveryCheck(own._resized(grown), check.options, check.clock)
+    with suppress(*FAILURES):
+        if spec := above_the_edit(check.spec):
+            longer = RecoveryCheck(spec, check.options, check.clock)
             return found if (found := longer.run_plan([longer.look()]).result()).trace else None
     return None
 
 
 def stall_in(spec: Spec, options: Options, clock: Clock) -> InvariantOutcome | None:
     """Searches for a stuck state in a spec that has not asked for one."""
-    with suppress(KeyboardInterrupt, *_FAILURES):
+    with suppress(KeyboardInterrupt, *FAILURES):
         if RECOVERABILITY in spec.vocabulary()._on_request:
             check = RecoveryCheck(spec.window(), options, clock)
             return check.result() if check.run_plan([check.look()]).is_refuted else None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 
 from tidegauge.checker._account import LISTED
-from tidegauge.checker._decide.bounded import needing_search
+from tidegauge.checker._decide.method import needing_search
 from tidegauge.checker._decide.replayer import run_of
 from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import SEARCH, Options

@@ -13,7 +13,7 @@ from tidegauge.checker.limits import room_for_depth
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind, Shown
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.keys import RESTRICTS, START
+from tidegauge.checker.spec._internal.keys import DURABLE, RESTRICTS, START
 from tidegauge.checker.spec._internal.meaning import assuming_text
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.proof import SIZES
@@ -122,7 +122,7 @@ def _sentence(found: Difference, names: str) -> str:
         WEAKENS: f"changes {found.variable} in {names}, which stands for a bound, history or a message in flight",
         REPLACES: "replaces the initial state" if found.action == START else f"replaces {names}",
     }
-    said = f"lets {names} {found.what}" if found.what else what[found.kind]
+    said = f"lets {names} {found.what}" if found.what else found.text or what[found.kind]
     return f"{found.place.portable if found.place else 'Custom code'} {said}."
 
 
@@ -163,12 +163,19 @@ def _compared(spec: Spec, stopped: Stopped | None, any_size: Collection[str]) ->
     assert plain is not None
     design, base = spec.full_protocol(), plain.protocol()
     found = [*_replaced(design, base, spec.invariants), *differences(design, base, traits.bookkeeping)]
-    taken = [each for each in found if each.kind != CHANGES]
+    taken, changes = [e for e in found if e.kind != CHANGES], [e for e in found if e.kind == CHANGES]
     if edits := traits_of(spec.protocol_source).edits():
         taken = [*with_edited_lines(taken, edits), *weakened(design, edits.weakenings())]
-    else:
-        taken = with_users_lines(taken, design, spec.protocol_source.code)
-    return [*taken, *(each for each in found if each.kind == CHANGES)]
+        return [*taken, *changes, *_undeclared_on_disk(spec, edits.world().on_disk())]
+    return [*with_users_lines(taken, design, spec.protocol_source.code), *changes]
+
+
+def _undeclared_on_disk(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat]:
+    declared = spec.document.data.get(DURABLE, [])
+    if missing := [name for name in variables if name not in declared and name.partition(".")[2] not in declared]:
+        what = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
+        advice = f"Reset it in lose_power, or write {DURABLE} = {json.dumps([*declared, *missing])} in the spec."
+        yield Caveat(CaveatKind.UNDECLARED, f"{what} {advice}", DURABLE)
 
 
 def _replaced(design: Protocol, base: Protocol, selected: Collection[str]) -> Iterator[Difference]:

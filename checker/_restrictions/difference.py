@@ -22,6 +22,7 @@ class Difference(NamedTuple):
     place: SourceLocation | None = None
     variable: str = ""
     what: str = ""  # of a `Weakening`
+    text: str = ""  # follows the line, in place of the usual sentence
 
     @property
     def name(self) -> str:

@@ -10,7 +10,17 @@ from typing import Any, Final
 from tidegauge.checker.options import AUTO, METHODS, QUICK, SEARCH
 from tidegauge.checker.spec._internal.choice import shipped_model, traits_of
 from tidegauge.checker.spec._internal.folders import want_nothing_hidden
-from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, RESTRICTS, START, VARIANT
+from tidegauge.checker.spec._internal.keys import (
+    ANY_CRASH,
+    DURABLE,
+    FEATURES,
+    INITIAL,
+    MECHANISMS,
+    RELIABLE,
+    RESTRICTS,
+    START,
+    VARIANT,
+)
 from tidegauge.checker.spec._internal.traits import OLDER_RULES
 from tidegauge.checker.spec.expectations import expectations, expected_counts, wants_exact_counts
 from tidegauge.checker.spec.proof import SIZELESS, SIZES, proof_request
@@ -55,6 +65,8 @@ KEYS: Final = (
     *("reachable", "never_enabled", "bounds", "features", INITIAL, EXPECT, "gate", "quick", SWEEP, CERTIFY),
     "method",
     RESTRICTS,
+    DURABLE,
+    RELIABLE,
 )
 
 
@@ -88,6 +100,8 @@ def _loaded(spec: str | Path, is_trusted: bool) -> Spec:
     _want_in_place(top, vocabulary)
     if RESTRICTS in top.values and not is_trusted:
         _want_restrictable(top, source, vocabulary)
+    if not is_trusted:
+        _want_known_assumptions(top, source)
     invariants = _properties(top, vocabulary)
     quick = top.table("quick")
     loaded = replace(
@@ -118,11 +132,22 @@ def _want_restrictable(top: Table, source: ProtocolSource, vocabulary: Vocabular
     traits, names = traits_of(source), top.values[RESTRICTS]
     if not (edits := traits.edits()) and not traits.is_shipped:
         raise top.error("a custom protocol has no steps of Kafka to restrict", RESTRICTS, instead="Remove the key")
-    known = [*vocabulary.actions, *vocabulary.properties, START]
+    known = [*vocabulary.actions, *vocabulary.properties, START, *([ANY_CRASH] if edits else [])]
     if isinstance(names, list) and any(name not in known for name in names):  # perhaps an action that it has removed
         known += plain.vocabulary().actions if (plain := traits.without_code(top.document)) else ()
         known += [f"{at}:{name}" for at in (*vocabulary.actions, START) for name in edits.variables()] if edits else []
     top.names(RESTRICTS, dict.fromkeys(known), "action", [])
+
+
+def _want_known_assumptions(top: Table, source: ProtocolSource) -> None:
+    for key in (each for each in (DURABLE, RELIABLE) if each in top.values):
+        if not (edits := traits_of(source).edits()):
+            raise top.error(f"{key} is only for an edited machine", key, instead="Remove the key")
+        if key == DURABLE:
+            names = edits.world().broker_variables()
+            top.names(key, [*names, *(each.partition(".")[2] for each in names)], "new variable of a broker", [])
+        else:
+            top.names(key, edits.world().message_kinds(), "kind of message", [])
 
 
 def _never_enabled(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:

@@ -1,6 +1,7 @@
 """Recovery judges a step by what it does: who takes it, whose record it appends, and which epochs it starts."""
 
 import pytest
+import typed_edits
 from machine_edits import FLAG, NEXT, SMALL, after, new_action, project
 from slow import every
 from source_tree import ROOT
@@ -87,6 +88,12 @@ def read_by_payload(sent_by):
     return (*edit, *answers), (f"extra(replica={sent_by})", CRASH, "answer(replica=A)")
 
 
+def by_the_leader(variable, body, guard="True"):
+    """The step uses a variable of the leader too, so it is not the controller's."""
+    is_idle = "state.quorum.leader is not None, state.replicas[state.quorum.leader].high_watermark == 0"
+    return (*variable, *new_action(body, f"{is_idle}, {guard}")), (CRASH, "extra(replica=B)")
+
+
 #: The edit, and a run that ends with a step while B is down.
 OF_THE_STOPPED = {
     "guard": extra(RELEASES, "own.leader != replica"),
@@ -106,37 +113,16 @@ OF_THE_STOPPED = {
     "reader-by-a-value": reads("receiver", "state.next_record = 1 if %s else 0"),
     "reader-by-payload": read_by_payload("B"),
     "unnamed-receiver": consumes("follower"),
-    "heard": ((*HEARD, *new_action("state.quorum.heard.add(replica)", "True")), (CRASH, "extra(replica=B)")),
-    "heard-if-unfenced": (
-        (*HEARD, *new_action("state.quorum.heard.add(replica)", "replica not in state.quorum.fenced")),
-        (CRASH, "extra(replica=B)"),
-    ),
+    "heard": by_the_leader(HEARD, "state.quorum.heard.add(replica)"),
+    "heard-if-unfenced": by_the_leader(HEARD, "state.quorum.heard.add(replica)", "replica not in state.quorum.fenced"),
+    "named-by-an-entry": by_the_leader(HEARD, RESETS, "replica not in state.quorum.heard"),
+    "named-by-a-value": by_the_leader(HOLDER, RESETS, "state.quorum.holder != replica"),
     "heard-by-a-broker": (
         (
             *("up=Bool(),", "up=Bool(), heard=Set(Replica),"),
             *new_action("state.replicas[state.quorum.leader].heard.add(replica)", "state.quorum.leader is not None"),
         ),
         (CRASH, "extra(replica=B)"),
-    ),
-    "named-by-an-entry": (
-        (*HEARD, *new_action(RESETS, "replica not in state.quorum.heard")),
-        (CRASH, "extra(replica=B)"),
-    ),
-    "named-by-a-value": ((*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")), (CRASH, "extra(replica=B)")),
-    "named-second": (
-        (
-            *(*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")),
-            *("def extra(state: State,", "def extra(state: State, leader: Replica,"),
-        ),
-        (CRASH, "extra(leader=A, replica=B)"),
-    ),
-    "named-in-a-relaxed-step": (
-        (
-            *HOLDER,
-            "require(replica in state.quorum.fenced, state.replicas[replica].up)",
-            "state.quorum.holder = replica",
-        ),
-        (CRASH, "fence(replica=B)", "unfence(replica=B)"),
     ),
     "named-as-a-message": (
         (
@@ -168,6 +154,44 @@ OF_THE_STOPPED = {
         (CRASH, "follow(follower=B, leader=A, epoch=0)"),
     ),
     "kept-role": (('"up", "leader", "leader_epoch", ', '"up", '), (CRASH, "fetch_nothing(follower=B, leader=A)")),
+}
+#: They use only the controller's variables.
+PRESUMED = {
+    "heard": ((*HEARD, *new_action("state.quorum.heard.add(replica)", "True")), (CRASH, "extra(replica=B)")),
+    "heard-if-unfenced": (
+        (*HEARD, *new_action("state.quorum.heard.add(replica)", "replica not in state.quorum.fenced")),
+        (CRASH, "extra(replica=B)"),
+    ),
+    "named-by-an-entry": (
+        (*HEARD, *new_action(RESETS, "replica not in state.quorum.heard")),
+        (CRASH, "extra(replica=B)"),
+    ),
+    "named-by-a-value": ((*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")), (CRASH, "extra(replica=B)")),
+    "named-second": (
+        (
+            *(*HOLDER, *new_action(RESETS, "state.quorum.holder != replica")),
+            *("def extra(state: State,", "def extra(state: State, leader: Replica,"),
+        ),
+        (CRASH, "extra(leader=A, replica=B)"),
+    ),
+    "named-in-a-relaxed-step": (
+        (
+            *HOLDER,
+            "require(replica in state.quorum.fenced, state.replicas[replica].up)",
+            "state.quorum.holder = replica",
+        ),
+        (CRASH, "fence(replica=B)", "unfence(replica=B)"),
+    ),
+    "message-under-if": (
+        (
+            *extra_with('"net": Messages(note=Record(receiver=Replica))', "state.net.note.send(receiver=replica)")[0],
+            *new_action(
+                f"pass{NEXT}if any(state.net.note.count(receiver=e) for e in Replica): {RESETS}", "True", "look"
+            ),
+            *("def look(state: State, replica: Replica)", "def look(state: State)"),
+        ),
+        (CRASH, "look()"),
+    ),
 }
 OF_OTHERS = {
     "controller": extra(RELEASES),
@@ -209,6 +233,26 @@ def test_a_proof_may_take_the_steps_of_others(case):
     assert proofs_may_take(machine(*edit), *run)
 
 
+@pytest.mark.parametrize("case", every(3, PRESUMED))
+def test_a_proof_names_what_it_takes_for_the_controllers(case):
+    edit, run = PRESUMED[case]
+    assert proofs_may_take(spec := machine(*edit), *run)
+    assert run[-1].partition("(")[0] in dict(goal(spec).caveats)
+
+
+@pytest.mark.parametrize("guard", ["own.up", "own.leader == replica"])
+def test_a_step_of_a_running_broker_is_not_presumed(guard):
+    assert "extra" not in dict(goal(machine(*extra(RELEASES, guard)[0])).caveats)
+
+
+def test_an_edited_step_of_a_typed_controller_is_no_brokers():
+    noted = typed_edits.after("require(state.quorum.leader == replica)", "state.quorum.gone.add(replica)")
+    edits = *typed_edits.field("Controller", "gone: set[Replica]"), *noted, "require(not candidates(state))", "pass"
+    spec = load_spec(typed_edits.project("", edits, SMALL)).changed(invariants=[NAME])
+    assert proofs_may_take(spec, "lose_power(replica=A, kept=0)", "fence_leader(replica=A)")
+    assert "fence_leader" not in dict(goal(spec).caveats)
+
+
 @pytest.mark.parametrize("is_guarded", [False, True])
 def test_a_handler_is_judged_alike(is_guarded):
     clears = f"own = state.replicas[replica]\n    own.barred = {'own.barred & ~own.up' if is_guarded else False}"
@@ -235,9 +279,8 @@ def leased(guard):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("leader", ["own.leader", "state.quorum.leader"])
-def test_a_doubt_is_inconclusive_and_names_the_step(leader):
-    outcome = check(leased(f"state.quorum.lease == replica, {leader} != replica"), Options(workers=1))
+def test_a_doubt_is_inconclusive_and_names_the_step():
+    outcome = check(leased("state.quorum.lease == replica, own.leader != replica"), Options(workers=1))
     assert outcome.verdict is Verdict.INCONCLUSIVE
     assert "release(" in outcome.reasons[0].text
 
@@ -248,6 +291,7 @@ def test_a_doubt_is_inconclusive_and_names_the_step(leader):
     [
         ("own.up, state.quorum.lease == replica, own.leader != replica", Verdict.VIOLATED),
         ("state.quorum.lease != state.quorum.leader", Verdict.HOLDS),
+        ("state.quorum.lease == replica, state.quorum.leader != replica", Verdict.HOLDS),
     ],
 )
 def test_a_guard_decides_the_doubt(guard, verdict):

@@ -2,6 +2,7 @@
 
 import json
 import shlex
+from dataclasses import replace
 from pathlib import Path
 
 import machine_edits
@@ -13,20 +14,26 @@ from typed_edits import COMMITS, JOINS, WRITES, after, field, project, redesign
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.causes import failed_step
+from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.induction import induction
 from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in_longer_logs
+from tidegauge.checker._decide.sizes import answer
 from tidegauge.checker._decide.sizes.attempt import attempt_at
 from tidegauge.checker._decide.sizes.machine import MachineCheck
+from tidegauge.checker._evidence.verdict import Inductive
 from tidegauge.checker._kafka.machine import symbolic
 from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
+from tidegauge.checker.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.prove._all_sizes.solver import Context
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import for_induction, symbolic_form
-from tidegauge.checker.verdict import Stopped
+from tidegauge.checker.suite._internal.unchanged import keep, recalled
+from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.model._internal.seen import snapshot
 from tidegauge.model.errors import ModelError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -293,6 +300,54 @@ def test_a_limit_after_the_bounded_proof_is_no_pass(monkeypatch):
     project("", spec=SAFETY)
     code, result = check()
     assert (code, result["invariants"]["Durability"]["scope"]["log_size"]) == (3, 3)
+
+
+def at_first_bounds(verdict):
+    return replace(
+        unfinished((), Stopped.SETTLED), invariants=(InvariantOutcome("Durability", verdict), *LIVE), method="quick"
+    )
+
+
+def test_a_gate_reuses_no_result_for_one_size():
+    spec, options = load_spec(project("", spec=SAFETY)), Options()
+    one_size = replace(at_first_bounds(Verdict.HOLDS), invariants=(InvariantOutcome("Durability", Verdict.HOLDS),))
+    with snapshot():
+        keep(spec, options, one_size)
+        assert recalled(spec, options) is None
+        keep(spec, options, replace(one_size, _is_sizeless=True))
+        assert recalled(spec, options) is not None
+
+
+def test_a_number_that_meets_only_a_counter_is_not_exercised():
+    counts = after("state.next_record += 1", "own.waiting = min(own.waiting + 1, 20)")
+    sized = machine_check((*field("Broker", "waiting: Annotated[int, Range(0, 20)]"), *counts))
+    sized.own.add(Inductive(sized.own.scope, sized.own.protocol.invariants, in_domains=True))
+    sized.own.command = replace(sized.own.command, tests_vacuity=False)
+    assert all(each.unexercised for each in sized.bounded_outcome().invariants)
+
+
+LIVE = (InvariantOutcome("Led", Verdict.HOLDS, is_about_runs=True),)
+IS_LED = (
+    *("import epoch_cache\n", "import epoch_cache\nfrom tidegauge.model.language import always_reachable\n"),
+    *("\nactions = [", "\n@always_reachable\ndef led(state: State):\n    return state.next_epoch > 0\nactions = ["),
+    *("witnesses=[record_acknowledged],", "witnesses=[record_acknowledged], progress=[led],"),
+)
+AT_LARGER_SIZES = {
+    "violated-stored": (Verdict.VIOLATED, "", Verdict.VIOLATED),
+    "open-stored": (Verdict.INCONCLUSIVE, "", Verdict.HOLDS),
+    "open-new": (Verdict.INCONCLUSIVE, "durable = []", Verdict.INCONCLUSIVE),
+}
+
+
+@pytest.mark.parametrize("case", AT_LARGER_SIZES)
+def test_liveness_leaves_larger_sizes_on(case, monkeypatch):
+    larger, lists, verdict = AT_LARGER_SIZES[case]
+    spec, options = load_spec(project("", IS_LED, lists)).changed(invariants=["Durability", "Led"]), Options()
+    sized = replace(at_first_bounds(larger), invariants=at_first_bounds(larger).invariants[:1])
+    monkeypatch.setattr(answer, "at_own_bounds", lambda *_: at_first_bounds(Verdict.HOLDS))
+    monkeypatch.setattr(answer, "_of_a_machine", lambda *_: sized)
+    outcome = decided(spec, options, SILENT, replace(plans.GATE, tests_vacuity=False))
+    assert (outcome.verdict, [each.name for each in outcome.invariants]) == (verdict, ["Durability", "Led"])
 
 
 WRONG = ["lag-3", "lag-5", "from-epoch-6", "conditional-limit", "truncate-log-5", "drop-at-most-3", "third-restart"]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from tidegauge.checker._decide import plans
@@ -21,6 +22,8 @@ from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
 from tidegauge.checker.outcome import InvariantOutcome, Outcome, unfinished
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.text import listed
 from tidegauge.checker.verdict import Stopped, Verdict
@@ -31,9 +34,11 @@ from tidegauge.model.language._internal.recovery import RECOVERABILITY
 def at_chosen_bounds(
     sizes: Sizes, spec: Spec, options: Options, clock: Clock, command: Command, recovery: RecoveryCheck | None
 ) -> Outcome:
+    safety = [name for name in spec.invariants if name not in spec.vocabulary().progress]
+    if sizes is Sizes.MACHINE and len(safety) < len(spec.invariants):
+        return _with_own_liveness(spec, safety, options, clock, command, recovery)
     if sizes is Sizes.MACHINE:
         return _of_a_machine(spec, options, clock, command, recovery)
-    safety = [name for name in spec.invariants if name not in spec.vocabulary().progress]
     check = AllSizesCheck(spec, safety, options, clock, command)
     if sizes is Sizes.LIVENESS:
         return _live_alone(check)
@@ -74,6 +79,31 @@ def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, 
     number, place = (not check.limit and check.constant) or (0, None)
     unaudited = f"The audit of this proof does not reach the number {number}{f' at {place.portable}' if place else ''}."
     return check.noted(_outcome(check), unaudited * (number > LARGEST_CONSTANT))
+
+
+def _with_own_liveness(
+    spec: Spec, safety: Sequence[str], options: Options, clock: Clock, command: Command, later: RecoveryCheck | None
+) -> Outcome:
+    """Decides all of a machine's properties at its first bounds, and then the invariants at larger ones."""
+    first = at_own_bounds(replace(spec, method=QUICK), options, clock, command, later)
+    if any(each.verdict is not Verdict.HOLDS for each in first.invariants if each.name in safety):
+        return first
+    if first.verdict is Verdict.VIOLATED and command.may_stop_early:
+        return first
+    sized = _of_a_machine(replace(spec, invariants=tuple(safety)), options, clock, command, later)
+    is_stored = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))
+    is_weaker = sized.verdict is Verdict.INCONCLUSIVE or any(each.unexercised for each in sized.invariants)
+    if is_stored and is_weaker and sized.verdict is not Verdict.VIOLATED:  # an earlier release has passed it
+        return first._noting(*sized._noted, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
+    live = (
+        replace(each, _bounds=(*spec.used_bounds().items(),)) for each in first.invariants if each.name not in safety
+    )
+    invariants = (*sized.invariants, *live)
+    if sized.verdict is Verdict.VIOLATED:
+        return replace(sized, invariants=invariants)
+    return replace(
+        first, invariants=invariants, reservations=(*first.reservations, *sized.reasons), _noted=sized._noted
+    )
 
 
 def _live_alone(check: AllSizesCheck) -> Outcome:

@@ -13,6 +13,7 @@ from tidegauge.checker._kafka.machine.lines import FUNCTION, Lines
 from tidegauge.checker._kafka.machine.original import POLICY, Pair, definition_of, full_model
 from tidegauge.checker._kafka.machine.stamps import STAMPED, UNSTAMPED
 from tidegauge.checker._kafka.machine.variant import as_variant, with_claims
+from tidegauge.checker._kafka.machine.world import with_losses
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside
 from tidegauge.checker.spec.user_protocol import UserSource, called
@@ -28,11 +29,12 @@ BOUNDS: Final = {"replicas": 3, "log_size": 3, "records": 3, "epochs": 4, "crash
 @dataclass(frozen=True)
 class MachineSource(UserSource):
     """With `is_original`, it stands for the machine that its file is a copy of. With `is_bare`, it has
-    only steps, invariants and lemmas."""
+    only steps, invariants and lemmas. The network also loses the kinds of message in `losing`."""
 
     _is_machine = True
     is_original: bool = False
     is_bare: bool = False
+    losing: tuple[str, ...] = ()
 
     @property
     def size(self) -> dict[str, int]:
@@ -51,7 +53,7 @@ class MachineSource(UserSource):
         copy = self._called_with(self._policy())
         is_users = cache(self.lines().involves_edit)  # the original's own thresholds are not reported
         margins = {owner: {at: sites[at] for at in sites if is_users(at[1])} for owner, sites in copy._margins.items()}
-        return replace(copy, _margins=margins)
+        return replace(with_losses(copy, self.losing) if self.losing else copy, _margins=margins)
 
     def called(self, bounds: Mapping[str, Any]) -> Any:
         return called(self.path, self._definition(), {**self.bounds(), **bounds, **self._policy()})

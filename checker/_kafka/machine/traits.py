@@ -10,6 +10,7 @@ from tidegauge.checker._kafka.machine.original import declared_as, full_model, s
 from tidegauge.checker._kafka.machine.question import weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.machine.variant import MAIN
+from tidegauge.checker._kafka.machine.world import World
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.edits import Deviation, Weakening
@@ -131,6 +132,12 @@ class MachineEdits:
             *(n for at, n in source.sizes if at not in source.size),
             0,
         )
+
+    def world(self) -> World:
+        return World(self._source.pair())
+
+    def losing(self, kinds: Collection[str]) -> MachineSource:
+        return replace(self._source, losing=tuple(kinds))
 
     def weakenings(self) -> Iterator[Weakening]:
         from tidegauge.checker._kafka.machine.locality import remote_uses

@@ -12,8 +12,7 @@ from tidegauge.checker._kafka.machine.original import Pair, full_model, truncate
 from tidegauge.checker._kafka.machine.sentences import edited_step
 from tidegauge.checker._kafka.machine.stamps import Original
 from tidegauge.checker._kafka.machine.visible import VISIBLE, with_visible
-from tidegauge.checker.text import listed
-from tidegauge.checker.trace._internal.stuck import conjuncts
+from tidegauge.checker._kafka.machine.world import World
 from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
@@ -27,12 +26,11 @@ from tidegauge.model.kafka._proofs.lemmas.terms import Rules
 from tidegauge.model.kafka._staging.build import assemble, marked, stage
 from tidegauge.model.kafka._staging.whereabouts import whereabouts
 from tidegauge.model.language import expr as ex
-from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language._internal.twins import moved
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.marks import ActionFunction, Role
-from tidegauge.model.language.protocol import Action, Cell, Predicate, Protocol, Step
+from tidegauge.model.language.protocol import Action, Predicate, Protocol, Step
 from tidegauge.model.language.staging import adding
 
 MAIN: Final = ("Durability", "Agreement")
@@ -77,7 +75,7 @@ def as_variant(pair: Pair, place: SourceLocation | None, lines: Lines) -> Protoc
         _edited_step=partial(edited_step, pair),
         _on_request={**kafka._on_request, RECOVERABILITY: recoverable},
         _context=kafka._context,
-        _assumes=_assumptions(pair, kafka._assumes),
+        _assumes=World(pair).assumptions(kafka._assumes),
     )
     witness = [each for each in marked(model, Role.WITNESS) if each.name == WITNESS]
     whole = adding(bare, [*marked(model, Role.LEMMA), *witness], model.rules)._including(MAIN)
@@ -107,32 +105,6 @@ def with_claims(copy: Protocol, base: Original, bounds: Bounds) -> Protocol:
 
 def _short(action: str) -> str:
     return action.removesuffix("_if_matching")
-
-
-def _assumptions(pair: Pair, usual: str) -> str:
-    """To leave a broker's new variable out of `lose_power` is easy, and claims that it is flushed at once."""
-    copy = pair.copy
-    recovering = {cell.number for cell in copy.cells if cell.path._variable == "recovering"}
-
-    def limits(step: Step | None) -> set[ex.Expr]:
-        return {each for each in conjuncts(step.enabled) if recovering & {*ex.cells_read(each)}} if step else set()
-
-    effects = ((step, {copy.cells[each.cell].path.names: each.value for each in step.updates}) for step in copy.steps)
-    crashes = [(step, effect) for step, effect in effects if step.action == "lose_power" or ("crashes_left",) in effect]
-    kafkas = {each for step, _ in crashes for each in limits(pair.twin(step))}
-    if not all(limits(step) & kafkas for step, _ in crashes if pair.is_custom(step)):
-        limited = listed([*dict.fromkeys(step.action for step, _ in crashes if limits(step))])
-        usual = limited and f"a condition on the recovering brokers limits {limited}"
-
-    def survives(cell: Cell) -> bool:
-        """Unless every crash of its broker, or of any if it has none, sets it to one constant."""
-        own = [effect for _, effect in crashes if ("replicas", *cell.path.names[1:2], "up") in effect]
-        left = {effect.get(cell.path.names, cell.read()) for effect in own or (each for _, each in crashes)}
-        return len(left) > 1 or not all(each.is_constant for each in left)
-
-    stored = (cell for cell in pair.added if cell.path.names[0] not in networks(copy.variables))
-    kept = listed([*dict.fromkeys(cell.path._variable for cell in stored if survives(cell))])
-    return ", and that ".join(filter(None, (usual, kept and f"a crash keeps {kept}")))
 
 
 def _readings(bare: Protocol, pair: Pair, model: Model, usual: Protocol) -> list[Predicate]:

@@ -146,6 +146,8 @@ def _keys() -> dict[str, Schema]:
         "reachable": _names("Witnesses: predicates that must be reachable."),
         "never_enabled": _names("Actions that may stay disabled at these bounds."),
         "restricts": _names("Actions of Kafka that custom code is meant to block; gate --strict fails on any other."),
+        "durable": _names("For a machine: the new variables of a broker that a crash keeps, or takes for the disk."),
+        "reliable": _names("For a machine: the kinds of message whose loss would leave the partition stuck."),
         "bounds": _own_bounds("How large the model is."),
         FEATURES: _table("Single rules in which the spec differs from its variant.", _features())
         | {"additionalProperties": {"type": "string"}},

@@ -42,6 +42,7 @@ class CaveatKind(enum.StrEnum):
     OLDER_RULES = "older rules", Shown.WARNING
     NOT_COMPARED = "not compared", Shown.ON_REQUEST, "custom code not compared"
     RESTRICTED = "restricted"
+    UNDECLARED = "undeclared assumption", Shown.WARNING, "undeclared assumption"  # named by the key to list it under
 
     # From the check
     SIZES = "sizes"

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import NamedTuple
 from typing import Protocol as Interface
 
+from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import Protocol, State, Step
@@ -33,6 +34,24 @@ class Deviation(NamedTuple):
     guards: tuple[Expr, ...] = ()
 
 
+class Assumptions(Interface):
+    """What a copy assumes of the disk and the network."""
+
+    def broker_variables(self) -> list[str]:
+        """The new ones, as `durable` names them."""
+
+    def on_disk(self) -> list[str]:
+        """Those of them that a crash keeps or reads."""
+
+    def without_crash(self) -> dict[str, Expr]:
+        """By broker, the states in which its own new variables allow it no crash."""
+
+    def message_kinds(self) -> list[str]: ...
+
+    def lossless(self) -> list[str]:
+        """The kinds of message that always arrive."""
+
+
 class Edits(Interface):
     #: The file with the original's plans of recovery. They are checked like any others.
     sketch: Path
@@ -48,6 +67,11 @@ class Edits(Interface):
 
     def largest_number(self) -> int:
         """Of those in the edited lines, the new bounds and the new domains."""
+
+    def world(self) -> Assumptions: ...
+
+    def losing(self, kinds: Collection[str]) -> ProtocolSource:
+        """The copy on a network that loses these kinds of message."""
 
     def weakenings(self) -> Iterator[Weakening]:
         """The ways in which a step of the copy may change the question."""

@@ -11,3 +11,6 @@ INITIAL: Final = "initial"
 MECHANISMS: Final = "mechanisms"
 RESTRICTS: Final = "restricts"
 START: Final = "start"  # under `restricts`: the initial state
+ANY_CRASH: Final = "any_crash"  # under `restricts`: a broker's own variables may keep it from crashing
+DURABLE: Final = "durable"
+RELIABLE: Final = "reliable"

@@ -56,6 +56,7 @@ class Kind(enum.Enum):
     UNSELECTED = "property not selected"
     UNUSED = "code not used"
     CANNOT_FAIL = "cannot fail"
+    ASSUMED = "undeclared assumption"
 
 
 class About(enum.Enum):
@@ -184,8 +185,10 @@ def strictly(judged: SpecResult) -> SpecResult:
     elif judged.spec and judged.outcome and judged.outcome._account.learned:
         # Learning has spared the search that would have decided it, and a custom protocol cannot have the key.
         kinds |= {} if traits_of(judged.spec.protocol_source).is_shipped else {Kind.UNSEEN: Kind.INCONCLUSIVE}
-    failing = (replace(each, kind=kinds[each.kind]) for each in judged.notices if each.kind in kinds)
-    notices = tuple(each for each in judged.notices if each.kind not in kinds)
+    keys = judged.spec.document.data if judged.spec else {}  # a spec from before a list gets only the notice
+    assumed = [each for each in judged.notices if each.kind is Kind.ASSUMED and each.name in keys]
+    failing = (*(replace(each, kind=kinds[each.kind]) for each in judged.notices if each.kind in kinds), *assumed)
+    notices = tuple(each for each in judged.notices if each.kind not in kinds and each not in assumed)
     return replace(judged, findings=(*map(judged_again, judged.findings), *failing), notices=notices)
 
 

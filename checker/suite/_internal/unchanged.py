@@ -7,6 +7,8 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
+from tidegauge.checker._decide.method import sizes_for
+from tidegauge.checker._decide.plans import GATE
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, SEARCH, Options
 from tidegauge.checker.outcome import Outcome
@@ -35,6 +37,8 @@ def recalled(spec: Spec, options: Options) -> Result | None:
 
 def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None = None) -> None:
     """Keep a gate's result, or the outcome of a check that has done all that a gate would."""
+    if not by_gate and sizes_for(spec, options, GATE).is_sizeless and not outcome._is_sizeless:
+        return
     # A check tests no claim. Outside `search`, expectations steer whether it searches, and for which actions.
     is_tested = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
     is_usual = spec._is_hopeful and (not outcome.explored.complete or len(spec.expect) == len(spec.invariants))

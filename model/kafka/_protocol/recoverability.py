@@ -237,17 +237,34 @@ class _Partition:
         return self.may_write(twin)
 
     @cached_property
+    def brokers(self) -> list[Broker]:
+        """None unless a custom step could run while one is down."""
+        names = self.replicas if self.custom and self.has("replicas.up") else ()
+        return [Broker(self.protocol, str(name), self.added) for name in names]
+
+    @cached_property
+    def taken_by_brokers(self) -> set[int]:
+        return {step.number for step in self.custom if any(each.takes(step) for each in self.brokers)}
+
+    def presumed(self) -> Iterator[tuple[str, str]]:
+        """The actions that count as the controller's only because the design names no actors, each with a caveat."""
+        steps = (e for e in self.custom if self.brokers and not (self.parties(e) or e.number in self.taken_by_brokers))
+        new = (step for step in steps if not (twin := self.twin(step)) or twin.enabled is not step.enabled)
+        for name in dict.fromkeys(step.action for step in new):
+            yield name, f"It assumes that {name} is the controller's step, and so runs while a broker is down."
+
+    @cached_property
     def unclear(self) -> dict[int, Expr]:
         """Where a custom step may be a stopped broker's, or fills a log unnoticed, which would excuse any write."""
         lengths, found = [length for *_, length in self.roles], defaultdict[int, list[Expr]](list)
         for step, log in product(() if self.fills_log else self.custom, lengths):
             found[step.number].append(ex.conjunction(ex.less(each.expr, _after(step, log)) for each in lengths))
-        for name, own in self.replicas.items() if self.custom and self.has("replicas.up") else ():
-            broker = Broker(self.protocol, str(name), self.added)
+        for broker, own in zip(self.brokers, self.replicas.values(), strict=False):
             # Kafka's own steps, too, could run on a stopped broker that keeps its role.
             keeps_role = any(self.departs(step, each) for step in self.custom for each in (own.up, own.leader))
             for step in self.protocol.steps if keeps_role else self.custom:
-                found[step.number].append(broker.acts_while_down(step, self.twin(step), self.parties(step)))
+                is_taken = step.number in self.taken_by_brokers
+                found[step.number].append(broker.acts_while_down(step, self.twin(step), self.parties(step), is_taken))
         return {number: when for number, each in found.items() if (when := ex.disjunction(each)) is not ex.FALSE}
 
     def may_write(self, step: Step) -> bool:
@@ -315,7 +332,7 @@ class _Partition:
             has_room=has_room.expr,
             spare=tuple(spare.items()),
             custom=self.own,
-            caveats=tuple(_CAVEATS.items()),
+            caveats=(*_CAVEATS.items(), *self.presumed()),
         )
 
 

@@ -27,21 +27,24 @@ class Broker:
         self._protocol, self._name, nets = protocol, name, networks(protocol.variables)
         own = {cell: "" if f"replicas.{field}" in added else field for cell, field in own.items()}  # whatever its name
         self._own = {cell.number for cell in own if own[cell] not in ("up", *_SENT, *_AWAITED)}
+        self._all = {cell.path.names[1] for cell in protocol.cells if cell.path.names[0] == "replicas"}
         self._sent = {cell.number for cell in own if own[cell] in _SENT}
         self._copies: dict[str, list[Expr]] = {SENDER: [], RECEIVER: []}  # of each message from or to the broker
         self._payloads: list[tuple[Expr, Expr]] = []  # each cell of a message from the broker, with its copies
         self._entries, self._noted, self._if_present = set[int](), set[int](), {self.up.number: ex.TRUE}
+        self._at_controller = set[int]()  # what it notes about the broker
         for number, (variable, *rest) in enumerate(cell.path.names for cell in protocol.cells):
             is_added = any(each in added for each in (variable, *(f"{variable}.{at}" for at in rest[:2])))
+            notes = self._at_controller if variable == "quorum" else self._noted
             if variable in nets:
                 key = {**dict(zip((kind := nets[variable]._kinds[rest[0]]).keys, rest[1:], strict=False)), **kind.ends}
                 self._noted.update([number] * (key.get(SENDER) != name))
                 if rest[-1] == COPIES:
                     self._count(protocol.cells[number], key)
             elif is_added and name in rest:
-                (self._entries if variable in added else self._noted).add(number)
+                (self._entries if variable in added else notes).add(number)
             elif is_added and name in map((domain := protocol.cells[number].domain).show, domain.codes()):
-                self._noted.add(number)  # its value may be the broker
+                notes.add(number)  # its value may be the broker
             elif [variable, *rest] == ["quorum", "fenced", name]:
                 self._if_present[number] = ex.FALSE
 
@@ -61,16 +64,26 @@ class Broker:
             counts.append(ex.choose(is_named.get(end, is_other), copies.read(), _lowest(copies)))
         self._payloads += ((each.read(), self._copies[SENDER][-1]) for each in cells if each is not copies)
 
-    def acts_while_down(self, step: Step, twin: Step | None, parties: Collection[str]) -> Expr:
-        """Apart from its restart. Where the twin runs too, what that uses does not count: it may be the controller."""
+    def takes(self, step: Step) -> bool:
+        """Whether the step is plainly its own: it needs the broker to be up, or its guard tests the broker's state."""
+        if (while_down := substituted(step.enabled, {self.up.number: ex.FALSE})) is ex.FALSE:
+            used = {*(at for each in step.expressions() for at in ex.cells_read(each)), *(e.cell for e in step.updates)}
+            named = self._all.intersection(self._protocol.arguments(step).values())
+            return named == {self._name} or not self._own.isdisjoint(used)
+        return not self._own.isdisjoint(ex.cells_read(while_down))
+
+    def acts_while_down(self, step: Step, twin: Step | None, parties: Collection[str], is_taken: bool) -> Expr:
+        """Apart from its restart. Where the twin runs too, what that uses does not count: it may be the controller.
+        `is_taken` says whether some broker plainly takes the step."""
         after = next((each.value for each in step.updates if each.cell == self.up.number), self.up.read())
         uses = self._uses(step, self._own | self._entries, self._sent)
         # To use what others note about a broker may be to hear from it, unless the step runs only because it is gone.
         if (is_named := self._is_named(step)) is not ex.FALSE:
-            is_noted = ex.disjunction(self._reaches(step, self._noted, ()))
+            noted = self._noted | self._at_controller if is_taken else self._noted
+            is_noted = ex.disjunction(self._reaches(step, noted, ()))
             is_heard = ex.conjunction((is_named, substituted(step.enabled, self._if_present), is_noted))
             uses = ex.disjunction((uses, is_heard))
-        if parties and not twin:  # it names its actor, so only a use of the broker's own variables needs judging
+        if parties:  # it names its actor, so only a use of the broker's own variables needs judging
             uses = ex.disjunction((ex.truth(self._name in parties), *self._reaches(step, self._own, ())))
         if twin:
             usual = {at for each in twin.expressions() for at in ex.cells_read(each)} | {e.cell for e in twin.updates}

@@ -1,0 +1,192 @@
+"""A design does not choose its disk or its network: a strict gate passes only what the spec declares."""
+
+import json
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from typed_edits import CRASHES, JOINS, action, after, field, net, project
+
+from tidegauge.checker._decide.world import blocked_crash, lost_message
+from tidegauge.checker._kafka.machine.world import World
+from tidegauge.checker._restrictions.design import design_of
+from tidegauge.checker.observer import SILENT
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult, strictly
+from tidegauge.model.errors import SpecError
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+TINY = "bounds = { replicas = 2, log_size = 1, records = 2, epochs = 3, crashes = 1, losses = 1 }\n"
+OPTIONS = Options(workers=1)
+LOSSY = "lossy = 1 if kept < len(own.log) else 0"
+FLUSHES = (
+    *field("Broker", "flushed: Offset"),
+    *action("flush(replica: Replica)", "require(own.up)", "own.flushed = len(own.log)"),
+)
+KEEPS_FLUSHED = after(LOSSY, "require(kept >= own.flushed)")
+LOWERS = after("own.log.truncate(offset)", "own.flushed = min(own.flushed, offset)")
+SPARES_LEADERS = after(LOSSY, "require(own.leader != replica)")
+FORGETS = after(CRASHES, 'reset(own, "flushed")')
+
+
+def greeting(faults="", is_resent=False, name="hello"):
+    send = f"state.net.{name}.send(sender=follower, receiver=leader)"
+    resend = "greet(follower: Replica, leader: Replica)", "require(own.leader == leader, follower != leader)", send
+    return (
+        *net("class Hello(Struct):\n    sender: Replica\n    receiver: Replica\n", f"Messages({name}=Hello){faults}"),
+        *field("Broker", "greeted: set[Replica]"),
+        *after("state.replicas[leader].epoch_cache[0] = 0", "state.replicas[leader].greeted = set(Replica)"),
+        *after(CRASHES, 'reset(own, "greeted")'),
+        *after(JOINS, "require(follower in own.greeted)"),
+        *(action(*resend) if is_resent else after('reset(own, "isr", "epoch_start")', send)),
+        *action("note(m: Hello)", "require(own.up)", f"state.net.{name}.discard(m)", "own.greeted.add(m.sender)"),
+    )
+
+
+def spec_of(edits, text="", bounds=TINY):
+    return load_spec(project("", edits, f"{text}\n{bounds}"))
+
+
+def world(edits):
+    return World(spec_of(edits).protocol_source.pair())
+
+
+def gate(*options):
+    ended = tidegauge("gate", "mine", "--strict", "--workers=1", "--json=-", *options)
+    (result,) = json.loads(ended.out)["specs"]
+    return ended.code, result
+
+
+# A broker that cannot crash
+
+BLOCKED = {
+    "stale-offset": ((*FLUSHES, *KEEPS_FLUSHED), True),
+    "lowered-offset": ((*FLUSHES, *KEEPS_FLUSHED, *LOWERS), False),
+    "stronger-assumption": (
+        (*FLUSHES, *KEEPS_FLUSHED, *LOWERS, *SPARES_LEADERS),
+        False,
+    ),
+    "another-way-to-stop": (
+        (
+            *(*FLUSHES, *KEEPS_FLUSHED),
+            *action("stop(replica: Replica)", "require(own.up, state.crashes_left > 0)", by="fault=True"),
+            *after("require(own.up, state.crashes_left > 0)", "state.crashes_left -= 1", "own.up = False"),
+        ),
+        True,
+    ),
+}
+
+
+@pytest.mark.parametrize("case", BLOCKED)
+def test_own_variables_that_rule_out_every_crash(case):
+    edits, is_blocked = BLOCKED[case]
+    found = [each.name for each in blocked_crash(spec_of(edits), OPTIONS, OPTIONS.clock(SILENT))]
+    assert found == (["any_crash"] if is_blocked else [])
+
+
+def test_used_up_losses_block_no_crash():
+    exact = (*FLUSHES, *LOWERS, *after(LOSSY, "require(kept == own.flushed)"))
+    spec = spec_of(exact, bounds=TINY.replace("crashes = 1", "crashes = 2"))
+    assert not [*blocked_crash(spec, OPTIONS, OPTIONS.clock(SILENT))]
+
+
+@pytest.mark.parametrize(("names", "code"), [('"lose_power"', 1), ('"lose_power", "any_crash"', 0)])
+def test_a_blocked_crash_has_a_name_of_its_own(names, code):
+    bounds = TINY.replace("log_size = 1", "log_size = 2")
+    spec_of((*FLUSHES, *KEEPS_FLUSHED), f'restricts = [{names}]\nprogress = []\ndurable = ["flushed"]', bounds)
+    ended, result = gate("--invariant=Agreement")
+    assert [each["name"] for each in result["findings"] if each["kind"] == "undeclared restriction"] == (
+        ["any_crash"] if code else []
+    )
+    assert ended == code
+
+
+# What a crash keeps
+
+ON_DISK = {
+    "kept": (FLUSHES, ["replicas.flushed"]),
+    "reset": ((*FLUSHES, *FORGETS), []),
+    "reset-but-read": ((*FLUSHES, *FORGETS, *KEEPS_FLUSHED), ["replicas.flushed"]),
+    "of-the-controller": (field("Controller", "seen: bool"), []),
+}
+
+
+@pytest.mark.parametrize("case", ON_DISK)
+def test_what_must_be_listed_as_durable(case):
+    edits, names = ON_DISK[case]
+    assert world(edits).on_disk() == names
+
+
+def test_the_verdict_says_what_a_crash_takes_for_the_disk():
+    believed = (*FLUSHES, *field("Broker", "on_disk: Offset"), *after(LOSSY, "require(kept >= own.on_disk)"))
+    last = world(believed).assumptions("").split(", and that ")[-1]
+    assert "on_disk" in last
+    assert "flushed" not in last
+
+
+@pytest.mark.parametrize(("names", "missing"), [("", 1), ('"replicas.flushed"', 0), ('"flushed"', 0)])
+def test_a_durable_variable_is_declared(names, missing):
+    found = design_of(spec_of(FLUSHES, f"durable = [{names}]")).caveats(CaveatKind.UNDECLARED)
+    assert len(found) == missing
+
+
+@pytest.mark.parametrize(("text", "code"), [("", 0), ("durable = []", 1), ("reliable = []", 0)])
+def test_only_a_spec_with_the_list_fails_on_it(text, code):
+    notice = Finding(About.SPEC, "durable", Kind.ASSUMED, "")
+    judged = strictly(SpecResult("", "", (), spec_of((), text), notices=(notice,)))
+    assert judged.exit_code == code
+    assert notice in (*judged.findings, *judged.notices)
+
+
+@pytest.mark.parametrize("text", ['durable = ["up"]', 'reliable = ["hello"]', 'durable = "flushed"'])
+def test_a_list_names_only_what_the_machine_has(text):
+    with pytest.raises(SpecError) as raised:
+        spec_of(FLUSHES, text)
+    assert raised.value.where.line == 2
+
+
+def test_a_new_project_has_both_lists():
+    data = load_spec(project("")).document.data
+    assert (data["durable"], data["reliable"]) == ([], [])
+
+
+def test_another_protocol_inherits_neither():
+    project("")
+    Path("mine/machine.toml").write_text('extends = "examples/flush-before-ack"\nprotocol = "machine.py"\n')
+    assert "durable" not in load_spec("mine/machine.toml").document.data
+
+
+# A message that must arrive
+
+LOST = {
+    "sent-once": (greeting(), "", 1),
+    "named-like-an-action": (greeting(name="power"), "", 1),
+    "sent-again": (greeting(is_resent=True), "", 0),
+    "declared": (greeting(), 'reliable = ["hello"]', 0),
+}
+
+
+@pytest.mark.parametrize("case", LOST)
+def test_a_stall_after_a_lost_message(case):
+    edits, text, stalls = LOST[case]
+    spec = spec_of(edits, text)
+    found = [*lost_message(spec, traits_of(spec.protocol_source).edits(), OPTIONS, OPTIONS.clock(SILENT))]
+    assert [each.name for each in found] == ["reliable"] * stalls
+
+
+@pytest.mark.parametrize(("faults", "kinds"), [("", ["hello"]), (".lossy()", [])])
+def test_the_verdict_names_the_messages_that_arrive(faults, kinds):
+    found = world(greeting(faults))
+    assert found.lossless() == kinds
+    assert ("hello" in found.assumptions("")) == bool(kinds)
+
+
+def test_the_gate_fails_on_a_message_that_must_arrive():
+    spec_of(greeting(), 'restricts = ["propose_expansion"]\nreliable = []')
+    code, result = gate("--invariant=Recoverability")
+    assert code == 1
+    assert "reliable" in [each["name"] for each in result["findings"] if each["kind"] == "undeclared assumption"]
