@@ -300,7 +300,7 @@ def deep_bugs(check: BoundedCheck, states: int = BRIEFLY) -> Plan:
 def short_refutation(check: BoundedCheck) -> Plan:
     """For a claim beside the verdict, which only a run decides."""
     yield searches.first_states(check, SHORT)
-    yield from deep_bugs(check) if check.is_large else ()
+    yield from deep_bugs(check, 1_000_000) if check.is_large else ()
 
 
 def liveness(check: LivenessCheck, largest_number: int) -> Plan:

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 from command_line import tidegauge
+from slow import slow_unless
 from typed_edits import CRASHES, JOINS, action, after, field, net, project
 
 from tidegauge.checker._decide.world import blocked_crash, lost_message
@@ -17,6 +18,7 @@ from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult, strictly
 from tidegauge.model.errors import SpecError
+from tidegauge.model.language.evaluate import evaluate
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -66,10 +68,6 @@ def gate(*options):
 BLOCKED = {
     "stale-offset": ((*FLUSHES, *KEEPS_FLUSHED), True),
     "lowered-offset": ((*FLUSHES, *KEEPS_FLUSHED, *LOWERS), False),
-    "stronger-assumption": (
-        (*FLUSHES, *KEEPS_FLUSHED, *LOWERS, *SPARES_LEADERS),
-        False,
-    ),
     "another-way-to-stop": (
         (
             *(*FLUSHES, *KEEPS_FLUSHED),
@@ -81,19 +79,26 @@ BLOCKED = {
 }
 
 
-@pytest.mark.parametrize("case", BLOCKED)
+@pytest.mark.parametrize("case", [pytest.param(name, marks=slow_unless(BLOCKED[name][1])) for name in BLOCKED])
 def test_own_variables_that_rule_out_every_crash(case):
     edits, is_blocked = BLOCKED[case]
     found = [each.name for each in blocked_crash(spec_of(edits), OPTIONS, OPTIONS.clock(SILENT))]
     assert found == (["any_crash"] if is_blocked else [])
 
 
+def test_a_stronger_assumption_is_no_blocked_crash():
+    pair = spec_of((*FLUSHES, *KEEPS_FLUSHED, *SPARES_LEADERS)).protocol_source.pair()
+    assert [evaluate(each, pair.copy.initial[0]) for each in World(pair).without_crash().values()] == [False, False]
+
+
+@pytest.mark.slow
 def test_used_up_losses_block_no_crash():
     exact = (*FLUSHES, *LOWERS, *after(LOSSY, "require(kept == own.flushed)"))
     spec = spec_of(exact, bounds=TINY.replace("crashes = 1", "crashes = 2"))
     assert not [*blocked_crash(spec, OPTIONS, OPTIONS.clock(SILENT))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("names", "code"), [('"lose_power"', 1), ('"lose_power", "any_crash"', 0)])
 def test_a_blocked_crash_has_a_name_of_its_own(names, code):
     bounds = TINY.replace("log_size = 1", "log_size = 2")
