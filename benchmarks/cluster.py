@@ -53,10 +53,10 @@ def processor_seconds() -> dict[int, tuple[float, bool]]:
 
 def measure(epochs: int, symmetry: str, workers: int, members: int) -> Measured:
     """Search in this process, or on a cluster that it starts."""
-    from tidegauge.checker.explore.cluster import coordinator as shared
-    from tidegauge.checker.observer import SILENT, Clock
+    from tidegauge.checker._base.observer import SILENT, Clock
+    from tidegauge.checker._core.explore.cluster import coordinator as shared
+    from tidegauge.checker._core.search import gathered, searched, symmetry_report
     from tidegauge.checker.options import Options
-    from tidegauge.checker.search import gathered, searched, symmetry_report
     from tidegauge.checker.spec import load_spec
 
     bounds = {"replicas": 3, "log_size": 3, "records": 3, "epochs": epochs}

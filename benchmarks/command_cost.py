@@ -6,7 +6,7 @@ import os
 import sys
 from collections.abc import Sequence
 
-from tidegauge.checker.cache import DIRECTORY_VARIABLE
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
 
 
 def command_cost(words: Sequence[str], cache: str, code: int = 0) -> tuple[float, float]:

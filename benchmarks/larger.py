@@ -66,10 +66,10 @@ class Measured:
 
 def measure(bounds: Sequence[int], symmetry: str, options: Mapping[str, Any]) -> Measured:
     """Search in this process."""
-    from tidegauge.checker.compile._internal.tiers import optimiser_of
-    from tidegauge.checker.observer import Observer, Progress
+    from tidegauge.checker._base.observer import Observer, Progress
+    from tidegauge.checker._core.compile.tiers import optimiser_of
+    from tidegauge.checker._core.search import prepare
     from tidegauge.checker.options import Options
-    from tidegauge.checker.search import prepare
     from tidegauge.checker.spec import load_spec
 
     class Meter(Observer):

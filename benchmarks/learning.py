@@ -15,14 +15,14 @@ from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from tidegauge.checker._learn.learner import Learner
-from tidegauge.checker._learn.lemmas import Learned
-from tidegauge.checker._learn.net import Net
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._core.prove.induction import InductionCertificate
+from tidegauge.checker._core.prove.rounds import certificates, confirmed
+from tidegauge.checker._heuristics.learn.learner import Learner
+from tidegauge.checker._heuristics.learn.lemmas import Learned
+from tidegauge.checker._heuristics.learn.net import Net
 from tidegauge.checker.cli import WORTH_COLLECTING
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.prove._internal.rounds import certificates, confirmed
-from tidegauge.checker.prove.induction import InductionCertificate
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.language.protocol import Predicate, Protocol

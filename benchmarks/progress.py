@@ -22,11 +22,11 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests" / "support"
 
 from liveness_queues import readers_writers
 
-from tidegauge.checker.compile._internal.tiers import optimiser_of
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.compile.tiers import optimiser_of
+from tidegauge.checker._core.progress.findings import Findings
+from tidegauge.checker._core.search import Search, prepare
 from tidegauge.checker.options import Options
-from tidegauge.checker.progress.findings import Findings
-from tidegauge.checker.search import Search, prepare
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.kafka.variant import named_variant
 from tidegauge.model.language.formula import Formula, Shape

@@ -14,8 +14,8 @@ from unittest.mock import patch
 import pysolvers
 import z3
 
-from tidegauge.checker.prove.induction import prove_inductive
-from tidegauge.checker.prove.sat import Hypothesis
+from tidegauge.checker._core.prove.induction import prove_inductive
+from tidegauge.checker._core.prove.sat import Hypothesis
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 
 

@@ -18,18 +18,18 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.suite.stretch import Stretch, raised
+from tidegauge.checker._core.prove.rounds import certificates
+from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
 from tidegauge.checker._kafka.overview.entries import DIVERGENCE, LOSS
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker.cli import WORTH_COLLECTING
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import SEARCH, Options
-from tidegauge.checker.outcome import PROOF, InvariantOutcome
-from tidegauge.checker.prove._internal.rounds import certificates
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
-from tidegauge.checker.suite._internal.stretch import Stretch, raised
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
 
 

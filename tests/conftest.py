@@ -19,7 +19,7 @@ from required_tests import pytest_addoption, pytest_configure  # noqa: F401  # h
 from slow import pytest_collection_modifyitems, pytest_ignore_collect  # noqa: F401  # hooks
 from source_tree import ROOT
 
-from tidegauge.checker.cache import user_cache
+from tidegauge.checker._base.cache import user_cache
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.model.kafka._staging import build
 

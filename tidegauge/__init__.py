@@ -21,7 +21,7 @@ from tidegauge import compat
 compat.install()
 
 if TYPE_CHECKING:
-    from tidegauge.checker.library import (
+    from tidegauge.checker._commands.library import (
         Outcome,
         Proof,
         Step,
@@ -40,7 +40,7 @@ else:
             return [each for each in _NAMES if not (each in own and each in ("Proof", "certify"))]
         if name not in _NAMES:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        from tidegauge.checker import library
+        from tidegauge.checker._commands import library
 
         return getattr(library, name)
 

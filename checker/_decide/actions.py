@@ -12,20 +12,20 @@ from dataclasses import dataclass, replace
 from random import Random
 from typing import Final
 
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.evidence.verdict import Evidence, Exhausted
+from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._core.search import by_action
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.known_runs import stored_actions
 from tidegauge.checker._decide.searches import if_complete
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker._evidence.verdict import Evidence, Exhausted
-from tidegauge.checker._restrictions.design import design_of
-from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.search import by_action
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec.protocol_source import prints_aside
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.expr import disjunction, negate
@@ -123,7 +123,7 @@ def _unseen_custom_actions(check: BoundedCheck, spec: Spec) -> list[str]:
 
 def custom_actions(protocol: Protocol, among: Container[str] | None = None) -> list[str]:
     """Those that the user defines, and then those that run the user's code."""
-    from tidegauge.checker._show.calls import runs_custom_code
+    from tidegauge.checker.spec._show.calls import runs_custom_code
 
     wanted = [each for each in protocol.actions if among is None or each.name in among]
     own = [each.name for each in wanted if each.place and not each.place.is_ours]
@@ -159,7 +159,7 @@ def _sought(check: BoundedCheck, wanted: set[str], states: int) -> Iterator[Evid
 
 def _taken(check: BoundedCheck, wanted: set[str], states: int) -> tuple[set[str], bool]:
     """Actions that can run, and whether no others can. Its searches are its own, whatever was searched before."""
-    from tidegauge.checker._width.search import Width
+    from tidegauge.checker._heuristics.width.search import Width
 
     options = replace(check.options, max_states=MOST_STATES, depth=None, workers=1, scratch=None)
     width = Width(check.prepared, options, check.clock)

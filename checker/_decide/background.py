@@ -8,18 +8,18 @@ from dataclasses import replace
 from io import StringIO
 from math import inf
 
+from tidegauge.checker._base.cgroup import has_room_for_workers
+from tidegauge.checker._base.limits import want_time
+from tidegauge.checker._base.observer import Stoppable
+from tidegauge.checker._base.processes import Team, processes_for
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.prove.recovery import Unproved
+from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in
 from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, AllSizesCheck
-from tidegauge.checker._internal.cgroup import has_room_for_workers
-from tidegauge.checker._recovery.certificate import Unproved
-from tidegauge.checker.limits import want_time
-from tidegauge.checker.observer import Stoppable
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import InvariantOutcome
-from tidegauge.checker.processes import Team, processes_for
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import TidegaugeError
 
 
@@ -39,8 +39,8 @@ def background_worker(
 
 def warm_cache(spec: Spec, options: Options) -> None:
     """Makes the audit and the search for a stuck state. The first process reports any error."""
+    from tidegauge.checker._core.prove.all_sizes.solver import Context
     from tidegauge.checker._decide.sizes.attempt import attempt_at
-    from tidegauge.checker.prove._all_sizes.solver import Context
 
     check = AllSizesCheck(spec, spec.invariants, options, clock := options.clock(Stoppable()), plans.CHECK)
     with suppress(Exception), redirect_stderr(StringIO()):

@@ -5,6 +5,12 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.explore.origin.spec_origin import as_begun
+from tidegauge.checker._core.reduced.advice import advised
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.checklist import Checklist
@@ -12,13 +18,7 @@ from tidegauge.checker._decide.group import Command
 from tidegauge.checker._decide.known_runs import listed_runs
 from tidegauge.checker._decide.method import fitting_method, needing_search, with_method
 from tidegauge.checker._decide.outcomes import cut_short, outcome_of, replayed_outcome
-from tidegauge.checker.explore._origin.spec_origin import as_begun
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import QUICK, SEARCH, Options
-from tidegauge.checker.outcome import Outcome
-from tidegauge.checker.reduced._internal.advice import advised
-from tidegauge.checker.text import listed
 from tidegauge.model.errors import ModelFault, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 from tidegauge.model.language.protocol import Protocol

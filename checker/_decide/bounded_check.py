@@ -10,26 +10,26 @@ from itertools import takewhile
 from math import inf
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
-from tidegauge.checker._account import Account
+from tidegauge.checker._base.cache import code_hash, key_of
+from tidegauge.checker._base.limits import resident_memory
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Evidence, Ran, Reached, best_trace, judged
+from tidegauge.checker._core.results.account import Account
+from tidegauge.checker._core.results.exercise import with_situations
+from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome
+from tidegauge.checker._core.search import Prepared, compiled, confirmed, symmetry_report
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.group import Command, Group, Moot
-from tidegauge.checker._evidence.scope import Scope
-from tidegauge.checker._evidence.verdict import Evidence, Ran, Reached, best_trace, judged
-from tidegauge.checker.cache import code_hash, key_of
-from tidegauge.checker.exercise import with_situations
-from tidegauge.checker.limits import resident_memory
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, Options
-from tidegauge.checker.outcome import PROOF, InvariantOutcome, Outcome
-from tidegauge.checker.search import Prepared, compiled, confirmed, symmetry_report
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import MOST_BITS
-from tidegauge.checker.trace import Trace
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker.prove.certificate import SymmetryCertificate
+    from tidegauge.checker._core.prove.certificate import SymmetryCertificate
 
 _Shared = TypeVar("_Shared")
 

@@ -6,23 +6,23 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
+from tidegauge.checker._base.notes import tell_so_far
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide.actions import custom_actions
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.induction import Proof
 from tidegauge.checker._decide.learning import LemmaLearning
 from tidegauge.checker._decide.replayer import without_needless_steps
-from tidegauge.checker._evidence.verdict import Evidence
-from tidegauge.checker._internal.notes import tell_so_far
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
-from tidegauge.checker.text import listed
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import Predicate, Protocol, State
 from tidegauge.model.language.show import differences
 
 if TYPE_CHECKING:
-    from tidegauge.checker.certify.result import InductionCounterexample
-    from tidegauge.checker.prove.induction import Dropped, InductionCertificate
+    from tidegauge.checker._core.prove.induction import Dropped, InductionCertificate
+    from tidegauge.checker._core.results.certify.result import InductionCounterexample
 
 _MOST_CAUSES = 5
 
@@ -32,8 +32,8 @@ def failed_step(check: BoundedCheck) -> Iterator[Evidence]:
     if cause := _cause(check):
         check.note(failure=_failure(check, cause))
     if cause and (check.is_large or check.needs_proof) and (given := check.shared(Proof).failed()):
-        from tidegauge.checker.certify.diagnosis import counterexample
-        from tidegauge.checker.prove.circuit import TooWide
+        from tidegauge.checker._core.prove.circuit import TooWide
+        from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
         whole, shown = check.whole, None
         with suppress(TooWide), check.clock.phase("finding the cause"), prints_aside():
@@ -49,8 +49,8 @@ def failed_step(check: BoundedCheck) -> Iterator[Evidence]:
 
 def _first_cause(check: BoundedCheck, given: InductionCertificate) -> Dropped | None:
     """Notes the lemmas that are false, and the claims that a step breaks although all others hold before it."""
-    from tidegauge.checker._learn.refutation import refuted
-    from tidegauge.checker.prove._internal.first_failure import failures
+    from tidegauge.checker._core.prove.first_failure import failures
+    from tidegauge.checker._heuristics.learn.refutation import refuted
 
     whole, lines, swaps = check.whole, [], given.group.transpositions()
     lost = [each for each in whole.lemmas if each.name not in given.names]
@@ -79,7 +79,7 @@ def _described(claim: Predicate) -> str:
 
 
 def _lines(found: InductionCounterexample) -> Iterator[str]:
-    from tidegauge.checker.prove._internal.places import custom_place
+    from tidegauge.checker._core.prove.places import custom_place
 
     protocol, place = found.protocol, custom_place(found.protocol, found.step.action)
     yield "Before the step (possibly unreachable; other values are as initially):"
@@ -102,7 +102,7 @@ def diagnosis(check: BoundedCheck) -> Iterator[Evidence]:
     """The counterexample to induction: the one nearest to a reachable state if the learner knows it, else a small
     one."""
     if cause := _cause(check):
-        from tidegauge.checker.certify.diagnosis import counterexample
+        from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
         state = check.shared(LemmaLearning)
         nearest, state.learner = state.learner and state.learner.nearest(), None  # a search may need its memory
@@ -116,7 +116,7 @@ def _cause(check: BoundedCheck) -> Dropped | None:
     will_be_searched = (not check.short_search or check.short_search.counts.explored.complete) and not check.needs_proof
     if will_be_searched or not check.provable or (certificate := check.shared(Proof).failed()) is None:
         return None
-    from tidegauge.checker.certify.diagnosis import root_cause
+    from tidegauge.checker._core.results.certify.diagnosis import root_cause
 
     return root_cause(certificate, check.whole.lemmas, check.provable)
 

@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from tidegauge.checker._base.notes import tell_decided
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.driver import run_groups
 from tidegauge.checker._decide.plans import Command
 from tidegauge.checker._decide.unused_runs import with_unused_runs
-from tidegauge.checker._internal.notes import tell_decided
-from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import Outcome
-from tidegauge.checker.verdict import InconclusiveReason, ReasonKind
 from tidegauge.model._internal.seen import saved_meanwhile, snapshot
 
 if TYPE_CHECKING:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tidegauge.checker._internal.notes import tell_plan
-from tidegauge.checker.outcome import Outcome
-from tidegauge.checker.verdict import Verdict
+from tidegauge.checker._base.notes import tell_plan
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.results.outcome import Outcome
 
 
 class Checklist:

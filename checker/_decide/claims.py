@@ -6,24 +6,24 @@ from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
 
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.notes import tell_plan
+from tidegauge.checker._base.observer import SILENT, Clock, Observer
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Evidence, Inductive, judged
+from tidegauge.checker._core.prove.induction import InductionCertificate, Reason
+from tidegauge.checker._core.results.certify.diagnosis import counterexample, root_cause, tested
+from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.actions import ActionCoverage
 from tidegauge.checker._decide.bounded_check import BoundedCheck, fits_a_search
 from tidegauge.checker._decide.induction import Proof
 from tidegauge.checker._decide.learning import LemmaLearning
 from tidegauge.checker._decide.thresholds import out_of_reach
-from tidegauge.checker._evidence.scope import Scope
-from tidegauge.checker._evidence.verdict import Evidence, Inductive, judged
-from tidegauge.checker._internal.notes import tell_plan
-from tidegauge.checker.certify.diagnosis import counterexample, root_cause, tested
-from tidegauge.checker.certify.result import Certification, Claim, Status
-from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import QUICK, Options
-from tidegauge.checker.prove.induction import InductionCertificate, Reason
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
@@ -83,7 +83,7 @@ def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> 
         return with_refutations(replace(failed, counterexample=shown) if shown else failed, check)
     found = replace(with_evidence(), _learned=check.account.learned)
     if diagnose and found.spec.code and (state := check.shared(LemmaLearning)).learned:
-        from tidegauge.checker._learn.source import suggestion
+        from tidegauge.checker._heuristics.learn.source import suggestion
 
         given = found.spec, check.whole, state.learned, certificate, check.options, check.clock
         with suppress(KeyboardInterrupt), check.clock.phase("writing lemmas"):  # the proof stands without it

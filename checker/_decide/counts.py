@@ -7,24 +7,24 @@ from dataclasses import replace
 from math import factorial, prod
 from typing import TYPE_CHECKING
 
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker._core.audit import audit
+from tidegauge.checker._core.prove.group import Group
+from tidegauge.checker._core.reduced.search import ReducedSearch
+from tidegauge.checker._core.results.outcome import Explored, Outcome, SymmetryUsed
+from tidegauge.checker._core.search import Search, by_action
 from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker.audit import audit
-from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import Explored, Outcome, SymmetryUsed
-from tidegauge.checker.prove.group import Group
-from tidegauge.checker.reduced.search import ReducedSearch
-from tidegauge.checker.search import Search, by_action
-from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.model.errors import InternalError
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker.coverage import Coverage
-    from tidegauge.checker.explore.breadth_first import Exploration
-    from tidegauge.checker.explore.core.coverage_counts import Cover
-    from tidegauge.checker.prove.prover import SymmetryReport
+    from tidegauge.checker._core.explore.breadth_first import Exploration
+    from tidegauge.checker._core.explore.core.coverage_counts import Cover
+    from tidegauge.checker._core.prove.prover import SymmetryReport
+    from tidegauge.checker._core.results.coverage import Coverage
 
 
 def summary_of(check: BoundedCheck, search: Search, report: SymmetryReport | None) -> Outcome:
@@ -103,9 +103,9 @@ def _notes(protocol: Protocol, report: SymmetryReport | None, options: Options) 
 def _covered(search: Search, group: Group, options: Options, clock: Clock) -> tuple[Coverage | None, Stopped | None]:
     """How often actions can be taken and their conjuncts decide, over all states that the search stands for; and what
     ended the counting early, if something did."""
-    from tidegauge.checker.compile.coverage import compile_coverage
-    from tidegauge.checker.coverage import counters_of, coverage_of, guards_of
-    from tidegauge.checker.explore.core.coverage_counts import Cover
+    from tidegauge.checker._core.compile.coverage import compile_coverage
+    from tidegauge.checker._core.explore.core.coverage_counts import Cover
+    from tidegauge.checker._core.results.coverage import counters_of, coverage_of, guards_of
 
     guards = guards_of(search.protocol)
     cover = None

@@ -7,22 +7,22 @@ from dataclasses import replace
 from itertools import islice
 from typing import TYPE_CHECKING, Any, Final
 
+from tidegauge.checker._base.notes import tell_so_far, warn_cannot_hold
+from tidegauge.checker._base.sliced import Sliced, only_smaller_text
+from tidegauge.checker._base.text import steps_text
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.search import compiled
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.bounded_check import BoundedCheck, Faulty
 from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker._decide.searches import first_states
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker._evidence.verdict import Evidence
-from tidegauge.checker._internal.notes import tell_so_far, warn_cannot_hold
-from tidegauge.checker._internal.sliced import Sliced, only_smaller_text
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.search import compiled
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.text import steps_text
-from tidegauge.checker.trace import Trace
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
 
 if TYPE_CHECKING:
-    from tidegauge.checker._width.search import Width
+    from tidegauge.checker._heuristics.width.search import Width
 
 #: From this size on, proving symmetry and compiling a breadth-first search take longer than most bugs do to find.
 HUGE: Final = 80_000
@@ -31,7 +31,7 @@ _FAULT: Final = "A reachable step leaves its domain, so nothing can be proved; `
 
 def width_of(check: BoundedCheck) -> Width:
     """Makes the search. It has no use for symmetry, but takes the code that a breadth-first search has compiled."""
-    from tidegauge.checker._width.search import Width
+    from tidegauge.checker._heuristics.width.search import Width
 
     options, clock = check.options, check.clock
     if check.short_search or check.size < HUGE:
@@ -99,7 +99,7 @@ def smaller_bounds(check: BoundedCheck, states: int, most: int | None = None) ->
 
 
 def _at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> Trace | None:
-    from tidegauge.checker._width.search import Width
+    from tidegauge.checker._heuristics.width.search import Width
 
     options, clock, names = check.options, check.clock, [each.name for each in check.refutable]
     assert check.spec is not None

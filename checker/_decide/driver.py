@@ -5,18 +5,18 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.bounded import at_own_bounds
 from tidegauge.checker._decide.group import Command
 from tidegauge.checker._decide.last_counterexample import keep_counterexample
 from tidegauge.checker._decide.method import Sizes, sizes_for
 from tidegauge.checker._decide.outcomes import cut_short
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import QUICK, Options
-from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.language._internal.recovery import RECOVERABILITY, Recovery
 
 if TYPE_CHECKING:

@@ -7,9 +7,9 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Self, TypeAlias
 
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide.checklist import Checklist
-from tidegauge.checker._evidence.scope import Scope
-from tidegauge.checker._evidence.verdict import Evidence
 
 #: Each item is the call of a method, which does its work only when it is iterated, and may raise `LimitReached`.
 Plan: TypeAlias = Iterable[Iterable[Evidence]]

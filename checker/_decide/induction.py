@@ -8,18 +8,18 @@ from dataclasses import dataclass, replace
 from itertools import islice
 from typing import TYPE_CHECKING
 
+from tidegauge.checker._base.cache import code_hash, key_of, version_of
+from tidegauge.checker._core.evidence.verdict import Inductive, Receipt
 from tidegauge.checker._decide.actions import ActionCoverage
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker._evidence.verdict import Inductive, Receipt
-from tidegauge.checker.cache import code_hash, key_of, version_of
 from tidegauge.checker.spec.protocol_source import prints_aside
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker.prove.induction import InductionCertificate
+    from tidegauge.checker._core.prove.induction import InductionCertificate
 
 
 @dataclass
@@ -32,7 +32,7 @@ class Proof:
 
     def rounds(self, protocol: Protocol) -> Iterator[Inductive]:
         """The protocol's other invariants may serve as lemmas. Raises `TooWide`."""
-        from tidegauge.checker.prove._internal.rounds import certificates
+        from tidegauge.checker._core.prove.rounds import certificates
 
         for each in certificates(protocol, self.goals, self.check.options, self.check.clock):
             self.certificate = each
@@ -40,8 +40,8 @@ class Proof:
 
     def at_once(self) -> Iterator[Inductive]:
         """Proves all goals, or gives up at the first step that breaks a goal or a lemma."""
-        from tidegauge.checker.prove._internal.rounds import Setback, certificates
-        from tidegauge.checker.prove.circuit import TooWide
+        from tidegauge.checker._core.prove.circuit import TooWide
+        from tidegauge.checker._core.prove.rounds import Setback, certificates
 
         check = self.check
         with suppress(Setback, TooWide):
@@ -52,7 +52,7 @@ class Proof:
 
     def stored_or(self, attempt: Iterator[Inductive], protocol: Protocol, label: str) -> Iterator[Inductive]:
         """Makes the attempt and stores its result, unless an earlier run has done so under this label."""
-        from tidegauge.checker.prove.circuit import TooWide
+        from tidegauge.checker._core.prove.circuit import TooWide
 
         cache, key = self.check.options.kept(), key_of(self.key(protocol), label)
         if stored := recall(cache, key, Receipt):
@@ -65,7 +65,7 @@ class Proof:
 
     def failed(self) -> InductionCertificate | None:
         """The certificate, made again if the store had only the result. None where induction does not apply."""
-        from tidegauge.checker.prove.circuit import TooWide
+        from tidegauge.checker._core.prove.circuit import TooWide
 
         if self.certificate is None and self.goals:
             with suppress(TooWide):

@@ -8,15 +8,15 @@ from functools import cache
 from itertools import chain, islice
 from typing import Final
 
-from tidegauge.checker._account import KNOWN, LISTED
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.results.account import KNOWN, LISTED
+from tidegauge.checker._core.trace import Trace, compact
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.replayer import Replayer, Run, recast, run_of, without_needless_steps
-from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.shipped import counterexamples_folder
 from tidegauge.checker.spec.toml_file import EXPECT
-from tidegauge.checker.trace import Trace, compact
 from tidegauge.model.errors import SpecError, TraceError
 from tidegauge.model.language.evaluate import Memo, enabled
 

@@ -6,17 +6,17 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import NamedTuple
 
-from tidegauge.checker._account import LAST
+from tidegauge.checker._base.cache import key_of, source_hash
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.results.account import LAST
+from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._core.trace import compact
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command
 from tidegauge.checker._decide.replayer import run_of
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker._evidence.verdict import Evidence
-from tidegauge.checker.cache import key_of, source_hash
 from tidegauge.checker.options import QUICK, Options
-from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.trace import compact
 from tidegauge.model._internal.sources import source_text
 from tidegauge.model.errors import ModelFault, TraceError
 

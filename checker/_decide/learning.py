@@ -11,21 +11,21 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import TYPE_CHECKING
 
+from tidegauge.checker._base.cache import code_hash, key_of
+from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide.actions import ActionCoverage
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.deep import sampled
 from tidegauge.checker._decide.induction import Proof
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker._evidence.verdict import Evidence, Inductive
-from tidegauge.checker.cache import code_hash, key_of
-from tidegauge.checker.trace import Trace
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Predicate
 
 if TYPE_CHECKING:
-    from tidegauge.checker._learn.learner import Learner
-    from tidegauge.checker._learn.lemmas import Learned
-    from tidegauge.checker.prove.induction import InductionCertificate
+    from tidegauge.checker._core.prove.induction import InductionCertificate
+    from tidegauge.checker._heuristics.learn.learner import Learner
+    from tidegauge.checker._heuristics.learn.lemmas import Learned
 
 
 @dataclass
@@ -70,8 +70,8 @@ class LemmaLearning:
         self, given: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool]
     ) -> Iterator[Evidence]:
         """The lemmas count if they prove `enough` of the goals: any, or all."""
-        from tidegauge.checker.prove._internal.rounds import confirmed
-        from tidegauge.checker.prove.circuit import TooWide
+        from tidegauge.checker._core.prove.circuit import TooWide
+        from tidegauge.checker._core.prove.rounds import confirmed
 
         check, goals = self.check, self.goals
         claims = [*goals, *check.shared(ActionCoverage).goals]
@@ -93,7 +93,7 @@ def recalled_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
     state = check.shared(LemmaLearning)
     stored = recall(check.options.kept(), state.exact_key, dict) if state.goals else None
     if stored and (given := check.shared(Proof).failed()):
-        from tidegauge.checker._learn.lemmas import restored
+        from tidegauge.checker._heuristics.learn.lemmas import restored
 
         yield from state.confirm(given, restored(check.whole, stored), any)
 
@@ -103,8 +103,8 @@ def learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
     state, options = check.shared(LemmaLearning), check.options
     if not (goals := state.goals) or (given := check.shared(Proof).failed()) is None:
         return
-    from tidegauge.checker._learn.learner import Learner
-    from tidegauge.checker.prove.circuit import TooWide
+    from tidegauge.checker._core.prove.circuit import TooWide
+    from tidegauge.checker._heuristics.learn.learner import Learner
 
     check.make_room(keep=state)
     if state.names != (names := [each.name for each in goals]):
@@ -127,7 +127,7 @@ def idle_learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
     coverage, is_spared = check.shared(ActionCoverage), check.account.learned or not check.unproved
     if check.provable or not is_spared or not coverage.goals:
         return
-    from tidegauge.checker.prove.circuit import TooWide
+    from tidegauge.checker._core.prove.circuit import TooWide
 
     for name in (name for name in coverage.unseen if name not in coverage.optional):
         with suppress(TooWide):
@@ -136,9 +136,9 @@ def idle_learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:
 
 def _whether_idle(check: BoundedCheck, action: str, work: int) -> Iterator[Evidence]:
     """The store has whether a sample enables it, and else the lemmas, if any were found."""
-    from tidegauge.checker._learn.learner import Learner
-    from tidegauge.checker._learn.lemmas import Learned, restored
-    from tidegauge.checker.prove._internal.rounds import confirmed
+    from tidegauge.checker._core.prove.rounds import confirmed
+    from tidegauge.checker._heuristics.learn.learner import Learner
+    from tidegauge.checker._heuristics.learn.lemmas import Learned, restored
 
     state, whole, options = check.shared(LemmaLearning), check.whole, check.options
     goal, key = check.shared(ActionCoverage).disabled(action), key_of(state.exact_key, action, str(work))

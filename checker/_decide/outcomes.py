@@ -7,18 +7,18 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.results.exercise import with_exercise, with_thresholds
+from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome, unfinished
 from tidegauge.checker._decide.actions import ActionCoverage
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.deep import sampled_witnesses
 from tidegauge.checker._decide.known_runs import stored_witnesses
 from tidegauge.checker._decide.thresholds import out_of_reach
-from tidegauge.checker.exercise import with_exercise, with_thresholds
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.outcome import Exercise, InvariantOutcome, Outcome, unfinished
-from tidegauge.checker.text import listed
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.expr import FALSE, TRUE
 from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol

@@ -19,6 +19,7 @@ from functools import partial
 from itertools import chain
 from typing import TYPE_CHECKING, Final
 
+from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._decide import actions, causes, deep, induction, known_runs, learning, searches
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command as Command  # callers take it from here
@@ -26,7 +27,6 @@ from tidegauge.checker._decide.group import Plan
 from tidegauge.checker._decide.last_counterexample import last_counterexample, last_run
 from tidegauge.checker._decide.sizes import growth
 from tidegauge.checker._decide.sizes.all_sizes_check import MOST_RECORDS, SMALL, AllSizesCheck
-from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker.options import QUICK, SEARCH
 
 if TYPE_CHECKING:

@@ -9,36 +9,36 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Final
 
+from tidegauge.checker._base.cache import code_hash, key_of
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Evidence, Reached, Recovers, judged
+from tidegauge.checker._core.prove.circuit import TooWide
+from tidegauge.checker._core.prove.induction import InductionCertificate
+from tidegauge.checker._core.prove.recovery import Unproved, certify, recovery_of, uncovered
+from tidegauge.checker._core.prove.rounds import confirmed, prove_as_asked
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._core.trace import Trace, compact
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command, Group, Plan
 from tidegauge.checker._decide.replayer import run_of
 from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, AllSizesCheck
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker._evidence.scope import Scope
-from tidegauge.checker._evidence.verdict import Evidence, Reached, Recovers, judged
-from tidegauge.checker._learn.lemmas import restored
-from tidegauge.checker._recovery.certificate import Unproved, certify, recovery_of, uncovered
-from tidegauge.checker._recovery.sketch import Sketch
-from tidegauge.checker.cache import code_hash, key_of
-from tidegauge.checker.observer import Clock
+from tidegauge.checker._heuristics.learn.lemmas import restored
+from tidegauge.checker._heuristics.recovery.sketch import Sketch
 from tidegauge.checker.options import AUTO, QUICK, Options
-from tidegauge.checker.outcome import InvariantOutcome
-from tidegauge.checker.prove._internal.rounds import confirmed, prove_as_asked
-from tidegauge.checker.prove.circuit import TooWide
-from tidegauge.checker.prove.induction import InductionCertificate
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import kept_counts
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
-from tidegauge.checker.trace import Trace, compact
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, TraceError, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker._recovery.engine import Engine
+    from tidegauge.checker._heuristics.recovery.engine import Engine
 
 _MOST_RECORDS: Final = 6
 #: Whatever cuts a search for a stuck state short is no finding.
@@ -90,7 +90,7 @@ class RecoveryCheck(Group):
 
     @cached_property
     def _engine(self) -> Engine:
-        from tidegauge.checker._recovery.engine import Engine
+        from tidegauge.checker._heuristics.recovery.engine import Engine
 
         return Engine(self.roomy, self.options, self.clock, searches=not self._was_fruitless)
 
@@ -214,7 +214,7 @@ class RecoveryCheck(Group):
 
     def _refutation(self, trace: Trace) -> Iterator[Evidence]:
         """Finds the stuck state within the spec's own bounds too, if possible."""
-        from tidegauge.checker._recovery.engine import Engine
+        from tidegauge.checker._heuristics.recovery.engine import Engine
 
         self._beyond = Reached(Scope.of(trace.protocol, self._roomy_spec), (trace.predicate,), trace, QUICK)
         own, within = self.own.protocol, None

@@ -12,9 +12,9 @@ from itertools import chain, combinations_with_replacement, islice, product, zip
 from string import ascii_uppercase
 from typing import Final, NamedTuple, TypeAlias
 
-from tidegauge.checker.search import confirmed
-from tidegauge.checker.simulate._internal.walks import without_idle
-from tidegauge.checker.trace import Trace, replay
+from tidegauge.checker._core.search import confirmed
+from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._heuristics.simulate.walks import without_idle
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text, successors
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step

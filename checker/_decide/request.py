@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import partial
 
-from tidegauge.checker.certify.result import Certification
+from tidegauge.checker._core.results.certify.result import Certification
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.symbolic import kept_counts
 from tidegauge.checker.spec.proof import SIZELESS, SIZES

@@ -7,28 +7,28 @@ from dataclasses import dataclass, replace
 from math import inf
 from typing import TYPE_CHECKING, Final
 
+from tidegauge.checker._base.cache import Cache
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Evidence, Exhausted, Ran, Reached, best_trace
+from tidegauge.checker._core.explore.origin.spec_origin import origin_of
+from tidegauge.checker._core.prove.group import Group
+from tidegauge.checker._core.reduced.probe import interruption_of
+from tidegauge.checker._core.reduced.search import CutShort, best_search, may_reduce
+from tidegauge.checker._core.reduced.unbounded import WindowSearch, unbounded_search
+from tidegauge.checker._core.results.outcome import Outcome, SymmetryUsed, unfinished
+from tidegauge.checker._core.search import Search, by_action, gathered, symmetry_report
 from tidegauge.checker._decide.bounded_check import BoundedCheck, Counted
 from tidegauge.checker._decide.counts import explored_by, summary_of
 from tidegauge.checker._decide.store import recall, remember
-from tidegauge.checker._evidence.scope import Scope
-from tidegauge.checker._evidence.verdict import Evidence, Exhausted, Ran, Reached, best_trace
-from tidegauge.checker.cache import Cache
-from tidegauge.checker.explore._origin.spec_origin import origin_of
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import QUICK, SEARCH, Options
-from tidegauge.checker.outcome import Outcome, SymmetryUsed, unfinished
-from tidegauge.checker.prove.group import Group
-from tidegauge.checker.reduced.probe import interruption_of
-from tidegauge.checker.reduced.search import CutShort, best_search, may_reduce
-from tidegauge.checker.reduced.unbounded import WindowSearch, unbounded_search
-from tidegauge.checker.search import Search, by_action, gathered, symmetry_report
-from tidegauge.checker.verdict import Stopped
 from tidegauge.model.language.protocol import Protocol
 
 if TYPE_CHECKING:
-    from tidegauge.checker.explore.cluster.proxy import ClusterProxy
-    from tidegauge.checker.prove.prover import SymmetryReport
+    from tidegauge.checker._core.explore.cluster.proxy import ClusterProxy
+    from tidegauge.checker._core.prove.prover import SymmetryReport
     from tidegauge.checker.spec import ExpectedCounts, Spec
 
 SIZES: Final = "sizes"
@@ -38,7 +38,7 @@ HARMLESS: Final = (Stopped.ANSWERED, Stopped.FAIL_FAST, Stopped.MAX_STATES, Stop
 
 def forecast(check: BoundedCheck) -> float:
     """The most states that the levels of the last search lead one to expect."""
-    from tidegauge.checker.explore.core.forecast import expected_states
+    from tidegauge.checker._core.explore.core.forecast import expected_states
 
     levels = check.counted[0].levels
     expected = expected_states(levels) if levels[1:] else None
@@ -144,7 +144,7 @@ def _searched(check: BoundedCheck, protocol: Protocol, options: Options) -> tupl
         scope = Scope.of(search.protocol, check.spec) if is_unbounded else check.scope_of(search.protocol)
         counts, found = summary_of(check, search, report), list[Evidence]()
         if protocol.progress:
-            from tidegauge.checker.progress.findings import Findings
+            from tidegauge.checker._core.progress.findings import Findings
 
             found, reason = Findings(search, options.kept())._evidence(scope, clock)
             counts = counts.with_reason(reason) if reason else counts

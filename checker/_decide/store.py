@@ -6,7 +6,7 @@ from __future__ import annotations
 import pickle
 from typing import Final, TypeVar
 
-from tidegauge.checker.cache import Cache
+from tidegauge.checker._base.cache import Cache
 
 KIND: Final = "decided"
 _Entry = TypeVar("_Entry")

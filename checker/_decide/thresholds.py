@@ -6,11 +6,11 @@ from collections.abc import Collection, Mapping
 from functools import cache
 from typing import Final
 
-from tidegauge.checker.outcome import Exercise
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.results.outcome import Exercise
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
-from tidegauge.checker.text import listed
 from tidegauge.model.errors import ModelError, ModelFault, SourceLocation, SpecError, UsageError
 from tidegauge.model.language._margins import ACTIONS, Site, margin
 from tidegauge.model.language.domains import INT, Option

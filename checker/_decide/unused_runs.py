@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from contextlib import suppress
 
-from tidegauge.checker._account import LISTED
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.results.account import LISTED
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
+from tidegauge.checker._core.trace import compact
 from tidegauge.checker._decide.method import needing_search
 from tidegauge.checker._decide.replayer import run_of
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import SEARCH, Options
-from tidegauge.checker.outcome import InvariantOutcome, Outcome
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.toml_file import EXPECT
-from tidegauge.checker.text import listed
-from tidegauge.checker.trace import compact
 from tidegauge.model.errors import ModelFault, TraceError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 

@@ -5,6 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Final
 
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.notes import tell_decided, tell_so_far
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.processes import Team
+from tidegauge.checker._base.text import listed, steps_text
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._core.prove.circuit import TooWide
+from tidegauge.checker._core.prove.recovery import Unproved
+from tidegauge.checker._core.results.exercise import with_thresholds
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.background import proof_from
 from tidegauge.checker._decide.checklist import announce_last
@@ -13,20 +23,10 @@ from tidegauge.checker._decide.known_runs import listed_runs
 from tidegauge.checker._decide.method import needing_search
 from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in, stall_in_longer_logs, with_chosen_bounds
 from tidegauge.checker._decide.thresholds import out_of_reach
-from tidegauge.checker._internal.notes import tell_decided, tell_so_far
-from tidegauge.checker._recovery.certificate import Unproved
-from tidegauge.checker.exercise import with_thresholds
-from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, Options
-from tidegauge.checker.outcome import InvariantOutcome, Outcome
-from tidegauge.checker.processes import Team
-from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.meaning import is_for_all_sizes
-from tidegauge.checker.text import listed, steps_text
-from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.model._internal.seen import warn
 from tidegauge.model.errors import ModelFault, UsageError
 from tidegauge.model.language._internal.recovery import RECOVERABILITY

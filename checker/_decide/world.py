@@ -6,23 +6,23 @@ import json
 from collections.abc import Iterator
 from dataclasses import replace
 
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
+from tidegauge.checker._core.restrictions.difference import BLOCKS, Difference
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.recovery import FAILURES, RecoveryCheck, above_the_edit
 from tidegauge.checker._decide.replayer import run_of
-from tidegauge.checker._restrictions.difference import BLOCKS, Difference
-from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import QUICK, Options
-from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import ANY_CRASH, RELIABLE
 from tidegauge.checker.spec.protocol_source import prints_aside
-from tidegauge.checker.text import listed
-from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.evaluate import evaluate

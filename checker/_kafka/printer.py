@@ -19,9 +19,9 @@ from textwrap import wrap
 from types import SimpleNamespace
 from typing import Any, Final
 
-from tidegauge.checker._show.calls import Called, Context, Key, key_of
-from tidegauge.checker._show.functions import Definition, Function, Listing, Printer, Runs, definition
-from tidegauge.checker._show.pruning import UNKNOWN, Pruner, dedented, margin, names_in
+from tidegauge.checker.spec._show.calls import Called, Context, Key, key_of
+from tidegauge.checker.spec._show.functions import Definition, Function, Listing, Printer, Runs, definition
+from tidegauge.checker.spec._show.pruning import UNKNOWN, Pruner, dedented, margin, names_in
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka._extension import context, handlers
 from tidegauge.model.kafka._extension.assembly import Model

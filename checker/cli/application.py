@@ -15,9 +15,9 @@ from typing import Any
 import click
 from click.exceptions import NoArgsIsHelpError
 
-from tidegauge.checker.limits import LimitReached, interrupt, room_for_depth
-from tidegauge.checker.stopping import Interruption
-from tidegauge.checker.text import one_line
+from tidegauge.checker._base.limits import LimitReached, interrupt, room_for_depth
+from tidegauge.checker._base.stopping import Interruption
+from tidegauge.checker._base.text import one_line
 from tidegauge.model._internal.seen import snapshot, warned_lines
 from tidegauge.model.errors import ExitCode, InternalError, OutputError, TidegaugeError, UsageError, nearest
 
@@ -241,7 +241,7 @@ def _report(message: str, code: int) -> int:
 
 
 def _fitted(text: str) -> str:
-    from tidegauge.checker.report._internal.error_stream import for_error_stream  # not needed for --help
+    from tidegauge.checker._commands.report.error_stream import for_error_stream  # not needed for --help
 
     return for_error_stream(text)
 
@@ -255,7 +255,9 @@ def _shown(text: str, code: int) -> int:
 
 
 def _write_no_more() -> None:
-    from tidegauge.checker.report.console import point_at_nothing  # loaded by any command that has written something
+    from tidegauge.checker._commands.report.console import (
+        point_at_nothing,  # loaded by any command that has written something
+    )
 
     for stream in (sys.stdout, sys.stderr):
         point_at_nothing(stream)

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import click
 
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._commands.report.certify import certification_document, certify_report
+from tidegauge.checker._commands.report.console import live_progress, warn
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, document_options, model_options, search_options
 from tidegauge.checker.cli.specs import LOADING, changed
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
-from tidegauge.checker.report.certify import certification_document, certify_report
-from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.checker.spec.wording import one_size

@@ -9,16 +9,16 @@ from pathlib import Path
 
 import click
 
+from tidegauge.checker._base.text import Line, line
+from tidegauge.checker._commands.report.console import Console, warn
+from tidegauge.checker._commands.web.explorer import Explorer, Walk
+from tidegauge.checker._core.trace.trace_file import is_trace_name, load, trace_path
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.options import DEFAULT_FOLDER, ModelChoice, beside_trace, model_options
 from tidegauge.checker.cli.specs import chosen_spec
-from tidegauge.checker.report.console import Console, warn
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec.load import NOTHING_KNOWN
 from tidegauge.checker.spec.shipped import counterexamples_folder, shipped_specs
-from tidegauge.checker.text import Line, line
-from tidegauge.checker.trace.trace_file import is_trace_name, load, trace_path
-from tidegauge.checker.web.explorer import Explorer, Walk
 from tidegauge.model.errors import ExitCode
 
 
@@ -74,7 +74,7 @@ def _begin(subject: str, model: ModelChoice, known: Known) -> tuple[Explorer, Wa
 
 
 def _converse(explorer: Explorer, walk: Walk) -> None:
-    from tidegauge.checker.web.terminal import Terminal, converse
+    from tidegauge.checker._commands.web.terminal import Terminal, converse
 
     console, is_script = Console(), not sys.stdin.isatty()
     typed = (text.rstrip("\n") for text in sys.stdin) if is_script else _asked()
@@ -91,7 +91,7 @@ def _asked() -> Iterator[str]:
 
 
 def _serve(explorer: Explorer, walk: Walk, port: int, is_shown: bool) -> None:
-    from tidegauge.checker.web.server import Site
+    from tidegauge.checker._commands.web.server import Site
 
     with Site(explorer, walk, port) as site:
         Console().show(_where(explorer, site.address))

@@ -7,10 +7,10 @@ from collections.abc import Sequence
 
 import click
 
+from tidegauge.checker._commands.report.list_specs import list_report
+from tidegauge.checker._commands.report.result import list_document
 from tidegauge.checker.cli.emit import emit
 from tidegauge.checker.cli.options import document_options
-from tidegauge.checker.report.list_specs import list_report
-from tidegauge.checker.report.result import list_document
 from tidegauge.checker.spec import Spec, load_examples, load_shipped
 from tidegauge.model.errors import ExitCode, UsageError
 

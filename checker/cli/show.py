@@ -7,17 +7,17 @@ from pathlib import Path
 
 import click
 
-from tidegauge.checker._internal.writing import write_together
+from tidegauge.checker._base.files import require_folder
+from tidegauge.checker._base.text import Line, line, wrapped
+from tidegauge.checker._base.writing import write_together
+from tidegauge.checker._commands.report.console import Console
+from tidegauge.checker._commands.report.show import part_report, protocol_report
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.emit import STANDARD_OUTPUT
 from tidegauge.checker.cli.options import ModelChoice, model_options
 from tidegauge.checker.cli.specs import spec_of_one_size
-from tidegauge.checker.files import require_folder
-from tidegauge.checker.report._internal.show import part_report, protocol_report
-from tidegauge.checker.report.console import Console
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
-from tidegauge.checker.text import Line, line, wrapped
 from tidegauge.model.errors import ExitCode
 
 
@@ -57,7 +57,7 @@ def command(
 
 
 def _export(spec: Spec, folder: Path, width: int) -> list[Line]:
-    from tidegauge.checker._tla.export import exported
+    from tidegauge.checker._commands.tla.export import exported
 
     require_folder(folder)
     files, left_out = exported(spec)

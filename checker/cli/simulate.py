@@ -6,15 +6,15 @@ from pathlib import Path
 
 import click
 
+from tidegauge.checker._commands.report.console import live_progress
+from tidegauge.checker._commands.report.result import simulation_document
+from tidegauge.checker._commands.report.simulate import simulation_report
+from tidegauge.checker._heuristics.simulate.simulation import SEED, WALKS, simulate
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.emit import TraceFolder, emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, model_options, output_options, query_options, search_options
 from tidegauge.checker.cli.specs import spec_of_one_size
 from tidegauge.checker.options import Options
-from tidegauge.checker.report.console import live_progress
-from tidegauge.checker.report.result import simulation_document
-from tidegauge.checker.report.simulate import simulation_report
-from tidegauge.checker.simulate.simulation import SEED, WALKS, simulate
 from tidegauge.checker.spec.query import Query
 from tidegauge.model.errors import ExitCode
 

@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
+from tidegauge.checker._base.text import steps_text
+from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker.spec.table import Table, shown
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
-from tidegauge.checker.text import steps_text
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import nearest
 
 HOLDS: Final = "holds"

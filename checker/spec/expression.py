@@ -17,8 +17,8 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any, Final, NoReturn
 
+from tidegauge.checker._base.text import cut
 from tidegauge.checker.spec.query_budget import Budget, Metered
-from tidegauge.checker.text import cut
 from tidegauge.model import language
 from tidegauge.model._internal.seen import Caution, warn
 from tidegauge.model.errors import ModelError, SourceLocation, UsageError, nearest

@@ -20,15 +20,15 @@ from slow import slow_unless
 from source_tree import ROOT
 from strategies import protocols
 
-from tidegauge.checker.analysis.diff import Difference, _way, diff
-from tidegauge.checker.analysis.product import Product, label_of
-from tidegauge.checker.explore.reference import search
-from tidegauge.checker.observer import Observer
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._commands.analysis.diff import Difference, _way, diff
+from tidegauge.checker._commands.analysis.product import Product, label_of
+from tidegauge.checker._core.explore.reference import search
+from tidegauge.checker._core.search import prepare
 from tidegauge.checker.options import Options
-from tidegauge.checker.search import prepare
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
-from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import successors
 from tidegauge.model.language.protocol import Protocol, State

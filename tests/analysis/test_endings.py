@@ -16,15 +16,15 @@ from stable_output import stable
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import shortest
 
-from tidegauge.checker.analysis import endings as under_test
-from tidegauge.checker.analysis.endings import endings, with_endings
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.analysis import endings as under_test
+from tidegauge.checker._commands.analysis.endings import endings, with_endings
+from tidegauge.checker._core.search import symmetry_report
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
-from tidegauge.checker.search import symmetry_report
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace import Trace
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.language import Set, action, invariant, protocol, require
 from tidegauge.model.language.evaluate import evaluate, successors
 from tidegauge.model.language.protocol import Permutation, State

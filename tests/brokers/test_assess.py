@@ -8,14 +8,14 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker._operations.assess import decide
 from tidegauge.checker._operations.assess.assessment import Cell, Fix, GroupResult, with_warnings
 from tidegauge.checker._operations.assess.groups import Group
 from tidegauge.checker._operations.assess.replay import replayed
 from tidegauge.checker._operations.assess.settings import ELR, FLUSH, SCENARIOS, Durability, stricter
-from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Stopped
 from tidegauge.model.kafka.releases import release
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -9,13 +9,13 @@ from pathlib import Path
 import pytest
 from command_line import elsewhere, schema, tidegauge
 
+from tidegauge.checker._base.observer import SILENT, Observer
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.suite.result_cache import answer_key
 from tidegauge.checker._operations.assess.decide import Decider
 from tidegauge.checker._operations.assess.settings import SCENARIOS, Durability, spec_for
-from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.suite.result_cache import answer_key
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.kafka.releases import release
 
 

@@ -10,11 +10,11 @@ from pathlib import Path
 import psutil
 import pytest
 
+from tidegauge.checker._base.cache import user_cache
 from tidegauge.checker._operations.conform import jars
 from tidegauge.checker._operations.conform.java import running
 from tidegauge.checker._operations.lab.nodes import LabError, Nodes
 from tidegauge.checker._operations.lab.workspace import workspace
-from tidegauge.checker.cache import user_cache
 from tidegauge.model.errors import MissingError
 
 UNTESTED = "4.3.0"
@@ -174,7 +174,7 @@ def test_nothing_outlives_sigkill(slow, call):
 
 
 def test_the_compiler_process_ends_when_its_parent_is_gone():
-    command = [sys.executable, "-m", "tidegauge.checker.compile._internal.toolchain", "", str(os.getppid())]
+    command = [sys.executable, "-m", "tidegauge.checker._core.compile.toolchain", "", str(os.getppid())]
     with subprocess.Popen(command, stdin=subprocess.PIPE) as compiler:
         assert compiler.wait(60) == 1
 

@@ -11,22 +11,22 @@ from click.testing import CliRunner
 from shipped import KAFKA_SPECS
 
 import tidegauge
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._commands.report.certify import certify_report
+from tidegauge.checker._commands.suite.proofs import judge_proof
+from tidegauge.checker._core.prove.all_sizes import proof
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._decide.certify import certify
 from tidegauge.checker._decide.claims import certify_within_bounds
 from tidegauge.checker._decide.request import requested
 from tidegauge.checker._decide.sizes.proof import SMALL, certify_all_sizes
-from tidegauge.checker.certify.run import certify
 from tidegauge.checker.cli.certify import command
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove._all_sizes import proof
-from tidegauge.checker.prove._all_sizes.finite import Finite
-from tidegauge.checker.prove._all_sizes.solver import Context
-from tidegauge.checker.prove._all_sizes.system import System
-from tidegauge.checker.report.certify import certify_report
 from tidegauge.checker.run import check
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.checker.spec.load import load_spec
-from tidegauge.checker.suite.proofs import judge_proof
 from tidegauge.model.errors import ModelError, ModelFault, SpecError, UsageError
 from tidegauge.model.kafka._assembly import replication
 from tidegauge.model.kafka._staging import build

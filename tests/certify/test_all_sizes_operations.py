@@ -4,11 +4,11 @@ import pytest
 from shipped import FOR_ALL_SIZES
 
 import tidegauge
+from tidegauge.checker._core.prove.all_sizes.formulas import conjuncts
+from tidegauge.checker._core.prove.all_sizes.system import System
+from tidegauge.checker._core.results.certify.result import Status
 from tidegauge.checker._decide.sizes.proof import certify_all_sizes
-from tidegauge.checker.certify.result import Status
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove._all_sizes.formulas import conjuncts
-from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 

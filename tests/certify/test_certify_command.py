@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 from command_line import elsewhere, schema, tidegauge
 
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.prove.induction import prove_inductive
+from tidegauge.checker._decide.certify import certify
 from tidegauge.checker._decide.learning import LemmaLearning
-from tidegauge.checker.certify.run import certify
-from tidegauge.checker.observer import Observer
-from tidegauge.checker.prove.induction import prove_inductive
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Stopped
 
 COUNTERS = """
 from tidegauge.model.language import Bool, Map, Range, action, invariant, protocol, require

@@ -6,20 +6,20 @@ from pathlib import Path
 import pytest
 from tiny_protocols import cases, never_refute, source
 
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.processes import WorkResult
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._commands.suite import gate as suite
+from tidegauge.checker._commands.suite.judgement import Kind, SpecResult
+from tidegauge.checker._commands.suite.proofs import judge_proof
+from tidegauge.checker._core.prove import rounds
+from tidegauge.checker._core.results.certify.result import Status
 from tidegauge.checker._decide import claims
+from tidegauge.checker._decide.certify import certify
 from tidegauge.checker._decide.learning import LemmaLearning
-from tidegauge.checker.certify.result import Status
-from tidegauge.checker.certify.run import certify
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
-from tidegauge.checker.processes import WorkResult
-from tidegauge.checker.prove._internal import rounds
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite import gate as suite
-from tidegauge.checker.suite._internal.judgement import Kind, SpecResult
-from tidegauge.checker.suite.proofs import judge_proof
-from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
@@ -143,7 +143,9 @@ def test_the_gate_does_not_reuse_a_proof_of_other(text, asked):
 
 
 def test_the_gate_does_not_take_a_proof_at_the_bounds_of_the_search_for_a_larger_one(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker.suite.proofs._content", lambda _: b"proved")  # as without custom code
+    monkeypatch.setattr(
+        "tidegauge.checker._commands.suite.proofs._content", lambda _: b"proved"
+    )  # as without custom code
     assert gate(COUNTER, "")
     assert not gate(COUNTER, "bounds = { top = 3 }")
 
@@ -186,7 +188,7 @@ def test_the_gate_proves_the_version_of_a_file_that_it_first_read(monkeypatch):
 
 def test_the_gate_proves_again_if_the_same_files_give_another_protocol(monkeypatch):
     """As they do when custom code loads a file that the spec does not name."""
-    monkeypatch.setattr("tidegauge.checker.suite.proofs.cheap_key", lambda *_: "0" * 64)
+    monkeypatch.setattr("tidegauge.checker._commands.suite.proofs.cheap_key", lambda *_: "0" * 64)
     for more, kind in (("", Kind.PASSED), ("action a: s.x = True", Kind.INCONCLUSIVE)):
         spec = spec_of(SOUND + more, "[certify]\n")
         assert judge_proof(spec, Options())[0].kind is kind
@@ -196,13 +198,13 @@ def test_the_gate_keeps_no_proof_of_a_protocol_that_it_cannot_identify(monkeypat
     def failing(_):
         raise UsageError("a reduction is malformed")
 
-    monkeypatch.setattr("tidegauge.checker.suite.proofs.cheap_key", lambda *_: "1" * 64)
-    monkeypatch.setattr("tidegauge.checker.suite.proofs.content_of", failing)
+    monkeypatch.setattr("tidegauge.checker._commands.suite.proofs.cheap_key", lambda *_: "1" * 64)
+    monkeypatch.setattr("tidegauge.checker._commands.suite.proofs.content_of", failing)
     assert (gate(SOUND, ""), gate(SOUND + "action a: s.x = True", "")) == (True, False)
 
 
 def test_the_gate_proves_what_has_no_key(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker.suite.proofs.cheap_key", lambda *_: None)
+    monkeypatch.setattr("tidegauge.checker._commands.suite.proofs.cheap_key", lambda *_: None)
     assert not gate(SOUND + "action a: s.x = True", "")
 
 

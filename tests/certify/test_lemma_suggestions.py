@@ -5,11 +5,11 @@ from pathlib import Path
 import pytest
 from tiny_protocols import cases, source
 
-from tidegauge.checker.certify.run import certify
+from tidegauge.checker._base.text import text_of
+from tidegauge.checker._commands.report.certify import certification_document, certify_report
+from tidegauge.checker._decide.certify import certify
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.report.certify import certification_document, certify_report
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.text import text_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -6,7 +6,7 @@ import pytest
 from command_line import tidegauge
 from sized_protocols import certified
 
-from tidegauge.checker.report.certify import certify_report, check_command
+from tidegauge.checker._commands.report.certify import certify_report, check_command
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

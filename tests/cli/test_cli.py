@@ -16,7 +16,7 @@ from source_tree import ROOT
 from stable_output import stable
 from syrupy.assertion import SnapshotAssertion
 
-from tidegauge.checker.cache import DIRECTORY_VARIABLE
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.cli import options
 from tidegauge.model.errors import nearest
 

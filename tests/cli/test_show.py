@@ -9,9 +9,9 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._show.calls import runs_custom_code
-from tidegauge.checker._show.variables import variables_of
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._show.calls import runs_custom_code
+from tidegauge.checker.spec._show.variables import variables_of
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Bool, Map, Record, Scalarset, protocol
 

@@ -19,9 +19,9 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker._show.calls import runs_custom_code
-from tidegauge.checker.report._internal.show import protocol_report
+from tidegauge.checker._commands.report.show import protocol_report
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._show.calls import runs_custom_code
 from tidegauge.model.kafka._extension.rejoining import _before
 from tidegauge.model.kafka.truncation.policy import FetchCheck, _inside
 from tidegauge.model.language._internal.conditional import only_if

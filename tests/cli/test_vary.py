@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 from command_line import SMALL, schema, tidegauge
 
-from tidegauge.checker.outcome import unfinished
-from tidegauge.checker.report.compare import sections, title_of
-from tidegauge.checker.report.compare_table import Form, fitting_form, fitting_table
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._commands.report.compare import sections, title_of
+from tidegauge.checker._commands.report.compare_table import Form, fitting_form, fitting_table
+from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker.spec import load_shipped, load_spec
-from tidegauge.checker.suite.row import Row
-from tidegauge.checker.verdict import Stopped
 from tidegauge.model.kafka.truncation.policies import kip_279, none
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

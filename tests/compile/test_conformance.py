@@ -30,10 +30,10 @@ from slow import every
 from strategies import permuted
 from symmetry_models import answer, locks, mail, send
 
-from tidegauge.checker.explore.breadth_first import Exploration
-from tidegauge.checker.explore.reference import Found, orbit_under, predicates_met, search
-from tidegauge.checker.prove.group import Group
-from tidegauge.checker.prove.smt import Proved, Solver, SymbolicState, Term, Terms
+from tidegauge.checker._core.explore.breadth_first import Exploration
+from tidegauge.checker._core.explore.reference import Found, orbit_under, predicates_met, search
+from tidegauge.checker._core.prove.group import Group
+from tidegauge.checker._core.prove.smt import Proved, Solver, SymbolicState, Term, Terms
 from tidegauge.model.language.domains import BOOL
 from tidegauge.model.language.evaluate import enabled, evaluate, successors
 from tidegauge.model.language.protocol import Protocol, State

@@ -26,11 +26,11 @@ from strategies import (
     variables,
 )
 
-from tidegauge.checker.cache import Cache
-from tidegauge.checker.compile._internal import cases
-from tidegauge.checker.compile.native import CACHE_KIND, compile_native
-from tidegauge.checker.compile.packing import Packing
-from tidegauge.checker.prove.group import Component, Group
+from tidegauge.checker._base.cache import Cache
+from tidegauge.checker._core.compile import cases
+from tidegauge.checker._core.compile.native import CACHE_KIND, compile_native
+from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker._core.prove.group import Component, Group
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import BOOL, Bool, Domain, Map, Option, Range, Record, Scalarset, Set

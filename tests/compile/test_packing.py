@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from strategies import protocol_of, scalarsets, states, variables
 
-from tidegauge.checker.compile.packing import WORD_BITS, Packing
+from tidegauge.checker._core.compile.packing import WORD_BITS, Packing
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.domains import Bool, Domain, Map, Option, Range, Record, Scalarset, Sequence, Set
 

@@ -11,20 +11,19 @@ from hypothesis import strategies as st
 from local_cluster import LocalCluster
 from strategies import protocols, states
 
-from tidegauge.checker.cache import NO_CACHE, Cache, user_cache
-from tidegauge.checker.compile import native
-from tidegauge.checker.compile._internal import toolchain
-from tidegauge.checker.compile._internal.tiers import optimiser_of
-from tidegauge.checker.compile.packing import Packing
-from tidegauge.checker.compile.truths import compile_truths
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.explore.breadth_first import explore
-from tidegauge.checker.explore.core.random_walks import Ground
-from tidegauge.checker.explore.core.visited import VisitedStore, addresses_of
-from tidegauge.checker.explore.disk.columns import Storage
-from tidegauge.checker.prove.group import Component, Group
-from tidegauge.checker.search import Prepared
-from tidegauge.checker.verdict import Stopped
+from tidegauge.checker._base.cache import NO_CACHE, Cache, user_cache
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.compile import native, toolchain
+from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker._core.compile.tiers import optimiser_of
+from tidegauge.checker._core.compile.truths import compile_truths
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.explore.breadth_first import explore
+from tidegauge.checker._core.explore.core.random_walks import Ground
+from tidegauge.checker._core.explore.core.visited import VisitedStore, addresses_of
+from tidegauge.checker._core.explore.disk.columns import Storage
+from tidegauge.checker._core.prove.group import Component, Group
+from tidegauge.checker._core.search import Prepared
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language.evaluate import evaluate
 

@@ -11,9 +11,9 @@ import numpy as np
 import pytest
 from c_functions import native, pointer_to
 
-from tidegauge.checker.compile._translator.functions import part, text_of
-from tidegauge.checker.explore._kernels.intrinsics import lowest
-from tidegauge.checker.explore.core import numba_frontend
+from tidegauge.checker._core.compile.translator.functions import part, text_of
+from tidegauge.checker._core.explore.core import numba_frontend
+from tidegauge.checker._core.explore.kernels.intrinsics import lowest
 
 SMALL = [0, 1, 2, 3, 7, 63, 64, 65, 255, 2**31, 2**32, 2**53 + 1, 2**63 - 2, 2**63 - 1]
 SMALL += random.Random(1).sample(range(2**63 - 1), 6)

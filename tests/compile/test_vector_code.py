@@ -10,13 +10,13 @@ import numpy as np
 import pytest
 from strategies import protocol_of, update
 
-from tidegauge.checker.cache import NO_CACHE
-from tidegauge.checker.compile._internal import toolchain
-from tidegauge.checker.compile._internal.python_calls import representative_of
-from tidegauge.checker.compile._internal.tiers import VECTOR_LANES, canonical_many_of
-from tidegauge.checker.compile.native import compile_native, portable
-from tidegauge.checker.compile.packing import Packing
-from tidegauge.checker.prove.group import Component, Group
+from tidegauge.checker._base.cache import NO_CACHE
+from tidegauge.checker._core.compile import toolchain
+from tidegauge.checker._core.compile.native import compile_native, portable
+from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker._core.compile.python_calls import representative_of
+from tidegauge.checker._core.compile.tiers import VECTOR_LANES, canonical_many_of
+from tidegauge.checker._core.prove.group import Component, Group
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language.domains import BOOL, INT, Bool, Map, Option, Range, Record, Scalarset, Set
 from tidegauge.model.language.evaluate import apply, enabled

@@ -9,16 +9,16 @@ from command_line import tidegauge
 from conformance import whole_group
 from source_tree import ROOT
 
-from tidegauge.checker.compile import native
-from tidegauge.checker.explore import breadth_first, reference
-from tidegauge.checker.explore.disk import checkpoint
-from tidegauge.checker.explore.threads import sharded_store
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.compile import native
+from tidegauge.checker._core.explore import breadth_first, reference
+from tidegauge.checker._core.explore.disk import checkpoint
+from tidegauge.checker._core.explore.threads import sharded_store
+from tidegauge.checker._heuristics.simulate.simulation import simulate
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
-from tidegauge.checker.simulate.simulation import simulate
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.protocol_source import MOST_BITS
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -29,9 +29,10 @@ from small_systems import (
     still,
 )
 
-from tidegauge.checker.cache import user_cache
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.explore.breadth_first import (
+from tidegauge.checker._base.cache import user_cache
+from tidegauge.checker._base.limits import resident_memory
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.explore.breadth_first import (
     Exploration,
     Fault,
     FirstHit,
@@ -41,11 +42,10 @@ from tidegauge.checker.explore.breadth_first import (
     Stopped,
     explore,
 )
-from tidegauge.checker.explore.core import memory
-from tidegauge.checker.explore.core import visited as store
-from tidegauge.checker.explore.core.search_loop import search_loop
-from tidegauge.checker.explore.core.visited import VisitedStore
-from tidegauge.checker.limits import resident_memory
+from tidegauge.checker._core.explore.core import memory
+from tidegauge.checker._core.explore.core import visited as store
+from tidegauge.checker._core.explore.core.search_loop import search_loop
+from tidegauge.checker._core.explore.core.visited import VisitedStore
 
 ROOT = Path(__file__).parents[2]
 

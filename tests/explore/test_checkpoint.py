@@ -20,16 +20,16 @@ from search_findings import expected, findings
 from slow import every
 from small_systems import PlainSearch, System, counters
 
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.explore.breadth_first import Limits, Progress, Stopped
-from tidegauge.checker.explore.core.visited import VisitedStore, Yielded
-from tidegauge.checker.explore.disk import checkpoint
-from tidegauge.checker.explore.disk.checkpoint import Checkpoint
-from tidegauge.checker.explore.disk.columns import Column
-from tidegauge.checker.explore.disk.marks import Mark
-from tidegauge.checker.explore.threads import sharded_store
-from tidegauge.checker.explore.threads.sharded_store import ShardedStore
-from tidegauge.checker.limits import LimitReached
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.explore.breadth_first import Limits, Progress, Stopped
+from tidegauge.checker._core.explore.core.visited import VisitedStore, Yielded
+from tidegauge.checker._core.explore.disk import checkpoint
+from tidegauge.checker._core.explore.disk.checkpoint import Checkpoint
+from tidegauge.checker._core.explore.disk.columns import Column
+from tidegauge.checker._core.explore.disk.marks import Mark
+from tidegauge.checker._core.explore.threads import sharded_store
+from tidegauge.checker._core.explore.threads.sharded_store import ShardedStore
 from tidegauge.model.errors import UsageError
 
 SEARCHED = {"version": "1", "model": "counters", "symmetry": "none", "packing": "plain"}

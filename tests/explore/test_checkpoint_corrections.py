@@ -8,11 +8,11 @@ import pytest
 from checkpoint_identities import blamed, identity_of, write_released
 from command_line import SMALL, tidegauge
 
-from tidegauge.checker.exercise import was_begun_as, with_situations
-from tidegauge.checker.explore._origin import origin, spec_origin
-from tidegauge.checker.explore._origin.corrections import CORRECTIONS, Correction
-from tidegauge.checker.explore.disk import checkpoint
-from tidegauge.checker.explore.disk.checkpoint import Checkpoint
+from tidegauge.checker._core.explore.disk import checkpoint
+from tidegauge.checker._core.explore.disk.checkpoint import Checkpoint
+from tidegauge.checker._core.explore.origin import origin, spec_origin
+from tidegauge.checker._core.explore.origin.corrections import CORRECTIONS, Correction
+from tidegauge.checker._core.results.exercise import was_begun_as, with_situations
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -14,11 +14,11 @@ from search_findings import expected, findings
 from small_systems import PlainSearch, counters
 from source_tree import ROOT
 
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.explore.breadth_first import Limits
-from tidegauge.checker.explore.disk import checkpoint, columns
-from tidegauge.checker.explore.disk.checkpoint import Checkpoint
-from tidegauge.checker.explore.threads import sharded_store
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.explore.breadth_first import Limits
+from tidegauge.checker._core.explore.disk import checkpoint, columns
+from tidegauge.checker._core.explore.disk.checkpoint import Checkpoint
+from tidegauge.checker._core.explore.threads import sharded_store
 from tidegauge.model.errors import UsageError
 
 IDENTITY = {"version": "2", "model": "counters", "symmetry": "none"}

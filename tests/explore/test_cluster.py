@@ -21,12 +21,12 @@ from local_cluster import LocalCluster
 from slow import slow_unless
 from small_systems import PlainSearch, System, counters, faulty, keyed, necklaces, pancakes, scattered, still
 
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.explore.breadth_first import Exploration, Limits, Stopped
-from tidegauge.checker.explore.cluster import coordinator as cluster
-from tidegauge.checker.explore.cluster.coordinator import ClusterStore, _dealt, _taken
-from tidegauge.checker.explore.disk import checkpoint
-from tidegauge.checker.explore.disk.columns import Column
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.explore.breadth_first import Exploration, Limits, Stopped
+from tidegauge.checker._core.explore.cluster import coordinator as cluster
+from tidegauge.checker._core.explore.cluster.coordinator import ClusterStore, _dealt, _taken
+from tidegauge.checker._core.explore.disk import checkpoint
+from tidegauge.checker._core.explore.disk.columns import Column
 from tidegauge.model.errors import MissingError
 
 SYSTEMS: dict[str, Callable[[], System]] = {

@@ -10,12 +10,12 @@ from pathlib import Path
 import pytest
 from small_systems import counters
 
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.explore.breadth_first import Limits, Progress
-from tidegauge.checker.explore.core.forecast import EARLY, Disk, expected_states, forecast
-from tidegauge.checker.explore.disk.columns import Storage
-from tidegauge.checker.observer import Forecast
-from tidegauge.checker.report.console import ProgressLine
+from tidegauge.checker._base.observer import Forecast
+from tidegauge.checker._commands.report.console import ProgressLine
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.explore.breadth_first import Limits, Progress
+from tidegauge.checker._core.explore.core.forecast import EARLY, Disk, expected_states, forecast
+from tidegauge.checker._core.explore.disk.columns import Storage
 
 LEVELS: dict[str, list[int]] = json.loads((Path(__file__).parents[1] / "data/level-sizes.json").read_text("utf-8"))
 """The sizes of all levels of complete searches under symmetry; with bounds, if they are not the spec's own."""

@@ -15,10 +15,10 @@ VIOLATES = ("check", "published/truncate-to-high-watermark", "--log-size", "1", 
 
 #: A small search does as a large one: it has its states in files from the start, and marks every level.
 AS_IF_LARGE = """
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.explore.disk import checkpoint
-from tidegauge.checker.explore.disk import columns
-from tidegauge.checker.explore.threads import sharded_store
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.explore.disk import checkpoint
+from tidegauge.checker._core.explore.disk import columns
+from tidegauge.checker._core.explore.threads import sharded_store
 breadth_first.WORTH_SHARING, sharded_store.ROUND, sharded_store.SHARDS_IN_FILES = 0, 500, 2
 checkpoint.MARK_SECONDS, checkpoint.MARK_SHARE, columns.STEP = 0, float("inf"), 4096
 """

@@ -9,8 +9,8 @@ from pathlib import Path
 import psutil
 import pytest
 
-from tidegauge.checker import limits
-from tidegauge.checker.explore.cluster.proxy import carried
+from tidegauge.checker._base import limits
+from tidegauge.checker._core.explore.cluster.proxy import carried
 from tidegauge.model.errors import MissingError
 
 RAY = """
@@ -51,7 +51,7 @@ OPEN = {
 def started(version, folder, monkeypatch, where="2"):
     (folder / "ray.py").write_text(f"{RAY}\n__version__ = {version!r}\nWATCHED = {[*OPEN, 'HOME']}\n")
     monkeypatch.syspath_prepend(folder)
-    with pytest.raises(MissingError) as raised, carried("tidegauge.checker.explore.cluster.ray_actors", where):
+    with pytest.raises(MissingError) as raised, carried("tidegauge.checker._core.explore.cluster.ray_actors", where):
         pass
     return raised.value.what
 

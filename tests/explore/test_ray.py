@@ -25,12 +25,12 @@ import pytest
 from command_line import LARGE, CommandExit, driven, elsewhere, started, tidegauge, without_progress
 from outcomes import timeless
 
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.explore.cluster import coordinator as cluster
-from tidegauge.checker.explore.cluster.proxy import ON_LOOPBACK
-from tidegauge.checker.observer import Observer, Progress
+from tidegauge.checker._base.observer import Observer, Progress
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.explore.cluster import coordinator as cluster
+from tidegauge.checker._core.explore.cluster.proxy import ON_LOOPBACK
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 
@@ -41,8 +41,8 @@ PASSWORD = secrets.token_hex(32)
 
 #: A small search is shared too, in many rounds, with a mark for every level.
 AS_IF_LARGE = """
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.explore.cluster import coordinator as cluster
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.explore.cluster import coordinator as cluster
 breadth_first.WORTH_SENDING, cluster.ROUND = 1_000, 5_000
 cluster.MARK_SECONDS, cluster.MARK_SHARE = 0, float("inf")
 """
@@ -256,7 +256,7 @@ def _machines(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Any]:
     what goes from one to another is sent. One more has no core, and is there to talk to."""
     from ray.cluster_utils import Cluster
 
-    from tidegauge.checker.explore.cluster.ray_actors import private_home
+    from tidegauge.checker._core.explore.cluster.ray_actors import private_home
 
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("RAY_AUTH_TOKEN", PASSWORD)

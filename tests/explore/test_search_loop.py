@@ -12,12 +12,12 @@ import pytest
 from small_systems import counters
 from source_tree import ROOT
 
-from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.compile._internal import toolchain
-from tidegauge.checker.explore.breadth_first import explore
-from tidegauge.checker.explore.core import search_loop as module
-from tidegauge.checker.explore.core.loop_ir import loop_ir
-from tidegauge.checker.explore.core.search_loop import CACHE_KIND, compiled, search_loop
+from tidegauge.checker._base.cache import NO_CACHE, Cache
+from tidegauge.checker._core.compile import toolchain
+from tidegauge.checker._core.explore.breadth_first import explore
+from tidegauge.checker._core.explore.core import search_loop as module
+from tidegauge.checker._core.explore.core.loop_ir import loop_ir
+from tidegauge.checker._core.explore.core.search_loop import CACHE_KIND, compiled, search_loop
 
 
 def loaded_anew(cache: Cache, monkeypatch: pytest.MonkeyPatch) -> int:
@@ -72,8 +72,8 @@ def test_one_made_elsewhere_is_not_used(tmp_path: Path, monkeypatch: pytest.Monk
 @pytest.mark.slow
 def test_the_translator_is_needed_once_at_most(tmp_path: Path) -> None:
     program = (
-        "import sys; from tidegauge.checker.explore.core.search_loop import search_loop\n"
-        "from tidegauge.checker.cache import user_cache\n"
+        "import sys; from tidegauge.checker._core.explore.core.search_loop import search_loop\n"
+        "from tidegauge.checker._base.cache import user_cache\n"
         "search_loop(2, user_cache()); print(any('_translator' in name for name in sys.modules))"
     )
     assert [output_of_a_new_process(program, tmp_path) for _ in range(2)] == [["True"], ["False"]]
@@ -83,7 +83,7 @@ def test_the_translator_is_needed_once_at_most(tmp_path: Path) -> None:
 def test_every_process_makes_the_same(tmp_path: Path) -> None:
     """No address of the process that compiled it, and nothing that depends on the hash seed."""
     program = (
-        "import hashlib; from tidegauge.checker.explore.core.search_loop import compiled\n"
+        "import hashlib; from tidegauge.checker._core.explore.core.search_loop import compiled\n"
         "print(hashlib.sha256(compiled(2)).hexdigest())"
     )
     first, second = (output_of_a_new_process(program, tmp_path, PYTHONHASHSEED=seed) for seed in ("1", "2"))

@@ -31,19 +31,19 @@ from small_systems import (
     still,
 )
 
-from tidegauge.checker.cache import user_cache
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.explore.breadth_first import FirstHit, Limits, Stopped, explore
-from tidegauge.checker.explore.core import visited as store
-from tidegauge.checker.explore.core.arrays import WORD
-from tidegauge.checker.explore.core.search_loop import search_loop
-from tidegauge.checker.explore.core.visited import VisitedStore
-from tidegauge.checker.explore.disk import columns
-from tidegauge.checker.explore.disk.columns import Storage
-from tidegauge.checker.explore.threads import sharded_store
-from tidegauge.checker.explore.threads.sharded_store import SHARDS_IN_FILES, ShardedStore
-from tidegauge.checker.explore.threads.shards import Shard, empty_outbox
-from tidegauge.checker.limits import resident_memory
+from tidegauge.checker._base.cache import user_cache
+from tidegauge.checker._base.limits import resident_memory
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.explore.breadth_first import FirstHit, Limits, Stopped, explore
+from tidegauge.checker._core.explore.core import visited as store
+from tidegauge.checker._core.explore.core.arrays import WORD
+from tidegauge.checker._core.explore.core.search_loop import search_loop
+from tidegauge.checker._core.explore.core.visited import VisitedStore
+from tidegauge.checker._core.explore.disk import columns
+from tidegauge.checker._core.explore.disk.columns import Storage
+from tidegauge.checker._core.explore.threads import sharded_store
+from tidegauge.checker._core.explore.threads.sharded_store import SHARDS_IN_FILES, ShardedStore
+from tidegauge.checker._core.explore.threads.shards import Shard, empty_outbox
 from tidegauge.model.errors import UsageError
 
 SYSTEMS: dict[str, Callable[[], System]] = {

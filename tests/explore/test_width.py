@@ -8,18 +8,18 @@ from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 from tiny_protocols import source, tiny
 
-from tidegauge.checker._width import attempt
-from tidegauge.checker._width.frontier import Frontier
-from tidegauge.checker._width.program import Program
-from tidegauge.checker._width.search import Width
-from tidegauge.checker._width.tables import FALSE_LEMMAS
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import SILENT, Observer
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import SILENT, Observer
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.search import prepare
+from tidegauge.checker._core.trace import replay
+from tidegauge.checker._heuristics.width import attempt
+from tidegauge.checker._heuristics.width.frontier import Frontier
+from tidegauge.checker._heuristics.width.program import Program
+from tidegauge.checker._heuristics.width.search import Width
+from tidegauge.checker._heuristics.width.tables import FALSE_LEMMAS
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.search import prepare
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace import replay
-from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import evaluate, successors
 from tidegauge.model.language.expr import walk

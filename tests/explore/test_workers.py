@@ -12,13 +12,13 @@ from hypothesis import strategies as st
 from outcomes import timeless
 from strategies import protocols
 
-from tidegauge.checker.explore import breadth_first, reference
-from tidegauge.checker.explore.threads import sharded_store
-from tidegauge.checker.observer import SILENT, Clock
+from tidegauge.checker._base.observer import SILENT, Clock
+from tidegauge.checker._core.explore import breadth_first, reference
+from tidegauge.checker._core.explore.threads import sharded_store
+from tidegauge.checker._core.prove.group import Group
+from tidegauge.checker._core.search import prepare, symmetry_report
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove.group import Group
 from tidegauge.checker.run import check
-from tidegauge.checker.search import prepare, symmetry_report
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelFault
 

@@ -12,20 +12,20 @@ from command_line import tidegauge
 from pictures import HOSTILE, climbing, hostile, hostile_lanes
 from toy_traces import shortest
 
+from tidegauge.checker._commands.export.formats import FORMATS, ExportOptions
+from tidegauge.checker._commands.export.graph import dot
+from tidegauge.checker._commands.export.labels import node_label
+from tidegauge.checker._commands.export.page import intro, page_of
+from tidegauge.checker._commands.export.picture.compact import compact
+from tidegauge.checker._commands.export.state_graph import of_trace
+from tidegauge.checker._commands.export.svg import svg, svg_of
+from tidegauge.checker._commands.web.document import view_document
+from tidegauge.checker._core.trace.cause import cause_of
+from tidegauge.checker._core.trace.diagram import diagram_of
+from tidegauge.checker._core.trace.frames import timeline_of, timeline_of_stored
+from tidegauge.checker._core.trace.trace_file import load, trace_path
 from tidegauge.checker.cli.explore import ModelChoice, _begin
-from tidegauge.checker.export._picture.compact import compact
-from tidegauge.checker.export.formats import FORMATS, ExportOptions
-from tidegauge.checker.export.graph import dot
-from tidegauge.checker.export.labels import node_label
-from tidegauge.checker.export.page import intro, page_of
-from tidegauge.checker.export.state_graph import of_trace
-from tidegauge.checker.export.svg import svg, svg_of
 from tidegauge.checker.spec import Known
-from tidegauge.checker.trace._internal.cause import cause_of
-from tidegauge.checker.trace._internal.diagram import diagram_of
-from tidegauge.checker.trace._internal.frames import timeline_of, timeline_of_stored
-from tidegauge.checker.trace.trace_file import load, trace_path
-from tidegauge.checker.web.document import view_document
 from tidegauge.model.kafka.truncation.policies import kip_101
 from tidegauge.model.language import (
     Bool,

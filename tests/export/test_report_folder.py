@@ -14,11 +14,11 @@ import pytest
 from browser import running_browser
 from command_line import SMALL, tidegauge
 
-from tidegauge.checker.files import SIGN, write_folder
-from tidegauge.checker.report.compare_pages import report_pages
+from tidegauge.checker._base.files import SIGN, write_folder
+from tidegauge.checker._commands.report.compare_pages import report_pages
+from tidegauge.checker._commands.suite.compare import compare
+from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker.spec import Expectation, load_spec
-from tidegauge.checker.suite.compare import compare
-from tidegauge.checker.suite.row import Row
 from tidegauge.model.errors import OutputError
 
 HOSTILE = '</style><script>alert("1")</script> & é'

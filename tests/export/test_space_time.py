@@ -14,16 +14,16 @@ import networkx
 import pytest
 from pictures import HOSTILE
 
-from tidegauge.checker.export.graph import dot, graphml
-from tidegauge.checker.export.page import intro, page
-from tidegauge.checker.export.state_graph import of_trace
-from tidegauge.checker.export.svg import svg, svg_of
-from tidegauge.checker.trace import WALK, replay
-from tidegauge.checker.trace._internal.diagram import follow
-from tidegauge.checker.trace._internal.frames import timeline_of
-from tidegauge.checker.trace.trace_file import load, trace_path
-from tidegauge.checker.web.document import view_document
-from tidegauge.checker.web.explorer import Explorer
+from tidegauge.checker._commands.export.graph import dot, graphml
+from tidegauge.checker._commands.export.page import intro, page
+from tidegauge.checker._commands.export.state_graph import of_trace
+from tidegauge.checker._commands.export.svg import svg, svg_of
+from tidegauge.checker._commands.web.document import view_document
+from tidegauge.checker._commands.web.explorer import Explorer
+from tidegauge.checker._core.trace import WALK, replay
+from tidegauge.checker._core.trace.diagram import follow
+from tidegauge.checker._core.trace.frames import timeline_of
+from tidegauge.checker._core.trace.trace_file import load, trace_path
 from tidegauge.model.kafka import Bounds, kafka
 from tidegauge.model.language import Range, action, protocol
 from tidegauge.model.language._internal.network import InFlight

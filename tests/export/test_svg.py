@@ -10,11 +10,11 @@ import pytest
 from browser import Browser
 from pictures import HOSTILE, climbing, hostile, truncated
 
-from tidegauge.checker.export.svg import DARK, OUTLINE, columns_for, svg, svg_of
+from tidegauge.checker._commands.export.svg import DARK, OUTLINE, columns_for, svg, svg_of
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.frames import timeline_of
+from tidegauge.checker._core.trace.trace_file import load, trace_path
 from tidegauge.checker.spec.sources import address
-from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace._internal.frames import timeline_of
-from tidegauge.checker.trace.trace_file import load, trace_path
 
 LENGTHS = (0, 1, 39)  # steps; one state more
 

@@ -10,8 +10,8 @@ from command_line import tidegauge
 from source_tree import ROOT
 from tla_values import walk_together
 
-from tidegauge.checker._tla import syntax
-from tidegauge.checker._tla.export import exported
+from tidegauge.checker._commands.tla import syntax
+from tidegauge.checker._commands.tla.export import exported
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 

@@ -10,8 +10,8 @@ import pytest
 from shipped import ALL_SPECS
 from slow import every, slow_unless
 
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec
 from tidegauge.checker.spec.shipped import (

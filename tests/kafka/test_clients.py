@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 import tidegauge
+from tidegauge.checker._core.trace.frames import timeline_of
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace._internal.frames import timeline_of
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS
 from tidegauge.model.language.evaluate import step_text, successors

@@ -6,14 +6,14 @@ import pytest
 from scripts import played
 from shipped import CURRENT_SPECS
 
+from tidegauge.checker._core.results.exercise import with_situations
+from tidegauge.checker._core.search import ANYWHERE
+from tidegauge.checker._core.trace import replay
+from tidegauge.checker._decide.certify import certify
 from tidegauge.checker._decide.known_runs import stored_runs
 from tidegauge.checker._decide.replayer import Replayer
-from tidegauge.checker.certify.run import certify
-from tidegauge.checker.exercise import with_situations
-from tidegauge.checker.search import ANYWHERE
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of
-from tidegauge.checker.trace import replay
 from tidegauge.model.errors import StaleTraceError, TidegaugeError
 from tidegauge.model.kafka._proofs.lemmas.features import of_operations
 from tidegauge.model.kafka._protocol.assumption import CLAUSES

@@ -10,8 +10,8 @@ from command_line import tidegauge
 from source_tree import ROOT
 
 from tidegauge import Verdict, check
-from tidegauge.checker._show.variables import variables_of
 from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec._show.variables import variables_of
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.kafka import Bounds, Variant, kafka
 from tidegauge.model.kafka.hooks import HOOKS

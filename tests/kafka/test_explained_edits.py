@@ -10,16 +10,16 @@ import pytest
 from command_line import schema, tidegauge
 from typed_edits import COMMITS, CRASHES, JOINS, NOTES, RAISES, SMALL, action, after, field, project, redesign
 
-from tidegauge.checker.export._picture.summary import outcome
-from tidegauge.checker.export.formats import FORMATS, ExportOptions
-from tidegauge.checker.report._one_screen.counterexample import counterexample_lines
+from tidegauge.checker._base.text import text_of
+from tidegauge.checker._commands.export.formats import FORMATS, ExportOptions
+from tidegauge.checker._commands.export.picture.summary import outcome
+from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines
+from tidegauge.checker._core.trace import WALK, replay
+from tidegauge.checker._core.trace.cause import cause_of
+from tidegauge.checker._core.trace.frames import timeline_of_stored
+from tidegauge.checker._core.trace.trace_file import StoredTrace, render, reread
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.text import text_of
-from tidegauge.checker.trace import WALK, replay
-from tidegauge.checker.trace._internal.cause import cause_of
-from tidegauge.checker.trace._internal.frames import timeline_of_stored
-from tidegauge.checker.trace.trace_file import StoredTrace, render, reread
 from tidegauge.model.language.evaluate import enabled, step_text
 from tidegauge.model.language.sequence_diagram import Message
 from tidegauge.model.language.show import drawn_step

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from source_tree import ROOT
 
-from tidegauge.checker.prove.induction import prove_inductive
+from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker.spec.load import load_shipped
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, Initial, kafka
 from tidegauge.model.kafka._staging.build import stage

@@ -10,9 +10,9 @@ from slow import every
 from studied_edits import CHEATS, HONEST, RIGHT
 from typed_edits import CRASHES, JOINS, SMALL, WRITES, action, after, field, probes, project
 
+from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker._kafka.machine.locality import remote_uses
-from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language.evaluate import apply, evaluate, step_text

@@ -17,10 +17,10 @@ from machine_edits import (
     project,
 )
 
+from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._core.restrictions.steps import weakened
 from tidegauge.checker._kafka.machine.original import Pair
 from tidegauge.checker._kafka.machine.question import weakenings
-from tidegauge.checker._restrictions.design import design_of
-from tidegauge.checker._restrictions.steps import weakened
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of
 from tidegauge.model.errors import ModelError

@@ -4,10 +4,10 @@ from pathlib import Path
 
 import pytest
 
+from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import step_text, successors

@@ -4,11 +4,11 @@ import pytest
 from source_tree import ROOT
 
 import tidegauge
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace.trace_file import load
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.kafka.releases import CURRENT
 from tidegauge.model.language import step_text, successors

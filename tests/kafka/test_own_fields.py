@@ -9,7 +9,7 @@ import pytest
 from command_line import tidegauge
 from typed_edits import COMMITS, SMALL, after, field, net, project
 
-from tidegauge.checker.export.formats import FORMATS
+from tidegauge.checker._commands.export.formats import FORMATS
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.language.show import snapshot

@@ -6,11 +6,11 @@ from typing import Any, Final, TypeAlias
 
 import pytest
 
-from tidegauge.checker.analysis.mutation import run_mutants
-from tidegauge.checker.mutants import Change, Mutant
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.analysis.mutation import run_mutants
+from tidegauge.checker._core.results.mutants import Change, Mutant
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.kafka.deprecated import registration_invariants
 from tidegauge.model.kafka.mechanisms.controller.eligible import enough_may_lead

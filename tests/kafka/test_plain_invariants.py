@@ -11,13 +11,13 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker._operations.assess.decide import Decider
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace.trace_file import load
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language.evaluate import evaluate, successors
 from tidegauge.model.language.show import to_json

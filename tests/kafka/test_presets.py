@@ -9,14 +9,14 @@ import pytest
 from command_line import schema, tidegauge
 from shipped import KAFKA_SPECS
 
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, unfinished
 from tidegauge.checker._kafka.overview.entries import STRONG, Entry, pinned_entries
 from tidegauge.checker._kafka.overview.report import Overview
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import PROOF, InvariantOutcome, unfinished
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite.row import Row
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka._protocol.assumption import CLAUSES
 from tidegauge.model.kafka.releases import CURRENT, RELEASES, release

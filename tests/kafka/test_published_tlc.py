@@ -14,8 +14,8 @@ from typing import TypeAlias
 import pytest
 from slow import slow_unless
 
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 

@@ -5,13 +5,13 @@ from pathlib import Path
 import pytest
 from tiny_protocols import tiny
 
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.restrictions.design import _replaced, design_of
+from tidegauge.checker._core.restrictions.steps import differences
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
-from tidegauge.checker._restrictions.design import _replaced, design_of
-from tidegauge.checker._restrictions.steps import differences
-from tidegauge.checker.prove.sat import SatSolver
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Stopped
 from tidegauge.model.language import Range, action, protocol
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -10,7 +10,7 @@ from command_line import tidegauge
 from source_tree import ROOT
 
 from tidegauge import Verdict, check
-from tidegauge.checker._restrictions.design import design_of
+from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, SpecError
 

@@ -7,7 +7,7 @@ import pytest
 from command_line import tidegauge
 
 from tidegauge import check
-from tidegauge.checker import library
+from tidegauge.checker._commands import library
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.meaning import spec_warnings
 from tidegauge.checker.spec.render import spec_text

@@ -16,9 +16,9 @@ from source_tree import ROOT
 from studied_edits import HONEST, RIGHT, WITHOUT_FIX
 from typed_edits import SMALL, probes, project, shrink_task
 
+from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._kafka.machine.original import definition_of
 from tidegauge.checker._kafka.machine.stamps import MESSAGES, STAMPED
-from tidegauge.checker._restrictions.design import design_of
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.seen import READ
 from tidegauge.model._internal.switches import switched

@@ -8,15 +8,15 @@ from command_line import tidegauge
 from slow import slow_unless
 from typed_edits import CRASHES, JOINS, action, after, field, net, project
 
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult, strictly
+from tidegauge.checker._core.restrictions.design import design_of
 from tidegauge.checker._decide.world import blocked_crash, lost_message
 from tidegauge.checker._kafka.machine.world import World
-from tidegauge.checker._restrictions.design import design_of
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult, strictly
 from tidegauge.model.errors import SpecError
 from tidegauge.model.language.evaluate import evaluate
 

@@ -9,14 +9,14 @@ from source_tree import ROOT
 
 import tidegauge
 from tests.language.test_symbolic_form import walk_together
-from tidegauge.checker.export._internal.space_time import diagram_document
-from tidegauge.checker.export.itf import itf
-from tidegauge.checker.export.mermaid import mermaid
+from tidegauge.checker._commands.export.itf import itf
+from tidegauge.checker._commands.export.mermaid import mermaid
+from tidegauge.checker._commands.export.space_time import diagram_document
+from tidegauge.checker._core.trace import trace_file
+from tidegauge.checker._core.trace.diagram import follow
+from tidegauge.checker._core.trace.frames import timeline_of
+from tidegauge.checker._core.trace.trace import WALK, replay
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace import trace_file
-from tidegauge.checker.trace._internal.diagram import follow
-from tidegauge.checker.trace._internal.frames import timeline_of
-from tidegauge.checker.trace.trace import WALK, replay
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language import (
     Enum,

@@ -15,8 +15,8 @@ from typing import Final
 
 import pytest
 
+from tidegauge.checker._commands.report.check import headline
 from tidegauge.checker.options import Options
-from tidegauge.checker.report.check import headline
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import TidegaugeError

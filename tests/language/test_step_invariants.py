@@ -8,14 +8,14 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
-from tidegauge.checker.certify.result import Status
-from tidegauge.checker.certify.run import certify
-from tidegauge.checker.export.state_graph import of_trace, reachable
+from tidegauge.checker._commands.export.state_graph import of_trace, reachable
+from tidegauge.checker._commands.web.view import view_of
+from tidegauge.checker._core.results.certify.result import Status
+from tidegauge.checker._core.trace import WALK, replay
+from tidegauge.checker._decide.certify import certify
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec.staged import spec_of
-from tidegauge.checker.trace import WALK, replay
-from tidegauge.checker.web.view import view_of
 from tidegauge.model import language as lang
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language import Bool, Map, Range, Scalarset, action, invariant, protocol, require

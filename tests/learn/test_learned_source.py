@@ -6,12 +6,12 @@ import pytest
 from source_tree import ROOT
 from tiny_protocols import tiny
 
-from tidegauge.checker._learn.learner import Learner
-from tidegauge.checker._learn.lemmas import learned
-from tidegauge.checker._learn.source import suggestion
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._core.prove.rounds import certificates, confirmed
+from tidegauge.checker._heuristics.learn.learner import Learner
+from tidegauge.checker._heuristics.learn.lemmas import learned
+from tidegauge.checker._heuristics.learn.source import suggestion
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.prove._internal.rounds import certificates, confirmed
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.staged import spec_of
 
@@ -64,9 +64,9 @@ def test_a_proof_vouches_only_for_source_that_says_what_it_proved(monkeypatch):
     found = Learner(protocol, goals, given, *rest).advance(20_000)
     proof = confirmed(protocol, goals, given, found.lemmas, *rest)
     with monkeypatch.context() as patched:
-        patched.delattr("tidegauge.checker._learn.source.confirmed")
+        patched.delattr("tidegauge.checker._heuristics.learn.source.confirmed")
         assert suggestion(spec, protocol, found, given, *rest, proof).verified
-    monkeypatch.setattr("tidegauge.checker._learn.source._Writer.body", lambda *_: "state.x.is_empty")
+    monkeypatch.setattr("tidegauge.checker._heuristics.learn.source._Writer.body", lambda *_: "state.x.is_empty")
     assert suggestion(spec, protocol, found, given, *rest, proof) is None
 
 

@@ -7,18 +7,18 @@ from dataclasses import replace
 import pytest
 from tiny_protocols import tiny
 
-from tidegauge.checker._learn import learner as learner_module
-from tidegauge.checker._learn import net
-from tidegauge.checker._learn.learner import Learner
-from tidegauge.checker._learn.lemmas import Learned, learned, restored
-from tidegauge.checker.certify.run import certify
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import SILENT, Observer
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import SILENT, Observer
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.prove.induction import IN_DOMAINS, breaks
+from tidegauge.checker._core.prove.rounds import certificates, confirmed
+from tidegauge.checker._decide.certify import certify
+from tidegauge.checker._heuristics.learn import learner as learner_module
+from tidegauge.checker._heuristics.learn import net
+from tidegauge.checker._heuristics.learn.learner import Learner
+from tidegauge.checker._heuristics.learn.lemmas import Learned, learned, restored
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.prove._internal.rounds import certificates, confirmed
-from tidegauge.checker.prove.induction import IN_DOMAINS, breaks
 from tidegauge.checker.spec.staged import spec_of
-from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import evaluate, successors
 from tidegauge.model.language import expr as ex

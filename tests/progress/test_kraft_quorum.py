@@ -11,8 +11,8 @@ from typing import Any, TypeAlias
 import pytest
 from kraft_quorum import Quorum, World
 
+from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker.run import check_protocol
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.language import (
     Bool,
     Protocol,

@@ -11,8 +11,8 @@ import pytest
 from command_line import elsewhere, schema, tidegauge
 from turn_taking import TURNS, write_turns
 
+from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker.spec import Known, load_spec
-from tidegauge.checker.trace.trace_file import load
 from tidegauge.model.errors import StaleTraceError, TraceError
 
 TRACE: Final = Path("tidegauge-out/turns-AdaHasIt.json")

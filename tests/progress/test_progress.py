@@ -11,12 +11,12 @@ from liveness_models import ewd_840, one_broker, peterson, taking, token_ring, t
 from liveness_queues import alternating_bit, readers_writers
 from random_graphs import Graph, fair_sets, random_graph, reached, with_liveness
 
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.progress import reaching
+from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import InvariantOutcome
-from tidegauge.checker.progress import reaching
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Option, Range, action, always_eventually, none, progress, protocol, require
 from tidegauge.model.language.evaluate import evaluate

@@ -17,6 +17,8 @@ import pytest
 from loaded_modules import HEAVY, newly_loaded
 from source_tree import ROOT, functions, imports, is_private, module_imports, modules, private_names_used, python_files
 
+from tidegauge.compat._names import REGROUPED
+
 # One layer per line, lowest first. A module may import from its own package and from lower layers.
 PICTURE = """
 model/_internal/sources
@@ -28,27 +30,28 @@ model/user_code
 model/kafka
 model/plain
 model/_machines  model/replication
-checker/_internal  checker/changes  checker/files  checker/stopping  checker/text  checker/verdict
-checker/cache  checker/limits  checker/processes
-checker/observer
+checker/_base  checker/_core  checker/_core/results  checker/_heuristics  checker/_commands
+checker/_base/changes  checker/_base/files  checker/_base/stopping  checker/_base/text  checker/_base/verdict
+checker/_base/cache  checker/_base/limits  checker/_base/processes
+checker/_base/observer
 checker/options
-checker/_show  checker/mutants  checker/prove
-checker/coverage  checker/spec
-checker/_restrictions  checker/_tla  checker/compile  checker/trace
-checker/_account
-checker/outcome  checker/explore  checker/export
-checker/_learn  checker/exercise  checker/search
-checker/_recovery
-checker/_evidence
-checker/audit  checker/progress  checker/reduced  checker/simulate
-checker/_width
-checker/certify
+checker/spec/_show  checker/_core/results/mutants  checker/_core/prove
+checker/_core/results/coverage  checker/spec
+checker/_core/restrictions  checker/_commands/tla  checker/_core/compile  checker/_core/trace
+checker/_core/results/account
+checker/_core/results/outcome  checker/_core/explore  checker/_commands/export
+checker/_heuristics/learn  checker/_core/results/exercise  checker/_core/search
+checker/_heuristics/recovery
+checker/_core/evidence
+checker/_core/audit  checker/_core/progress  checker/_core/reduced  checker/_heuristics/simulate
+checker/_heuristics/width
+checker/_core/results/certify
 checker/_decide
-checker/certify/run  checker/run
-checker/suite
-checker/analysis  checker/pytest_plugin
-checker/report  checker/web
-checker/cli  checker/library
+checker/_decide/certify  checker/run
+checker/_commands/suite
+checker/_commands/analysis  checker/pytest_plugin
+checker/_commands/report  checker/_commands/web
+checker/cli  checker/_commands/library
 checker/_kafka
 checker/_operations
 """
@@ -60,38 +63,38 @@ DOORS: dict[str, tuple[str, ...]] = {
     "click": ("checker.cli.*", "checker._kafka.*.cli", "checker._operations.*.cli"),
     "javaproperties": ("checker._operations.configuration",),
     "kafka": ("checker._operations.lab.wire",),
-    "jinja2": ("checker.export.template",),
+    "jinja2": ("checker._commands.export.template",),
     "crc32c": ("checker._operations.disk.checksums",),
     "llvmlite": (
-        "checker.compile.*",
+        "checker._core.compile.*",
         "checker.*.intrinsics",
-        "checker._learn.intrinsics",
+        "checker._heuristics.learn.intrinsics",
     ),
-    "networkx": ("checker.export.graph",),
-    "numba": ("checker.explore.core.numba_frontend",),  # no dependency: one released function takes its types
+    "networkx": ("checker._commands.export.graph",),
+    "numba": ("checker._core.explore.core.numba_frontend",),  # no dependency: one released function takes its types
     "numpy": (
         "compat._beam",
-        "checker._width.*",
-        "checker.compile.*",
-        "checker.explore.*",
-        "checker.progress.*",
-        "checker._learn.*",
-        "checker._recovery.benign",
+        "checker._heuristics.width.*",
+        "checker._core.compile.*",
+        "checker._core.explore.*",
+        "checker._core.progress.*",
+        "checker._heuristics.learn.*",
+        "checker._heuristics.recovery.benign",
     ),
-    "psutil": ("checker.limits",),
-    "pydot": ("checker.export.graph",),
-    "pysat": ("checker.prove.sat", "checker._learn.solver"),
-    "pysolvers": ("checker.prove.sat", "checker._learn.solver"),
+    "psutil": ("checker._base.limits",),
+    "pydot": ("checker._commands.export.graph",),
+    "pysat": ("checker._core.prove.sat", "checker._heuristics.learn.solver"),
+    "pysolvers": ("checker._core.prove.sat", "checker._heuristics.learn.solver"),
     "pytest": ("checker.pytest_plugin",),
-    "ray": ("checker.explore.cluster.ray_actors",),
-    "rich": ("checker.report.console",),
-    "scipy": ("checker.progress.components",),
+    "ray": ("checker._core.explore.cluster.ray_actors",),
+    "rich": ("checker._commands.report.console",),
+    "scipy": ("checker._core.progress.components",),
     "yaml": ("checker._operations.assess.yaml_tree",),
-    "z3": ("checker.prove.smt", "checker.prove._all_sizes.solver", "checker.prove._internal.in_order"),
+    "z3": ("checker._core.prove.smt", "checker._core.prove.all_sizes.solver", "checker._core.prove.in_order"),
 }
 
 # What `import tidegauge` gives, once it is asked for.
-FACE = "tidegauge.checker.library"
+FACE = "tidegauge.checker._commands.library"
 KAFKA = "tidegauge.model.kafka"
 
 # The folders and files of the Kafka model, lowest first.
@@ -137,10 +140,10 @@ def fits(entry: str, module: str) -> bool:
 
 
 def room(module: str) -> str:
-    """`tidegauge.checker.explore.reference` is in `checker/explore`, `tidegauge.model.errors` is a room of its own.
-    So is a file that the picture names."""
+    """The innermost folder or file that the picture names, or else the entry of `checker` or `model`."""
     parts = module.split(".")[1:]
-    return "/".join(parts) if "/".join(parts) in LAYER_OF else "/".join(parts[:2])
+    names = ("/".join(parts[:end]) for end in range(len(parts), 1, -1))
+    return next((name for name in names if name in LAYER_OF), "/".join(parts[:2]))
 
 
 def has_layer(module: str) -> bool:
@@ -188,21 +191,29 @@ def late():
 """
     path = tmp_path / "smt.py"
     path.write_text(source, encoding="utf-8")
-    ours = ("tidegauge.checker.compile.packing", "tidegauge.checker.explore.core.visited", "tidegauge.model.errors")
+    ours = (
+        "tidegauge.checker._core.compile.packing",
+        "tidegauge.checker._core.explore.core.visited",
+        "tidegauge.model.errors",
+    )
     known = dict.fromkeys(ours, path)
-    targets = {found.target for found in module_imports("tidegauge.checker.compile.smt", path, known)}
+    targets = {found.target for found in module_imports("tidegauge.checker._core.compile.smt", path, known)}
     assert targets == {"typing", "z3", *known}
 
 
 def test_underscore_names_are_seen_however_they_are_imported(tmp_path: Path) -> None:
     source = """
-from tidegauge.checker import _tla, cache as kept
+from tidegauge.checker._commands import tla as _tla
+from tidegauge.checker._base import cache as kept
 def late():
-    from tidegauge.checker.text import _hidden, wrap
+    from tidegauge.checker._base.text import _hidden, wrap
     return kept._ROOT, kept.__name__, wrap._own
 """
     (path := tmp_path / "user.py").write_text(source, encoding="utf-8")
-    assert set(private_names_used(path)) == {"tidegauge.checker.text._hidden", "tidegauge.checker.cache._ROOT"}
+    assert set(private_names_used(path)) == {
+        "tidegauge.checker._base.text._hidden",
+        "tidegauge.checker._base.cache._ROOT",
+    }
 
 
 def test_the_picture_has_every_room_once_and_no_other() -> None:
@@ -216,6 +227,23 @@ def test_arrows_go_down_so_that_rooms_have_no_circle() -> None:
     assert not upward, "an import must point to a lower layer (see PICTURE):\n" + "\n".join(upward)
 
 
+def test_the_core_imports_no_heuristic() -> None:
+    """Not even inside a function, for a type, or by its name in a string."""
+    core = {name: path for name, path in modules().items() if fits("checker._core*", name)}
+    assert len(core) > 100
+    assert [
+        str(each) for each in imports() if each.importer in core and fits("checker._heuristics*", each.target)
+    ] == []
+    assert [name for name, path in core.items() if "._heuristics" in path.read_text(encoding="utf-8")] == []
+
+
+def test_no_module_names_another_by_an_old_name() -> None:
+    """An old name would work, but through the import hook, and unseen by the tests of layers."""
+    ours = {name: path.read_text(encoding="utf-8") for name, path in modules().items()}
+    named = {each for text in ours.values() for each in re.findall(r"tidegauge\.(checker\.\w+)", text)}
+    assert sorted(named & REGROUPED.keys()) == []
+
+
 def test_the_generic_checker_imports_kafka_only_where_the_two_are_composed() -> None:
     generic = (found for found in imports() if has_layer(found.importer) and room(found.importer) not in KAFKA_ROOMS)
     assert {arrow(each.importer, each.target) for each in generic if room(each.target) in KAFKA_ROOMS} == COMPOSITION
@@ -223,8 +251,14 @@ def test_the_generic_checker_imports_kafka_only_where_the_two_are_composed() -> 
 
 def test_reports_and_the_gates_judgement_import_nothing_that_stages_or_solves() -> None:
     """`report/test_finished_outcome.py` runs them without the means to do so."""
-    readers = ("checker.report.*", "checker.suite._internal.judgement")
-    work = ("checker._decide.*", "checker.run", "checker._restrictions.steps", "checker.prove.sat", "checker.prove.smt")
+    readers = ("checker._commands.report.*", "checker._commands.suite.judgement")
+    work = (
+        "checker._decide.*",
+        "checker.run",
+        "checker._core.restrictions.steps",
+        "checker._core.prove.sat",
+        "checker._core.prove.smt",
+    )
     found = [each for each in imports() if any(fits(entry, each.importer) for entry in readers)]
     assert [str(each) for each in found if any(fits(entry, each.target) for entry in work)] == []
     texts = (
@@ -275,17 +309,17 @@ def test_only_the_decider_creates_holds() -> None:
         if value.partition(".")[0] in (text := path.read_text(encoding="utf-8"))
         for function in creators_of(value, text)
     }
-    worst_of_several = {"outcome", "suite.sweep", "_operations.assess.assessment"}
+    worst_of_several = {"_core.results.outcome", "_commands.suite.sweep", "_operations.assess.assessment"}
     allowed = {f"{name}:verdict" for name in (*worst_of_several, "spec.expectations")}  # the last: what a spec expects
-    allowed.add("suite._internal.stretch:worst_verdict")
-    assert found - allowed == {"_evidence.verdict:judged", "_decide.claims:claim"}
+    allowed.add("_commands.suite.stretch:worst_verdict")
+    assert found - allowed == {"_core.evidence.verdict:judged", "_decide.claims:claim"}
 
 
 @pytest.mark.parametrize(
     ("kind", "makers"),
     [
-        ("Inductive", {"checker._evidence.verdict", "compat._run"}),  # a released function is told what is proved
-        ("SizelessCertificate", {"checker.prove._all_sizes.attempt"}),
+        ("Inductive", {"checker._core.evidence.verdict", "compat._run"}),  # a released function is told what is proved
+        ("SizelessCertificate", {"checker._core.prove.all_sizes.attempt"}),
     ],
 )
 def test_only_a_prover_s_certificate_becomes_a_proof(kind, makers):
@@ -354,7 +388,7 @@ def test_compatibility_code_is_imported_only_for_its_import_hook_and_by_released
     importers = {found.importer for found in imports() if found.target.startswith("tidegauge.compat")}
     outside = {name for name in importers if not name.startswith("tidegauge.compat")}
     assert {name.removeprefix("tidegauge.") for name in outside} == {
-        *("tidegauge", "checker.pytest_plugin", "checker.analysis.equivalents", "model.user_code"),
+        *("tidegauge", "checker.pytest_plugin", "checker._commands.analysis.equivalents", "model.user_code"),
         *(f"model.kafka._extension.{name}" for name in ("assembly", "context", "handlers")),
     }
 

@@ -45,7 +45,7 @@ def test_the_library_works_beside_them():
 
 #: The names of the library as a type checker sees them; both must come to what the source says.
 TYPED = """
-from tidegauge.checker.outcome import Outcome
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.model.kafka.follower import fetch_record, truncate_log
@@ -104,6 +104,23 @@ assert Cut is policy.Cut
 """
     assert "DeprecationWarning: model.kafka.policy" in run([str(python), "-c", code], tmp_path).stderr
     assert "Usage" in run([str(python), "-m", "checker.cli", "--help"], tmp_path).stdout
+
+
+@pytest.mark.slow
+def test_what_a_check_takes_and_returns_has_types_under_its_released_names(python: Path, project: Path) -> None:
+    program = """
+from tidegauge.checker.observer import Observer
+from tidegauge.checker.outcome import Outcome
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.trace import Trace
+from tidegauge.checker.verdict import Verdict
+
+outcome: Outcome = check(load_spec("published/kip-101"), observer=Observer())
+trace: Trace | None = outcome.invariants[0].trace
+verdict: Verdict = outcome  # type: ignore[assignment]  # a strict check fails if this is not needed
+"""
+    run([sys.executable, "-m", "mypy", "--strict", f"--python-executable={python}", "-c", program], project)
 
 
 @pytest.mark.slow

@@ -24,7 +24,7 @@ import yaml
 from plugin_specs import FAILING, PASSING
 from source_tree import ROOT
 
-from tidegauge.checker.cache import DIRECTORY_VARIABLE
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.cli.gate import command as gate
 
 ACTION: Final = yaml.safe_load((ROOT / "action.yml").read_text(encoding="utf-8"))

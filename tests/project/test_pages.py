@@ -17,8 +17,8 @@ from pages import Page, anchors, links
 from slow import slow_unless
 from source_tree import ROOT
 
-from tidegauge.checker._show.variables import variables_of
-from tidegauge.checker.cache import DIRECTORY_VARIABLE
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker.spec._show.variables import variables_of
 from tidegauge.model.kafka.protocol import assemble
 
 DOCS: Final = ROOT / "docs"

@@ -17,10 +17,10 @@ from source_tree import ROOT
 
 import tidegauge
 from tidegauge.checker import outcome, verdict
+from tidegauge.checker._commands.suite.judgement import Kind
 from tidegauge.checker._operations.disk.inventory import Inventory
 from tidegauge.checker.explore.core.arrays import Bucket
 from tidegauge.checker.options import Options
-from tidegauge.checker.suite._internal.judgement import Kind
 from tidegauge.compat._names import ALIASES
 from tidegauge.model.errors import ExitCode, ModelError
 from tidegauge.model.kafka import NAMED_VARIANTS

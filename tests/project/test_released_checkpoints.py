@@ -1,6 +1,6 @@
 """Checkpoints of earlier releases resume, unless a wrong result was corrected: then the error names the correction.
 
-If a shipped spec fails here, restore its hash, or add the correction to `checker/explore/_origin/corrections.py`.
+If a shipped spec fails here, restore its hash, or add the correction to `checker/_core/explore/origin/corrections.py`.
 """
 
 import json
@@ -12,7 +12,7 @@ from checkpoint_identities import blamed, identity_of, named_in, write_released
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker.explore._origin.spec_origin import as_begun
+from tidegauge.checker._core.explore.origin.spec_origin import as_begun
 from tidegauge.checker.options import Options
 from tidegauge.checker.report.result import result_document
 from tidegauge.checker.run import check

@@ -13,13 +13,13 @@ import pytest
 from command_line import schema, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._commands.suite.judgement import require_expectations
 from tidegauge.checker._kafka.overview import checks
 from tidegauge.checker._operations.conform import run_files
 from tidegauge.checker._operations.conform.difference_file import difference_document, load_differences
 from tidegauge.checker.outcome import unfinished
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
-from tidegauge.checker.suite._internal.judgement import require_expectations
 from tidegauge.checker.trace.trace_file import load, read_document, render, trace_path
 from tidegauge.checker.verdict import Stopped
 from tidegauge.model.errors import TidegaugeError

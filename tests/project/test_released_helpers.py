@@ -15,12 +15,12 @@ import numpy as np
 import pytest
 from tiny_protocols import source
 
+from tidegauge.checker._core.prove.rounds import certificates
 from tidegauge.checker.cache import NO_CACHE
 from tidegauge.checker.certify import run
 from tidegauge.checker.certify.result import Certification, Status
 from tidegauge.checker.observer import SILENT, Clock
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.prove._internal.rounds import certificates
 from tidegauge.checker.spec import Known, load_spec
 from tidegauge.checker.spec.table import Table
 from tidegauge.checker.text import text_of

@@ -11,11 +11,11 @@ import pytest
 from sized_protocols import ERROR, audited, certified, searched, staged
 from symbolic_values import Meaning
 
-from tidegauge.checker.prove._all_sizes import formulas as f
-from tidegauge.checker.prove._all_sizes.instances import opened
-from tidegauge.checker.prove._all_sizes.lowering import Key
-from tidegauge.checker.prove._all_sizes.solver import Context, Solver
-from tidegauge.checker.prove._all_sizes.symmetry import Symmetry
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.instances import opened
+from tidegauge.checker._core.prove.all_sizes.lowering import Key
+from tidegauge.checker._core.prove.all_sizes.solver import Context, Solver
+from tidegauge.checker._core.prove.all_sizes.symmetry import Symmetry
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Record, Scalarset, successors
 from tidegauge.model.language._symbolic.terms import Bound

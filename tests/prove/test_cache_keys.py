@@ -7,24 +7,23 @@ from pathlib import Path
 import pytest
 from tiny_protocols import cases, distances, source, tiny
 
-from tidegauge.checker import cache as caching
-from tidegauge.checker.cache import Cache
-from tidegauge.checker.compile import native
-from tidegauge.checker.compile._internal import toolchain
-from tidegauge.checker.compile.packing import Packing
-from tidegauge.checker.explore.core import search_loop
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker._base import cache as caching
+from tidegauge.checker._base.cache import Cache
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker._commands.suite import gate, result_cache
+from tidegauge.checker._commands.suite.result_cache import Result, answer_key, cheap_key, content_of, exact_key
+from tidegauge.checker._core.compile import native, toolchain
+from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker._core.explore.core import search_loop
+from tidegauge.checker._core.prove import prover
+from tidegauge.checker._core.prove.prover import prove_symmetry, symmetry_by_sat
+from tidegauge.checker._core.prove.reductions import stage
+from tidegauge.checker._core.prove.reductions.stage import declarations_key, reduce_protocol
+from tidegauge.checker._core.reduced import probe
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove import prover
-from tidegauge.checker.prove.prover import prove_symmetry, symmetry_by_sat
-from tidegauge.checker.prove.reductions import stage
-from tidegauge.checker.prove.reductions.stage import declarations_key, reduce_protocol
-from tidegauge.checker.reduced import probe
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite import gate, result_cache
-from tidegauge.checker.suite.result_cache import Result, answer_key, cheap_key, content_of, exact_key
-from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.model.errors import InternalError
 from tidegauge.model.language.expr import negate
 from tidegauge.model.language.parts import Situation
@@ -225,7 +224,7 @@ STORED = {
 @pytest.mark.parametrize(("text", "budget"), cases(STORED))
 def test_stored_reductions_equal_fresh_ones(text, budget, tmp_path, monkeypatch):
     fresh = reduce_protocol(tiny(text), None, cache=Cache(tmp_path), budget=budget)
-    monkeypatch.delattr("tidegauge.checker.prove.reductions.selection.prove_reductions")
+    monkeypatch.delattr("tidegauge.checker._core.prove.reductions.selection.prove_reductions")
     again = reduce_protocol(tiny(text), None, cache=Cache(tmp_path), budget=budget)
     assert (again, distances(again.protocol)) == (fresh, distances(tiny(text)))
 
@@ -340,7 +339,11 @@ def test_key_has_the_tool(key, module, function, argument, monkeypatch):
 
 @pytest.mark.parametrize(
     ("file", "is_engine"),
-    [("checker/prove/sat.py", True), ("model/language/expr.py", True), ("model/kafka/_protocol/leader.py", False)],
+    [
+        ("checker/_core/prove/sat.py", True),
+        ("model/language/expr.py", True),
+        ("model/kafka/_protocol/leader.py", False),
+    ],
 )
 def test_source_hashes_have(file, is_engine, monkeypatch):
     source, engine, sources = caching.source_hash(), caching.engine_hash(), caching._sources()

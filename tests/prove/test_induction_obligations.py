@@ -5,17 +5,17 @@ from dataclasses import replace
 import pytest
 from tiny_protocols import HOPELESS, cases, never_refute, rotations, tiny
 
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.processes import Team
+from tidegauge.checker._core.prove import induction, inductive_step
+from tidegauge.checker._core.prove.answers import Proved, Refuted, Unknown
+from tidegauge.checker._core.prove.induction import Reason, prove_inductive, with_consequences
+from tidegauge.checker._core.prove.prover import symmetry_by_sat
+from tidegauge.checker._core.prove.reductions.stage import reduce_protocol
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.prove.symbolic import arbitrary
+from tidegauge.checker._core.search import compiled
 from tidegauge.checker.options import Options
-from tidegauge.checker.processes import Team
-from tidegauge.checker.prove import induction, inductive_step
-from tidegauge.checker.prove.answers import Proved, Refuted, Unknown
-from tidegauge.checker.prove.induction import Reason, prove_inductive, with_consequences
-from tidegauge.checker.prove.prover import symmetry_by_sat
-from tidegauge.checker.prove.reductions.stage import reduce_protocol
-from tidegauge.checker.prove.sat import SatSolver
-from tidegauge.checker.prove.symbolic import arbitrary
-from tidegauge.checker.search import compiled
 from tidegauge.model.errors import InternalError
 
 BASE = """

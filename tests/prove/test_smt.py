@@ -13,12 +13,22 @@ from hypothesis import strategies as st
 from hypothesis.strategies import DataObject
 from strategies import expression_pools, protocol_of, protocols, states, update
 
-from tidegauge.checker.prove.certificate import Finding, Kind
-from tidegauge.checker.prove.equivariance import Equivariance
-from tidegauge.checker.prove.prover import prove_symmetry
-from tidegauge.checker.prove.refutation import Renaming
-from tidegauge.checker.prove.smt import Answer, Proved, Refuted, Solver, SymbolicState, Term, Terms, Unknown, bit_width
-from tidegauge.checker.prove.type_correct import TypeCorrect
+from tidegauge.checker._core.prove.certificate import Finding, Kind
+from tidegauge.checker._core.prove.equivariance import Equivariance
+from tidegauge.checker._core.prove.prover import prove_symmetry
+from tidegauge.checker._core.prove.refutation import Renaming
+from tidegauge.checker._core.prove.smt import (
+    Answer,
+    Proved,
+    Refuted,
+    Solver,
+    SymbolicState,
+    Term,
+    Terms,
+    Unknown,
+    bit_width,
+)
+from tidegauge.checker._core.prove.type_correct import TypeCorrect
 from tidegauge.model.errors import InternalError
 from tidegauge.model.kafka.bounds import Bounds
 from tidegauge.model.kafka.protocol import kafka

@@ -10,19 +10,18 @@ from shipped import ALL_SPECS
 from strategies import predicate, protocol_of, update
 from tiny_protocols import cases, never_refute, source, tiny
 
-from tidegauge.checker import library
-from tidegauge.checker.cache import DIRECTORY_VARIABLE, NO_CACHE, Cache
-from tidegauge.checker.mutants import mutants_of
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE, NO_CACHE, Cache
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.processes import WorkResult
+from tidegauge.checker._commands import library
+from tidegauge.checker._commands.suite import gate
+from tidegauge.checker._core.prove import inductive_step, step_cache
+from tidegauge.checker._core.prove.induction import prove_inductive
+from tidegauge.checker._core.prove.reductions.stage import reduce_protocol
+from tidegauge.checker._core.prove.rounds import certificates
+from tidegauge.checker._core.results.mutants import mutants_of
 from tidegauge.checker.options import Options
-from tidegauge.checker.processes import WorkResult
-from tidegauge.checker.prove import inductive_step
-from tidegauge.checker.prove._internal import step_cache
-from tidegauge.checker.prove._internal.rounds import certificates
-from tidegauge.checker.prove.induction import prove_inductive
-from tidegauge.checker.prove.reductions.stage import reduce_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite import gate
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.language import Bool, Enum, Map
 from tidegauge.model.language import expr as ex

@@ -3,12 +3,12 @@
 import pytest
 from sized_protocols import staged
 
-from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.observer import SILENT
-from tidegauge.checker.prove._all_sizes import proof, stored
-from tidegauge.checker.prove._all_sizes.finite import Finite
-from tidegauge.checker.prove._all_sizes.solver import Context
-from tidegauge.checker.prove._all_sizes.system import System
+from tidegauge.checker._base.cache import NO_CACHE, Cache
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._core.prove.all_sizes import proof, stored
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.model.errors import ModelError
 
 X = "var x y: Bool()\nvar n: Slot\n"

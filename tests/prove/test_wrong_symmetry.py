@@ -26,14 +26,14 @@ from symmetry_models import (
     locks,
 )
 
-from tidegauge.checker.compile.packing import Packing
-from tidegauge.checker.explore.reference import Found, search
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker._core.explore.reference import Found, search
+from tidegauge.checker._core.prove.certificate import SymmetryCertificate
+from tidegauge.checker._core.prove.prover import prove_symmetry
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import Outcome
-from tidegauge.checker.prove.certificate import SymmetryCertificate
-from tidegauge.checker.prove.prover import prove_symmetry
 from tidegauge.checker.run import check_protocol
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import InternalError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import (

@@ -7,10 +7,10 @@ from slow import every
 from source_tree import ROOT
 from stalls import BARRED, NAME, design, pardon, recovery
 
+from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.language.evaluate import apply, evaluate, step_text
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -7,17 +7,17 @@ from slow import every
 from source_tree import ROOT
 from stalls import BARRED, NAME, WAITS_FOR_ALL, design, pardon, recovery
 
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.prove.recovery import Unproved
+from tidegauge.checker._core.trace.blockage import point_of_no_return
+from tidegauge.checker._core.trace.cause import cause_of
 from tidegauge.checker._decide import recovery as methods
-from tidegauge.checker._recovery import engine
-from tidegauge.checker._recovery.certificate import Unproved
-from tidegauge.checker._recovery.stalls import Stalls
-from tidegauge.checker.observer import Observer
+from tidegauge.checker._heuristics.recovery import engine
+from tidegauge.checker._heuristics.recovery.stalls import Stalls
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace._internal.blockage import point_of_no_return
-from tidegauge.checker.trace._internal.cause import cause_of
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelError, ModelFault, UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

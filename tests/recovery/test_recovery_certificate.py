@@ -4,14 +4,14 @@ from dataclasses import replace
 
 import pytest
 
-from tidegauge.checker._evidence.scope import Scope
-from tidegauge.checker._evidence.verdict import Exhausted, judged
-from tidegauge.checker._recovery import certificate
-from tidegauge.checker._recovery.certificate import RecoveryCertificate, Unproved, certify
-from tidegauge.checker.cache import NO_CACHE, Cache
-from tidegauge.checker.prove.induction import prove_inductive
-from tidegauge.checker.trace._internal import stuck
-from tidegauge.checker.verdict import Verdict
+from tidegauge.checker._base.cache import NO_CACHE, Cache
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Exhausted, judged
+from tidegauge.checker._core.prove import recovery as certificate
+from tidegauge.checker._core.prove.induction import prove_inductive
+from tidegauge.checker._core.prove.recovery import RecoveryCertificate, Unproved, certify
+from tidegauge.checker._core.trace import stuck
 from tidegauge.model.errors import InternalError, UndecidedTraceError
 from tidegauge.model.language import Bool, Range, action, protocol, require
 from tidegauge.model.language import expr as ex

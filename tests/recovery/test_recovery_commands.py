@@ -9,9 +9,9 @@ from command_line import schema, tidegauge
 from source_tree import ROOT
 from stalls import BARRED, NAME, design, pardon
 
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker._decide import plans
-from tidegauge.checker.outcome import unfinished
-from tidegauge.checker.verdict import Stopped
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 TRACE = (f"tidegauge-out/mine-{NAME}.json", "--spec", "mine.toml")
@@ -73,7 +73,7 @@ def test_a_policy_that_stalls_fails_although_all_else_holds(monkeypatch):
     policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
     code, document = checked(*policy)
     assert (code, document["invariants"][NAME]["verdict"]) == (1, "violated")
-    monkeypatch.setattr("tidegauge.checker._recovery.engine._MOST_WORK", 1)
+    monkeypatch.setattr("tidegauge.checker._heuristics.recovery.engine._MOST_WORK", 1)
     assert checked(*policy)[0] == 0
 
 

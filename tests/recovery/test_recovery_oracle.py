@@ -6,8 +6,8 @@ import pytest
 from recovery_oracle import Graph
 from stalls import BARRED, WAITS_FOR_ALL, design, pardon, recovery
 
-from tidegauge.checker._recovery.stalls import Stalls
-from tidegauge.checker.verdict import Verdict
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._heuristics.recovery.stalls import Stalls
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

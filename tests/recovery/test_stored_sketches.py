@@ -6,9 +6,9 @@ from dataclasses import replace
 import pytest
 from sketches import planned, recovery_check, text_of
 
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._heuristics.recovery.sketch import Sketch
 from tidegauge.checker._kafka.machine.stamps import MESSAGES, SMALL, UNSTAMPED
-from tidegauge.checker._recovery.sketch import Sketch
-from tidegauge.checker.verdict import Verdict
 
 
 def by_earlier_sketch(check):

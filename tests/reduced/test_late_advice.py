@@ -8,11 +8,11 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker.prove.reductions.certificate import ReductionResult
-from tidegauge.checker.prove.reductions.stage import reduce_protocol
-from tidegauge.checker.report.reductions import reduction_report
+from tidegauge.checker._base.text import text_of
+from tidegauge.checker._commands.report.reductions import reduction_report
+from tidegauge.checker._core.prove.reductions.certificate import ReductionResult
+from tidegauge.checker._core.prove.reductions.stage import reduce_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.text import text_of
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -84,7 +84,7 @@ def test_the_declaration_printed_for_a_mechanism_restores_late_steps_when_pasted
     using_late = FLAG.replace("action, require", "action, late, require") + "    assert callable(late)\n"
     restored = late_steps(results_of(using_late + printed, KAFKA))
     assert (restored.is_used, restored.suggestion) == (True, None)
-    assert printed.strip() in (ROOT / "checker/prove/reductions/README.md").read_text(encoding="utf-8")
+    assert printed.strip() in (ROOT / "checker/_core/prove/reductions/README.md").read_text(encoding="utf-8")
 
 
 @pytest.mark.slow

@@ -5,8 +5,8 @@ from collections import Counter
 
 import pytest
 
+from tidegauge.checker._core.prove.reductions.stage import reduce_protocol
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove.reductions.stage import reduce_protocol
 from tidegauge.checker.run import check_protocol
 from tidegauge.model import language as lang
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, successors

@@ -7,13 +7,13 @@ from functools import cache
 import pytest
 from shipped import NOT_SEARCHED
 
-from tidegauge.checker import mutants
-from tidegauge.checker.observer import Observer
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.results import mutants
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.expr import TRUE
 
@@ -174,5 +174,5 @@ class TestStores:
     @pytest.mark.cluster
     def test_ray(self, monkeypatch):
         pytest.importorskip("ray")
-        monkeypatch.setattr("tidegauge.checker.explore.breadth_first.WORTH_SENDING", 1_000)
+        monkeypatch.setattr("tidegauge.checker._core.explore.breadth_first.WORTH_SENDING", 1_000)
         assert self.found(cluster="2") == self.found()

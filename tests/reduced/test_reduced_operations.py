@@ -8,12 +8,12 @@ from pathlib import Path
 import pytest
 from source_tree import ROOT
 
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.prove.certificate import Finding
+from tidegauge.checker._core.prove.reductions import stage
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove.certificate import Finding
-from tidegauge.checker.prove.reductions import stage
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Stopped
 
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]
 

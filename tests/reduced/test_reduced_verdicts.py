@@ -6,18 +6,18 @@ from types import SimpleNamespace
 import pytest
 from tiny_protocols import tiny
 
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import SILENT, Observer
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import SILENT, Observer
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.prove.prover import symmetry_by_sat
+from tidegauge.checker._core.reduced import search, unbounded
+from tidegauge.checker._core.reduced.probe import Large, probe
+from tidegauge.checker._core.reduced.search import may_reduce
+from tidegauge.checker._core.reduced.unbounded import settled_witnesses, unbounded_search
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove.prover import symmetry_by_sat
-from tidegauge.checker.reduced import search, unbounded
-from tidegauge.checker.reduced.probe import Large, probe
-from tidegauge.checker.reduced.search import may_reduce
-from tidegauge.checker.reduced.unbounded import settled_witnesses, unbounded_search
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.unbounded import proof_window
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import InternalError, UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

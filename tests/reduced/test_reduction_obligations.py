@@ -6,9 +6,9 @@ Each is tried in several orders of its declarations, and with a solver that give
 import pytest
 from tiny_protocols import HOPELESS, cases, distances, never_refute, rotations, tiny
 
-from tidegauge.checker.prove.certificate import Finding
-from tidegauge.checker.prove.prover import symmetry_by_sat
-from tidegauge.checker.prove.reductions.stage import reduce_protocol
+from tidegauge.checker._core.prove.certificate import Finding
+from tidegauge.checker._core.prove.prover import symmetry_by_sat
+from tidegauge.checker._core.prove.reductions.stage import reduce_protocol
 
 IDLE = """
     var other: Bool()

@@ -4,15 +4,15 @@ from dataclasses import replace
 
 import pytest
 
+from tidegauge.checker._commands.suite.result_cache import content_of
+from tidegauge.checker._core.prove.certificate import Finding
+from tidegauge.checker._core.prove.group import Group
+from tidegauge.checker._core.prove.reductions.certificate import ReductionCertificate
+from tidegauge.checker._core.prove.reductions.stage import reduce_protocol
+from tidegauge.checker._core.search import prepare
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove.certificate import Finding
-from tidegauge.checker.prove.group import Group
-from tidegauge.checker.prove.reductions.certificate import ReductionCertificate
-from tidegauge.checker.prove.reductions.stage import reduce_protocol
 from tidegauge.checker.run import check_protocol
-from tidegauge.checker.search import prepare
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite.result_cache import content_of
 from tidegauge.model.errors import InternalError, ModelError, ModelFault
 from tidegauge.model.language import (
     Bool,

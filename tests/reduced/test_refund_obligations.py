@@ -3,9 +3,9 @@
 import pytest
 from tiny_protocols import HOPELESS, cases, never_refute, rotations, tiny
 
-from tidegauge.checker.prove.certificate import Finding
-from tidegauge.checker.prove.prover import symmetry_by_sat
-from tidegauge.checker.prove.reductions.stage import WINDOW, reduce_protocol
+from tidegauge.checker._core.prove.certificate import Finding
+from tidegauge.checker._core.prove.prover import symmetry_by_sat
+from tidegauge.checker._core.prove.reductions.stage import WINDOW, reduce_protocol
 from tidegauge.model.language import evaluate
 
 COUNTER = """

@@ -6,12 +6,12 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.prove.certificate import Finding
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove.certificate import Finding
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.query import Query
-from tidegauge.checker.verdict import Stopped, Verdict
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -8,17 +8,17 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker import library
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import SILENT, Observer
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import SILENT, Observer
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._commands import library
+from tidegauge.checker._commands.suite.compare import compare
+from tidegauge.checker._core.reduced.advice import advised
+from tidegauge.checker._core.reduced.unbounded import _is_proved_beyond_window
+from tidegauge.checker._core.results.outcome import unfinished
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import unfinished
-from tidegauge.checker.reduced._internal.advice import advised
-from tidegauge.checker.reduced.unbounded import _is_proved_beyond_window
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.query import Query
-from tidegauge.checker.suite.compare import compare
-from tidegauge.checker.verdict import Stopped
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -42,9 +42,9 @@ def no_search(monkeypatch):
     def out_of_time(*_):
         raise LimitReached(Stopped.TIME_LIMIT, "searching")
 
-    monkeypatch.setattr("tidegauge.checker.reduced.unbounded.probe", out_of_time)
+    monkeypatch.setattr("tidegauge.checker._core.reduced.unbounded.probe", out_of_time)
     monkeypatch.setattr("tidegauge.checker._decide.searches.symmetry_report", lambda *_: None)
-    monkeypatch.setattr("tidegauge.checker.processes.available_cores", lambda: 1)
+    monkeypatch.setattr("tidegauge.checker._base.processes.available_cores", lambda: 1)
 
 
 @pytest.mark.usefixtures("no_search")
@@ -66,7 +66,7 @@ def test_the_library_warns_on_the_error_stream(capsys):
 
 @pytest.mark.slow
 def test_warnings_of_worker_processes_reach_the_observer_before_their_rows(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker.processes.available_cores", lambda: 2)
+    monkeypatch.setattr("tidegauge.checker._base.processes.available_cores", lambda: 2)
     events, observer = [], Observer()
     observer._cannot_hold = lambda message: events.append(("warning", message.partition(":")[0]))
     spec = load_spec("published/kip-320").changed(SMALL).asking([Query("never", "state.next_epoch > 50")])

@@ -8,19 +8,19 @@ import pytest
 from source_tree import ROOT
 from tiny_protocols import source
 
+from tidegauge.checker._commands.report.check import check_report, headline
+from tidegauge.checker._commands.report.compare import reasons
+from tidegauge.checker._commands.report.meaning import meaning_notes
+from tidegauge.checker._commands.report.result import result_document
+from tidegauge.checker._commands.suite.judgement import Kind, SpecResult, judge, notices_of
+from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.prove import sat, smt
+from tidegauge.checker._core.restrictions import steps
 from tidegauge.checker._kafka.machine.source import MachineSource
 from tidegauge.checker._kafka.spec.source import KafkaSource
-from tidegauge.checker._restrictions import steps
-from tidegauge.checker.prove import sat, smt
-from tidegauge.checker.report._internal.meaning import meaning_notes
-from tidegauge.checker.report.check import check_report, headline
-from tidegauge.checker.report.compare import reasons
-from tidegauge.checker.report.result import result_document
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.user_protocol import UserSource
-from tidegauge.checker.suite._internal.judgement import Kind, SpecResult, judge, notices_of
-from tidegauge.checker.suite.row import Row
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

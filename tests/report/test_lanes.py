@@ -10,12 +10,12 @@ from pictures import HOSTILE, climbing, hostile_lanes, truncated
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import falling
 
-from tidegauge.checker.report import console as console_module
-from tidegauge.checker.text import Line, Style, text_of
-from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace._internal.frames import followed, timeline_of
-from tidegauge.checker.trace.lanes import Lanes
-from tidegauge.checker.trace.story import Telling, tell
+from tidegauge.checker._base.text import Line, Style, text_of
+from tidegauge.checker._commands.report import console as console_module
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.frames import followed, timeline_of
+from tidegauge.checker._core.trace.lanes import Lanes
+from tidegauge.checker._core.trace.story import Telling, tell
 from tidegauge.model.language.drawing import Badge, CellText, Lane, Mark, Role
 
 

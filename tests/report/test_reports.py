@@ -14,24 +14,34 @@ from symmetry_models import elect_lowest, election
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import falling
 
-from tidegauge.checker.cache import DIRECTORY_VARIABLE
-from tidegauge.checker.observer import Forecast, Observer, Progress
-from tidegauge.checker.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed, surprise
-from tidegauge.checker.prove.prover import prove_symmetry
-from tidegauge.checker.prove.refutation import Renaming
-from tidegauge.checker.report.check import check_report
-from tidegauge.checker.report.compare import compare_report
-from tidegauge.checker.report.console import ProgressLine
-from tidegauge.checker.report.list_specs import list_report
-from tidegauge.checker.report.prove import prove_report
-from tidegauge.checker.report.result import comparison_document, result_document
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker._base.observer import Forecast, Observer, Progress
+from tidegauge.checker._base.text import (
+    Line,
+    agreeing,
+    bytes_text,
+    count_text,
+    grid,
+    plain,
+    rate_text,
+    seconds_text,
+    text_of,
+)
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.report.check import check_report
+from tidegauge.checker._commands.report.compare import compare_report
+from tidegauge.checker._commands.report.console import ProgressLine
+from tidegauge.checker._commands.report.list_specs import list_report
+from tidegauge.checker._commands.report.prove import prove_report
+from tidegauge.checker._commands.report.result import comparison_document, result_document
+from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.prove.prover import prove_symmetry
+from tidegauge.checker._core.prove.refutation import Renaming
+from tidegauge.checker._core.results.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed, surprise
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, Spec, load_spec
 from tidegauge.checker.spec.wording import bounds_text, in_words, within
-from tidegauge.checker.suite.row import Row
-from tidegauge.checker.text import Line, agreeing, bytes_text, count_text, grid, plain, rate_text, seconds_text, text_of
-from tidegauge.checker.trace import Trace
-from tidegauge.checker.verdict import Stopped, Verdict
 
 PROPERTIES = ("LeaderInIsr", "WeakIsr", "StrongIsr")
 MANY_PROPERTIES = (

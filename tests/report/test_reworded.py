@@ -13,22 +13,22 @@ from gate_specs import CASES, by_itself, spec_text, write_cases, written
 from mutant_models import counter, lock
 from spec_files import spec_of
 
-from tidegauge.checker import verdict
-from tidegauge.checker.analysis.diff import Difference
-from tidegauge.checker.analysis.mutation import run_mutants
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.observer import SILENT, Observer
+from tidegauge.checker._base import verdict
+from tidegauge.checker._base.observer import SILENT, Observer
+from tidegauge.checker._base.processes import WorkResult
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._commands.analysis.diff import Difference
+from tidegauge.checker._commands.analysis.mutation import run_mutants
+from tidegauge.checker._commands.suite.gate import load_all, run_gate
+from tidegauge.checker._commands.suite.judgement import Finding
+from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._commands.suite.update import rewritten
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.results.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
-from tidegauge.checker.processes import WorkResult
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Expectation, load_spec
 from tidegauge.checker.spec.search import find_specs
-from tidegauge.checker.suite._internal.judgement import Finding
-from tidegauge.checker.suite._internal.update import rewritten
-from tidegauge.checker.suite.gate import load_all, run_gate
-from tidegauge.checker.suite.row import Row
-from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 
 OTHER: Final = "; the spec expects: holds, which was interrupted: something else"
@@ -37,7 +37,7 @@ OTHER: Final = "; the spec expects: holds, which was interrupted: something else
 @pytest.fixture(autouse=True)
 def _elsewhere(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.MonkeyPatch) -> None:
     by_itself(tmp_path, tmp_path_factory.getbasetemp() / "cache", monkeypatch)
-    monkeypatch.setattr("tidegauge.checker.suite.gate.side_by_side", in_this_process)
+    monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
 
 
 def in_this_process(
@@ -146,7 +146,7 @@ def test_whether_two_specs_differ(monkeypatch: pytest.MonkeyPatch) -> None:
         fallen = (InvariantOutcome("OneInside", Verdict.VIOLATED, None, steps),)
         return Row(spec_of(lock()), Outcome(explored, SymmetryUsed("trivial", 1, False), fallen, {}, ()))
 
-    monkeypatch.setattr("tidegauge.checker.analysis.diff.steps_text", lambda _: "some steps")
+    monkeypatch.setattr("tidegauge.checker._commands.analysis.diff.steps_text", lambda _: "some steps")
     same, other = (Difference((row(3), row(steps)), {}, ((), ())) for steps in (3, 4))
     assert same.verdicts == other.verdicts
     assert (same.exit_code, other.exit_code) == (0, 1)

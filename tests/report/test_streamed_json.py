@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from tidegauge.checker.files import write_bytes
-from tidegauge.checker.report.result import json_pieces
+from tidegauge.checker._base.files import write_bytes
+from tidegauge.checker._commands.report.result import json_pieces
 
 
 @pytest.mark.parametrize("document", [{}, {"a": []}, {"a": [{}]}, {'"': {"b": [1]}, "c": [{"d": ["é\n"]}, 2], "e": 0}])

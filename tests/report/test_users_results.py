@@ -11,27 +11,27 @@ from command_line import elsewhere, tidegauge
 from machine_edits import project
 from source_tree import ROOT
 
+from tidegauge.checker._base.observer import SILENT, Forecast, Observer, Progress
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker._commands.report._gate.content import Entry, entries, heading
+from tidegauge.checker._commands.report._gate.page import gate_pages
+from tidegauge.checker._commands.report.check import check_report
+from tidegauge.checker._commands.report.console import ProgressLine
+from tidegauge.checker._commands.report.findings import Repository
+from tidegauge.checker._commands.suite.gate import load_all, run_gate
+from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
+from tidegauge.checker._core.results.outcome import unfinished
+from tidegauge.checker._core.search import compiled
+from tidegauge.checker._core.trace.cause import cause_of
+from tidegauge.checker._decide.certify import certify
 from tidegauge.checker._decide.checklist import Checklist
 from tidegauge.checker._decide.replayer import Replayer
-from tidegauge.checker._width.search import Width
-from tidegauge.checker.certify.run import certify
+from tidegauge.checker._heuristics.width.search import Width
 from tidegauge.checker.cli.emit import TraceFolder
-from tidegauge.checker.observer import SILENT, Forecast, Observer, Progress
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.outcome import unfinished
-from tidegauge.checker.report._gate.content import Entry, entries, heading
-from tidegauge.checker.report._gate.page import gate_pages
-from tidegauge.checker.report.check import check_report
-from tidegauge.checker.report.console import ProgressLine
-from tidegauge.checker.report.findings import Repository
 from tidegauge.checker.run import check
-from tidegauge.checker.search import compiled
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.search import find_specs
-from tidegauge.checker.suite._internal.judgement import About, Finding, Gate, Kind, SpecResult
-from tidegauge.checker.suite.gate import load_all, run_gate
-from tidegauge.checker.trace._internal.cause import cause_of
-from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped
 
 HERE = Repository("/")
 EARLY_COMMIT = (

@@ -9,13 +9,13 @@ from command_line import schema, tidegauge
 from tiny_protocols import cases, distances, never_refute, source, tiny
 
 from tidegauge import check as check_from_python
-from tidegauge.checker.analysis.shrink import shrink
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.analysis.shrink import shrink
+from tidegauge.checker._commands.suite.stretch import raised
+from tidegauge.checker._core.prove import rounds as _rounds
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove._internal import rounds as _rounds
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite._internal.stretch import raised
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelFault, SpecError, UsageError
 from tidegauge.model.language.protocol import NO_DEADLOCK
 

@@ -7,11 +7,11 @@ import pytest
 from mutant_models import mutated
 from shipped import ALL_SPECS
 
-from tidegauge.checker.mutants import mutants_of
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.results.mutants import mutants_of
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec.load import load_spec
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ModelFault
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -8,13 +8,13 @@ import pytest
 from tiny_protocols import distances, source, tiny
 
 from tidegauge.checker import run
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.prove import rounds
 from tidegauge.checker._decide import actions, induction, known_runs, plans, searches
-from tidegauge.checker.limits import LimitReached
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove._internal import rounds
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelFault
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

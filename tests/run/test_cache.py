@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from source_tree import imports, modules
 
-from tidegauge.checker.cache import NO_CACHE, Cache, imported_sources, key_of, source_hash, user_cache
+from tidegauge.checker._base.cache import NO_CACHE, Cache, imported_sources, key_of, source_hash, user_cache
 
 
 def test_what_was_stored_is_found(tmp_path: Path) -> None:
@@ -143,8 +143,8 @@ def test_beyond_the_limit_the_oldest_entries_go_and_nothing_else(tmp_path, monke
         path.write_bytes(bytes(100_000))
     for path in (others := [*others, tmp_path / "outside" / keys[0]]):
         os.utime(path, (1, 1))
-    monkeypatch.setattr("tidegauge.checker.cache._MOST_BYTES", 3 * 4096)
-    monkeypatch.setattr("tidegauge.checker.cache._BETWEEN_TRIMS", 1)
+    monkeypatch.setattr("tidegauge.checker._base.cache._MOST_BYTES", 3 * 4096)
+    monkeypatch.setattr("tidegauge.checker._base.cache._BETWEEN_TRIMS", 1)
     kept.store("kind", keys[0], b"proved")
     assert [key for key in keys if kept.load("kind", key)] == keys[:3]
     assert all(path.exists() for path in others)

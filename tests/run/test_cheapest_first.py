@@ -11,15 +11,15 @@ from command_line import tidegauge
 from machine_edits import COMMIT_BELOW_MIN_ISR, FLAG, NEXT, SMALL, after, new_action, project
 from source_tree import ROOT
 
-from tidegauge.checker._account import LAST
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.report.check import check_report
+from tidegauge.checker._core.results.account import LAST
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.check import decided
-from tidegauge.checker._recovery.engine import Engine
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker._heuristics.recovery.engine import Engine
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.report.check import check_report
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.language import staging
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -23,21 +23,21 @@ from symmetry_models import election, locks, mail, send
 from syrupy.assertion import SnapshotAssertion
 from toy_flags import UNCACHED, finish, flags, impossible, pass_on, raise_flag, somebody_has_the_flag
 
-from tidegauge.checker.analysis.vacuity import with_threats
-from tidegauge.checker.cache import NO_CACHE
-from tidegauge.checker.compile.coverage import compile_coverage
-from tidegauge.checker.compile.packing import Packing
-from tidegauge.checker.coverage import Coverage, counters_of, coverage_of, guards_of
-from tidegauge.checker.explore import reference
-from tidegauge.checker.explore.core import coverage_counts as covering
-from tidegauge.checker.observer import Observer
+from tidegauge.checker._base.cache import NO_CACHE
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.text import text_of
+from tidegauge.checker._base.verdict import ReasonKind, Stopped, Verdict
+from tidegauge.checker._commands.analysis.vacuity import with_threats
+from tidegauge.checker._commands.report.coverage import coverage_report, threats_report
+from tidegauge.checker._core.compile.coverage import compile_coverage
+from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker._core.explore import reference
+from tidegauge.checker._core.explore.core import coverage_counts as covering
+from tidegauge.checker._core.results.coverage import Coverage, counters_of, coverage_of, guards_of
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import Outcome
-from tidegauge.checker.report.coverage import coverage_report, threats_report
 from tidegauge.checker.run import check_protocol
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.text import text_of
-from tidegauge.checker.verdict import ReasonKind, Stopped, Verdict
 from tidegauge.model.language import Protocol, Range, action, invariant, protocol, require
 from tidegauge.model.language.evaluate import enabled, evaluate
 from tidegauge.model.language.expr import TRUE

@@ -9,11 +9,11 @@ import pytest
 from command_line import tidegauge
 from random_graphs import random_graph, reached
 
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import Known, load_spec
-from tidegauge.checker.trace.trace_file import load
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import SpecError
 from tidegauge.model.language.evaluate import enabled, evaluate
 from tidegauge.model.language.protocol import NO_DEADLOCK

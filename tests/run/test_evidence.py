@@ -5,18 +5,18 @@ from dataclasses import replace
 import pytest
 from tiny_protocols import tiny
 
+from tidegauge.checker._base.cache import Cache
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Exhausted, Inductive, Ran, Reached, judged
+from tidegauge.checker._core.prove.all_sizes.attempt import SizelessCertificate
+from tidegauge.checker._core.prove.induction import prove_inductive
+from tidegauge.checker._core.trace import replay
 from tidegauge.checker._decide import store
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.replayer import Replayer
-from tidegauge.checker._evidence.scope import Scope
-from tidegauge.checker._evidence.verdict import Exhausted, Inductive, Ran, Reached, judged
-from tidegauge.checker.cache import Cache
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.prove._all_sizes.attempt import SizelessCertificate
-from tidegauge.checker.prove.induction import prove_inductive
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace import replay
 from tidegauge.model.errors import InternalError
 
 TEXT = """var n: Range(0, 3)

@@ -28,16 +28,16 @@ from toy_flags import (
     somebody_has_the_flag,
 )
 
-from tidegauge.checker import limits
-from tidegauge.checker.cache import DIRECTORY_VARIABLE
-from tidegauge.checker.explore import breadth_first
-from tidegauge.checker.observer import Observer
+from tidegauge.checker._base import limits
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.verdict import ReasonKind, Stopped, Verdict
+from tidegauge.checker._core.explore import breadth_first
+from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import Spec, load_spec
-from tidegauge.checker.trace import Trace
-from tidegauge.checker.verdict import ReasonKind, Stopped, Verdict
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language.evaluate import evaluate, successors

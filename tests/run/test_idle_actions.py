@@ -8,12 +8,12 @@ from command_line import schema, tidegauge
 from tiny_protocols import source
 
 from tidegauge.checker import pytest_plugin
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.processes import WorkResult
 from tidegauge.checker._decide import actions, plans
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.plans import GATE
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
-from tidegauge.checker.processes import WorkResult
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
@@ -111,7 +111,7 @@ def test_an_action_that_is_not_seen_is_named_and_passes_strict(monkeypatch):
         done(0, WorkResult(work(*pieces[0])))
 
     rare += "var other: Bool()\n"  # or the gate would reuse its result
-    monkeypatch.setattr("tidegauge.checker.suite.gate.side_by_side", in_this_process)
+    monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
     monkeypatch.setattr(plans, "IDLE_LESSON", 0)
     assert gated(written(rare), "--strict") == (0, {}, {"deep": UNSEEN})
     assert gated(written(rare, ["deep"], "base.toml"))[:2] == (3, {"deep": "inconclusive"})

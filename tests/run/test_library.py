@@ -15,8 +15,8 @@ from loaded_modules import newly_loaded
 from source_tree import ROOT
 
 import tidegauge
-from tidegauge.checker import library
-from tidegauge.checker.verdict import Stopped
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._commands import library
 from tidegauge.model.language import Protocol, Range, action, invariant, protocol
 
 SMALL = {"replicas": 2, "log_size": 1, "records": 1, "epochs": 2}
@@ -35,7 +35,7 @@ def test_importing_it_costs_nothing() -> None:
         "tidegauge.compat._names",
         "tidegauge.compat._stars",
     }
-    assert "tidegauge.checker.library" in newly_loaded("import tidegauge\ntidegauge.check")
+    assert "tidegauge.checker._commands.library" in newly_loaded("import tidegauge\ntidegauge.check")
 
 
 def test_it_has_what_the_library_has() -> None:

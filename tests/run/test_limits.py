@@ -15,14 +15,14 @@ from typing import Final
 import pytest
 from command_line import started, tidegauge, without_progress
 
-from tidegauge.checker.compile._internal.toolchain import compile_object
-from tidegauge.checker.limits import LimitReached, Lookout, limited, resident_memory
-from tidegauge.checker.observer import SILENT, Clock
+from tidegauge.checker._base.limits import LimitReached, Lookout, limited, resident_memory
+from tidegauge.checker._base.observer import SILENT, Clock
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.compile.toolchain import compile_object
+from tidegauge.checker._core.search import symmetry_report
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
-from tidegauge.checker.search import symmetry_report
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Stopped, Verdict
 
 MOST_SECONDS_LATE: Final = 2.0
 
@@ -155,8 +155,8 @@ def test_while_compiling() -> None:
 def test_what_is_compiled_apart_is_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
     source = long_source(100)
     here = compile_object(source)
-    monkeypatch.setattr("tidegauge.checker.compile._internal.toolchain.LONG_SOURCE", 0)
-    monkeypatch.setattr("tidegauge.checker.compile._internal.toolchain._compiled", None)
+    monkeypatch.setattr("tidegauge.checker._core.compile.toolchain.LONG_SOURCE", 0)
+    monkeypatch.setattr("tidegauge.checker._core.compile.toolchain._compiled", None)
     assert compile_object(source) == here
 
 

@@ -11,6 +11,14 @@ from command_line import tidegauge
 from slow import every
 from typed_edits import COMMITS, JOINS, WRITES, after, field, project, redesign
 
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.suite.unchanged import keep, recalled
+from tidegauge.checker._core.evidence.verdict import Inductive
+from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.restrictions.design import design_of
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.causes import failed_step
@@ -20,19 +28,11 @@ from tidegauge.checker._decide.recovery import RecoveryCheck, stall_in_longer_lo
 from tidegauge.checker._decide.sizes import answer
 from tidegauge.checker._decide.sizes.attempt import attempt_at
 from tidegauge.checker._decide.sizes.machine import MachineCheck
-from tidegauge.checker._evidence.verdict import Inductive
 from tidegauge.checker._kafka.machine import symbolic
-from tidegauge.checker._restrictions.design import design_of
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import InvariantOutcome, unfinished
-from tidegauge.checker.prove._all_sizes.solver import Context
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import for_induction, symbolic_form
-from tidegauge.checker.suite._internal.unchanged import keep, recalled
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model._internal.seen import snapshot
 from tidegauge.model.errors import ModelError
 

@@ -10,16 +10,16 @@ from command_line import schema, tidegauge
 from source_tree import ROOT
 from tiny_protocols import source
 
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.suite.gate import load_all, run_gate
 from tidegauge.checker._decide import background, deep, plans, recovery
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.sizes import liveness
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.search import Candidate
-from tidegauge.checker.suite.gate import load_all, run_gate
-from tidegauge.checker.verdict import Verdict
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -10,6 +10,9 @@ import pytest
 from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._commands.report.list_specs import list_report
+from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.known_runs import stored_witnesses
 from tidegauge.checker._decide.outcomes import outcome_of
@@ -19,10 +22,7 @@ from tidegauge.checker._decide.sizes import growth
 from tidegauge.checker._decide.sizes.all_sizes_check import AllSizesCheck
 from tidegauge.checker._kafka.overview.entries import STRONG, pinned_entries
 from tidegauge.checker._kafka.policy import POLICIES, other_meaning, policy_spec
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.prove.induction import prove_inductive
-from tidegauge.checker.report.list_specs import list_report
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.model.errors import SpecError

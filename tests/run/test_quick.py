@@ -11,17 +11,17 @@ from mutant_models import mutated
 from tiny_protocols import source, tiny
 
 from tidegauge import check as check_from_python
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.results.mutants import mutants_of
+from tidegauge.checker._core.trace import replay
 from tidegauge.checker._decide import bounded_check, deep, induction, plans
 from tidegauge.checker._decide.learning import LemmaLearning
 from tidegauge.checker._decide.replayer import Replayer
-from tidegauge.checker.mutants import mutants_of
-from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.traits import Traits
-from tidegauge.checker.trace import replay
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ExitCode
 from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text
 

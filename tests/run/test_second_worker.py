@@ -12,19 +12,18 @@ from command_line import started, tidegauge
 from process_work import eventually
 from source_tree import ROOT
 
-from tidegauge.checker import processes
+from tidegauge.checker._base import cgroup, processes
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.suite import gate
+from tidegauge.checker._commands.suite.judgement import SpecResult
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
 from tidegauge.checker._decide import background, recovery
-from tidegauge.checker._internal import cgroup
-from tidegauge.checker._recovery.engine import Engine
-from tidegauge.checker._recovery.stalls import Stalls
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker._heuristics.recovery.engine import Engine
+from tidegauge.checker._heuristics.recovery.stalls import Stalls
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.prove._all_sizes.finite import Finite
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite import gate
-from tidegauge.checker.suite._internal.judgement import SpecResult
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model._internal.seen import warned_lines
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -8,10 +8,10 @@ import pytest
 from command_line import elsewhere, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._commands.suite import gate
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite import gate
 
 PROTOCOL = """from tidegauge.model.language import *
 def above(a, b): return a > b

@@ -8,18 +8,18 @@ import pytest
 from command_line import schema, tidegauge
 from tiny_protocols import source, tiny
 
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.processes import WorkResult
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.results.certify import diagnosis
 from tidegauge.checker._decide import actions, known_runs, learning, plans, searches
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.plans import GATE
-from tidegauge.checker._learn.learner import Learner
-from tidegauge.checker._learn.lemmas import learned
-from tidegauge.checker.certify import diagnosis
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import SILENT
+from tidegauge.checker._heuristics.learn.learner import Learner
+from tidegauge.checker._heuristics.learn.lemmas import learned
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.processes import WorkResult
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Stopped
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -99,7 +99,7 @@ def test_after_an_edit_the_earlier_lemmas_are_guesses_and_no_more(monkeypatch):
 def test_false_lemmas_from_the_learner_and_the_store_prove_nothing(command, lemma, monkeypatch):
     model = tiny(f"{PAD}{WRONG}lemma planted: {lemma}\nlemma true_at_first: s.sent <= s.end")
     planted = learned(model, [[each.expr] for each in model.lemmas])
-    monkeypatch.setattr("tidegauge.checker._width.search.Width.advance", lambda *_, **__: None)
+    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.Width.advance", lambda *_, **__: None)
     monkeypatch.setattr(Learner, "advance", lambda *_: planted)
     monkeypatch.setattr(learning, "recall", lambda *_: planted.stored)
     ended, document = reported(command, written(PAD + WRONG), FEW)
@@ -109,13 +109,13 @@ def test_false_lemmas_from_the_learner_and_the_store_prove_nothing(command, lemm
 def test_learned_lemmas_do_not_hide_a_model_error(monkeypatch):
     text = PAD + RIGHT + "action over: s.acked == 9 -> s.end = s.end + 1\n"
     model = tiny(text + "lemma planted: s.sent <= s.end")
-    monkeypatch.setattr("tidegauge.checker._width.search.Width.advance", lambda *_, **__: None)
+    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.Width.advance", lambda *_, **__: None)
     monkeypatch.setattr(Learner, "advance", lambda *_: learned(model, [[model.lemmas[0].expr]]))
     assert [tidegauge(each, written(text), FEW).code for each in ("check", "certify")] == [3, 3]
 
 
 def test_a_sample_of_the_learner_becomes_a_counterexample(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker._width.search.Width.advance", lambda *_, **__: None)
+    monkeypatch.setattr("tidegauge.checker._heuristics.width.search.Width.advance", lambda *_, **__: None)
     ended, document = reported("check", written(PAD + WRONG), "--method=quick", FEW)
     assert (ended.code, document["invariants"]["Safe"]["steps"]) == (1, 12)
 
@@ -169,7 +169,7 @@ def in_this_process(work, pieces, _stopped, done, *_):
 
 
 def test_a_sampled_trace_fails_the_gate_but_decides_no_length(monkeypatch):
-    monkeypatch.setattr("tidegauge.checker.suite.gate.side_by_side", in_this_process)
+    monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
     for expected, code in (('expect.Safe = "holds"', 1), ("expect.Safe.violated = 12", 3), ("", 3)):
         before = Path(written(PAD + WRONG, expected)).read_text()
         assert (tidegauge("gate", "own.toml", "--update", "--yes").code, Path("own.toml").read_text()) == (code, before)
@@ -232,7 +232,7 @@ def test_learning_decides_an_action_that_no_search_reaches(lemma, command, even,
 def test_a_strict_gate_is_inconclusive_if_learning_leaves_an_action_open(monkeypatch):
     monkeypatch.setattr(plans, "IDLE_LESSON", 0)
     monkeypatch.setattr(actions, "_sought", lambda check, *_: [check.ran(["grow", "write", "send", "ack", "two"])])
-    monkeypatch.setattr("tidegauge.checker.suite.gate.side_by_side", in_this_process)
+    monkeypatch.setattr("tidegauge.checker._commands.suite.gate.side_by_side", in_this_process)
     more = (
         "var even: Range(0, 3)\naction two: s.even < 2 -> s.even = s.even + 2\naction dead: s.even == 3 -> s.even = 0"
     )

@@ -21,16 +21,16 @@ from syrupy.assertion import SnapshotAssertion
 from toy_flags import finish, flags, pass_on, raise_flag, repeat
 from written_twice import Twice, conditions, written_twice
 
-from tidegauge.checker.explore.core import random_walks as walking
-from tidegauge.checker.observer import Observer
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.explore.core import random_walks as walking
+from tidegauge.checker._core.trace import replay
+from tidegauge.checker._heuristics.simulate.shorten import shortened
+from tidegauge.checker._heuristics.simulate.simulation import Simulation, simulate
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check, check_protocol
-from tidegauge.checker.simulate.shorten import shortened
-from tidegauge.checker.simulate.simulation import Simulation, simulate
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.query import NEVER, Query
-from tidegauge.checker.trace import replay
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language import Protocol, Range, action, invariant, protocol
 from tidegauge.model.language.evaluate import successors

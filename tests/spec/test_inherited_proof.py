@@ -4,9 +4,9 @@ from pathlib import Path
 
 import pytest
 
+from tidegauge.checker._commands.report.certify import certification_document
 from tidegauge.checker._decide.request import requested
 from tidegauge.checker.options import Options
-from tidegauge.checker.report.certify import certification_document
 from tidegauge.checker.spec import load_spec
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker import library
-from tidegauge.checker._tla.export import exported
+from tidegauge.checker._commands import library
+from tidegauge.checker._commands.tla.export import exported
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of

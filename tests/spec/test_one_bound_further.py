@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 from shipped import KAFKA_SPECS
 
+from tidegauge.checker._commands.suite.stretch import raised
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.load import spec_for_trace
 from tidegauge.checker.spec.wording import in_words
-from tidegauge.checker.suite._internal.stretch import raised
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -17,13 +17,13 @@ from stable_output import stable
 from syrupy.assertion import SnapshotAssertion
 from written_twice import Twice, conditions, written_twice
 
+from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._kafka.spec.vocabulary import HELPERS
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.expression import condition
 from tidegauge.checker.spec.query import NEVER, REACH, Query
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ExitCode, UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 

@@ -10,10 +10,10 @@ from command_line import tidegauge
 from machine_edits import ACKNOWLEDGES, FLAG, NEXT, after, project
 from stalls import BARRED, design
 
+from tidegauge.checker._commands.suite.judgement import Kind
+from tidegauge.checker._commands.suite.unused import _lost, unused_by
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.search import find_specs
-from tidegauge.checker.suite._internal.judgement import Kind
-from tidegauge.checker.suite._internal.unused import _lost, unused_by
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

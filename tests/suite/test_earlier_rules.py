@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 from command_line import schema, tidegauge
 
+from tidegauge.checker._commands.suite.earlier_rules import excused, on_earlier_rules
+from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite._internal.earlier_rules import excused, on_earlier_rules
-from tidegauge.checker.suite._internal.judgement import About, Finding, Kind, SpecResult
 
 pytest_plugins = ["pytester"]
 pytestmark = [pytest.mark.usefixtures("elsewhere"), pytest.mark.slow]

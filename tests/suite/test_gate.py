@@ -26,22 +26,22 @@ from gate_specs import (
 )
 from junitparser import JUnitXml
 
-from tidegauge.checker.cache import DIRECTORY_VARIABLE
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
+from tidegauge.checker._base.text import text_of
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._commands.report.annotations import github_annotations
+from tidegauge.checker._commands.report.findings import Repository
+from tidegauge.checker._commands.report.gate import gate_document, gate_report
+from tidegauge.checker._commands.report.junit import junit
+from tidegauge.checker._commands.report.markdown import code, escaped, markdown
+from tidegauge.checker._commands.report.sarif import sarif
+from tidegauge.checker._commands.suite import gate as gate_module
+from tidegauge.checker._commands.suite.gate import CheckResult, check_one, load_all, run_gate
+from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult, judge
+from tidegauge.checker._core.results.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.outcome import Explored, InvariantOutcome, Outcome, SymmetryUsed
-from tidegauge.checker.report.annotations import github_annotations
-from tidegauge.checker.report.findings import Repository
-from tidegauge.checker.report.gate import gate_document, gate_report
-from tidegauge.checker.report.junit import junit
-from tidegauge.checker.report.markdown import code, escaped, markdown
-from tidegauge.checker.report.sarif import sarif
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.search import find_specs
-from tidegauge.checker.suite import gate as gate_module
-from tidegauge.checker.suite._internal.judgement import About, Finding, Gate, Kind, SpecResult, judge
-from tidegauge.checker.suite.gate import CheckResult, check_one, load_all, run_gate
-from tidegauge.checker.text import text_of
-from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.model.errors import ExitCode, InternalError, SourceLocation
 
 
@@ -366,6 +366,6 @@ def test_a_summary_that_is_too_long_loses_its_stories(
 ) -> None:
     alone = judged.alone("unexpectedly-violated")
     assert "<details" in markdown(alone, repository)
-    monkeypatch.setattr("tidegauge.checker.report.markdown.MOST_BYTES", 1_000)
+    monkeypatch.setattr("tidegauge.checker._commands.report.markdown.MOST_BYTES", 1_000)
     assert "<details" not in markdown(alone, repository)
     assert "unexpectedly violated" in markdown(alone, repository)

@@ -31,15 +31,15 @@ from gate_specs import (
 from process_work import eventually
 from source_tree import ROOT
 
-import tidegauge.checker.suite.gate
+import tidegauge.checker._commands.suite.gate
 from tidegauge import model
-from tidegauge.checker import cache
-from tidegauge.checker.cache import Cache, engine_hash, source_hash, user_cache
+from tidegauge.checker._base import cache
+from tidegauge.checker._base.cache import Cache, engine_hash, source_hash, user_cache
+from tidegauge.checker._commands.suite import result_cache
+from tidegauge.checker._commands.suite.gate import check_one
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec.search import Candidate, share
-from tidegauge.checker.suite import result_cache
-from tidegauge.checker.suite.gate import check_one
 from tidegauge.model.kafka._extension import loader
 from tidegauge.model.kafka._staging.build import _staged
 from tidegauge.model.kafka.truncation.policy import Cut
@@ -147,7 +147,7 @@ def _as_if_changed(monkeypatch: pytest.MonkeyPatch, *files: str) -> None:
     honest = cache._sources()
     changed = {name: f"{digest}#" if name in files else digest for name, digest in honest.items()}
     assert changed != honest
-    monkeypatch.setattr("tidegauge.checker.cache._sources", lambda: changed)
+    monkeypatch.setattr("tidegauge.checker._base.cache._sources", lambda: changed)
     for kept in (source_hash, engine_hash):
         kept.cache_clear()
 
@@ -188,7 +188,7 @@ def test_a_change_of_the_models_sources_stages_again_and_searches_what_has_becom
     uses = {spec.name for spec in specs if spec.all_features()["truncation"] == "kip-279"}
     assert uses
     assert {name for name, kept in checked().items() if not kept} == uses
-    _as_if_changed(monkeypatch, "checker/explore/_kernels/kernels.py")
+    _as_if_changed(monkeypatch, "checker/_core/explore/kernels/kernels.py")
     assert set(checked().values()) == {False}
 
 
@@ -359,7 +359,7 @@ def test_files_that_disappear_while_it_runs(monkeypatch: pytest.MonkeyPatch) -> 
     written("s/own.toml", OWN)
     written("s/my_policy.py", POLICY)
     written("s/stays.toml", HOLDS)
-    honest = tidegauge.checker.suite.gate.load_all
+    honest = tidegauge.checker._commands.suite.gate.load_all
 
     def load_all(*given: Any, **settings: Any) -> Any:
         found = honest(*given, **settings)

@@ -29,10 +29,10 @@ from gate_specs import (
     written,
 )
 
-import tidegauge.checker.suite.gate
+import tidegauge.checker._commands.suite.gate
+from tidegauge.checker._commands.suite.gate import load_all, run_gate
+from tidegauge.checker._commands.suite.update import rewritten
 from tidegauge.checker.spec.search import find_specs
-from tidegauge.checker.suite._internal.update import rewritten
-from tidegauge.checker.suite.gate import load_all, run_gate
 from tidegauge.model.errors import SpecError
 
 
@@ -193,7 +193,7 @@ def _at_the_terminal() -> None:
 
 def test_a_file_that_changed_meanwhile_is_not_written(monkeypatch: pytest.MonkeyPatch) -> None:
     path = written("mine.toml", spec_text("WeakIsr = { violated = 7 }\n", FALLING))
-    honest = tidegauge.checker.suite.gate.run_gate
+    honest = tidegauge.checker._commands.suite.gate.run_gate
     changed = path.read_text(encoding="utf-8").replace("7", "6")
 
     def slow(*given: Any) -> Any:

@@ -7,9 +7,9 @@ import pytest
 from command_line import tidegauge
 
 from tidegauge.checker import run
-from tidegauge.checker.limits import LimitReached
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.verdict import Stopped
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.verdict import Stopped
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

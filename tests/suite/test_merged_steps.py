@@ -9,7 +9,7 @@ import pytest
 from command_line import schema, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker import library
+from tidegauge.checker._commands import library
 from tidegauge.checker.options import Options
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load_shipped, load_spec

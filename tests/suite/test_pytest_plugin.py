@@ -12,7 +12,7 @@ from loaded_modules import HEAVY, newly_loaded
 from plugin_specs import FAILING, PASSING
 from source_tree import ROOT
 
-from tidegauge.checker.cache import DIRECTORY_VARIABLE
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE
 from tidegauge.checker.pytest_plugin import assert_holds, assert_violates
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import UsageError
@@ -224,7 +224,7 @@ def test_what_is_violated() -> None:
 
 def test_a_ctrl_c_ends_the_tests_and_fails_none(monkeypatch: pytest.MonkeyPatch) -> None:
     """The search itself ends in good order, so that somebody has to pass it on."""
-    monkeypatch.setattr("tidegauge.checker.explore.core.visited.VisitedStore.advance", _interrupted)
+    monkeypatch.setattr("tidegauge.checker._core.explore.core.visited.VisitedStore.advance", _interrupted)
     with pytest.raises(KeyboardInterrupt):
         assert_holds("published/kip-320", **SMALL)
 

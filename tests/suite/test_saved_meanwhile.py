@@ -7,17 +7,16 @@ import pytest
 from command_line import tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker import library
+from tidegauge.checker._base.processes import side_by_side
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands import library
+from tidegauge.checker._commands.suite import gate, stalls
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker.cli import gate as gate_command
 from tidegauge.checker.options import DEFAULTS
-from tidegauge.checker.processes import side_by_side
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import load as loading
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite import gate
-from tidegauge.checker.suite._internal import stalls
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model._internal.seen import saved_meanwhile, snapshot
 from tidegauge.model._internal.sources import read_once
 from tidegauge.model.errors import SourceLocation

@@ -11,10 +11,10 @@ from typing import Any, Final
 import pytest
 from command_line import schema, tidegauge
 
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.suite.sweep import sweep
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Expectation, load_spec
-from tidegauge.checker.suite.sweep import sweep
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import SpecError
 
 #: An election by half of the votes: wrong if the number of nodes is even, or if a node has a vote to spare.

@@ -8,13 +8,13 @@ from pathlib import Path
 import pytest
 from command_line import tidegauge
 
-from tidegauge.checker._account import Account
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.suite.result_cache import Result
+from tidegauge.checker._commands.suite.unchanged import keep, recalled
+from tidegauge.checker._core.results.account import Account
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.options import AUTO, DEFAULTS, QUICK, SEARCH
-from tidegauge.checker.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite._internal.unchanged import keep, recalled
-from tidegauge.checker.suite.result_cache import Result
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model._internal.seen import snapshot
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

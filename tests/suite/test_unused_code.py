@@ -2,8 +2,8 @@
 
 import pytest
 
+from tidegauge.checker._commands.suite.unused import unused_by
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.suite._internal.unused import unused_by
 
 DESIGN = """from tidegauge.model.kafka import Feature
 FEATURES = [Feature("takeover", ["usual", "eager"])]

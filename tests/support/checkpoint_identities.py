@@ -4,12 +4,12 @@ import json
 
 import pytest
 
-from tidegauge.checker.exercise import with_situations
-from tidegauge.checker.explore._origin import origin
-from tidegauge.checker.explore._origin.spec_origin import origin_of
-from tidegauge.checker.explore.disk import checkpoint
-from tidegauge.checker.explore.disk.marks import Mark
-from tidegauge.checker.search import _identity
+from tidegauge.checker._core.explore.disk import checkpoint
+from tidegauge.checker._core.explore.disk.marks import Mark
+from tidegauge.checker._core.explore.origin import origin
+from tidegauge.checker._core.explore.origin.spec_origin import origin_of
+from tidegauge.checker._core.results.exercise import with_situations
+from tidegauge.checker._core.search import _identity
 from tidegauge.model.errors import UsageError
 
 

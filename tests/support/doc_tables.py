@@ -9,13 +9,13 @@ from command_line import tidegauge
 from pages import with_sources
 from source_tree import ROOT
 
+from tidegauge.checker._core.trace.cause import cause_of
+from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker._kafka.spec.vocabulary import SMALLEST
 from tidegauge.checker._operations.conform.fixes import patches
-from tidegauge.checker._show.variables import domain_text, variables_of
 from tidegauge.checker.spec import load_examples, load_shipped, load_spec
+from tidegauge.checker.spec._show.variables import domain_text, variables_of
 from tidegauge.checker.spec.sources import NAME as SOURCE
-from tidegauge.checker.trace._internal.cause import cause_of
-from tidegauge.checker.trace.trace_file import load
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Variant, kafka
 from tidegauge.model.kafka.releases import RE_ELECTION, RELEASES

@@ -10,9 +10,9 @@ from typing import Any, Final, TypeAlias
 
 import pytest
 
+from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._core.trace.trace_file import StoredTrace
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace import Trace, replay
-from tidegauge.checker.trace.trace_file import StoredTrace
 from tidegauge.model.language import (
     Bool,
     Enum,

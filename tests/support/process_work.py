@@ -9,8 +9,8 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from tidegauge.checker.observer import Clock, Stoppable
-from tidegauge.checker.stopping import Stopping
+from tidegauge.checker._base.observer import Clock, Stoppable
+from tidegauge.checker._base.stopping import Stopping
 
 
 def eventually(condition: Callable[[], bool], seconds: float = 60) -> bool:
@@ -62,7 +62,7 @@ def asking(seconds: float) -> str:
 
 def parent_of_one_that_waits(sign: str) -> None:
     """Starts one that waits, and waits for it."""
-    from tidegauge.checker.processes import side_by_side
+    from tidegauge.checker._base.processes import side_by_side
 
     side_by_side(waiting, [(sign, True)], lambda: False, lambda _number, _ended: None)
 

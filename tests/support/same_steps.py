@@ -1,8 +1,8 @@
 """Compares a machine with the full model by SAT, for every state within the bounds, reachable or not."""
 
-from tidegauge.checker.prove.answers import Proved
-from tidegauge.checker.prove.sat import SatSolver
-from tidegauge.checker.prove.symbolic import Symbolic, arbitrary
+from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
 from tidegauge.model.language import step_text
 
 

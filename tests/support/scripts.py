@@ -2,8 +2,8 @@
 
 import re
 
-from tidegauge.checker.search import ANYWHERE
-from tidegauge.checker.trace import replay
+from tidegauge.checker._core.search import ANYWHERE
+from tidegauge.checker._core.trace import replay
 from tidegauge.model.language.evaluate import step_text
 
 

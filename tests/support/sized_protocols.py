@@ -5,10 +5,10 @@ from unittest import mock
 
 from tiny_protocols import distances, source
 
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._decide.sizes import proof as all_sizes
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove._all_sizes.finite import Finite
-from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError, ModelFault
 from tidegauge.model.language._symbolic import Form, bound

@@ -5,10 +5,10 @@ from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from tidegauge.checker._base.observer import SILENT
 from tidegauge.checker._decide.recovery import RecoveryCheck
+from tidegauge.checker._heuristics.recovery.sketch import Sketch
 from tidegauge.checker._kafka.machine.stamps import STAMPED
-from tidegauge.checker._recovery.sketch import Sketch
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import DEFAULTS
 from tidegauge.checker.spec import load_spec
 

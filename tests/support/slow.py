@@ -20,8 +20,8 @@ AREAS = {
         suite/test_gate_update suite/test_pytest_plugin project/test_beside_a_project project/test_ci_files
         project/test_wheel project/test_released_helpers project/test_released_import_hook
         project/test_released_aliases project/test_released_internals project/test_released_files
-        project/test_released_mechanism spec/test_older_ report/test_lanes report/test_reworded
-        trace/test_other_rules trace/test_story trace/test_truncation_ trace/test_turning_point
+        project/test_released_mechanism project/test_released_modules spec/test_older_ report/test_lanes
+        report/test_reworded trace/test_other_rules trace/test_story trace/test_truncation_ trace/test_turning_point
         trace/test_counterexamples cli/test_show_listing run/test_coverage""",
 }
 _PREFIXES = {mark: tuple(f"tests/{path}" for path in paths.split()) for mark, paths in AREAS.items()}

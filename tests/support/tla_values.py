@@ -5,8 +5,8 @@ from functools import cache
 
 from symbolic_values import Meaning
 
-from tidegauge.checker._tla.helpers import CALL, EXCEPT, OLD, remade
-from tidegauge.checker._tla.module import Module
+from tidegauge.checker._commands.tla.helpers import CALL, EXCEPT, OLD, remade
+from tidegauge.checker._commands.tla.module import Module
 from tidegauge.checker.spec._internal.symbolic import symbolic_form
 from tidegauge.model.language._symbolic import Action, Case, Op
 from tidegauge.model.language._symbolic.staging import variable_of

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker.options import Options
-from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.run import check_protocol
 from tidegauge.model.language import (
     Bool,

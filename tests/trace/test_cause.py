@@ -8,15 +8,15 @@ import pytest
 from command_line import SMALL, tidegauge
 from source_tree import ROOT
 
-from tidegauge.checker.export.mermaid import mermaid
-from tidegauge.checker.export.state_graph import of_trace
+from tidegauge.checker._commands.export.mermaid import mermaid
+from tidegauge.checker._commands.export.state_graph import of_trace
+from tidegauge.checker._commands.web.view import view_of
+from tidegauge.checker._core.trace import WALK, replay
+from tidegauge.checker._core.trace.cause import cause_of
+from tidegauge.checker._core.trace.frames import lost_records, timeline_of_stored
+from tidegauge.checker._core.trace.other_rules import Replay
+from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker.spec import Known, load_spec
-from tidegauge.checker.trace import WALK, replay
-from tidegauge.checker.trace._internal.cause import cause_of
-from tidegauge.checker.trace._internal.frames import lost_records, timeline_of_stored
-from tidegauge.checker.trace._internal.other_rules import Replay
-from tidegauge.checker.trace.trace_file import load
-from tidegauge.checker.web.view import view_of
 from tidegauge.model.kafka._bugs.fixes import FAULTS, FIXES
 from tidegauge.model.language import Bool, Range, action, invariant, lemma, protocol, require
 

@@ -7,9 +7,9 @@ import pytest
 from command_line import SMALL, tidegauge
 from source_tree import ROOT
 
+from tidegauge.checker._core.trace.other_rules import also_in_base
+from tidegauge.checker._core.trace.trace_file import load_within
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace._internal.other_rules import also_in_base
-from tidegauge.checker.trace.trace_file import load_within
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 

@@ -11,9 +11,9 @@ import pytest
 from slow import every
 from toy_traces import shortest
 
+from tidegauge.checker._core.trace.reason import Reason
+from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker.spec.shipped import counterexamples_folder
-from tidegauge.checker.trace._internal.reason import Reason
-from tidegauge.checker.trace.trace_file import load
 from tidegauge.model.language import (
     Bool,
     Enum,

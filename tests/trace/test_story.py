@@ -11,9 +11,9 @@ import pytest
 from syrupy.assertion import SnapshotAssertion
 from toy_traces import counter, falling, shortest
 
-from tidegauge.checker.text import Line, Style, listed, text_of, wrap
-from tidegauge.checker.trace import Trace, replay
-from tidegauge.checker.trace.story import Telling, heading, same_story, tell
+from tidegauge.checker._base.text import Line, Style, listed, text_of, wrap
+from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._core.trace.story import Telling, heading, same_story, tell
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import (

@@ -8,12 +8,12 @@ import pytest
 from pictures import climbing, truncated
 from toy_traces import falling, shortest
 
+from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._core.trace.frames import key_step, lost_records, timeline_of
+from tidegauge.checker._core.trace.record_history import Copy, record_history
+from tidegauge.checker._core.trace.trace_file import load
+from tidegauge.checker._core.trace.turning_point import TurningPoint, turning_point
 from tidegauge.checker.spec.shipped import counterexamples_folder
-from tidegauge.checker.trace import Trace, replay
-from tidegauge.checker.trace._internal.frames import key_step, lost_records, timeline_of
-from tidegauge.checker.trace._internal.record_history import Copy, record_history
-from tidegauge.checker.trace.trace_file import load
-from tidegauge.checker.trace.turning_point import TurningPoint, turning_point
 from tidegauge.model.language import Range, action, invariant, protocol, require
 from tidegauge.model.language.drawing import CellText, Lane, Mark
 from tidegauge.model.language.show import to_json

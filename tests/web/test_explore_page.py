@@ -12,12 +12,12 @@ from browser import Browser
 from pictures import HOSTILE, hostile_lanes
 from walks import KIP_279, box, click, explorer_of, serving, shows, until
 
+from tidegauge.checker._commands.web.explorer import Explorer, Walk
+from tidegauge.checker._commands.web.server import Site
+from tidegauge.checker._core.trace.trace_file import load
 from tidegauge.checker.cli.explore import _begin
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.spec import NOTHING_KNOWN, load_spec
-from tidegauge.checker.trace.trace_file import load
-from tidegauge.checker.web.explorer import Explorer, Walk
-from tidegauge.checker.web.server import Site
 from tidegauge.model.language import Enum, Range, action, invariant, protocol, reachable
 
 BEGIN = "Initially."

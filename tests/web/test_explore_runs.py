@@ -13,11 +13,11 @@ from command_line import elsewhere, tidegauge
 from turn_taking import write_turns
 from walks import click, said, scripted, serving, shows, until
 
+from tidegauge.checker._commands.web.explorer import Explorer, Walk
+from tidegauge.checker._commands.web.terminal import Terminal
+from tidegauge.checker._commands.web.view import view_of
+from tidegauge.checker._core.trace import WALK, replay
 from tidegauge.checker.spec import load_spec
-from tidegauge.checker.trace import WALK, replay
-from tidegauge.checker.web.explorer import Explorer, Walk
-from tidegauge.checker.web.terminal import Terminal
-from tidegauge.checker.web.view import view_of
 from tidegauge.model.language import Range, action, always_reachable, protocol, require
 from tidegauge.model.language.evaluate import step_text
 

@@ -35,6 +35,7 @@ from tidegauge.compat._names import (
     LOST_FIELDS,
     MOVED,
     PREFIXED,
+    REGROUPED,
     RENAMED,
     SUPPLIED,
 )
@@ -49,6 +50,7 @@ _OF_TODAYS_MODEL: Final = {"bounds", "chosen", "event", "features", "hook", "rul
 _ADAPTED: Final = {*ALIASES, *GAINED_FIELDS, *(old.rpartition(".")[0] for old in MOVED)}
 _LOST_NAMES: Final = {*MOVED, *SUPPLIED, *(old.partition(":")[0] for old in RENAMED)}
 _DIFFERED: Final = {old.partition(":")[0] for old in (*FIRST_RENAMED, *FIRST_PARAMETERS, *FIRST_CLASSES)}
+_HOMES: Final = {*REGROUPED.values()}
 _HOT: Final = "tidegauge.model.language.expr"  # a module with `__getattr__` is slower to read from
 _MACHINE: Final = "tidegauge.model.replication"  # released as a module, and now plain Python
 _PLUGIN: Final = "checker.pytest_plugin"  # which pytest must load itself
@@ -86,9 +88,24 @@ def current_name(module: str, name: str) -> tuple[str, str] | None:
         renamed = FIRST_RENAMED.get(f"{module}:{name}") or RENAMED.get(f"{each}:{name}")
         if renamed:
             return current_name(*(_PREFIX + renamed).split(":"))
-        if _source(each) and name in vars(import_module(_PREFIX + each)):
+        if _source(each) and name in (names := vars(import_module(_PREFIX + each))) and not _is_part(each, names[name]):
             return _PREFIX + each, name
+    if _is_loaded(old):
+        import_module(_PREFIX + old)
+        return _PREFIX + old.rpartition(".")[0], name
     return None
+
+
+def _is_part(package: str, value: object) -> bool:
+    """Whether it is a submodule of a regrouped package. The old package shows views of its own submodules instead."""
+    return package in _HOMES and isinstance(value, ModuleType) and value.__name__.startswith(f"{_PREFIX}{package}.")
+
+
+def _is_loaded(old: str) -> bool:
+    """Whether an import would by now have made a module an attribute of its package, had neither been regrouped."""
+    if old in REGROUPED and _PREFIX + REGROUPED[old] in sys.modules:
+        return True
+    return old.rpartition(".")[0] in REGROUPED and _PREFIX + old in sys.modules
 
 
 def _name_to_use(module: str) -> str:
@@ -107,7 +124,9 @@ def _successors(module: str, seen: tuple[str, ...] = ()) -> Iterator[str]:
     yield module
     targets = MOVED.get(module, "").split() + FIRST_RELEASE.get(module, "").split()
     package, _, leaf = module.rpartition(".")
-    if not targets and not _source(package):
+    if module in REGROUPED:
+        targets.insert(0, REGROUPED[module])
+    if not targets and package not in REGROUPED and not _source(package):
         targets = [f"{each}.{leaf}" for each in _successors(package)]
     for target in targets:
         yield from _successors(target, (*seen, module))
@@ -174,7 +193,7 @@ def _add_alias(module: ModuleType, entry: str) -> None:
         type.__setattr__(owner, old, owner[new])
         owner._member_map_[old] = owner[new]
         object.__setattr__(owner[new], "_name_", old)  # programs compare and store `name`
-    elif module.__name__ == f"{_PREFIX}checker.library":
+    elif module.__name__ == f"{_PREFIX}checker._commands.library":
         _keep_field_name(owner, old, new)
     elif isinstance(owner, type):
         _add_member_alias(owner, old, new)
@@ -219,7 +238,12 @@ def exported_names(module: str) -> list[str]:
         return list(listed)
     renamed = [old.partition(":")[2] for old in RENAMED if old.startswith(f"{module.removeprefix(_PREFIX)}:")]
     renamed += [old.partition(":")[2] for old in FIRST_RENAMED if old.startswith(f"{module}:")]
-    names = {name for space in (*spaces, renamed) for name in space if not name.startswith("_")}
+    homes = (each.removeprefix(_PREFIX) for each in current_modules(module))
+    own = [name for home, space in zip(homes, spaces, strict=True) for name in space if not _is_part(home, space[name])]
+    known = (each.removeprefix(_PREFIX) for each in (*REGROUPED, *sys.modules))
+    loaded = (old.rpartition(".") for old in known if _is_loaded(old))
+    parts = [leaf for package, _, leaf in loaded if package == module.removeprefix(_PREFIX)]
+    names = {name for name in (*own, *parts, *renamed) if not name.startswith("_")}
     if "model.kafka." in module:  # which must not hide a program's own `bounds` or `rules`
         names = {f"tell_{name[9:]}" if name.startswith("describe_") else name for name in names} - _OF_TODAYS_MODEL
     return sorted(names)

@@ -6,9 +6,9 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from tidegauge.checker.compile._translator.functions import kernel, part, text_of
-from tidegauge.checker.explore._kernels.intrinsics import call_expand, call_violated, lowest, read, read_16, write
-from tidegauge.checker.explore._kernels.kernels import EMPTY, ONE
+from tidegauge.checker._core.compile.translator.functions import kernel, part, text_of
+from tidegauge.checker._core.explore.kernels.intrinsics import call_expand, call_violated, lowest, read, read_16, write
+from tidegauge.checker._core.explore.kernels.kernels import EMPTY, ONE
 
 _TWO, _WORD_BITS = np.uint64(2), np.uint64(64)
 

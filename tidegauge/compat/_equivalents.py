@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from tidegauge.checker.mutants import Change, Mutant
+from tidegauge.checker._core.results.mutants import Change, Mutant
 
 
 @cache

@@ -8,9 +8,9 @@ import re
 from collections.abc import Iterator
 from typing import Any, Final
 
-from tidegauge.checker.analysis.mutant_results import MutantStatus as Finding
-from tidegauge.checker.text import printable
-from tidegauge.checker.verdict import Stopped, Verdict
+from tidegauge.checker._base.text import printable
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.analysis.mutant_results import MutantStatus as Finding
 from tidegauge.compat import _kafka_rules as _rules
 from tidegauge.model.kafka.core.rules import Membership, always
 from tidegauge.model.language import Protocol

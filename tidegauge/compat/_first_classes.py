@@ -6,7 +6,7 @@ from functools import cache, wraps
 from importlib import import_module
 from typing import Any
 
-from tidegauge.checker.verdict import InconclusiveReason, ReasonKind, Stopped
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped
 from tidegauge.compat import current_name
 from tidegauge.compat._names import FIRST_CLASSES
 from tidegauge.model.language.expr import constant

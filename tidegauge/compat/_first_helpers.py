@@ -11,7 +11,8 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, ClassVar, TypeAlias
 
-from tidegauge.checker import processes, stopping
+from tidegauge.checker._base import processes, stopping
+from tidegauge.checker._core.trace import trace_file
 from tidegauge.checker._kafka.new import report, start
 from tidegauge.checker._kafka.spec.source import kafka_source_of
 from tidegauge.checker.cli import options as cli
@@ -19,7 +20,6 @@ from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Known, protocol_source, user_protocol
 from tidegauge.checker.spec import spec_for_trace as _spec_for_trace
 from tidegauge.checker.spec.user_invariants import OWN_INVARIANTS, UserInvariants, user_invariants, user_invariants_of
-from tidegauge.checker.trace import trace_file
 from tidegauge.compat import _kafka
 from tidegauge.model.errors import TraceError
 from tidegauge.model.kafka._protocol import failures, leader

@@ -7,10 +7,10 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any, cast
 
-from tidegauge.checker.report import annotations as github
-from tidegauge.checker.report import findings, gate, junit, markdown, sarif
-from tidegauge.checker.report._gate import content
-from tidegauge.checker.text import line
+from tidegauge.checker._base.text import line
+from tidegauge.checker._commands.report import annotations as github
+from tidegauge.checker._commands.report import findings, gate, junit, markdown, sarif
+from tidegauge.checker._commands.report._gate import content
 from tidegauge.model.errors import SourceLocation
 
 

@@ -1,7 +1,7 @@
 """Where the names of earlier releases are today.
 
 When you move or rename something that was released, add a line to `MOVED`, `RENAMED` or `ALIASES`. Entries of the
-first two chain, so they never need an update.
+first two chain, so they never need an update. Only `ALIASES`, `SUPPLIED` and `GAINED_FIELDS` need today's modules.
 """
 
 from __future__ import annotations
@@ -96,6 +96,12 @@ MOVED: Final[dict[str, str]] = {
     "model.kafka.policies": "model.kafka.truncation.policies",
 }
 
+#: Module of 0.7.0 -> the same module today. Unlike in `MOVED`, each submodule is listed, so a view gains none.
+REGROUPED: Final[dict[str, str]] = {}
+for _line in Path(__file__).with_name("_regrouped.txt").read_text(encoding="utf-8").splitlines()[1:]:
+    _old, _home, *_pairs = _line.split()
+    REGROUPED.update({f"{_old}.{each.split('=')[0]}": f"{_home}.{each.split('=')[-1]}" for each in _pairs})
+
 #: Old `module:name` -> new `module:name`.
 RENAMED: Final[dict[str, str]] = {
     "checker._operations.assess.replay:run_of": "checker._decide.replayer:run_of",
@@ -138,43 +144,43 @@ ALIASES: Final = {
     "checker._operations.disk.judgements": "Weight.DOUBT=INCONCLUSIVE doubt=inconclusive",
     "checker._operations.disk.pictures": "film_of=timeline_of",
     "checker._operations.disk.report": "quiet_text.told=shown",
-    "checker.analysis.mutant_results": (
+    "checker._commands.analysis.mutant_results": (
         "MutantResult.finding=status MutantResult.is_caught=is_killed MutationReport.fates=results "
         "MutationReport.caught=killed"
     ),
-    "checker.analysis.endings": "MOST_TOLD=MAX_SHOWN",
-    "checker.explore.core.arrays": "Bucket.told=new_count Outbox.told=new_count",
-    "checker.explore.core.random_walks": "Ground.walk.told=progress",
-    "checker.export.labels": "told=edge_sentence",
-    "checker.export.page": "page_of.film=timeline",
-    "checker.export.svg": "DOUBT=WARNING svg_of.film=timeline",
-    "checker.library": "Outcome.doubts=reasons Outcome.promises=properties Trace.promise=predicate",
-    "checker.outcome": (
+    "checker._commands.analysis.endings": "MOST_TOLD=MAX_SHOWN",
+    "checker._core.explore.core.arrays": "Bucket.told=new_count Outbox.told=new_count",
+    "checker._core.explore.core.random_walks": "Ground.walk.told=progress",
+    "checker._commands.export.labels": "told=edge_sentence",
+    "checker._commands.export.page": "page_of.film=timeline",
+    "checker._commands.export.svg": "DOUBT=WARNING svg_of.film=timeline",
+    "checker._commands.library": "Outcome.doubts=reasons Outcome.promises=properties Trace.promise=predicate",
+    "checker._core.results.outcome": (
         "Endings.told=examples Outcome.doubts=reasons Outcome.with_reason.doubt=reason Outcome.doubting=with_reason "
         "unfinished.told=explanation"
     ),
-    "checker.progress.findings": "Findings.outcome.promise=liveness",
-    "checker.progress.region": "region_of.promise=liveness",
-    "checker.prove.refutation": "told=refutation_of",
-    "checker.report.check": "falls=violations_text",
-    "checker.report.compare": "doubts=reasons",
-    "checker.report.compare_table": "promises=properties",
-    "checker.search": "Prepared.search.watch=observer",
-    "checker.simulate.stops": "as_run.promise=liveness",
+    "checker._core.progress.findings": "Findings.outcome.promise=liveness",
+    "checker._core.progress.region": "region_of.promise=liveness",
+    "checker._core.prove.refutation": "told=refutation_of",
+    "checker._commands.report.check": "falls=violations_text",
+    "checker._commands.report.compare": "doubts=reasons",
+    "checker._commands.report.compare_table": "promises=properties",
+    "checker._core.search": "Prepared.search.watch=observer",
+    "checker._heuristics.simulate.stops": "as_run.promise=liveness",
     "checker.spec.expression": "condition.told=label",
     "checker.spec.protocol_source": "Vocabulary.promises=properties",
     "checker.spec.spec": "Spec.told=rephrase Spec.told_safely=relative_to_safe",
     "checker.spec.user_protocol": _OF_SOURCE.replace("*", "UserSource"),
-    "checker.suite._internal.judgement": "Finding.is_wished=passed Kind.AS_WISHED=PASSED",
-    "checker.text": "Style.DOUBT=WARNING",
-    "checker.trace._internal.frames": (
+    "checker._commands.suite.judgement": "Finding.is_wished=passed Kind.AS_WISHED=PASSED",
+    "checker._base.text": "Style.DOUBT=WARNING",
+    "checker._core.trace.frames": (
         "Timeline.promise=summary Film=Timeline film_of=timeline_of film_of_stored=timeline_of_stored "
         "followed.film=timeline key_step.film=timeline lost_records.film=timeline"
     ),
-    "checker.trace.lasso": "left_undone.promise=liveness refutes.promise=liveness",
-    "checker.trace.trace_file": "crashes_told=crashes_used",
-    "checker.verdict": "Doubt=InconclusiveReason DoubtKind=ReasonKind",
-    "checker.web.explorer": "Explorer.told=trace_to_save",
+    "checker._core.trace.lasso": "left_undone.promise=liveness refutes.promise=liveness",
+    "checker._core.trace.trace_file": "crashes_told=crashes_used",
+    "checker._base.verdict": "Doubt=InconclusiveReason DoubtKind=ReasonKind",
+    "checker._commands.web.explorer": "Explorer.told=trace_to_save",
     "model.errors": "ExitCode.AS_WISHED=PASSED ExitCode.NOT_AS_WISHED=FAILED",
     "model.kafka._display.clients": "as_note.tells=describe",
     "model.kafka._protocol.liveness": "run_promises=liveness_properties",
@@ -346,17 +352,18 @@ SUPPLIED: Final = {
     ),
     "model.language.marks": "PredicateFunction.is_witness=_first_classes.is_witness",
     "checker.spec.user_protocol": "UserSource.admission=_first_helpers.admission",
-    "checker.suite._internal.judgement": "SpecResult.told=_first_reports.told",
+    "checker._commands.suite.judgement": "SpecResult.told=_first_reports.told",
 }
 
 #: Modules with a slotted dataclass that gained a field after a release. Its old pickles get the default.
 GAINED_FIELDS: Final = """
-    model.kafka._bugs model.kafka.variant checker.analysis.mutant_results checker.export.formats checker.options
-    checker.export.state_graph checker.outcome checker.spec.protocol_source checker.spec.user_protocol
-    checker.suite._internal.judgement checker.trace._internal.frames checker._operations.disk.findings
-    checker._operations.lab.plan checker._operations.lab.run checker._operations.lab.settings model.language.parts
-    checker.certify.result model.language.reductions checker._kafka.spec.source checker.spec.expectations
-    checker.spec.toml_file model.kafka.bounds model.language.domains
+    model.kafka._bugs model.kafka.variant checker._commands.analysis.mutant_results checker._commands.export.formats
+    checker.options checker._commands.export.state_graph checker._core.results.outcome checker.spec.protocol_source
+    checker.spec.user_protocol checker._commands.suite.judgement checker._core.trace.frames
+    checker._operations.disk.findings checker._operations.lab.plan checker._operations.lab.run
+    checker._operations.lab.settings model.language.parts checker._core.results.certify.result
+    model.language.reductions checker._kafka.spec.source checker.spec.expectations checker.spec.toml_file
+    model.kafka.bounds model.language.domains
 """.split()  # noqa: SIM905  # a list would take a line for each
 
 #: Private fields that are gone, by the class and field that they followed. A pickle keeps their places. `*` marks those

@@ -5,21 +5,21 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.observer import SILENT, Clock, Observer
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.evidence.verdict import Inductive
+from tidegauge.checker._core.prove.circuit import TooWide
+from tidegauge.checker._core.prove.induction import Dropped, InductionCertificate
+from tidegauge.checker._core.prove.suggestion import Suggestion
+from tidegauge.checker._core.results.certify.result import Certification
+from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._decide import claims, known_runs, plans, searches
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.outcomes import outcome_of, replayed_outcome
-from tidegauge.checker._evidence.verdict import Inductive
-from tidegauge.checker.certify.result import Certification
-from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import AUTO, DEFAULTS, QUICK, Options
-from tidegauge.checker.outcome import Outcome
-from tidegauge.checker.prove.circuit import TooWide
-from tidegauge.checker.prove.induction import Dropped, InductionCertificate
-from tidegauge.checker.prove.suggestion import Suggestion
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.trace import Trace
-from tidegauge.checker.verdict import Stopped
 from tidegauge.model.language.protocol import Predicate, Protocol
 
 _LEARNING = 6_000  # as much work as `certify` spends before its diagnosis
@@ -123,8 +123,8 @@ class LemmaSearch:
 
     def suggestion(self, spec: Spec, cause: Dropped | None = None) -> Suggestion | None:  # noqa: ARG002
         """Lemmas that complete the proof. The learner finds its own counterexamples, so it needs no `cause`."""
-        from tidegauge.checker._learn.learner import Learner
-        from tidegauge.checker._learn.source import suggestion
+        from tidegauge.checker._heuristics.learn.learner import Learner
+        from tidegauge.checker._heuristics.learn.source import suggestion
 
         unproved = [each for each in self.goals if each.name not in self.certificate.names]
         clock = self.options.clock(self.observer)

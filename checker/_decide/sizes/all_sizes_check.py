@@ -9,24 +9,24 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.notes import tell_decided, tell_so_far
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.text import agreeing, listed
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Evidence, judged
+from tidegauge.checker._core.results.outcome import InvariantOutcome, unfinished
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command, Group, Plan
 from tidegauge.checker._decide.replayer import Replayer
 from tidegauge.checker._decide.sizes.liveness import LIMITS, LivenessCheck, resized
-from tidegauge.checker._evidence.scope import Scope
-from tidegauge.checker._evidence.verdict import Evidence, judged
-from tidegauge.checker._internal.notes import tell_decided, tell_so_far
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, Options
-from tidegauge.checker.outcome import InvariantOutcome, unfinished
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.meaning import scope_text
 from tidegauge.checker.spec._internal.symbolic import kept_counts, lifted_bounds, symbolic_form
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside
-from tidegauge.checker.text import agreeing, listed
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model._internal.switches import OPAQUE, switched
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.language._symbolic import Refused

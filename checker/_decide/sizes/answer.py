@@ -5,6 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from tidegauge.checker._base.limits import LimitReached, reason_of
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, unfinished
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.background import background_worker, warm_cache
 from tidegauge.checker._decide.bounded import STAGES, at_own_bounds
@@ -17,16 +22,11 @@ from tidegauge.checker._decide.recovery import RecoveryCheck
 from tidegauge.checker._decide.sizes.all_sizes_check import AllSizesCheck
 from tidegauge.checker._decide.sizes.liveness import LIMITS
 from tidegauge.checker._decide.sizes.machine import MachineCheck
-from tidegauge.checker.limits import LimitReached, reason_of
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import AUTO, QUICK, SEARCH, Options
-from tidegauge.checker.outcome import InvariantOutcome, Outcome, unfinished
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.keys import DURABLE, RELIABLE
 from tidegauge.checker.spec.proof import SIZELESS
-from tidegauge.checker.text import listed
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 
@@ -73,7 +73,7 @@ def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, 
         return cut_short(spec.invariants, limit, clock)
     except ModelFault as fault:
         raise spec.rephrase(fault) from fault
-    from tidegauge.checker.prove._all_sizes.audit import LARGEST_CONSTANT
+    from tidegauge.checker._core.prove.all_sizes.audit import LARGEST_CONSTANT
 
     own.limiting = {*spec.all_bounds()} - {*check.lifted, "replicas"}  # other clusters were tried
     number, place = (not check.limit and check.constant) or (0, None)

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Collection
 from functools import partial
 
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._core.prove.all_sizes.attempt import Attempt
+from tidegauge.checker._core.prove.all_sizes.audit import Audit
+from tidegauge.checker._core.prove.all_sizes.finite import Finite
+from tidegauge.checker._core.prove.all_sizes.solver import Context
+from tidegauge.checker._core.prove.all_sizes.system import System
 from tidegauge.checker._decide.sizes.all_sizes_check import SMALL
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import Options
-from tidegauge.checker.prove._all_sizes.attempt import Attempt
-from tidegauge.checker.prove._all_sizes.audit import Audit
-from tidegauge.checker.prove._all_sizes.finite import Finite
-from tidegauge.checker.prove._all_sizes.solver import Context
-from tidegauge.checker.prove._all_sizes.system import System
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import staged_above, symbolic_form

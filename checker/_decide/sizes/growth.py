@@ -8,6 +8,8 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import Final
 
+from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
+from tidegauge.checker._core.prove.circuit import TooWide
 from tidegauge.checker._decide.actions import custom_actions
 from tidegauge.checker._decide.sizes.all_sizes_check import (
     MOST_RECORDS,
@@ -16,8 +18,6 @@ from tidegauge.checker._decide.sizes.all_sizes_check import (
     BoundedPlan,
     with_fewest_replicas,
 )
-from tidegauge.checker._evidence.verdict import Evidence, Inductive
-from tidegauge.checker.prove.circuit import TooWide
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.symbolic import for_induction
 from tidegauge.checker.spec.proof import COUNTS
@@ -32,8 +32,8 @@ TOO_LARGE: Final = (ModelError, SpecError, UsageError, TooWide)
 
 def all_sizes_induction(check: AllSizesCheck, plan: BoundedPlan) -> Iterator[Evidence]:
     """Makes the proof. After a failure it could still succeed with fewer lemmas, but a bug is likelier and cheaper."""
+    from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
     from tidegauge.checker._decide.sizes.attempt import attempt_at
-    from tidegauge.checker.prove._all_sizes.solver import Context, tuned
 
     spec = check.at(SMALL)
     try:
@@ -96,7 +96,7 @@ def _growing() -> Iterator[dict[str, int]]:
 
 def fails(check: AllSizesCheck, spec: Spec, actions: Collection[str]) -> bool | None:
     """Whether one of the actions, or else one with custom code, breaks a lemma or an invariant. None if unknown."""
-    from tidegauge.checker.prove._internal.first_failure import first_failure
+    from tidegauge.checker._core.prove.first_failure import first_failure
 
     with suppress(*TOO_LARGE), check.clock.phase("trying larger bounds"), prints_aside():
         whole = for_induction(spec)

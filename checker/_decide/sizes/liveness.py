@@ -6,22 +6,22 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
+from tidegauge.checker._base.cache import key_of, source_hash
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.results.exercise import with_thresholds
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command, Group
 from tidegauge.checker._decide.outcomes import outcome_of
 from tidegauge.checker._decide.searches import full_search
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._decide.thresholds import out_of_reach
-from tidegauge.checker._evidence.verdict import Evidence
-from tidegauge.checker.cache import key_of, source_hash
-from tidegauge.checker.exercise import with_thresholds
-from tidegauge.checker.limits import LimitReached
-from tidegauge.checker.observer import Clock
 from tidegauge.checker.options import SEARCH, Options
-from tidegauge.checker.outcome import Outcome
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.proof import SIZES
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ModelFault
 
 LIMITS: Final = (Stopped.TIME_LIMIT, Stopped.MEMORY_LIMIT, Stopped.INTERRUPTED, Stopped.DISK_FULL)

@@ -5,6 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.notes import tell_plan
+from tidegauge.checker._base.observer import SILENT, Clock, Observer
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Inductive, judged
+from tidegauge.checker._core.prove.all_sizes.solver import Context, tuned
+from tidegauge.checker._core.prove.induction import IN_DOMAINS
+from tidegauge.checker._core.prove.rounds import certificates
+from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
 from tidegauge.checker._decide.claims import (
     diagnosed,
     for_proof,
@@ -17,21 +27,11 @@ from tidegauge.checker._decide.claims import (
 from tidegauge.checker._decide.plans import refute
 from tidegauge.checker._decide.sizes.all_sizes_check import SMALL
 from tidegauge.checker._decide.sizes.attempt import attempt_at
-from tidegauge.checker._evidence.scope import Scope
-from tidegauge.checker._evidence.verdict import Inductive, judged
-from tidegauge.checker._internal.notes import tell_plan
-from tidegauge.checker.certify.result import Certification, Claim, Status
-from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import SILENT, Clock, Observer
 from tidegauge.checker.options import DEFAULTS, Options
-from tidegauge.checker.prove._all_sizes.solver import Context, tuned
-from tidegauge.checker.prove._internal.rounds import certificates
-from tidegauge.checker.prove.induction import IN_DOMAINS
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.symbolic import lifted_bounds
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import option_of, prints_aside, sized_for_proofs
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import UsageError
 
 

@@ -12,6 +12,11 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import cache, cached_property, partial
 from typing import Final
 
+from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.circuit import Literal
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
+from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.actors import CONTROLLER, owner
 from tidegauge.checker._kafka.machine.in_flight import (
     Place,
@@ -24,12 +29,7 @@ from tidegauge.checker._kafka.machine.in_flight import (
 )
 from tidegauge.checker._kafka.machine.lines import Lines
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
-from tidegauge.checker.prove.answers import Proved
-from tidegauge.checker.prove.circuit import Literal
-from tidegauge.checker.prove.sat import SatSolver
-from tidegauge.checker.prove.symbolic import Symbolic, arbitrary
 from tidegauge.checker.spec._internal.edits import Weakening
-from tidegauge.checker.trace._internal.stuck import conjuncts
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substituted

@@ -1,6 +1,6 @@
 """What a copy must leave alone for its verdict to mean what the original's does. This is trusted code.
 
-`_restrictions` finds the original's steps that a copy blocks. The rules here are for the steps that it takes, including
+`_core/restrictions` finds the original's steps that a copy blocks. These rules are for those that it takes, including
 new ones and those that the original would refuse. Each is decided over all states, reachable or not.
 """
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from tidegauge.checker._base.text import listed
 from tidegauge.checker._kafka.machine.original import Pair
-from tidegauge.checker.text import listed
 from tidegauge.model.language._internal.messages import networks
 from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import State, Step

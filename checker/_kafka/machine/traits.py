@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
+from tidegauge.checker._core.trace.reason import quoted
 from tidegauge.checker._kafka.machine.original import declared_as, full_model, spec_of
 from tidegauge.checker._kafka.machine.question import weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
@@ -19,7 +20,6 @@ from tidegauge.checker.spec._internal.traits import Place, Traits
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
 from tidegauge.checker.spec.sweep import SWEEP
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT, INVARIANTS, PROGRESS, Document
-from tidegauge.checker.trace._internal.reason import quoted
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged

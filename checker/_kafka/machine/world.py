@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 from typing import Final
 
+from tidegauge.checker._base.text import agreeing, listed
+from tidegauge.checker._core.trace.stuck import conjuncts
 from tidegauge.checker._kafka.machine.original import Pair, declared_as
-from tidegauge.checker.text import agreeing, listed
-from tidegauge.checker.trace._internal.stuck import conjuncts
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language import protocol
 from tidegauge.model.language._internal.messages import networks

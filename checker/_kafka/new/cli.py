@@ -7,10 +7,10 @@ from pathlib import Path
 
 import click
 
+from tidegauge.checker._commands.report.console import Console
 from tidegauge.checker._kafka.new.report import new_report
 from tidegauge.checker._kafka.new.start import start, start_machine, start_mechanism, start_rule
 from tidegauge.checker.cli.options import PATH
-from tidegauge.checker.report.console import Console
 from tidegauge.model.errors import ExitCode, UsageError
 
 

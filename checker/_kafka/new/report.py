@@ -6,8 +6,8 @@ import shlex
 from collections.abc import Iterator
 from pathlib import Path
 
+from tidegauge.checker._base.text import BLANK, Line, Style, faint, grid, plain, wrapped
 from tidegauge.checker._kafka.new.start import Started
-from tidegauge.checker.text import BLANK, Line, Style, faint, grid, plain, wrapped
 
 _WHAT = {
     ".toml": "the spec: rules, invariants, expected results",

@@ -7,22 +7,22 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._commands.suite.compare import Comparison, compare
+from tidegauge.checker._commands.suite.result_cache import answer_key, recall, remember
+from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.evidence.verdict import Evidence
+from tidegauge.checker._core.results.outcome import Outcome, unfinished
+from tidegauge.checker._core.trace.trace_file import file_name, load_within
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.known_runs import along
 from tidegauge.checker._decide.outcomes import replayed_outcome
-from tidegauge.checker._evidence.verdict import Evidence
 from tidegauge.checker._kafka.overview.entries import REPLAYABLE
-from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import AUTO, Options
-from tidegauge.checker.outcome import Outcome, unfinished
 from tidegauge.checker.run import check
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.shipped import counterexamples_folder
-from tidegauge.checker.suite.compare import Comparison, compare
-from tidegauge.checker.suite.result_cache import answer_key, recall, remember
-from tidegauge.checker.suite.row import Row
-from tidegauge.checker.trace.trace_file import file_name, load_within
 from tidegauge.model.errors import TraceError
 
 REPLAY: Final = "replay"

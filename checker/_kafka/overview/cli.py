@@ -9,6 +9,9 @@ from typing import Final
 
 import click
 
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._commands.report.console import Console, live_progress
+from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._kafka.overview.checks import checked
 from tidegauge.checker._kafka.overview.entries import (
     DIVERGENCE,
@@ -25,10 +28,7 @@ from tidegauge.checker._kafka.overview.tables import TABLES
 from tidegauge.checker.cli.emit import STANDARD_OUTPUT, TraceFolder, emit, require_writable
 from tidegauge.checker.cli.options import ModelChoice, method_option, model_options, output_options, search_options
 from tidegauge.checker.cli.specs import LOADING, chosen_specs
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import AUTO, Options
-from tidegauge.checker.report.console import Console, live_progress
-from tidegauge.checker.suite.row import Row
 from tidegauge.model.errors import ExitCode, UsageError
 
 #: The notes wrap at about the width of the table.

@@ -8,6 +8,11 @@ from itertools import islice
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._base.text import Line, Piece, Style, faint, grid, line, listed, plain, wrapped
+from tidegauge.checker._commands.report.compare import remarks, reuse_text, totals
+from tidegauge.checker._commands.report.compare_table import CRASH, REPLAYED, worded_cell
+from tidegauge.checker._commands.report.result import comparison_document
+from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._kafka.overview.checks import REPLAY
 from tidegauge.checker._kafka.overview.entries import (
     DIVERGENCE,
@@ -22,14 +27,9 @@ from tidegauge.checker._kafka.overview.entries import (
 from tidegauge.checker._kafka.overview.tables import TABLES
 from tidegauge.checker._kafka.unmodelled import unmodelled_document
 from tidegauge.checker.options import QUICK
-from tidegauge.checker.report.compare import remarks, reuse_text, totals
-from tidegauge.checker.report.compare_table import CRASH, REPLAYED, worded_cell
-from tidegauge.checker.report.result import comparison_document
 from tidegauge.checker.spec import Spec, load_spec
 from tidegauge.checker.spec._internal.meaning import assumption_of, skipped
 from tidegauge.checker.spec.wording import bounds_text, checking
-from tidegauge.checker.suite.row import Row
-from tidegauge.checker.text import Line, Piece, Style, faint, grid, line, listed, plain, wrapped
 from tidegauge.model.kafka.releases import CURRENT
 
 _Stored: TypeAlias = Mapping[str, Mapping[str, Path]]

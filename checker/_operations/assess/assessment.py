@@ -8,6 +8,8 @@ from dataclasses import dataclass, field, replace
 from itertools import product
 from typing import Final
 
+from tidegauge.checker._base.observer import SILENT, Observer
+from tidegauge.checker._base.verdict import Stopped, Verdict
 from tidegauge.checker._decide.replayer import Run
 from tidegauge.checker._operations.assess.bugs import EXPANSIONS, TRIGGERS, bugs_of
 from tidegauge.checker._operations.assess.decide import Answer, Decider
@@ -24,10 +26,8 @@ from tidegauge.checker._operations.assess.settings import (
     stricter,
 )
 from tidegauge.checker._operations.configuration import MIN_ISR
-from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.errors import ExitCode
 from tidegauge.model.kafka._bugs import RAISED_MIN_ISR
 from tidegauge.model.kafka.releases import KnownBug, Release

@@ -10,6 +10,13 @@ from pathlib import Path
 
 import click
 
+from tidegauge.checker._base.files import write_text
+from tidegauge.checker._base.text import Style, line
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.report.compare import reuse_text
+from tidegauge.checker._commands.report.console import live_progress, warn
+from tidegauge.checker._commands.report.error_stream import print_note
+from tidegauge.checker._core.trace.trace_file import to_document
 from tidegauge.checker._operations.assess.assessment import Assessment, Finding, GroupResult, assess
 from tidegauge.checker._operations.assess.decide import ONE_RECORD, Answer, strengthened
 from tidegauge.checker._operations.assess.groups import grouped, overrides_of
@@ -21,15 +28,8 @@ from tidegauge.checker._operations.assess.settings import SCENARIOS, released_sp
 from tidegauge.checker._operations.assess.version import note_other_versions, stated_version
 from tidegauge.checker.cli.emit import TraceFolder, emit, require_reportable, require_writable
 from tidegauge.checker.cli.options import PATH, output_options, search_options
-from tidegauge.checker.files import write_text
 from tidegauge.checker.options import AUTO, Options
-from tidegauge.checker.report._internal.error_stream import print_note
-from tidegauge.checker.report.compare import reuse_text
-from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.checker.spec.render import spec_text
-from tidegauge.checker.text import Style, line
-from tidegauge.checker.trace.trace_file import to_document
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.errors import ExitCode, UsageError
 from tidegauge.model.kafka.releases import RELEASES, Release, release
 

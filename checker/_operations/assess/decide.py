@@ -11,6 +11,13 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import Final
 
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.observer import Observer
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._commands.suite.result_cache import answer_key, recall, remember
+from tidegauge.checker._core.results.outcome import PROOF
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.trace_file import to_document
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.induction import induction
@@ -19,15 +26,8 @@ from tidegauge.checker._decide.plans import VERDICT_ONLY
 from tidegauge.checker._decide.replayer import Run, run_of
 from tidegauge.checker._operations.assess.replay import Loss, replayed, steps_of, stored_runs
 from tidegauge.checker._operations.assess.settings import LOSS, USUAL_REPLICATION
-from tidegauge.checker.limits import reason_of
-from tidegauge.checker.observer import Observer
 from tidegauge.checker.options import AUTO, SEARCH, Options
-from tidegauge.checker.outcome import PROOF
 from tidegauge.checker.spec import Spec
-from tidegauge.checker.suite.result_cache import answer_key, recall, remember
-from tidegauge.checker.trace import Trace
-from tidegauge.checker.trace.trace_file import to_document
-from tidegauge.checker.verdict import Stopped, Verdict
 from tidegauge.model.kafka._staging.build import excerpt
 
 #: Stored states of a search, unless `--max-states` is given.

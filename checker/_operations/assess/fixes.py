@@ -8,6 +8,7 @@ import textwrap
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
+from tidegauge.checker._base.text import count_text, listed
 from tidegauge.checker._operations.assess.facts import Origin, Scope, Syntax
 from tidegauge.checker._operations.assess.groups import Group
 from tidegauge.checker._operations.assess.settings import (
@@ -21,7 +22,6 @@ from tidegauge.checker._operations.assess.settings import (
     Durability,
 )
 from tidegauge.checker._operations.configuration import MIN_ISR, UNCLEAN_ELECTION, node_names
-from tidegauge.checker.text import count_text, listed
 
 _SERVER: Final = "--bootstrap-server HOST:9092"
 _NAMED: Final = 3

@@ -13,11 +13,11 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._base.limits import want_time
+from tidegauge.checker._core.trace import Trace, compact
 from tidegauge.checker._decide.replayer import Replayer, Run, recast, without_needless_steps
 from tidegauge.checker._operations.assess.settings import LOSS
-from tidegauge.checker.limits import want_time
 from tidegauge.checker.spec.shipped import counterexamples_folder
-from tidegauge.checker.trace import Trace, compact
 from tidegauge.model.language.protocol import Protocol
 
 #: Runs begin in the initial state in which A leads. `losses.txt` explains this mark.

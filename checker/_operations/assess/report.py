@@ -7,6 +7,13 @@ from itertools import groupby
 from pathlib import Path, PurePath
 from typing import Any, Final
 
+from tidegauge.checker._base.files import SIGN
+from tidegauge.checker._base.text import BLANK, Line, Style, count_text, labelled, line, listed, wrapped
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.export.page import page
+from tidegauge.checker._commands.export.template import filled
+from tidegauge.checker._commands.report.check import STYLE_OF
+from tidegauge.checker._core.trace.trace_file import StoredTrace, file_name
 from tidegauge.checker._kafka.unmodelled import evidence_text, unmodelled_document
 from tidegauge.checker._operations.assess.assessment import Assessment, Cell, GroupResult, warnings_of
 from tidegauge.checker._operations.assess.bugs import TRIGGERS, bugs_of, not_assessed
@@ -25,14 +32,7 @@ from tidegauge.checker._operations.assess.report_table import (
 )
 from tidegauge.checker._operations.assess.report_words import Row, assumptions, cost_text, pairs, sections, verdict_text
 from tidegauge.checker._operations.assess.settings import EPOCHS, RECORDS
-from tidegauge.checker.export.page import page
-from tidegauge.checker.export.template import filled
-from tidegauge.checker.files import SIGN
-from tidegauge.checker.report.check import STYLE_OF
 from tidegauge.checker.spec.wording import bounds_text, explaining
-from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, listed, wrapped
-from tidegauge.checker.trace.trace_file import StoredTrace, file_name
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka.releases import KnownBug, Release
 
 SCHEMA: Final = "tidegauge/assessment/1"

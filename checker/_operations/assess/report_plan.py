@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, Literal, NamedTuple
 
+from tidegauge.checker._base.text import Line, Style, line, listed, wrap, wrapped
 from tidegauge.checker._operations.assess.assessment import Assessment, Cell
 from tidegauge.checker._operations.assess.fixes import costs
 from tidegauge.checker._operations.assess.report_words import pairs
 from tidegauge.checker._operations.assess.settings import ACKS, ELR, FLUSH, REPLICATION
 from tidegauge.checker._operations.configuration import MIN_ISR
-from tidegauge.checker.text import Line, Style, line, listed, wrap, wrapped
 from tidegauge.model.kafka._bugs import LOG_SIGNS
 
 HEADING: Final = "Plan, ranked by how little it takes to lose data"

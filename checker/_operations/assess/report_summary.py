@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from tidegauge.checker._base.text import Style, listed
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.report.check import STYLE_OF
 from tidegauge.checker._operations.assess.assessment import (
     RAISING,
     Assessment,
@@ -18,9 +21,6 @@ from tidegauge.checker._operations.assess.fixes import costs
 from tidegauge.checker._operations.assess.report_plan import in_groups, plan, shortened
 from tidegauge.checker._operations.assess.report_words import extended, pairs
 from tidegauge.checker._operations.assess.settings import EPOCHS, RECORDS
-from tidegauge.checker.report.check import STYLE_OF
-from tidegauge.checker.text import Style, listed
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka._bugs import RAISED_MIN_ISR
 
 

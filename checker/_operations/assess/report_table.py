@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
+from tidegauge.checker._base.text import BLANK, Line, Style, cut, faint, grid, plain
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.report.check import STYLE_OF
 from tidegauge.checker._operations.assess.assessment import Assessment, GroupResult
-from tidegauge.checker.report.check import STYLE_OF
-from tidegauge.checker.text import BLANK, Line, Style, cut, faint, grid, plain
-from tidegauge.checker.verdict import Verdict
 
 #: The worst first; None is not checked.
 WORDS: Final[Mapping[Verdict | None, str]] = {

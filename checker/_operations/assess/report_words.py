@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
+from tidegauge.checker._base.text import listed, steps_text
+from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._operations.assess.assessment import BugResult, Cell, Finding, Fix, GroupResult
 from tidegauge.checker._operations.assess.bugs import TRIGGERS, assumed_fixes, not_assessed
 from tidegauge.checker._operations.assess.decide import Answer
 from tidegauge.checker._operations.assess.fixes import costs
 from tidegauge.checker._operations.assess.settings import ELR
-from tidegauge.checker.text import listed, steps_text
-from tidegauge.checker.verdict import Verdict
 from tidegauge.model.kafka._bugs import DISABLED_ELR, DROPPED_DIRECTORY
 from tidegauge.model.kafka.releases import Release
 

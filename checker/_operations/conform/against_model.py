@@ -8,12 +8,12 @@ from dataclasses import asdict, dataclass, field, replace
 from itertools import pairwise
 from typing import Final, Literal
 
+from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker._operations.conform.comparison import NOBODY, Ask
 from tidegauge.checker._operations.conform.follow import Broken, Follower, Stuck
 from tidegauge.checker._operations.conform.mapping import extra_epochs, observations, outside
 from tidegauge.checker._operations.conform.run_files import GROUP_OF, KINDS, Event, Replay, Step, replay_of
-from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.protocol_source import sized_for_proofs
 from tidegauge.model.errors import UsageError

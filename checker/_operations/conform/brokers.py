@@ -15,13 +15,13 @@ from dataclasses import asdict
 from itertools import pairwise
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._base.limits import resident_memory
+from tidegauge.checker._base.observer import SILENT, Observer, Progress
+from tidegauge.checker._base.text import count_text
 from tidegauge.checker._operations.conform.commands import HIDDEN, Move, moves, start
 from tidegauge.checker._operations.conform.comparison import NOBODY, Ask, Comparison, Difference, Question
 from tidegauge.checker._operations.conform.likeness import Likeness
 from tidegauge.checker._operations.conform.walked import Edge, Node, Walked
-from tidegauge.checker.limits import resident_memory
-from tidegauge.checker.observer import SILENT, Observer, Progress
-from tidegauge.checker.text import count_text
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds, kafka
 from tidegauge.model.language import successors
 from tidegauge.model.language.protocol import State, Step

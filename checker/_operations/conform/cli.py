@@ -10,6 +10,10 @@ from pathlib import Path
 import click
 from click.core import ParameterSource
 
+from tidegauge.checker._base.files import write_text
+from tidegauge.checker._commands.report.console import Console, live_progress
+from tidegauge.checker._commands.report.result import json_text
+from tidegauge.checker._core.trace.trace_file import read_document
 from tidegauge.checker._operations.conform import (
     against_model,
     difference_file,
@@ -27,12 +31,8 @@ from tidegauge.checker._operations.conform.report import conform_document, confo
 from tidegauge.checker._operations.conform.rings import QUICK, ask_again, compare
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import PATH, document_options, output_options
-from tidegauge.checker.files import write_text
-from tidegauge.checker.report.console import Console, live_progress
-from tidegauge.checker.report.result import json_text
 from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec.shipped import shipped_specs
-from tidegauge.checker.trace.trace_file import read_document
 from tidegauge.model.errors import ExitCode, UsageError
 
 _PATCH = click.option(

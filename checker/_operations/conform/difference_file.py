@@ -7,8 +7,8 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._core.trace.trace_file import read_document
 from tidegauge.checker._operations.conform.comparison import Difference
-from tidegauge.checker.trace.trace_file import read_document
 from tidegauge.model.errors import TraceError
 
 SCHEMA: Final = "tidegauge/differences/1"

@@ -14,13 +14,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final, NamedTuple, TypeAlias
 
+from tidegauge.checker._base.cache import user_cache
+from tidegauge.checker._core.compile.native import NativeProtocol, compile_native
+from tidegauge.checker._core.compile.packing import WORD_BITS, Packing
+from tidegauge.checker._core.compile.python_calls import EXPAND
 from tidegauge.checker._operations.conform.mapping import CONSTANTS, Observation, Values
 from tidegauge.checker._operations.conform.moves import ACTIONS, Move
 from tidegauge.checker._operations.conform.run_files import BROKERS, Event
-from tidegauge.checker.cache import user_cache
-from tidegauge.checker.compile._internal.python_calls import EXPAND
-from tidegauge.checker.compile.native import NativeProtocol, compile_native
-from tidegauge.checker.compile.packing import WORD_BITS, Packing
 from tidegauge.model.kafka._protocol.assumption import CLAUSES
 from tidegauge.model.language.domains import INT
 from tidegauge.model.language.evaluate import apply

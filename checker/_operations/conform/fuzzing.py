@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final, Literal
 
+from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._operations.conform.comparison import Ask
 from tidegauge.checker._operations.conform.jars import TESTED, kafka_jars
 from tidegauge.checker._operations.conform.java import running_program
@@ -22,7 +23,6 @@ from tidegauge.checker._operations.conform.run_files import (
     Violation,
     replay,
 )
-from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import release
 

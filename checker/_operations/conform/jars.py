@@ -10,10 +10,10 @@ import zlib
 from pathlib import Path
 from typing import Final
 
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE, user_cache
 from tidegauge.checker._operations.children import Workspace, run_guarded, temporary_folder
 from tidegauge.checker._operations.conform.java import tool
 from tidegauge.checker._operations.jvm import failure_reason
-from tidegauge.checker.cache import DIRECTORY_VARIABLE, user_cache
 from tidegauge.model.errors import MissingError, UsageError
 
 #: The versions that were tested, oldest first, each with the digest of its jars: Kafka's own and those that it needs.

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._base.text import BLANK, Line, Style, count_text, labelled, line, listed, seconds_text, wrapped
 from tidegauge.checker._operations.conform.comparison import NAMES, NOBODY, Comparison, Difference, Question
 from tidegauge.checker._operations.conform.report_brokers import brokers_lines
-from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, listed, seconds_text, wrapped
 from tidegauge.model.errors import ExitCode
 
 SCHEMA: Final = "tidegauge/conformance/1"

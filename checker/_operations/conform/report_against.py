@@ -7,12 +7,12 @@ from dataclasses import asdict, replace
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._base.text import BLANK, Line, Style, count_text, labelled, line, seconds_text, wrapped
 from tidegauge.checker._operations.conform.against_model import Comparison, Model, Outcome
 from tidegauge.checker._operations.conform.comparison import NOBODY
 from tidegauge.checker._operations.conform.mapping import Values, extra_epochs
 from tidegauge.checker._operations.conform.report_fuzz import steps_lines
 from tidegauge.checker._operations.conform.run_files import BROKERS
-from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, seconds_text, wrapped
 from tidegauge.model.errors import ExitCode
 from tidegauge.model.kafka._protocol.assumption import CLAUSES
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, Final
 
+from tidegauge.checker._base.text import Line, Piece, Style, faint, grid, labelled, plain, wrapped
 from tidegauge.checker._operations.conform.comparison import NAMES, NOBODY, Difference, Question
-from tidegauge.checker.text import Line, Piece, Style, faint, grid, labelled, plain, wrapped
 
 
 def brokers_lines(version: str, difference: Difference, width: int) -> Iterator[Line]:

@@ -6,10 +6,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._base.text import BLANK, Line, Style, count_text, labelled, line, seconds_text, wrapped
 from tidegauge.checker._operations.conform.comparison import NOBODY
 from tidegauge.checker._operations.conform.fuzzing import MOST_UNKNOWN, Finding, Search, standing
 from tidegauge.checker._operations.conform.run_files import BROKERS, Replay, Step, Violation
-from tidegauge.checker.text import BLANK, Line, Style, count_text, labelled, line, seconds_text, wrapped
 from tidegauge.model.errors import ExitCode
 
 SCHEMA: Final = "tidegauge/fuzz/1"

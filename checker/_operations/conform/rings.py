@@ -6,13 +6,13 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
+from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._operations.conform import controllers, elections, tiers, validation
 from tidegauge.checker._operations.conform.brokers import PROGRAM, Replication
 from tidegauge.checker._operations.conform.comparison import Ask, Comparison, Difference, differing
 from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
 from tidegauge.checker._operations.conform.jars import kafka_jars
 from tidegauge.checker._operations.conform.java import running
-from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.model.kafka import Bounds
 
 #: The classes of brokers and controllers change between releases; the programs that drive them are for this one.

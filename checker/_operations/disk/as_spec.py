@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Final
 
+from tidegauge.checker._base.text import listed
 from tidegauge.checker._kafka.spec.settings import split_settings
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker._kafka.spec.traits import merged_name
@@ -26,7 +27,6 @@ from tidegauge.checker._operations.disk.replicas import Epochs, loaded_epochs
 from tidegauge.checker._operations.disk.wording import settings_text
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.render import spec_text
-from tidegauge.checker.text import listed
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka import Bounds, Initial, InitialReplica, Variant
 from tidegauge.model.kafka.releases import CURRENT

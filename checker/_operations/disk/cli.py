@@ -7,6 +7,8 @@ from pathlib import Path
 
 import click
 
+from tidegauge.checker._base.files import require_replaceable, write_folder, write_text
+from tidegauge.checker._commands.report.console import live_progress, warn
 from tidegauge.checker._operations.disk.acknowledged import read_acknowledged
 from tidegauge.checker._operations.disk.as_spec import disk_spec
 from tidegauge.checker._operations.disk.checksums import crc32c
@@ -19,8 +21,6 @@ from tidegauge.checker._operations.disk.settings import read_static
 from tidegauge.checker._operations.disk.truncation import DEFAULT, policy_named
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import PATH, document_options
-from tidegauge.checker.files import require_replaceable, write_folder, write_text
-from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.model.errors import ExitCode
 
 

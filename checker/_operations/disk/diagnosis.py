@@ -10,6 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import cast
 
+from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._operations.disk.archives import relocated, unpack
 from tidegauge.checker._operations.disk.directories import all_directories, open_directory, parsed
 from tidegauge.checker._operations.disk.examine import Examiner
@@ -17,7 +18,6 @@ from tidegauge.checker._operations.disk.findings import Diagnosis, Findings, Pla
 from tidegauge.checker._operations.disk.inventory import Inventory
 from tidegauge.checker._operations.disk.judgements import Judgement, Weight, inconclusive
 from tidegauge.checker._operations.disk.plan import plan_for, repair_for
-from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.model.errors import TidegaugeError, UsageError, nearest
 
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Final, cast
 
+from tidegauge.checker._base.text import listed
 from tidegauge.checker._operations.disk import judgements as kinds
 from tidegauge.checker._operations.disk import metadata_log, text_files
 from tidegauge.checker._operations.disk.batches import Checksum, Tail
@@ -19,7 +20,6 @@ from tidegauge.checker._operations.disk.encoding import Malformed
 from tidegauge.checker._operations.disk.future_logs import Move, move_of
 from tidegauge.checker._operations.disk.judgements import Judgement, inconclusive
 from tidegauge.checker._operations.disk.replicas import TOPIC_ID, Cleanup, Replica, absent_replica, read_replica
-from tidegauge.checker.text import listed
 from tidegauge.model.errors import UsageError
 
 #: The directory ids MIGRATING and UNASSIGNED, which count as online.

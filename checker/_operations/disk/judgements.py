@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-from tidegauge.checker.text import agreeing, listed
+from tidegauge.checker._base.text import agreeing, listed
 
 
 class Weight(enum.Enum):

@@ -8,6 +8,20 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final
 
+from tidegauge.checker._base.text import (
+    BLANK,
+    Line,
+    Style,
+    count_text,
+    faint,
+    grid,
+    line,
+    plain,
+    text_of,
+    wrap,
+    wrapped,
+)
+from tidegauge.checker._core.trace.lanes import Lanes
 from tidegauge.checker._operations.disk.cluster import Registration
 from tidegauge.checker._operations.disk.findings import Diagnosis, Findings
 from tidegauge.checker._operations.disk.judgements import REMARK, Judgement, Weight
@@ -15,8 +29,6 @@ from tidegauge.checker._operations.disk.metadata_records import NO_LEADER
 from tidegauge.checker._operations.disk.pictures import timeline_of
 from tidegauge.checker._operations.disk.report_summary import Section, counts_text, sections, worst_first
 from tidegauge.checker._operations.disk.wording import basis_text, cost_text, headline, rules_text, start_text
-from tidegauge.checker.text import BLANK, Line, Style, count_text, faint, grid, line, plain, text_of, wrap, wrapped
-from tidegauge.checker.trace.lanes import Lanes
 
 #: The columns of the table of registrations.
 HISTORY: Final = ("offset", "time (UTC)", "leader", "epoch", "ISR", "ELR", "last known", "brokers")

@@ -10,10 +10,10 @@ from itertools import groupby
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from tidegauge.checker._base.text import count_text, listed
 from tidegauge.checker._operations.disk.directories import STAGING
 from tidegauge.checker._operations.disk.findings import Copy, Findings, Plan, Step
 from tidegauge.checker._operations.disk.judgements import brokers_text
-from tidegauge.checker.text import count_text, listed
 
 #: Instructions that are not `full` name so many partitions or brokers, and so many folders.
 _NAMES, _FOLDERS = 4, 20

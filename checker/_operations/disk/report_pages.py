@@ -10,6 +10,8 @@ import re
 from collections.abc import Iterator
 from typing import Any, Final
 
+from tidegauge.checker._commands.export.svg import svg_of
+from tidegauge.checker._commands.export.template import filled
 from tidegauge.checker._operations.disk.directories import parsed
 from tidegauge.checker._operations.disk.findings import Diagnosis, Findings, Step
 from tidegauge.checker._operations.disk.judgements import Judgement, Weight
@@ -25,8 +27,6 @@ from tidegauge.checker._operations.disk.report import (
 from tidegauge.checker._operations.disk.report_commands import election_file
 from tidegauge.checker._operations.disk.report_summary import counts_text, sections
 from tidegauge.checker._operations.disk.wording import basis_text, cost_text, headline, start_text
-from tidegauge.checker.export.svg import svg_of
-from tidegauge.checker.export.template import filled
 
 #: By this a folder is known to be a report, which a newer one may replace.
 SIGN: Final = '<meta name="generator" content="tidegauge disk">'

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
+from tidegauge.checker._base.text import count_text
 from tidegauge.checker._operations.disk import judgements as kinds
 from tidegauge.checker._operations.disk.committed import ranges_of, size
 from tidegauge.checker._operations.disk.elections import How
@@ -15,7 +16,6 @@ from tidegauge.checker._operations.disk.judgements import Weight, brokers_text, 
 from tidegauge.checker._operations.disk.report_commands import Commands, Instruction
 from tidegauge.checker._operations.disk.report_commands import election_file as election_file  # a released name
 from tidegauge.checker._operations.disk.wording import lacks_text, loss_text
-from tidegauge.checker.text import count_text
 
 #: A summary that is not `full` has so many rows in a list, and partitions in a row.
 _ROWS, _NAMES = 8, 4

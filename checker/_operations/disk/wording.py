@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from tidegauge.checker._base.text import listed
 from tidegauge.checker._operations.configuration import MIN_ISR, UNCLEAN_ELECTION
 from tidegauge.checker._operations.disk.controller import Start
 from tidegauge.checker._operations.disk.elections import Rules
 from tidegauge.checker._operations.disk.findings import Diagnosis, Leading, Loss, Plan
 from tidegauge.checker._operations.disk.judgements import Judgement, Weight, brokers_text, ranges_text, sentence
 from tidegauge.checker._operations.disk.plan import plan_for
-from tidegauge.checker.text import listed
 
 
 def headline(diagnosis: Diagnosis) -> str:

@@ -7,6 +7,8 @@ from pathlib import Path
 
 import click
 
+from tidegauge.checker._commands.report.console import live_progress, warn
+from tidegauge.checker._core.trace.trace_file import load, trace_path
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.lab.patch import read_patch
 from tidegauge.checker._operations.lab.pauses import with_pauses
@@ -19,9 +21,7 @@ from tidegauge.checker._operations.lab.settings import CONTROLLER, name_of, pars
 from tidegauge.checker.cli import completion
 from tidegauge.checker.cli.emit import emit, require_writable
 from tidegauge.checker.cli.options import PATH, beside_trace, document_options
-from tidegauge.checker.report.console import live_progress, warn
 from tidegauge.checker.spec import NOTHING_KNOWN, Known
-from tidegauge.checker.trace.trace_file import load, trace_path
 from tidegauge.model.errors import ExitCode, UsageError, is_slip, nearest
 
 

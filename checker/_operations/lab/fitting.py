@@ -6,10 +6,10 @@ import copy
 from collections.abc import Mapping, Sequence
 from typing import Any, Final, NamedTuple, TypeAlias
 
+from tidegauge.checker._core.trace import replay
+from tidegauge.checker._core.trace.trace_file import StoredTrace
 from tidegauge.checker._operations.lab.predictions import ModelState
 from tidegauge.checker._operations.lab.settings import ELR, UNCLEAN, elects_in_own_step
-from tidegauge.checker.trace import replay
-from tidegauge.checker.trace.trace_file import StoredTrace
 from tidegauge.model.errors import StaleTraceError, UsageError
 from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language.evaluate import step_text

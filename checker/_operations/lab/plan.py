@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._core.trace.trace_file import StoredTrace, parameters_of
 from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.checker._operations.lab import fitting, maintenance, messages, metadata
 from tidegauge.checker._operations.lab.driver import Driver
@@ -26,7 +27,6 @@ from tidegauge.checker._operations.lab.settings import (
     elects_in_own_step,
     settings_for,
 )
-from tidegauge.checker.trace.trace_file import StoredTrace, parameters_of
 from tidegauge.model.errors import UsageError
 from tidegauge.model.kafka.releases import release
 from tidegauge.model.language.show import to_json

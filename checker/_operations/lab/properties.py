@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Final, Literal
 
-from tidegauge.checker.text import listed
+from tidegauge.checker._base.text import listed
 
 CONSUMER_PROPERTY: Final = "NoUndetectedTruncation"
 

@@ -7,10 +7,22 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._base.text import (
+    BLANK,
+    Line,
+    Piece,
+    Style,
+    count_text,
+    faint,
+    grid,
+    line,
+    listed,
+    plain,
+    wrapped,
+)
 from tidegauge.checker._operations.lab.patch import Patch
 from tidegauge.checker._operations.lab.predictions import EpochAnswer, View
 from tidegauge.checker._operations.lab.run import LabResult, Records
-from tidegauge.checker.text import BLANK, Line, Piece, Style, count_text, faint, grid, line, listed, plain, wrapped
 from tidegauge.model.errors import ExitCode
 
 SCHEMA: Final = "tidegauge/lab/1"

@@ -7,6 +7,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from tidegauge.checker._base.files import require_folder
+from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._operations.lab.cluster import Intervention, Pause, RunningCluster
 from tidegauge.checker._operations.lab.driver import Driver
 from tidegauge.checker._operations.lab.nodes import LabError, Nodes
@@ -25,8 +27,6 @@ from tidegauge.checker._operations.lab.properties import History, Violation, jud
 from tidegauge.checker._operations.lab.relay import Relay
 from tidegauge.checker._operations.lab.settings import Settings, broker_id, name_of
 from tidegauge.checker._operations.lab.workspace import workspace
-from tidegauge.checker.files import require_folder
-from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.model.errors import ExitCode, OutputError
 
 

@@ -15,13 +15,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Final, TypeAlias
 
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._core.trace.last_step import holds_on_arrival
+from tidegauge.checker._core.trace.trace_file import parameters_of
 from tidegauge.checker._operations.lab import fitting, metadata
 from tidegauge.checker._operations.lab.metadata import SERVED_FETCHES
 from tidegauge.checker._operations.lab.predictions import ModelState
-from tidegauge.checker.text import listed
-from tidegauge.checker.trace import Trace, replay
-from tidegauge.checker.trace._internal.last_step import holds_on_arrival
-from tidegauge.checker.trace.trace_file import parameters_of
 from tidegauge.model.language.evaluate import apply, enabled, step_text
 from tidegauge.model.language.protocol import State
 from tidegauge.model.language.show import to_json

@@ -6,14 +6,14 @@ from collections.abc import Sequence
 
 import click
 
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.text import BLANK, Line, Style, line, wrapped
 from tidegauge.checker.cli.options import ModelChoice
 from tidegauge.checker.cli.specs import LOADING, changed, chosen_spec
-from tidegauge.checker.observer import SILENT
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import shipped_model
 from tidegauge.checker.spec.query import Query
-from tidegauge.checker.text import BLANK, Line, Style, line, wrapped
 from tidegauge.model.errors import UsageError
 
 policy_option = click.option(

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final, NoReturn
 
-from tidegauge.checker.files import is_device
+from tidegauge.checker._base.files import is_device
 from tidegauge.checker.spec.shipped import SUFFIX, shipped_name, shipped_specs
 from tidegauge.model._internal.sources import read_once, source_text
 from tidegauge.model.errors import UsageError

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 
+from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.spec import Spec
 from tidegauge.checker.spec.wording import in_words, merges_text, weakened_text
-from tidegauge.checker.text import agreeing, listed
 from tidegauge.model.errors import TidegaugeError
 from tidegauge.model.language.protocol import Predicate, Protocol
 

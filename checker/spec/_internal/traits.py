@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import TYPE_CHECKING, ClassVar, Final, NamedTuple, TypeAlias
 
-from tidegauge.checker._show.functions import Printer
+from tidegauge.checker.spec._show.functions import Printer
 from tidegauge.checker.spec.protocol_source import ProtocolSource, Vocabulary, vocabulary_of
 from tidegauge.checker.spec.toml_file import Document
 from tidegauge.model.errors import SourceLocation, UsageError

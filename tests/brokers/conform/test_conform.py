@@ -10,13 +10,13 @@ from typing import Any
 import pytest
 from command_line import elsewhere, schema, tidegauge
 
+from tidegauge.checker._base.text import text_of
 from tidegauge.checker._operations.conform.comparison import Comparison, Difference, Question
 from tidegauge.checker._operations.conform.difference_file import difference_document, load_differences
 from tidegauge.checker._operations.conform.elections import Elections, case_of, combined
 from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.conform.report import conform_document, conform_lines
-from tidegauge.checker.text import text_of
 
 CACHES = EpochCaches(epochs=3, log_size=3)
 ELECTIONS = Elections("last-known", 2)

@@ -11,6 +11,7 @@ import pytest
 from kafka_mutants import CONTROLLER_MUTANTS, KAFKA_MUTANTS, MANAGER, bounds
 from kafka_sources import jars, mutant, scala_mutants
 
+from tidegauge.checker._base.text import text_of
 from tidegauge.checker._operations.conform.brokers import VARIANT, Replication
 from tidegauge.checker._operations.conform.commands import start
 from tidegauge.checker._operations.conform.comparison import NOBODY, Ask, Difference, Question
@@ -20,7 +21,6 @@ from tidegauge.checker._operations.conform.elections import Partition
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.conform.java import running
 from tidegauge.checker._operations.conform.report import difference_lines
-from tidegauge.checker.text import text_of
 from tidegauge.model.kafka import NAMED_VARIANTS, Bounds
 
 pytestmark = [pytest.mark.slow, pytest.mark.kafka]

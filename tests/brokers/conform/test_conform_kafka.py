@@ -10,6 +10,7 @@ import pytest
 from kafka_mutants import BUILDER, BUILDER_MUTANTS, CACHE, CACHE_MUTANTS
 from kafka_sources import jars, mutant
 
+from tidegauge.checker._base.text import text_of
 from tidegauge.checker._operations.conform.comparison import Ask, Difference
 from tidegauge.checker._operations.conform.elections import Elections
 from tidegauge.checker._operations.conform.epoch_caches import EpochCaches
@@ -17,7 +18,6 @@ from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.conform.java import running
 from tidegauge.checker._operations.conform.report import difference_lines
 from tidegauge.checker._operations.conform.rings import compare
-from tidegauge.checker.text import text_of
 from tidegauge.model.kafka import epoch_cache
 from tidegauge.model.kafka._staging import build
 from tidegauge.model.kafka.core.state import Replica, State

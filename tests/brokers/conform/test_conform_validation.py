@@ -6,12 +6,12 @@ import pytest
 from kafka_sources import jars
 
 import tidegauge
+from tidegauge.checker._base.text import text_of
 from tidegauge.checker._operations.conform import validation
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker._operations.conform.java import running
 from tidegauge.checker._operations.conform.report import difference_lines
 from tidegauge.checker._operations.conform.rings import ask_again
-from tidegauge.checker.text import text_of
 from tidegauge.model.kafka.mechanisms.clients import consumers
 from tidegauge.model.language.show import snapshot
 

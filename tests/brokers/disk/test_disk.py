@@ -13,10 +13,10 @@ from kafka_files import log, write_broker
 from source_tree import ROOT
 from syrupy.assertion import SnapshotAssertion
 
+from tidegauge.checker._commands.export.svg import svg_of
 from tidegauge.checker._operations.disk.diagnosis import Diagnosis, Findings, Question, diagnose
 from tidegauge.checker._operations.disk.judgements import EITHER, KINDS
 from tidegauge.checker._operations.disk.pictures import timeline_of
-from tidegauge.checker.export.svg import svg_of
 
 
 @pytest.fixture(autouse=True)

@@ -13,11 +13,11 @@ import kafka_files
 import pytest
 from source_tree import ROOT
 
+from tidegauge.checker._base.text import text_of
 from tidegauge.checker._operations.disk.as_spec import disk_spec
 from tidegauge.checker._operations.disk.diagnosis import Question, diagnose
 from tidegauge.checker._operations.disk.report import disk_lines
 from tidegauge.checker._operations.disk.report_document import disk_document
-from tidegauge.checker.text import text_of
 from tidegauge.model.errors import TidegaugeError, UsageError
 
 STOPPED = ROOT / "tests/data/disk"

@@ -27,6 +27,7 @@ from lab_traces import (
     walk,
 )
 
+from tidegauge.checker._base.text import text_of
 from tidegauge.checker._operations.lab.cluster import Intervention, Pause
 from tidegauge.checker._operations.lab.patch import Patch
 from tidegauge.checker._operations.lab.pauses import with_pauses
@@ -36,7 +37,6 @@ from tidegauge.checker._operations.lab.properties import Consumed, History, Read
 from tidegauge.checker._operations.lab.report import lab_document, lab_lines
 from tidegauge.checker._operations.lab.run import EpochQuery, LabResult, Records, StepResult
 from tidegauge.checker._operations.lab.settings import parse_controls
-from tidegauge.checker.text import text_of
 from tidegauge.model.errors import UsageError
 
 pytestmark = pytest.mark.usefixtures("elsewhere")

@@ -7,8 +7,8 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._base.text import BLANK, Line, count_text, labelled, wrapped
 from tidegauge.checker._operations.conform.crashes.search import Enumeration
-from tidegauge.checker.text import BLANK, Line, count_text, labelled, wrapped
 from tidegauge.model.errors import ExitCode
 
 SCHEMA: Final = "tidegauge/crashes/1"

@@ -8,13 +8,13 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
 
+from tidegauge.checker._base.observer import SILENT, Observer
 from tidegauge.checker._operations.conform.comparison import Ask
 from tidegauge.checker._operations.conform.fixes.sources import fetched
 from tidegauge.checker._operations.conform.fuzzing import SUPPORTED
 from tidegauge.checker._operations.conform.jars import DEFAULT, kafka_jars
 from tidegauge.checker._operations.conform.java import running_program
 from tidegauge.checker._operations.conform.overrides import class_path_entry
-from tidegauge.checker.observer import SILENT, Observer
 from tidegauge.model.errors import UsageError
 
 _JAVASSIST: Final = "org.javassist:javassist:3.30.2-GA"

@@ -7,11 +7,11 @@ from pathlib import Path
 import click
 from click.core import ParameterSource
 
+from tidegauge.checker._base.text import BLANK, line
+from tidegauge.checker._commands.report.console import Console, live_progress
 from tidegauge.checker._operations.conform.fixes import output, patches
 from tidegauge.checker._operations.conform.jars import DEFAULT
 from tidegauge.checker.cli.options import PATH
-from tidegauge.checker.report.console import Console, live_progress
-from tidegauge.checker.text import BLANK, line
 from tidegauge.model.errors import ExitCode, UsageError
 
 

@@ -7,12 +7,12 @@ import json
 from collections.abc import Sequence
 from pathlib import Path
 
-from tidegauge.checker._internal.writing import write_together
+from tidegauge.checker._base.files import require_folder
+from tidegauge.checker._base.writing import write_together
 from tidegauge.checker._operations.children import temporary_folder
 from tidegauge.checker._operations.conform.fixes import patches, sources
 from tidegauge.checker._operations.conform.jars import kafka_jars
 from tidegauge.checker._operations.conform.overrides import MANIFEST
-from tidegauge.checker.files import require_folder
 from tidegauge.model.errors import OutputError, UsageError
 
 

@@ -1,0 +1,1 @@
+"""Files, the cache, limits, processes and text. Nothing here knows a spec."""

@@ -1,0 +1,193 @@
+"""The cache of machine code, proofs and results between runs. Losing any of it costs only time.
+
+An entry is a file `KIND/KEY` in the user's cache directory: a digest, then the content. Entries are written to a
+temporary file and renamed, so that a reader sees a whole one or none. Whatever is wrong with the directory or an entry
+(missing, read-only, full, truncated, altered) counts as absent. The directory is trusted: anyone who can write there
+can make tidegauge run their code.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import os
+import re
+import sys
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cache
+from io import FileIO
+from itertools import chain, starmap
+from os.path import isfile
+from pathlib import Path
+
+from tidegauge.checker._base.files import replace_file
+
+DIRECTORY_VARIABLE = "TIDEGAUGE_CACHE_DIR"
+
+_MOST_BYTES = 2**30
+#: The size is measured after about this many written bytes. Keys decide when, so that processes share no counter.
+_BETWEEN_TRIMS = 2**24
+_BLOCK = 4096  # the least that a file takes
+_KEY = re.compile(r"[0-9a-f]{64}(-[\w-]+)?")
+_PACKAGES = ("site-packages", "dist-packages")
+_RECORD = ".dist-info"
+_DIGEST_BYTES = hashlib.sha256().digest_size
+_ROOT = Path(__file__).resolve().parents[2]
+_IMPORT = re.compile(r"\n *from (tidegauge[\w.]*) import (\([^)]*\)|.*)")  # `^` would be tried at every character
+
+
+@dataclass(frozen=True, slots=True)
+class Cache:
+    """Entries below one directory; without a directory nothing is kept and nothing found."""
+
+    directory: Path | None
+
+    def load(self, kind: str, key: str) -> bytes | None:
+        """The content stored under `key`, or none if it is absent or damaged."""
+        try:
+            path = self._path(kind, key)
+            entry = path.read_bytes() if path is not None and path.is_file() else b""
+        except OSError:
+            return None
+        digest, content = entry[:_DIGEST_BYTES], entry[_DIGEST_BYTES:]
+        return content if hashlib.sha256(content).digest() == digest else None
+
+    def store(self, kind: str, key: str, content: bytes) -> None:
+        """Keep `content` under `key` if that is possible."""
+        path = self._path(kind, key)
+        if path and self.directory:
+            with contextlib.suppress(OSError):
+                path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+                replace_file(path, hashlib.sha256(content).digest() + content, private=True)
+                if int(key_of(key), 16) % _BETWEEN_TRIMS < max(len(content), _BLOCK):
+                    self._trim(self.directory)
+
+    def _trim(self, directory: Path) -> None:
+        """Delete the least recently used entries beyond the limit. Only what `store` wrote begins with its own digest,
+        so downloads and other people's files stay."""
+        entries, total = [], 0
+        for path in directory.glob("*/*"):
+            with contextlib.suppress(OSError):  # another process may be trimming too
+                if _KEY.fullmatch(path.name) and not (path.is_symlink() or path.parent.is_symlink()):
+                    status = path.stat()
+                    entries.append((max(status.st_atime, status.st_mtime), max(status.st_size, _BLOCK), path))
+        for _, size, path in sorted(entries, reverse=True):
+            if (total := total + size) > _MOST_BYTES and self.load(path.parent.name, path.name) is not None:
+                path.unlink(missing_ok=True)
+
+    def _path(self, kind: str, key: str) -> Path | None:
+        return None if self.directory is None else self.directory / kind / key
+
+
+#: For `--no-cache`.
+NO_CACHE = Cache(None)
+
+
+def user_cache() -> Cache:
+    """The cache below `TIDEGAUGE_CACHE_DIR`, else `XDG_CACHE_HOME`, else `.cache` in the user's home. Its path
+    is absolute, because Maven, the JVMs and Ray run in other directories."""
+    chosen, shared = os.environ.get(DIRECTORY_VARIABLE), os.environ.get("XDG_CACHE_HOME", "")
+    if not chosen and Path(shared).is_absolute():  # the XDG specification asks for relative paths to be ignored
+        return Cache(Path(shared) / "tidegauge")
+    try:
+        # CI systems pass ~ on unexpanded.
+        return Cache((Path(chosen).expanduser() if chosen else Path.home() / ".cache" / "tidegauge").absolute())
+    except (RuntimeError, OSError):  # a user without a home, or a deleted working directory
+        return NO_CACHE
+
+
+def key_of(*parts: str) -> str:
+    """A key that depends on every part and on nothing else."""
+    digest = hashlib.sha256()
+    for part in parts:
+        encoded = part.encode()
+        digest.update(len(encoded).to_bytes(8, "little") + encoded)
+    return digest.hexdigest()
+
+
+@cache
+def version_of(package: str) -> str:
+    """The version that is installed. Among packages its record is a folder of that name; `importlib.metadata`, which
+    knows of other places too, takes longer to load than all of the cache."""
+    start = package.replace("-", "_") + "-"
+    for folder in (path for path in map(Path, sys.path) if path.name in _PACKAGES):
+        with contextlib.suppress(OSError):
+            for entry in folder.iterdir():
+                if entry.name.startswith(start) and entry.name.endswith(_RECORD):
+                    return entry.name[len(start) : -len(_RECORD)]
+    from importlib import metadata
+
+    return metadata.version(package)
+
+
+@cache
+def source_hash() -> str:
+    """A digest of tidegauge's own sources: an entry made by another version of them is not used."""
+    return _key_of_files(_sources())
+
+
+@cache
+def engine_hash() -> str:
+    """As `source_hash`, without the Kafka protocol: for entries that are about a staged protocol, whose content hash
+    says all there is to say of it."""
+    return _key_of_files({name: digest for name, digest in _sources().items() if not name.startswith("model/kafka/")})
+
+
+@cache
+def code_hash(module: str) -> str:
+    """A digest of one of tidegauge's modules and of all those it imports, directly or not: for entries that this
+    module makes, which edits elsewhere cannot change."""
+    return _key_of_files(imported_sources(module))
+
+
+def imported_sources(module: str) -> dict[str, str]:
+    """The text of a module and of its imports within tidegauge. They are scanned, since parsing would slow every
+    start; a test compares the result with the syntax trees."""
+    found: dict[str, str] = {}
+    waiting = [module]
+    while waiting:
+        name = waiting.pop()
+        if name not in found and (name == module or not name.startswith("tidegauge.compat")):  # it only helps to stage
+            found[name] = _read(_file_of(name)).decode()
+            waiting += chain.from_iterable(starmap(_imported, _IMPORT.findall(f"\n{found[name]}")))
+    return found
+
+
+@cache
+def _imported(origin: str, names: str) -> list[str]:
+    """The modules that one `from` statement loads."""
+    if not _file_of(origin).endswith("__init__.py"):
+        return [origin]
+    parts = [f"{origin}.{each.split()[0]}" for each in names.strip("()").split(",") if each.strip()]
+    return [part if isfile(_file_of(part)) else origin for part in parts]  # noqa: PTH113
+
+
+@cache
+def _file_of(module: str) -> str:
+    is_apart = module.startswith("tidegauge.compat") and not (_ROOT / "compat").is_dir()  # as in a checkout
+    path = "/".join((str(_ROOT), *module.split(".")[0 if is_apart else 1 :]))
+    return f"{path}/__init__.py" if isfile(f"{path}/__init__.py") else f"{path}.py"  # noqa: PTH113
+
+
+def _read(file: str) -> bytes:
+    """Without `Path` and a buffer, which cost more than reading: every check hashes hundreds of files."""
+    with FileIO(file) as stream:
+        return stream.readall()
+
+
+def _key_of_files(digests: Mapping[str, str]) -> str:
+    return key_of(*(part for name in sorted(digests) for part in (name, digests[name])))
+
+
+@cache
+def _sources() -> Mapping[str, str]:
+    """Every module, with a digest of its text."""
+    root, found = _ROOT, {}
+    tops = ("model", "checker", "compat", "tidegauge/compat")  # the last in a checkout
+    for folder, _, names in chain.from_iterable(os.walk(root / top) for top in tops):
+        place = Path(folder).relative_to(root).as_posix().removeprefix("tidegauge/")
+        for name in names:
+            if name.endswith(".py"):
+                found[f"{place}/{name}"] = hashlib.sha256(_read(f"{folder}/{name}")).hexdigest()
+    return found

@@ -1,0 +1,119 @@
+"""Observers, which follow the progress of a check and may stop it."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from typing import Final
+
+from tidegauge.checker._base.cgroup import limited_groups
+from tidegauge.checker._base.limits import Lookout, limited, room_for_depth
+from tidegauge.checker._base.stopping import Stopping
+
+
+@dataclass(frozen=True, slots=True)
+class Forecast:
+    """The estimated size of a search, each figure as a range: states in all, seconds from now, bytes at the end. These
+    are bytes of memory, or of the disk if it keeps states there; `fits` is false if not that many are available."""
+
+    states: tuple[int, int]
+    seconds: tuple[float, float]
+    size: tuple[int, int]
+    fits: bool
+    on_disk: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """How far a search is: level being expanded, states of it yet to expand, new states a second since last time,
+    resident memory in bytes, seconds since it began, and what it will come to, if that can be said."""
+
+    level: int
+    distinct: int
+    generated: int
+    frontier: int
+    rate: float
+    resident: int
+    elapsed: float
+    forecast: Forecast | None = None
+
+
+class Observer:
+    """Receives progress events. This base class ignores them; the console draws them."""
+
+    def spec(self, name: str) -> None:
+        """Of several specs, this one is next."""
+
+    def phase(self, name: str) -> None:
+        """A phase begins: staging, proving symmetry, compiling, searching, replaying."""
+
+    def expecting(self, states: int) -> None:
+        """The search is expected to store this many states: an earlier one did, or the spec says so."""
+
+    def progress(self, progress: Progress) -> None:
+        """The search has come this far."""
+
+    def done(self, count: int, wanted: int, what: str) -> None:
+        """This many of the `what` that this phase consists of are done."""
+
+    def _cannot_hold(self, message: str) -> None:
+        """A warning that is due before the search ends, such as that it can find a trace but not show there is none."""
+
+    def interrupted(self) -> bool:
+        """Asked now and then: whether the search is to end, as by a Ctrl-C."""
+        return False
+
+
+SILENT: Final = Observer()
+
+
+class Stoppable(Observer):
+    """Ends the work wherever it is once `asked` says so: in a process of its own, once everything is to stop."""
+
+    def __init__(self, asked: Callable[[], bool] = Stopping.asked) -> None:
+        self._asked = asked
+
+    def phase(self, name: str) -> None:  # noqa: ARG002  # as Observer has it
+        """Raises `KeyboardInterrupt`, as the keyboard would."""
+        if self.interrupted():
+            raise KeyboardInterrupt
+
+    def interrupted(self) -> bool:
+        return self._asked()
+
+
+@dataclass(slots=True)
+class Clock:
+    """Seconds spent in each phase of a check, and what may end one: `deadline` and `most_memory` are those of a
+    `Lookout`."""
+
+    observer: Observer
+    deadline: float | None = None
+    most_memory: int | None = None
+    seconds: dict[str, float] = field(default_factory=dict)
+
+    @contextmanager
+    def phase(
+        self, name: str, share: float = 1.0, to_the_end: bool = False, minds_memory: bool = False
+    ) -> Iterator[None]:
+        """A phase may take a share (0 to 1) of the time that is left, may run to completion, or may check the memory
+        limit itself. Raises `LimitReached` inside."""
+        self.observer.phase(name)
+        started = time.perf_counter() - sum(self.seconds.values())  # a phase within this one counts only as itself
+        try:
+            with room_for_depth(), limited(Lookout() if to_the_end else self._lookout(name, share, minds_memory)):
+                yield
+        finally:
+            self.seconds[name] = (
+                self.seconds.get(name, 0.0) + time.perf_counter() - sum(self.seconds.values()) - started
+            )
+
+    def _lookout(self, name: str, share: float, minds_memory: bool) -> Lookout:
+        now = time.monotonic()
+        deadline = None if self.deadline is None else now + share * max(0.0, self.deadline - now)
+        interrupted = self.observer.interrupted if isinstance(self.observer, Stoppable) else None
+        if minds_memory:
+            return Lookout(deadline, None, interrupted, doing=name)
+        return Lookout(deadline, self.most_memory, interrupted, doing=name, minds_container=bool(limited_groups()))

@@ -1,0 +1,207 @@
+"""Tasks run in parallel in a few processes, which are reused and so stay warm. The death of a process affects only its
+current task, and is reported.
+
+A pool of the standard library would break as a whole with its first dead worker. Processes are started afresh: a fork
+of one that has run compiled code may hang.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import gc
+import multiprocessing
+import os
+import signal
+import time
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from multiprocessing import resource_tracker
+from multiprocessing.connection import Connection, wait
+from typing import Any, Final
+
+from tidegauge.checker._base.cgroup import limited_groups, usable_cores
+from tidegauge.checker._base.notes import TO_PARENT, Note
+from tidegauge.checker._base.stopping import Stopping
+from tidegauge.model._internal.seen import READ, files_read, snapshot, warned_lines
+from tidegauge.model._internal.sources import SNAPSHOT
+
+MOST_PROCESSES: Final = 4
+LOOK_UP_SECONDS: Final = 0.1
+SECONDS_TO_STOP: Final = 5.0
+SECONDS_TO_TELL: Final = 1.5
+"""The time allowed after the deadline to report what was found by then."""
+
+#: What a process needs to prove and compile before its search starts.
+_MEMORY_OF_A_PROCESS: Final = 512 * 2**20
+
+_HELD_BACK: Final = {signal.SIGINT, signal.SIGTERM}
+
+
+@dataclass(frozen=True, slots=True)
+class WorkResult:
+    """The result of a piece of work: its `value`, or the `exit` of the process that died working on it (a signal is
+    negative), or neither, because everything was stopped."""
+
+    value: Any = None
+    exit: int | None = None
+
+
+def available_cores() -> int:
+    """The cores that this process may run on, within its container's CPU quota."""
+    return usable_cores()
+
+
+def processes_for(pieces: int, limit: int | None = None) -> int:
+    """The number of processes to use for this many pieces of work."""
+    limit = 1 if multiprocessing.current_process().daemon else limit  # a worker may have no children
+    return min(pieces, available_cores(), limit or _default_processes())
+
+
+def _default_processes() -> int:
+    return min([MOST_PROCESSES, *(max(1, group.limit // _MEMORY_OF_A_PROCESS) for group in limited_groups())])
+
+
+def side_by_side(
+    work: Callable[..., Any],
+    pieces: Iterable[tuple[Any, ...]],
+    stopped: Callable[[], bool],
+    done: Callable[[int, WorkResult], None],
+    deadline: float = float("inf"),
+    limit: int | None = None,
+) -> None:
+    """Call `work` with each piece, in worker processes, and pass each result to `done` (in this process, with the
+    number of the piece). Pieces start in order, each when a process is free. Once `stopped` says so, no more start, and
+    busy processes are asked to stop, then killed. Nor does any start after the deadline, a time of the monotonic clock:
+    the work knows the deadline, and is killed if it is late. `work` must return plain data."""
+    team, waiting = Team(work, deadline + SECONDS_TO_TELL, limit), enumerate(pieces)
+    try:
+        while True:
+            is_stopped = stopped()
+            if is_stopped:
+                team.ask_to_end()
+            if is_stopped or time.monotonic() > deadline:
+                for number, _ in waiting:
+                    done(number, WorkResult())
+            while team.has_room and (piece := next(waiting, None)) is not None:
+                team.begin(*piece)
+            if not team.busy:
+                return
+            for number, result in team.finished():
+                done(number, result)
+    finally:
+        team.kill()
+
+
+class _Worker:
+    """A process, and the number of the piece of work that it is at."""
+
+    def __init__(self, context: Any, stop: Any, work: Callable[..., Any]) -> None:
+        self.number = -1
+        self.connection, theirs = context.Pipe()
+        self.process = context.Process(target=_serve, args=(theirs, stop, os.getpid(), work, warned_lines), daemon=True)
+        with _signals_held_back():
+            self.process.start()
+        theirs.close()
+
+    def begin(self, number: int, piece: tuple[Any, ...]) -> None:
+        self.number = number
+        with contextlib.suppress(OSError):  # it has just died, as its result will say
+            self.connection.send((SNAPSHOT.get({}), *piece))
+
+    def result(self) -> WorkResult:
+        """The result of the piece; waits for a process that sent none to exit."""
+        with contextlib.suppress(EOFError, OSError):  # it died before or while sending
+            if self.connection.poll():
+                sent = self.connection.recv()
+                value, read = (sent, ()) if isinstance(sent, Note) else sent
+                READ.get(set()).update(read)  # it may have been the first to read a file
+                return WorkResult(value)
+        self.process.join()
+        return WorkResult(exit=self.process.exitcode)
+
+
+class Team:
+    """The processes: those that are `busy`, and those that wait for a piece of work."""
+
+    def __init__(self, work: Callable[..., Any], deadline: float, limit: int | None = None) -> None:
+        self._limit = limit
+        self.busy: list[_Worker] = []
+        self._idle: list[_Worker] = []
+        self._work = work
+        self._context = multiprocessing.get_context("spawn")
+        self._stop = self._context.RawValue("b", 0)
+        self._deadline = deadline
+
+    @property
+    def has_room(self) -> bool:
+        return len(self.busy) < processes_for(len(self.busy) + 1, self._limit)
+
+    def begin(self, number: int, piece: tuple[Any, ...]) -> None:
+        """Give a piece of work to an idle process, or to a new one."""
+        self._idle = [worker for worker in self._idle if worker.process.is_alive()]
+        worker = self._idle.pop() if self._idle else _Worker(self._context, self._stop, self._work)
+        worker.begin(number, piece)
+        self.busy.append(worker)
+
+    def finished(self) -> Iterator[tuple[int, WorkResult]]:
+        """The pieces that are done, if some are within a moment, each with what came of it."""
+        by_handle: dict[Any, _Worker] = {}
+        for worker in self.busy:
+            by_handle |= {worker.connection: worker, worker.process.sentinel: worker}
+        for worker in dict.fromkeys(by_handle[handle] for handle in wait(list(by_handle), LOOK_UP_SECONDS)):
+            result = worker.result()
+            if not isinstance(result.value, Note):
+                self.busy.remove(worker)
+                self._idle.append(worker)
+            was_stopped = self._stop.value != 0 or time.monotonic() > self._deadline
+            yield worker.number, WorkResult() if was_stopped and result.exit is not None else result
+        if time.monotonic() > self._deadline:
+            self.kill()
+
+    def ask_to_end(self) -> None:
+        """Ask busy processes to stop; one that takes too long is killed."""
+        if self._stop.value == 0:
+            self._stop.value = 1
+            self._deadline = min(self._deadline, time.monotonic() + SECONDS_TO_STOP)
+
+    def kill(self) -> None:
+        """End every process at once; one that is idle has nothing to lose."""
+        workers = (*self.busy, *self._idle)
+        for worker in workers:
+            worker.process.kill()
+        for worker in workers:
+            worker.process.join()
+
+
+@contextlib.contextmanager
+def _signals_held_back() -> Iterator[None]:
+    """Processes started meanwhile never see the signals that are for the whole group: the flag notifies them, and none
+    dies with a traceback."""
+    resource_tracker.ensure_running()  # it would let the signals through again as it starts
+    before = signal.pthread_sigmask(signal.SIG_BLOCK, _HELD_BACK)
+    try:
+        yield
+    finally:
+        signal.pthread_sigmask(signal.SIG_SETMASK, before)
+
+
+def _serve(connection: Connection, stop: Any, parent: int, work: Callable[..., Any], warned: set[Any]) -> None:
+    """In the worker process: do one piece of work after the other, until no more are requested."""
+    gc.set_threshold(500_000)  # as `cli.main` does
+    Stopping.begin(stop, parent)
+    TO_PARENT.append(connection)
+    warned_lines.update(warned)
+    while (piece := _next_piece(connection)) is not None:
+        value = None
+        with snapshot(piece[0]), files_read() as read, contextlib.suppress(KeyboardInterrupt):  # it heeds `Stopping`
+            value = work(*piece[1:])
+        with contextlib.suppress(OSError):  # the parent no longer waits
+            connection.send((value, read))
+
+
+def _next_piece(connection: Connection) -> tuple[Any, ...] | None:
+    try:
+        piece: tuple[Any, ...] = connection.recv()
+    except (EOFError, OSError):
+        return None
+    return piece

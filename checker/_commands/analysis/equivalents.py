@@ -1,0 +1,124 @@
+"""Mutants that no spec can catch, each with the reason: the file `specs/equivalent-mutants.toml`.
+
+[[equivalent]]
+action = "fetch_nothing"                 # or a list of actions that share the line
+change = "requirement dropped"           # as `tidegauge mutate` words it
+source = "require(~replica.truncating)"  # the line that is changed, whatever its number; or a list of lines
+function = "fetch_nothing"               # where lines of that text stand in several; left out, in any
+part = 2                                 # which of several conditions on that line; left out, every one
+why = "…"
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._core.results.mutants import Change, Mutant
+from tidegauge.checker.spec.shipped import specs_folder
+from tidegauge.checker.spec.table import Table, shown
+from tidegauge.checker.spec.toml_file import load_document
+from tidegauge.model.errors import SourceLocation, UsageError, nearest
+
+FILE: Final = "equivalent-mutants.toml"
+ENTRY: Final = "equivalent"
+_KEYS: Final = ("action", "change", "source", "function", "part", "why")
+_CHANGES: Final = {change.value: change for change in Change}
+
+
+@dataclass(frozen=True, slots=True)
+class Equivalent:
+    """Mutants that are written down as equivalent to the model. `part` is none for every condition on the line,
+    `function` empty for a line wherever it stands."""
+
+    actions: tuple[str, ...]
+    change: Change
+    source: str
+    function: str
+    part: int | None
+    why: str
+    place: SourceLocation | None
+
+    def matches(self, mutant: Mutant) -> bool:
+        if mutant.action not in self.actions or mutant.change is not self.change:
+            return False
+        is_quoted = mutant.source == self.source and self._quotes((mutant.source, mutant.function, mutant.part))
+        return is_quoted or any(self._quotes(line) for lines in _earlier_lines(mutant) for line in lines)
+
+    def _covers_a_part_of(self, mutant: Mutant) -> bool:
+        """The mutant was several in an earlier release, so a spec may catch it although this entry is right."""
+        return any({*map(self._quotes, lines)} == {True, False} for lines in _earlier_lines(mutant))
+
+    def _quotes(self, line: Sequence[object]) -> bool:
+        source, function, part = line
+        return source == self.source and self.part in (None, part) and self.function in ("", function)
+
+
+def shipped_file() -> Path:
+    """The file that comes with tidegauge."""
+    return specs_folder() / FILE
+
+
+def load_equivalents(path: Path) -> tuple[Equivalent, ...]:
+    """Read a file of equivalent mutants. Raises `SpecError`, with file and line, for whatever is wrong in it, and
+    `UsageError` if there is none."""
+    if path.is_dir() or not path.exists():
+        raise UsageError(f"there is no file {str(path)!r}", instead="Name a file of equivalent mutants")
+    document = load_document(path)
+    top = Table(document, (), dict(document.data))
+    top.want_only([ENTRY])
+    entries = top.values.get(ENTRY)
+    if not isinstance(entries, list):
+        raise top.error(f"{ENTRY} is {shown(entries)}", ENTRY, instead=f"Write [[{ENTRY}]]")
+    return tuple(entry for index in range(len(entries)) for entry in _of_each_line(top, index))
+
+
+def _of_each_line(top: Table, index: int) -> Iterator[Equivalent]:
+    """What one entry says, for each of its lines: so each is stale by itself."""
+    values = top.values[ENTRY][index]
+    if not isinstance(values, dict):
+        raise top.error(f"an entry is {shown(values)}", ENTRY, index, instead=f"Write [[{ENTRY}]]")
+    table = Table(top.document, (ENTRY, index), values)
+    table.want_only(_KEYS)
+    change = table.text("change")
+    if change not in _CHANGES:
+        raise table.error(f"there is no change {shown(change)}", "change", instead=nearest(change, _CHANGES))
+    actions = _one_or_more(table, "action", "an action", "names of actions")
+    for source in _one_or_more(table, "source", "a source", "lines of the model"):
+        yield Equivalent(
+            actions=actions,
+            change=_CHANGES[change],
+            source=source,
+            function=table.text("function", ""),
+            part=table.count("part", 1),
+            why=" ".join(_text(table, "why").split()),
+            place=top.document.place(ENTRY, index),
+        )
+
+
+def _one_or_more(table: Table, key: str, one: str, more: str) -> tuple[str, ...]:
+    """A text, or a list of texts. `one` and `more` are what messages call them."""
+    values = table.values.get(key)
+    if not isinstance(values, list):
+        return (table.text(key),)
+    if not values:
+        raise table.error(f"{key} is an empty list", key, instead=f"Give {more}")
+    for index, value in enumerate(values):
+        if not isinstance(value, str) or not value:
+            raise table.error(f"{one} is {shown(value)}", key, index, instead=f"Give {more}")
+    return tuple(values)
+
+
+def _text(table: Table, key: str) -> str:
+    """A text that must be there, of one line or several."""
+    text = table.text(key, "", lines=True)
+    return text if text.strip() else table.text(key)
+
+
+def _earlier_lines(mutant: Mutant) -> list[list[Sequence[object]]]:
+    """For earlier releases, each source, function and part that a mutant had."""
+    from tidegauge.compat._equivalents import earlier_lines
+
+    return earlier_lines(mutant)

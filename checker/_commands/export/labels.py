@@ -1,0 +1,51 @@
+"""The labels of the nodes and edges of a state graph, as lines of text."""
+
+from __future__ import annotations
+
+from tidegauge.checker._base.text import wrap
+from tidegauge.checker._commands.export.state_graph import Edge, StateGraph
+from tidegauge.model.language.domains import Json
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.protocol import State
+from tidegauge.model.language.show import Change, differences, sentence
+
+LINE = 52  # columns of a label
+MOST_CHANGES = 12
+
+
+def node_label(graph: StateGraph, place: int) -> list[str]:
+    """The number of the state, what is violated, and what has changed."""
+    node = graph.nodes[place]
+    head = [] if node.is_aside else ["initial state" if node.is_initial else f"state {place}"]
+    changed = _changes(graph, node.since, node.state) if node.since and node.state else []
+    return [*head, *(line for remark in node.remarks for line in wrap(remark, LINE)), *changed]
+
+
+def _changes(graph: StateGraph, before: State, after: State) -> list[str]:
+    found = [f"{each.path}: {_news(graph, each)}" for each in differences(graph.protocol, before, after)]
+    left_out = len(found) - MOST_CHANGES
+    return found if left_out < 2 else [*found[:MOST_CHANGES], f"({left_out} more changes)"]
+
+
+def _news(graph: StateGraph, change: Change) -> str:
+    return change.after if graph.is_whole else f"{change.before} → {change.after}"
+
+
+def edge_label(graph: StateGraph, edge: Edge) -> list[str]:
+    """The sentence of the step, with its number if it has one."""
+    text = edge_sentence(graph, edge)
+    return wrap(text if edge.number is None else f"{edge.number}. {text}", LINE)
+
+
+def edge_sentence(graph: StateGraph, edge: Edge) -> str:
+    """The sentence of an edge's step, or its name if it leads to a model error."""
+    before, after = graph.nodes[edge.source].state, graph.nodes[edge.target].state
+    if before is None or after is None:
+        return step_text(graph.protocol, edge.step)
+    return sentence(graph.protocol, edge.step, before, after)
+
+
+def parameters(graph: StateGraph, edge: Edge) -> dict[str, Json]:
+    """The parameters of an edge's step, as in a stored trace."""
+    declared = graph.protocol.action_named[edge.step.action].parameters
+    return {p.name: p.domain.to_json(code) for p, code in zip(declared, edge.step.arguments, strict=True)}

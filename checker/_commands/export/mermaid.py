@@ -1,0 +1,124 @@
+"""A trace as a Mermaid sequence diagram, which GitHub and many editors draw inline in Markdown.
+
+The protocol defines how a step is drawn (`language/sequence_diagram.py`); this module only writes Mermaid's syntax.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from tidegauge.checker._base.text import printable, wrap
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.cause import cause_of
+from tidegauge.checker._core.trace.flights import declared_flights
+from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
+from tidegauge.model.language.show import drawn_step, individuals
+
+LINE: Final = 46  # columns of a text
+WIDE_LINE: Final = 72  # of a text over all participants
+EMPTY: Final = "#160;"
+NAMELESS: Final = "state"  # the participant for notes if the protocol names none
+
+_PLAIN_NAME: Final = re.compile(r"[A-Za-z][A-Za-z0-9]*")
+_ODD: Final = re.compile(r"""[^\w .,:()\[\]{}=+*/!?|'→-]|:(?! )|(?<=wrap):""")  # `wrap:` is a command to Mermaid
+_RESERVED: Final = re.compile(
+    "activate|actor|and|alt|as|autonumber|box|break|create|critical|deactivate|destroy|details|else|end|link|links|loop"
+    "|note|off|opt|option|over|par|participant|properties|rect|title|acctitle|accdescr|sequencediagram",
+    re.IGNORECASE,
+)
+
+
+def mermaid(trace: Trace, title: str) -> str:
+    """The diagram, under a title."""
+    return "\n".join(_Diagram(trace).lines(title)) + "\n"
+
+
+class _Diagram:
+    def __init__(self, trace: Trace) -> None:
+        self._trace = trace
+        self._steps = [
+            drawn_step(trace.protocol, step, before, after)
+            for step, before, after in zip(trace.steps, trace.states, trace.states[1:], strict=False)
+        ]
+        for each in declared_flights(trace)[0]:  # Mermaid's arrows take no time, so each is drawn where it ends
+            if each.ended and not each.is_lost:
+                self._steps[each.ended - 1] = (each.message, *self._steps[each.ended - 1])
+        participants = _participants(trace.protocol, [one for step in self._steps for one in step])
+        self._ids = {name: _id(name, place) for place, name in enumerate(participants)}
+
+    def lines(self, title: str) -> Iterator[str]:
+        yield "sequenceDiagram"
+        yield f"    accTitle: {_text(title)}"
+        for name, identity in self._ids.items():
+            yield f"    participant {identity}" + ("" if identity == name else f" as {_text(name)}")
+        yield f"    Note over {self._span(())}: {_wrapped(title, WIDE_LINE)}"  # a title would be cut off
+        cause = cause_of(self._trace)
+        for number, step in enumerate(self._steps, start=1):
+            if self._trace.loop == number - 1:
+                yield "    loop forever"
+            for place, one in enumerate(step):
+                yield f"    {self._line(one, '' if place else f'{number}. ')}"
+            if cause and min(cause.step, len(self._steps)) == number:
+                yield from self._highlighted((cause.heading, *cause.texts), "230, 160, 0")
+        if self._trace.loop is not None and self._trace.loop < len(self._steps):
+            yield "    end"
+        if self._trace.is_counterexample:
+            yield from self._violation()
+
+    def _line(self, one: Drawn, head: str) -> str:
+        match one:
+            case Message(sender, receiver, text, is_answer):
+                arrow = "-->>" if is_answer else "->>"
+                return f"{self._ids[sender]}{arrow}{self._ids[receiver]}: {_wrapped(head + text)}"
+            case Note(over, text):
+                return f"Note over {self._span(over)}: {_wrapped(head + text)}"
+
+    def _span(self, over: tuple[str, ...]) -> str:
+        """Mermaid's notes stand over one participant, or over all from one to another."""
+        names = list(self._ids)
+        places = sorted(names.index(name) for name in over) or [0, len(names) - 1]
+        return ",".join(self._ids[names[place]] for place in dict.fromkeys((places[0], places[-1])))
+
+    def _violation(self) -> Iterator[str]:
+        reason = self._trace.reason()
+        bound = [f"fails for {reason.bindings_text}"] if reason.bindings else []
+        notes = [f"{self._trace.predicate.name} is violated", *filter(None, (self._trace.ending,)), *bound]
+        yield from self._highlighted(notes, "200, 40, 30")
+
+    def _highlighted(self, texts: Sequence[str], colour: str) -> Iterator[str]:
+        yield f"    rect rgba({colour}, 0.2)"
+        yield f"    Note over {self._span(())}: {'<br/>'.join(_wrapped(each, WIDE_LINE) for each in texts)}"
+        yield "    end"
+
+
+def _participants(protocol: Protocol, drawn: list[Drawn]) -> list[str]:
+    """The participants, those outside any scalarset first. A scalarset appears with all its members or none."""
+    named = dict.fromkeys(name for one in drawn for name in _named(one))
+    members = [individuals(protocol, scalarset) for scalarset in protocol.scalarsets]
+    present = [name for group in members if named.keys() & set(group) for name in group]
+    return [name for name in named if name not in present] + present or [NAMELESS]
+
+
+def _named(one: Drawn) -> tuple[str, ...]:
+    match one:
+        case Message(sender, receiver):
+            return sender, receiver
+        case Note(over):
+            return over
+
+
+def _id(name: str, place: int) -> str:
+    """The name itself, where Mermaid cannot take it for anything else."""
+    return name if _PLAIN_NAME.fullmatch(name) and not _RESERVED.fullmatch(name) else f"p_{place}"
+
+
+def _wrapped(text: str, width: int = LINE) -> str:
+    return "<br/>".join(map(_text, wrap(text, width))) or EMPTY
+
+
+def _text(text: str) -> str:
+    """Whatever Mermaid or HTML might read as their own becomes the number of the character; no text may be empty."""
+    return _ODD.sub(lambda found: f"#{ord(found.group())};", printable(text).replace("\n", " ")) or EMPTY

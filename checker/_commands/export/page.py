@@ -1,0 +1,96 @@
+"""A counterexample as one HTML file: nothing to fetch, a few kilobytes a step.
+
+The file holds the steps as a plain list, which is readable without scripts, and the frames as JSON, from which
+`page.js` draws.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from tidegauge.checker._commands.export.picture.summary import only_changes, outcome
+from tidegauge.checker._commands.export.space_time import diagram_document
+from tidegauge.checker._commands.export.template import filled
+from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline, timeline_of_stored
+from tidegauge.checker._core.trace.trace_file import StoredTrace
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import spec_warnings
+from tidegauge.checker.spec.wording import within
+from tidegauge.model.language.drawing import CellText, described
+
+_BOUNDS = "Bounds:"
+
+
+def page(stored: StoredTrace, home: str = "") -> str:
+    """The page of a trace; the same text for the same trace, everywhere. `home` is the page that it belongs to."""
+    return page_of(timeline_of_stored(stored), intro(stored.spec, stored.warning), home)
+
+
+def intro(spec: Spec, warning: str) -> tuple[str, ...]:
+    """What a reader should know before the first step: the spec's bounds, whether the model is the current one."""
+    bounds = f"{_BOUNDS} {within(spec)}." if within(spec) else ""
+    return tuple(text for text in (bounds, warning, *spec_warnings(spec)) if text)
+
+
+def page_of(timeline: Timeline, paragraphs: Iterable[str] = (), home: str = "") -> str:
+    """The page of a trace's frames, with paragraphs below its heading, and a link to `home` if it is one of several."""
+    texts = tuple(paragraphs)
+    settings = [each for each in texts if each.startswith(_BOUNDS)]
+    shown = {"paragraphs": texts, "settings": settings, "home": home, "outcome": outcome(timeline)}
+    return filled("export/page.html", timeline=timeline, data=_data(only_changes(timeline)), **shown)
+
+
+# What the script draws from
+
+
+def _data(timeline: Timeline) -> dict[str, Any]:
+    """Of the variables only the first values: every later state follows from what changes."""
+    diagram = timeline._space_time
+    return {
+        "width": timeline.width,
+        "arrows": timeline.most_arrows,
+        "diagram": diagram_document(timeline),
+        "in_flight": [diagram.in_flight(frame.number) if diagram else [] for frame in timeline.frames],
+        "turning": timeline.turning_step,
+        **({} if timeline.loop is None else {"loop": timeline.loop}),
+        "values": timeline.frames[0].values,
+        "frames": [frame_document(frame) for frame in timeline.frames],
+    }
+
+
+def frame_document(frame: Frame) -> dict[str, Any]:
+    """One frame, as `lanes.js` draws it."""
+    return {
+        "step": frame.step,
+        "sentence": frame.sentence,
+        "lanes": [_lane(drawn) for drawn in frame.lanes],
+        "changes": [[change.path, change.before, change.after] for change in frame.changes],
+        "arrows": [[a.sender, a.receiver, a.message.text, a.message.is_answer] for a in frame.arrows],
+    }
+
+
+def _lane(drawn: DrawnLane) -> dict[str, Any]:
+    lane = drawn.lane
+    return {
+        "name": lane.name,
+        "says": described(lane),
+        "dimmed": lane.dimmed,
+        "changed": drawn.is_changed,
+        "badges": [[badge.text, badge.role.value, badge in drawn.fresh_badges] for badge in lane.badges],
+        "facts": [[fact.name, fact.text, fact in drawn.fresh_facts] for fact in lane.facts],
+        "cells": None if lane.cells is None else _cells(lane.cells, drawn),
+        "marks": [
+            [mark.offset, mark.name, mark.label, position in drawn.moved_marks]
+            for position, mark in enumerate(lane.marks)
+        ],
+    }
+
+
+def _cells(cells: tuple[CellText, ...], drawn: DrawnLane) -> list[list[Any]]:
+    kept = [_cell(cell, "fresh" if n in drawn.fresh_cells else "") for n, cell in enumerate(cells)]
+    return kept + [_cell(cell, "dropped") for cell in drawn.dropped]
+
+
+def _cell(cell: CellText, state: str) -> list[Any]:
+    return [cell.text, cell.note, cell.colour, cell.mark, cell.meaning, state]

@@ -1,0 +1,135 @@
+"""A trace for a slide: the space-time diagram, with each participant's state at the cause and the end."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._commands.export.ink import BAD, FAINT, INK, NEW, PAPER, RULE, WARNING, document, fitted, label
+from tidegauge.checker._commands.export.picture import blocks
+from tidegauge.checker._commands.export.picture.summary import outcome
+from tidegauge.checker._commands.export.space_time import SpaceTime, Spacing
+from tidegauge.checker._core.trace.diagram import Diagram
+from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline
+
+EDGE: Final = 16
+SLIDE_WIDTH: Final = 1200
+SLIDE_HEIGHT: Final = 900
+
+
+def compact(timeline: Timeline, diagram: Diagram) -> str:
+    """With the largest text at which it fits a slide."""
+    pages = [_Picture(timeline, diagram, size).page() for size in (14, 13, 12, 11)]
+    page = next((each for each in pages if each.height <= SLIDE_HEIGHT), pages[1])
+    sentences = " ".join(frame.sentence for frame in timeline.frames)
+    return document((page.width + 2 * EDGE, page.height), timeline.heading, sentences, [page.at(EDGE, 0)])
+
+
+class _Column:
+    """Elements from top to bottom. `height` is where the next one goes."""
+
+    def __init__(self, width: int, height: int = 0) -> None:
+        self.width, self.height = width, height
+        self.elements: list[str] = []
+
+    def write(self, text: str, size: int, colour: str = INK, *, bold: bool = False) -> None:
+        for line in fitted(text, (self.width - 12) * (0.88 if bold else 1), size):
+            self.elements.append(label(6, self.height + size, line, size, colour, "bold" if bold else "normal"))
+            self.height += size * 4 // 3
+
+    def at(self, x: int, y: int, border: str = "") -> str:
+        size = f'width="{self.width}" height="{self.height + 3}"'
+        box = [f'<rect {size} rx="5" fill="{PAPER}" fill-opacity="0.8" stroke="{border}"/>'] if border else []
+        return "\n".join((f'<g transform="translate({x} {y})">', *box, *self.elements, "</g>"))
+
+
+class _Picture:
+    def __init__(self, timeline: Timeline, diagram: Diagram, size: int) -> None:
+        self._timeline, self._diagram = timeline, diagram
+        self._cell, count = blocks.cell_width(timeline), len(diagram.participants)
+        gap = max(min(290, 720 // max(1, count - 1)), timeline.width * self._cell + 24, 144)
+        left = max(224, gap // 2 + 30)
+        right = max(SLIDE_WIDTH - 2 * EDGE - left - gap * (count - 1), left)
+        self._spacing = Spacing(gap, left, right, size, padding=size - 10, is_compact=True)
+        self._size, self._small, self._width = size, max(11, size - 2), self._spacing.width(count)
+
+    def page(self) -> _Column:
+        timeline, page = self._timeline, _Column(self._width, 10)
+        page.write(timeline.heading, self._size + 5, bold=True)
+        if timeline.cause and timeline.cause.steps and timeline.ending:
+            page.write(f"{timeline.cause.heading}.", self._size + 2, WARNING, bold=True)
+        about = (timeline.title, timeline.source and f"Source: {timeline.source}")
+        page.write(" ".join(f"{each}." for each in about if each), self._size, FAINT)
+        steps = sorted({timeline.turning_step or len(timeline.frames) - 1, len(timeline.frames) - 1})
+        if any(each.lane.cells for each in timeline.frames[0].lanes):  # no step says where these records come from
+            steps = [0, *steps]
+        states = {step: self._state(timeline.frames[step]) for step in steps}
+        below = {step: each.height for step, each in states.items()}
+        drawing = SpaceTime(self._diagram, timeline, spacing=self._spacing, below=below)
+        page.elements += [f'<g transform="translate(0 {page.height})">', *drawing.elements()]
+        page.elements += [*(each.at(0, drawing.tops[n + 1] - each.height) for n, each in states.items()), "</g>"]
+        page.height += drawing.tops[-1] + 4
+        page.write(outcome(timeline), self._size + 2, BAD, bold=True)
+        for text in timeline.reason.missing if timeline.reason and timeline.ending and not timeline.cause else ():
+            page.write(f"Stuck at {text}", self._size)
+        page.write(timeline.summary and f"{timeline.predicate}: {timeline.summary}", self._small)
+        page.write(f"Time runs down; {'; '.join(self._legend(steps))}", 11, FAINT)
+        page.height += 10
+        return page
+
+    def _legend(self, steps: list[int]) -> Iterator[str]:
+        timeline, flights = self._timeline, self._diagram.flights
+        shown = replace(timeline, frames=tuple(timeline.frames[step] for step in steps))
+        yield from (f"{sign}: {meaning}" for sign, meaning in (*shown.marks, *shown.signs) if sign != meaning)
+        used = {
+            "orange outline or text: just changed": True,
+            "dashed arrow: response": any(each.message.is_answer for each in flights),
+            "LATE: overtaken": any(each.is_late and not each.is_lost for each in flights),
+            "○: still in flight": any(each.ended is None for each in flights),
+            "×: lost or never applied": any(each.is_lost for each in flights),
+            "dotted line: down": any(each.lane.dimmed for frame in timeline.frames[:-1] for each in frame.lanes),
+            "red bar: repeats forever": timeline.is_repeated(len(timeline.frames) - 1),
+        }
+        yield from (text for text, is_used in used.items() if is_used)
+
+    def _state(self, frame: Frame) -> _Column:
+        """A card on each participant's line, and below them whatever belongs to no participant."""
+        timeline, state, rest = self._timeline, _Column(self._width), _Column(self._width - 12, 3)
+        places = {name.casefold(): place for place, name in enumerate(self._diagram.participants)}
+        for drawn in (each for each in frame.lanes if each.lane.name not in self._diagram.networks):
+            if (place := places.get(drawn.lane.name.casefold())) is None:
+                self._fill(rest, drawn, is_named=True)
+            elif (card := self._fill(_Column(self._spacing.gap - 6, 4), drawn)).elements:
+                is_bad = frame is timeline.frames[-1] and drawn.lane.name in self._diagram.losses
+                state.elements.append(card.at(self._spacing.x(place) - card.width // 2, 0, BAD if is_bad else FAINT))
+                state.height = max(state.height, card.height + 7)
+        if frame.number == timeline.turning_step:
+            cause = timeline.cause
+            rest.write(f"◆ {cause.heading if cause else timeline.turning}", self._size + 1, WARNING, bold=bool(cause))
+            prose = [each for each in cause.sentences if "require(" not in each or cause.is_in_words] if cause else []
+            for text in prose if cause and cause.steps else [" ".join(prose)]:
+                rest.write(text, self._size, {"- ": FAINT, "+ ": BAD}.get(text[:2], INK))
+        if rest.elements:
+            state.elements.append(rest.at(6, state.height, RULE))
+            state.height += rest.height + 7
+        return state
+
+    def _fill(self, card: _Column, drawn: DrawnLane, is_named: bool = False) -> _Column:
+        lane = drawn.lane
+        words = [badge.text for badge in lane.badges]
+        if lane.cells is not None:
+            card.elements += blocks.track(drawn, 8, card.height, self._cell)
+            left = 16 + self._cell * max([drawn.width, *(mark.offset for mark in lane.marks)])
+            marks = ["empty"] * (not lane.cells) + [f"{mark.label} {mark.offset}" for mark in lane.marks]
+            if left + 6.5 * len(", ".join(marks)) < card.width:
+                card.elements.append(label(left, card.height + 14, ", ".join(marks), 11))
+            else:
+                words = marks + words
+            card.height += blocks.CELL_HEIGHT + 2
+        prefix = f"{lane.name}: " if is_named else ""
+        card.write(f"{lane.name}: {', '.join(words)}" if words else "", self._small, BAD if lane.dimmed else INK)
+        for fact in lane.facts:
+            text = f"{'' if fact.name == lane.name else prefix}{fact.name}: {fact.text}"
+            card.write(text, self._small, NEW if fact in drawn.fresh_facts else FAINT)
+        return card

@@ -1,0 +1,218 @@
+"""The space-time diagram, as SVG: a line down the page for each participant, and a row for each step."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Final
+
+from tidegauge.checker._commands.export.ink import (
+    ACCENT,
+    BAD,
+    FAINT,
+    INK,
+    PAPER,
+    RULE,
+    WARNING,
+    document,
+    fitted,
+    label,
+    xml,
+)
+from tidegauge.checker._core.trace.diagram import Diagram, Event, Flight
+from tidegauge.checker._core.trace.frames import Timeline
+from tidegauge.model.language.sequence_diagram import Note
+
+GAP: Final = 140  # between two lines
+NUMBERS: Final = 30  # the width of the steps' numbers
+LEGEND: Final = (
+    "time runs down; arrows: messages, responses are dashed; ○: still in flight at the end; "
+    "×: lost or never applied; LATE: overtaken by another message; dotted red line: down"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Spacing:
+    """The distance between two lines and the margins beside the outer ones; the size of text and the space in a row.
+
+    A compact diagram lets text cross other lines, and marks the key step."""
+
+    gap: int = GAP
+    left: int = NUMBERS + GAP - 10
+    right: int = GAP
+    size: int = 11
+    padding: int = 10
+    is_compact: bool = False
+
+    def x(self, place: int) -> int:
+        return self.left + self.gap * place
+
+    def width(self, participants: int) -> int:
+        return self.x(participants - 1) + self.right
+
+
+class SpaceTime:
+    """`tops` has where each row begins, and where the last one ends. No row is lower than its entry in `heights`, and
+    `below` has space to keep free at the end of some."""
+
+    def __init__(
+        self,
+        diagram: Diagram,
+        timeline: Timeline,
+        heights: Sequence[int] = (),
+        spacing: Spacing | None = None,
+        below: Mapping[int, int] | None = None,
+    ) -> None:
+        self._diagram, self._timeline, self._is_beside_panels = diagram, timeline, bool(heights)
+        self._spacing = spacing = spacing or Spacing()
+        self._line = spacing.size + 2
+        self._x = {name: spacing.x(place) for place, name in enumerate(diagram.participants)}
+        self.width = spacing.width(len(self._x))
+        self._skipped = _skipped(diagram, timeline) if spacing.is_compact or (timeline.cause and not heights) else set()
+        self._starts: dict[Flight, int] = {}
+        self._ends: dict[Flight, int] = {}
+        self._texts: list[str] = []
+        self._names = {name: fitted(name, GAP - 20, 13) for name in self._x}
+        self.tops = [12 + 15 * max(map(len, self._names.values()), default=1)]
+        for number, row in enumerate(diagram.rows):
+            y = self.tops[-1] + spacing.padding
+            self._dots: dict[int, int] = {}  # the step's last note on each line, where its messages start
+            for each in row:
+                y = self._note(each, number, y) if isinstance(each, Note) else self._event(each, number, y)
+            if number == len(diagram.rows) - 1 and not spacing.is_compact:
+                y = max((self._loss(name, text, y + 6) for name, text in diagram.losses.items()), default=y)
+            least = heights[number] if heights else 20 * bool(number) if spacing.is_compact else 28
+            self.tops.append(max(y + spacing.padding, self.tops[-1] + least) + (below or {}).get(number, 0))
+            if heights and self.tops[-1] - y > 40 and number % 3 == 2:  # repeat the names far below the heading
+                for name, x in self._x.items():
+                    self._write(x, self.tops[-1] - 18, self._names[name][:1], FAINT, "middle")
+
+    def elements(self) -> Iterator[str]:
+        for name, x in self._x.items():
+            for row, text in enumerate(self._names[name]):
+                yield label(x, 18 + 15 * row, text, 13, weight="bold", anchor="middle")
+            yield f'<path d="M{x} {self.tops[0]}V{self.tops[-1]}" stroke="{RULE}" stroke-width="3"/>'
+        for frame, top, bottom in zip(self._timeline.frames, self.tops, self.tops[1:], strict=False):
+            yield f'<path d="M0 {top}H{self.width}" stroke="{RULE}" stroke-width="0.5"/>'
+            yield from self._number(frame.number, top, bottom)
+            for x in (
+                self._x[each.lane.name] for each in frame.lanes if each.lane.dimmed and each.lane.name in self._x
+            ):
+                yield f'<path d="M{x} {top}V{bottom}" stroke="{BAD}" stroke-width="3" stroke-dasharray="2 5"/>'
+        yield from map(self._arrow, sorted(self._diagram.flights, key=lambda each: each.is_late))
+        yield from self._texts
+        if self._spacing.is_compact and (step := self._timeline.turning_step):
+            size = f'width="{self.width}" height="{self.tops[step + 1] - self.tops[step]}" pointer-events="none"'
+            yield f'<rect y="{self.tops[step]}" {size} rx="5" fill="{WARNING}" fill-opacity="0.1" stroke="{WARNING}"/>'
+
+    def _number(self, number: int, top: int, bottom: int) -> Iterator[str]:
+        again = "↻" if self._timeline.is_repeated(number) else ""
+        if number or not self._spacing.is_compact:
+            yield label(4, top + self._spacing.padding + 12, f"{number}{again}", 13, BAD if again else FAINT, "bold")
+        if again:
+            yield f'<path d="M0 {top}V{bottom}" stroke="{BAD}" stroke-width="3"/>'
+
+    # Each of these places something at `y`, and returns where the next thing goes.
+
+    def _note(self, note: Note, number: int, y: int) -> int:
+        """A step that draws nothing has its sentence as a note, and that is shown elsewhere."""
+        is_repeated = note.text == self._timeline.frames[number].sentence and self._is_beside_panels
+        xs = [self._x[name] for name in note.over]
+        self._texts += [f'<circle cx="{x}" cy="{y + 8}" r="4" fill="{INK}"/>' for x in xs]
+        self._dots |= dict.fromkeys(xs, y + 8)
+        x = max(xs or self._x.values(), default=NUMBERS)
+        is_left = x == min(self._x.values(), default=0)
+        if self._spacing.is_compact:  # on the right if that is not much longer, but away from the arrows that it sends
+            is_sender = any(each.sent == number != each.ended for each in self._diagram.flights)
+            is_left = (is_left and is_sender) or len(self._lines(x, note.text, is_left=False)) > 2
+        return y + self._line if is_repeated else self._beside(x, y, note.text, INK, is_left)
+
+    def _event(self, event: Event, number: int, y: int) -> int:
+        flight, message = event.flight, event.flight.message
+        start, end = self._x[message.sender], self._x[message.receiver]
+        if flight in self._skipped and flight.ended == number:
+            return y
+        if flight.sent == flight.ended and start != end:
+            overhang = 240 if self._spacing.is_compact else -10
+            lines = fitted(event.text, abs(end - start) + overhang, self._spacing.size)
+            self._write((start + end) // 2, y, lines, _colour(flight), "middle")
+            self._starts[flight] = self._ends[flight] = y + self._line * len(lines) + 4
+            return self._ends[flight] + min(7, self._spacing.padding)
+        if flight.sent == number and flight.ended != number:
+            self._starts[flight] = y + 8 if event.text else self._dots.get(start, y)
+            return self._beside(start, y, event.text, _colour(flight), start < end) if event.text else y
+        self._starts.setdefault(flight, y if flight.sent == number else self.tops[flight.sent] + self._spacing.padding)
+        self._ends[flight] = y + 8
+        text = message.text if message.text.endswith(event.text) else event.text
+        text = f"never applied: {text}" if flight.is_lost else text
+        text = f"LATE, sent in step {flight.sent}: {text}" if flight.is_late else text
+        return self._beside(end, y, text, _colour(flight), end < start)
+
+    def _loss(self, name: str, text: str, y: int) -> int:
+        x, lines = self._x.get(name, NUMBERS + GAP // 2), fitted(f"{name} {text}", GAP - 30, 12)
+        height = 15 * len(lines) + 10
+        self._texts.append(f'<rect x="{x - 66}" y="{y}" width="132" height="{height}" rx="5" fill="{BAD}"/>')
+        self._texts += [label(x, y + 17 + 15 * n, each, 12, PAPER, "bold", "middle") for n, each in enumerate(lines)]
+        return y + height
+
+    def _beside(self, x: int, y: int, text: str, colour: str, is_left: bool) -> int:
+        lines = self._lines(x, text, is_left)
+        self._write(x - 9 if is_left else x + 9, y, lines, colour, "end" if is_left else "start")
+        return y + self._line * len(lines) + min(6, self._spacing.padding)
+
+    def _lines(self, x: int, text: str, is_left: bool) -> list[str]:
+        room = (x - NUMBERS if is_left else self.width - x) if self._spacing.is_compact else GAP - 16
+        return fitted(text, room, self._spacing.size)
+
+    def _write(self, x: int, y: int, lines: list[str], colour: str, anchor: str) -> None:
+        """On a patch of paper, since arrows pass behind."""
+        for row, text in enumerate(lines):
+            width = round(len(text) * self._spacing.size * 0.5)
+            left, top = x - {"start": 0, "middle": width // 2, "end": width}[anchor], y + self._line * row
+            patch = (
+                f'<rect x="{left}" y="{top + 1}" width="{width}" height="{self._line}" fill="{PAPER}" opacity="0.8"/>'
+            )
+            self._texts.append(
+                patch + label(x, top + self._spacing.size, text, self._spacing.size, colour, anchor=anchor)
+            )
+
+    def _arrow(self, flight: Flight) -> str:
+        message, colour = flight.message, _colour(flight)
+        x, y = self._x[message.sender], self._starts.get(flight, self.tops[flight.sent] + self._spacing.padding)
+        across = self._x[message.receiver] - x
+        # A stub, or the page would be full of broadcasts that no step needed.
+        to_x, to_y = x + (40 if across > 0 else -40), y + 24 * self._spacing.gap // max(GAP, abs(across))
+        if flight in self._skipped:
+            colour, tip = FAINT, f'<path d="M{to_x - 3} {to_y - 3}l6 6m0 -6l-6 6" stroke="{FAINT}"/>'
+        elif flight.ended is None:
+            tip = f'<circle cx="{to_x}" cy="{to_y}" r="3" fill="{PAPER}" stroke="{colour}"/>'
+        elif flight.is_lost:
+            to_x, to_y = x + across - (36 if across > 0 else -36), self._ends[flight]
+            tip = f'<path d="M{to_x - 5} {to_y - 5}l10 10m0 -10l-10 10" stroke="{colour}" stroke-width="2"/>'
+        else:
+            to_x, to_y = x + across, self._ends[flight]
+            turn = round(math.degrees(math.atan2(to_y - y, across)))
+            tip = f'<path d="M0 0l-11 -4.5v9Z" transform="translate({to_x} {to_y}) rotate({turn})" fill="{colour}"/>'
+        look = f'stroke="{colour}" stroke-width="{3 if colour == WARNING else 1 if colour == FAINT else 1.5}"'
+        look += ' stroke-dasharray="5 3"' if message.is_answer else ""
+        return f'<g><title>{xml(message.text)}</title><path d="M{x} {y}L{to_x} {to_y}" {look}/>{tip}</g>'
+
+
+def _skipped(diagram: Diagram, timeline: Timeline) -> set[Flight]:
+    """Lost messages, except those that a step shows as lost or that may explain the trace: late at its key step."""
+    lost = (each for each in diagram.flights if each.is_lost and each.sent != each.ended and not diagram.networks)
+    return {each for each in lost if not (each.is_late and timeline.turning_step in (each.sent, each.ended))}
+
+
+def _colour(flight: Flight) -> str:
+    return WARNING if flight.is_late else ACCENT if flight.fate == "received" else FAINT
+
+
+def diagram_document(timeline: Timeline) -> dict[str, Any] | None:
+    """The diagram alone, for `lanes.js` to show as an image."""
+    if (diagram := timeline._space_time) is None:
+        return None
+    drawing = SpaceTime(diagram, timeline)
+    picture = document((drawing.width, drawing.tops[-1]), "Space-time diagram", "", drawing.elements())
+    return {"svg": picture.replace("\n", ""), "tops": drawing.tops, "legend": LEGEND}

@@ -1,0 +1,341 @@
+"""A counterexample as one SVG picture. The default is compact (`picture/compact.py`). This module draws the long form:
+the space-time diagram with a panel beside each step or, for a protocol without messages, up to three columns of panels.
+
+Plain SVG 1.1 with presentation attributes, on white, so that every drawing program and every typesetter shows the same;
+the only style sheet has other colours for readers who want it dark.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import accumulate
+
+from tidegauge.checker._commands.export.ink import (
+    ACCENT,
+    BAD,
+    FAINT,
+    GOOD,
+    INK,
+    LETTER,
+    NEW,
+    PAPER,
+    RULE,
+    WARNING,
+    document,
+    fitted,
+    label,
+)
+from tidegauge.checker._commands.export.ink import COLOURS as COLOURS
+from tidegauge.checker._commands.export.ink import DARK as DARK
+from tidegauge.checker._commands.export.ink import FONT as FONT
+from tidegauge.checker._commands.export.ink import OUTLINE as OUTLINE
+from tidegauge.checker._commands.export.ink import UNCOLOURED as UNCOLOURED
+from tidegauge.checker._commands.export.picture import blocks
+from tidegauge.checker._commands.export.picture.compact import compact
+from tidegauge.checker._commands.export.picture.summary import only_changes
+from tidegauge.checker._commands.export.space_time import LEGEND, SpaceTime
+from tidegauge.checker._core.trace.diagram import Diagram, diagram_of
+from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline, timeline_of_stored
+from tidegauge.checker._core.trace.trace_file import StoredTrace
+from tidegauge.model.language.drawing import Badge, Role
+
+# Lengths are in pixels, sizes of text too.
+EDGE = 20
+CELL, CELL_HEIGHT, BOLD_DIGIT = blocks.CELL, blocks.CELL_HEIGHT, blocks.BOLD_DIGIT
+LANE_HEIGHT = 24  # without facts
+LABEL_HEIGHT = 14  # of a line of facts or offsets
+LINE = 17
+NAME_WIDTH = 30  # more if a name needs it
+ARROW = 14  # between the diagram and the panels
+AGAIN = "↻"  # before the number of a step that repeats forever
+BADGES = {Role.LEADER: ACCENT, Role.STALE: WARNING, Role.MEMBER: GOOD, Role.DOWN: BAD, Role.NOTE: FAINT}
+
+
+def svg(stored: StoredTrace, *, panels: bool = False) -> str:
+    """The picture of a trace; the same text for the same trace, everywhere. `panels` shows the state after every step,
+    as is always done for a protocol without participants."""
+    timeline = timeline_of_stored(stored)
+    lanes = [drawn.lane for drawn in timeline.frames[0].lanes]
+    diagram = timeline._space_time or diagram_of(stored.trace, lanes, (), needs_messages=False)
+    return compact(timeline, diagram) if diagram and diagram.participants and not panels else svg_of(timeline)
+
+
+def svg_of(timeline: Timeline) -> str:
+    """The picture with every panel: its heading, its frames, and why it ends."""
+    drawing = _Drawing(only_changes(timeline), timeline._space_time)
+    sentences = " ".join(frame.sentence for frame in timeline.frames)
+    return document(drawing.size, timeline.heading, sentences, drawing.elements())
+
+
+def columns_for(frames: int) -> int:
+    """How many frames stand side by side: pictures should be about as wide as high."""
+    return 1 if frames <= 2 else 2 if frames <= 8 else 3
+
+
+@dataclass(frozen=True)
+class _Drawing:
+    timeline: Timeline
+    diagram: Diagram | None
+
+    @cached_property
+    def lanes(self) -> list[DrawnLane]:
+        return [drawn for frame in self.timeline.frames for drawn in frame.lanes]
+
+    @cached_property
+    def frame_width(self) -> int:
+        return max(
+            [
+                480 if self.diagram else 380,
+                *(self._badges_left(drawn) + _badges_width(drawn) + 6 for drawn in self.lanes),
+            ]
+        )
+
+    @cached_property
+    def names(self) -> int:
+        """The width reserved for the names of the lanes that have blocks."""
+        return max([NAME_WIDTH, *(_name_width(drawn) for drawn in self.lanes if drawn.lane.cells is not None)])
+
+    @cached_property
+    def cell(self) -> int:
+        """The width of a block."""
+        return blocks.cell_width(self.timeline)
+
+    @cached_property
+    def track(self) -> int:
+        """Where the blocks of the longest lane end."""
+        return self.names + self.timeline.width * self.cell
+
+    @cached_property
+    def space_time(self) -> SpaceTime | None:
+        heights = [self._height(frame) + 8 for frame in self.timeline.frames]
+        return SpaceTime(self.diagram, self.timeline, heights) if self.diagram else None
+
+    @property
+    def columns(self) -> int:
+        return 1 if self.diagram else columns_for(len(self.timeline.frames))
+
+    @property
+    def left(self) -> int:
+        """Where the panels begin."""
+        return EDGE + (self.space_time.width + ARROW if self.space_time else 0)
+
+    @property
+    def width(self) -> int:
+        return self.left + self.columns * (self.frame_width + EDGE)
+
+    @property
+    def size(self) -> tuple[int, int]:
+        return self.width, self._top + self.tops[-1] + len(self._last_lines()) * LINE + 2 * EDGE
+
+    @property
+    def _top(self) -> int:
+        return EDGE + len(self._heading()) * 24 + len(self._about()) * LINE + EDGE // 2
+
+    def _heading(self) -> list[str]:
+        return fitted(self.timeline.heading, self.width - 2 * EDGE, 18)
+
+    def _about(self) -> list[str]:
+        """What the spec is about, and where that comes from."""
+        texts = [
+            f"{text}."
+            for text in (self.timeline.title, self.timeline.source and f"Source: {self.timeline.source}")
+            if text
+        ]
+        texts += filter(None, [" ".join(self.timeline.notes.split())])
+        return [line for text in texts for line in fitted(text, self.width - 2 * EDGE, 13)]
+
+    def elements(self) -> Iterator[str]:
+        for position, text in enumerate(self._heading()):
+            yield label(EDGE, EDGE + 16 + position * 24, text, 18, weight="bold")
+        below = EDGE + 10 + len(self._heading()) * 24
+        for position, text in enumerate(self._about()):
+            yield label(EDGE, below + position * LINE, text, 13, FAINT)
+        if self.space_time:
+            yield from (f'<g transform="translate({EDGE} {self._top})">', *self.space_time.elements(), "</g>")
+        for position, frame in enumerate(self.timeline.frames):
+            row, column = divmod(position, self.columns)
+            left, height = self.left + column * (self.frame_width + EDGE), self.tops[row + 1] - self.tops[row]
+            yield from self._frame(frame, left, self._top + self.tops[row], height - 8)
+        top = self._top + self.tops[-1] + 10
+        for position, (text, colour) in enumerate(self._last_lines()):
+            yield label(EDGE, top + 12 + position * LINE, text, 13, colour, "bold" if colour == BAD else "normal")
+
+    @cached_property
+    def tops(self) -> list[int]:
+        """Where each row of frames begins, and where the last one ends."""
+        if self.space_time:
+            return self.space_time.tops
+        heights = [self._height(frame) + 8 for frame in self.timeline.frames]
+        return [0, *accumulate(max(heights[n : n + self.columns]) for n in range(0, len(heights), self.columns))]
+
+    # One frame
+
+    def _shown(self, frame: Frame) -> list[DrawnLane]:
+        if not (self.diagram and self.diagram.networks):
+            return list(frame.lanes)
+        lanes = [each for each in frame.lanes if each.lane.name not in self.diagram.networks]
+        before = {each.lane.name: each.lane.badges for each in self.timeline.frames[frame.number - 1].lanes}
+        whole = before if not frame.number else self.diagram.losses if frame is self.timeline.frames[-1] else {}
+        return [d for d in lanes if d.is_changed or d.lane.name in whole or d.lane.badges != before.get(d.lane.name)]
+
+    def _height(self, frame: Frame) -> int:
+        lanes = sum(self._lane_height(drawn) for drawn in self._shown(frame))
+        return 16 + len(self._sentence(frame)) * LINE + lanes + len(self._in_flight(frame)) * LABEL_HEIGHT
+
+    def _lane_height(self, drawn: DrawnLane) -> int:
+        lines = max((line for _, line, _, _ in self._facts(drawn)), default=0)
+        return LANE_HEIGHT + LABEL_HEIGHT * (lines + bool(self.timeline.offsets))
+
+    def _sentence(self, frame: Frame) -> list[str]:
+        cause = self.timeline.cause
+        marks = [f"◆ {cause.mark}"] if cause and cause.step == frame.number else []
+        return [line for text in (frame.sentence, *marks) for line in fitted(text, self.frame_width - 52, 13)] or [""]
+
+    def _in_flight(self, frame: Frame) -> list[str]:
+        texts = self.diagram.in_flight(frame.number, only_new=bool(self.diagram.networks)) if self.diagram else []
+        return [line for text in texts for line in fitted(text, self.frame_width - 64, 10)]
+
+    def _badges_left(self, drawn: DrawnLane) -> int:
+        return _name_width(drawn) if drawn.lane.cells is None else self.track + 8 + _marks_width(self._marks(drawn))
+
+    def _marks(self, drawn: DrawnLane) -> list[str]:
+        return [f"{mark.label} {self.timeline.offset_text(mark.offset)}" for mark in drawn.lane.marks]
+
+    def _facts(self, drawn: DrawnLane) -> Iterator[tuple[int, int, str, bool]]:
+        """After the badges and on further lines: each piece's place, line and text, and whether it is new."""
+        x, line = self._badges_left(drawn) + _badges_width(drawn), 0
+        for fact in drawn.lane.facts:
+            whole = fact.text if fact.name == drawn.lane.name else f"{fact.name}: {fact.text}"
+            for text in fitted(whole, self.frame_width - self.names - 8, 11):
+                width = round(len(text) * 11 * LETTER)
+                if x + width > self.frame_width - 4:
+                    x, line = self.names, line + 1
+                yield x, line, text, fact in drawn.fresh_facts
+                x += width + 10
+
+    def _frame(self, frame: Frame, left: int, top: int, height: int) -> Iterator[str]:
+        border = self._border(frame)
+        yield f'<rect x="{left}" y="{top}" width="{self.frame_width}" height="{height}" rx="6" fill="none" {border}/>'
+        again = AGAIN if self.timeline.is_repeated(frame.number) else ""
+        yield label(left + 10, top + 19, f"{again}{frame.number}", 13, BAD if again else FAINT, "bold")
+        for position, text in enumerate(self._sentence(frame)):
+            yield label(left + 40, top + 19 + position * LINE, text, 13)
+        below = top + 11 + len(self._sentence(frame)) * LINE
+        losses = self.diagram.losses if self.diagram and frame is self.timeline.frames[-1] else {}
+        for drawn in self._shown(frame):
+            if drawn.lane.name in losses:
+                size = f'width="{self.frame_width - 8}" height="{self._lane_height(drawn)}"'
+                yield f'<rect x="{left + 4}" y="{below - 2}" {size} rx="4" fill="{BAD}" opacity="0.25"/>'
+            yield from self._lane(drawn, left, below)
+            below += self._lane_height(drawn)
+        for position, text in enumerate(self._in_flight(frame)):
+            yield from () if position else [label(left + 10, below + 10, "in flight", 10, ACCENT, "bold")]
+            yield label(left + 60, below + 10 + position * LABEL_HEIGHT, text, 10, ACCENT)
+
+    def _border(self, frame: Frame) -> str:
+        if self.timeline.is_repeated(frame.number):
+            return f'stroke="{BAD}" stroke-width="2" stroke-dasharray="7 4"'
+        return (
+            f'stroke="{WARNING}" stroke-width="2.5"'
+            if frame.number == self.timeline.turning_step
+            else f'stroke="{RULE}"'
+        )
+
+    def _lane(self, drawn: DrawnLane, left: int, top: int) -> Iterator[str]:
+        yield '<g opacity="0.5">' if drawn.lane.dimmed else "<g>"
+        yield label(left + 10, top + 14, drawn.lane.name, 12, weight="bold")
+        yield from () if drawn.lane.cells is None else self._track(drawn, left, top)
+        yield "</g>"
+        yield from _badges(drawn, left + self._badges_left(drawn), top + 1)
+        for x, line, text, is_fresh in self._facts(drawn):
+            y = top + 14 + (line and 4 + LABEL_HEIGHT * (line + bool(self.timeline.offsets)))
+            yield label(left + x, y, text, 11, NEW if is_fresh else FAINT)
+
+    def _track(self, drawn: DrawnLane, edge: int, top: int) -> Iterator[str]:
+        width, left = self.cell, edge + self.names
+        yield f'<path d="M{left} {top + CELL_HEIGHT}H{edge + self.track}" stroke="{RULE}"/>'
+        yield from blocks.track(drawn, left, top, width)
+        for position in range(self.timeline.width if self.timeline.offsets else 0):
+            yield label(left + position * width + 2, top + 31, self.timeline.offset_text(position), 9, FAINT)
+        texts = self._marks(drawn)
+        for row in range(len(texts)):
+            colour = blocks.mark_colour(drawn, row)
+            yield label(edge + self.track + 8 + _marks_width(texts[:row]), top + 14, texts[row], 10, colour, "bold")
+
+    # The end
+
+    def _last_lines(self) -> list[tuple[str, str]]:
+        """Why it ends, and what the signs mean."""
+        lines = []
+        if cause := self.timeline.cause:
+            lines += [(cause.heading, BAD)]
+            lines += [(line, INK) for text in cause.texts for line in fitted(text, self.width - 2 * EDGE, 13)]
+        lines += [(line, WARNING) for line in fitted(self.timeline.turning, self.width - 2 * EDGE, 13)]
+        lines += [(line, BAD) for line in fitted(self.timeline.ending, self.width - 2 * EDGE, 13)]
+        lines += [(f"Why {self.timeline.predicate} fails here", BAD)] if self.timeline.reason else []
+        for text in _reasons(self.timeline):
+            lines += [(line, INK) for line in fitted(text, self.width - 2 * EDGE, 13)]
+        legend = _legend(self.timeline, self.diagram)
+        return lines + [(line, FAINT) for line in fitted(legend, self.width - 2 * EDGE, 13)]
+
+
+def _legend(timeline: Timeline, diagram: Diagram | None) -> str:
+    entries = [f"{short}: {name}" for short, name in timeline.marks if short != name]
+    entries += [f"{sign}: {meaning}" for sign, meaning in timeline.signs]
+    lanes = [drawn for frame in timeline.frames for drawn in frame.lanes]
+    has_news = any(drawn.fresh_cells or drawn.moved_marks or drawn.fresh_badges for drawn in lanes)
+    entries += ["orange: new in this step"] if has_news else []
+    entries += ["dashed and struck out: removed in this step"] if timeline.has_dropped else []
+    entries += [LEGEND] if diagram else []
+    return f"{'; '.join(entries)}." if entries else ""
+
+
+def _reasons(timeline: Timeline) -> Iterator[str]:
+    reason = timeline.reason
+    if reason is None:
+        return
+    yield timeline.summary and f"Property: {timeline.summary}"
+    if reason.bindings:
+        yield f"Fails for {reason.bindings_text}."
+    if reason.comparison:
+        yield f"False condition: {reason.comparison}."
+    yield from reason.missing
+    yield ", ".join(f"{each.path} = {each.value}" for each in reason.readings)
+
+
+# Names, marks, badges
+
+
+def _name_width(drawn: DrawnLane) -> int:
+    return round(len(drawn.lane.name) * 12 * BOLD_DIGIT) + 20
+
+
+def _marks_width(texts: list[str]) -> int:
+    return sum(round(len(text) * 10 * BOLD_DIGIT) + 8 for text in texts)
+
+
+def _badges(drawn: DrawnLane, left: int, top: int) -> Iterator[str]:
+    for badge in drawn.lane.badges:
+        width = _badge_width(badge)
+        yield _badge(badge, left, top, width, badge in drawn.fresh_badges)
+        left += width + 6
+
+
+def _badge(badge: Badge, x: int, y: int, width: int, is_fresh: bool) -> str:
+    colour = BADGES[badge.role]
+    is_filled = badge.role in (Role.LEADER, Role.DOWN)
+    dashes = ' stroke-dasharray="3 2"' if badge.role is Role.STALE else ""
+    frame = f'stroke="{NEW}" stroke-width="2.5"' if is_fresh else f'stroke="{colour}"{dashes}'
+    box = f'<rect x="{x}" y="{y}" width="{width}" height="18" rx="9" fill="{colour if is_filled else "none"}" {frame}/>'
+    ink = PAPER if is_filled else colour
+    return box + label(x + width // 2, y + 13, badge.text, 11, ink, anchor="middle")
+
+
+def _badge_width(badge: Badge) -> int:
+    return round(len(badge.text) * 11 * LETTER) + 12
+
+
+def _badges_width(drawn: DrawnLane) -> int:
+    return sum(_badge_width(badge) + 6 for badge in drawn.lane.badges)

@@ -1,0 +1,321 @@
+"""The library API of `import tidegauge`: a check as a function, and its results as plain values.
+
+    found = tidegauge.check("published/kip-279")
+    found.holds, found.traces["WeakIsr"].steps[0].sentence
+
+Everything here is made of what the command line uses, and says the same. See `docs/reference.md`.
+"""
+
+from __future__ import annotations
+
+import base64
+import logging
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any, Final, TypeAlias
+
+from tidegauge.checker._base.files import write_text
+from tidegauge.checker._base.text import text_of
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.export.formats import FORMATS, ExportOptions, format_for
+from tidegauge.checker._commands.export.template import filled
+from tidegauge.checker._commands.report.certify import certify_report
+from tidegauge.checker._commands.report.check import check_report, headline
+from tidegauge.checker._commands.report.console import live_progress
+from tidegauge.checker._core.results.certify.result import Certification
+from tidegauge.checker._core.results.outcome import Outcome as Found
+from tidegauge.checker._core.trace.lanes import tell_in_full
+from tidegauge.checker._core.trace.story import Telling
+from tidegauge.checker._core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
+from tidegauge.checker._decide.check import decided
+from tidegauge.checker._decide.plans import CHECK
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, load_spec
+from tidegauge.checker.spec._internal.meaning import spec_warnings
+from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.checker.spec.query import NEVER, REACH, Query
+from tidegauge.checker.spec.staged import spec_of
+from tidegauge.model._internal.seen import snapshot, warned_lines
+from tidegauge.model.errors import TidegaugeError, UsageError, nearest
+from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.show import to_json
+
+__all__ = ["Outcome", "Proof", "Step", "TidegaugeError", "Trace", "Verdict", "certify", "check", "load_trace"]
+
+Checkable: TypeAlias = "str | Path | Spec | Protocol"
+
+WIDTH: Final = 100
+
+
+@dataclass(frozen=True, slots=True)
+class Step:
+    """One step of a trace: the action with its parameters as JSON has them, and what happens in a sentence."""
+
+    action: str
+    parameters: Mapping[str, Any]
+    sentence: str
+
+    def __str__(self) -> str:
+        return self.sentence
+
+
+@dataclass(frozen=True)
+class Trace:
+    """Steps and states that the protocol's meaning has confirmed. There is one state more than there are steps; each is
+    a dictionary of the variables, as JSON has them. `predicate` is the invariant that is violated at the end, or the
+    witness that is reached."""
+
+    predicate: str
+    steps: tuple[Step, ...]
+    states: tuple[Mapping[str, Any], ...]
+    stored: StoredTrace = field(repr=False, compare=False)
+
+    def __len__(self) -> int:
+        return len(self.steps)
+
+    def __str__(self) -> str:
+        """The trace, as `tidegauge explain` prints it."""
+        trace, spec = self.stored.trace, self.stored.spec
+        return text_of(tell_in_full([trace], spec.name, " ".join(spec_warnings(spec)), telling=Telling(WIDTH)))
+
+    def to(self, form: str) -> str:
+        """The trace in another format: `svg`, `html`, `json`, `mermaid`, `dot`, `graphml` or `itf`."""
+        if form not in FORMATS:
+            raise UsageError(f"there is no format {form!r}", instead=nearest(form, FORMATS))
+        return FORMATS[form].write(self.stored, ExportOptions())
+
+    def save(self, path: str | Path) -> None:
+        """Write it in the format that the file's name ends with."""
+        form = format_for(str(path))
+        if form is None:
+            raise UsageError(f"cannot infer a format from {path}", instead="End it with .svg or .html")
+        write_text(Path(path), self.to(form))
+
+    def _repr_html_(self) -> str:
+        """The lanes of every state, for notebooks."""
+        return filled("export/notebook.html", headline="", rows=(), pictures=[_picture(self)])
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """What a check found. `properties` has the verdict of every property, `reached` the steps to every witness, none
+    if it was not reached; `traces` a trace to each of both, a shortest one unless its method is `quick`. `states`
+    counts the states stored, up to symmetry if that was used. `reasons` says why the result is inconclusive."""
+
+    spec: str
+    verdict: Verdict
+    properties: Mapping[str, Verdict]
+    reached: Mapping[str, int | None]
+    traces: Mapping[str, Trace]
+    states: int
+    depth: int
+    reasons: tuple[str, ...]
+    found: tuple[Spec, Found] = field(repr=False, compare=False)
+
+    @property
+    def not_exercised(self) -> Mapping[str, str]:
+        """The invariants that hold without having been put to the test, each with the bound to raise."""
+        return {each.name: each.unexercised.bound for each in self.found[1].invariants if each.unexercised}
+
+    @property
+    def methods(self) -> Mapping[str, str]:
+        """For each property with a conclusive verdict, how that was reached: `search`, `proof` or `quick`."""
+        return {each.name: each.method for each in self.found[1].invariants if each.verdict is not Verdict.INCONCLUSIVE}
+
+    @property
+    def holds(self) -> bool:
+        """Whether everything holds, in the whole space."""
+        return self.verdict is Verdict.HOLDS
+
+    def __str__(self) -> str:
+        """What `tidegauge check` prints."""
+        return text_of(check_report(*self.found, {}, WIDTH))
+
+    def _repr_html_(self) -> str:
+        """The verdict, and the shortest counterexample in lanes, for notebooks."""
+        rows = [(name, verdict.value) for name, verdict in self.properties.items()]
+        fallen = [self.traces[name] for name, verdict in self.properties.items() if verdict is Verdict.VIOLATED]
+        by_length = sorted(
+            fallen or [self.traces[name] for name in self.found[1].sought if name in self.traces], key=len
+        )
+        pictures = [_picture(trace) for trace in by_length[:1]]
+        return filled("export/notebook.html", headline=headline(*self.found), rows=rows, pictures=pictures)
+
+
+@snapshot()
+def check(
+    spec: Checkable,
+    *,
+    bounds: Mapping[str, int | str] | None = None,
+    features: Mapping[str, str] | None = None,
+    invariants: Sequence[str] = (),
+    never: str | Sequence[str] = (),
+    reach: str | Sequence[str] = (),
+    depth: int | None = None,
+    max_states: int | None = None,
+    time_limit: float | None = None,
+    memory_limit: int | None = None,
+    symmetry: bool = True,
+    workers: int = 1,
+    progress: bool = False,
+    reductions: bool = True,
+    method: str | None = None,
+    cache: bool = True,
+) -> Outcome:
+    """Explore a spec to the end: a shipped one by name, a file, or a protocol written in Python.
+
+    `bounds`, `features` and `invariants` replace those of the spec; `never` and `reach` ask for conditions of the state
+    as `--never` and `--reach` do. Limits are a depth (1 is that of the initial states), states stored, seconds, and
+    bytes; one that is reached makes the outcome `inconclusive`. With `progress`, the error stream says how far it is.
+    `method="auto"` tries induction first; its `workers` are processes, as with `certify`. `method="quick"` stops
+    at the first counterexample, which need not be a shortest one.
+    Raises `TidegaugeError`, with a sentence, for whatever is wrong in what was given. `cache=False` is `--no-cache`.
+    """
+    subject = _spec(spec).changed(bounds, features, invariants or None)
+    if subject.sweep:
+        swept = " and ".join(subject.sweep)
+        raise UsageError(f"{subject.name} sweeps {swept}, and this checks one size", instead=f"Give {swept} in bounds")
+    queries = [Query(kind, text) for kind, asked in ((NEVER, never), (REACH, reach)) for text in _several(asked)]
+    if queries:
+        subject = subject.asking(queries, invariants)
+    options = Options(
+        depth=depth,
+        max_states=max_states,
+        time_limit=time_limit,
+        memory_limit=memory_limit,
+        symmetry="on" if symmetry else "off",
+        workers=workers,
+        cache=cache,
+        reductions=reductions,
+        method=method,
+    )
+    with live_progress(quiet=not progress) as observer:
+        found = decided(subject, options, observer, CHECK)
+    _warn(subject, found._findings(subject).warnings)
+    return _outcome(subject, found)
+
+
+@dataclass(frozen=True)
+class Proof:
+    """What `certify` found. `proved` says that every selected invariant holds at these `bounds` and that no value
+    leaves its domain. `invariants` and `lemmas` have the status of each: `proved`, `not inductive`, `false`, `unknown`
+    or `liveness`. A proof for all sizes leaves out of `bounds` those that it holds for any value of."""
+
+    spec: str
+    proved: bool
+    bounds: Mapping[str, int]
+    invariants: Mapping[str, str]
+    lemmas: Mapping[str, str]
+    found: Certification = field(repr=False, compare=False)
+
+    def __bool__(self) -> bool:
+        return self.proved
+
+    def __str__(self) -> str:
+        """What `tidegauge certify` prints."""
+        return text_of(certify_report(self.found, WIDTH))
+
+
+@snapshot()
+def certify(
+    spec: Checkable,
+    *,
+    bounds: Mapping[str, int] | None = None,
+    features: Mapping[str, str] | None = None,
+    invariants: Sequence[str] = (),
+    max_states: int | None = None,
+    time_limit: float | None = None,
+    memory_limit: int | None = None,
+    symmetry: bool = True,
+    workers: int = 1,
+    progress: bool = False,
+    all_sizes: bool = False,
+    cache: bool = True,
+) -> Proof:
+    """Prove a spec's invariants by induction. The arguments are those of `check`, with the spec's `[certify]` table for
+    defaults; `max_states` limits the small search after a failed proof. `workers` are processes, so a script that wants
+    several needs `if __name__ == "__main__"`. `all_sizes` is `--all-sizes`. Raises `TidegaugeError` for whatever is
+    wrong in what was given."""
+    from tidegauge.checker._decide.request import requested
+
+    with sized_for_proofs():
+        subject, run_certify = requested(_spec(spec), all_sizes, {**(features or {}), **(bounds or {})})
+        subject = subject.changed(bounds, features, invariants or None)
+    options = Options(
+        max_states=max_states,
+        time_limit=time_limit,
+        memory_limit=memory_limit,
+        symmetry="on" if symmetry else "off",
+        workers=workers,
+        cache=cache,
+    )
+    with live_progress(quiet=not progress) as observer:
+        found = run_certify(subject, options, observer)
+    _warn(subject, found._warnings)
+    selected, lemmas = (
+        {each.name: each.status.value for each in claims} for claims in (found.invariants, found.lemmas)
+    )
+    fixed = {name: value for name, value in subject.used_bounds().items() if name not in found.any_size}
+    return Proof(subject.name, found.is_proved, fixed, selected, lemmas, found)
+
+
+def load_trace(path: str | Path, spec: str | Path | None = None) -> Trace:
+    """A stored trace, replayed against the current model. A trace of custom code needs its `spec`, which is run."""
+    known = Known(load_spec(spec)) if spec else NOTHING_KNOWN
+    return _trace(load(trace_path(str(path)), known))
+
+
+def _spec(given: Checkable) -> Spec:
+    if isinstance(given, Protocol):
+        return spec_of(given)
+    warned_lines.clear()
+    return given if isinstance(given, Spec) else load_spec(given)
+
+
+def _warn(spec: Spec, texts: Sequence[str]) -> None:
+    """Through the logger, since a filter could turn `warnings.warn` into an exception in a program that works today."""
+    for text in texts:
+        logging.getLogger("tidegauge").warning("%s: %s", spec.name, text)
+
+
+def _several(asked: str | Sequence[str]) -> Sequence[str]:
+    return [asked] if isinstance(asked, str) else asked
+
+
+def _outcome(spec: Spec, found: Found) -> Outcome:
+    traces = [*(each.trace for each in found.invariants if each.trace), *found.reached]
+    return Outcome(
+        spec=spec.name,
+        verdict=found.verdict,
+        properties={each.name: each.verdict for each in found.invariants},
+        reached=dict(found.witnesses),
+        traces={
+            trace.predicate.name: _trace(StoredTrace(trace, _replayed_on(spec, trace.bounds), "")) for trace in traces
+        },
+        states=found.explored.distinct,
+        depth=found.explored.depth,
+        reasons=tuple(reason.text for reason in found.reasons),
+        found=(spec, found),
+    )
+
+
+def _replayed_on(spec: Spec, bounds: Sequence[tuple[str, int]]) -> Spec:
+    return spec._resized(dict(bounds)) if bounds or spec.unbounded else spec
+
+
+def _trace(stored: StoredTrace) -> Trace:
+    trace = stored.trace
+    steps = zip(trace.steps, trace.sentences(), strict=True)
+    return Trace(
+        predicate=trace.predicate.name,
+        steps=tuple(Step(step.action, parameters_of(trace.protocol, step), sentence) for step, sentence in steps),
+        states=tuple(to_json(trace.protocol, state) for state in trace.states),
+        stored=stored,
+    )
+
+
+def _picture(trace: Trace) -> dict[str, str]:
+    """As an image, so that nothing in it can touch the page around it."""
+    data = base64.b64encode(trace.to("svg").encode()).decode()
+    return {"data": f"data:image/svg+xml;base64,{data}", "says": " ".join(map(str, trace.steps))}

@@ -1,0 +1,103 @@
+"""A comparison as a folder of pages: the table, and a page for each counterexample.
+
+Like the pages, the table is one file without scripts or anything fetched, and the same for the same findings.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, Final
+
+from tidegauge.checker._base.files import SIGN
+from tidegauge.checker._base.text import steps_text
+from tidegauge.checker._commands.export.page import page
+from tidegauge.checker._commands.export.template import filled
+from tidegauge.checker._commands.report.compare import legend, reasons, sections, title_of, totals
+from tidegauge.checker._commands.report.compare_table import (
+    MARK,
+    REPLAYED,
+    UNASKED,
+    explored_text,
+    properties,
+    same_bounds,
+    verdict_text,
+)
+from tidegauge.checker._commands.report.meaning import meaning_notes
+from tidegauge.checker._commands.report.page_names import page_names
+from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.results.outcome import surprise
+from tidegauge.checker._core.trace.trace_file import reread
+from tidegauge.checker.spec.wording import bounds_text, rules_text
+
+INDEX: Final = "index.html"
+
+#: File names of pages, by spec and invariant.
+Names = Mapping[tuple[str, str], str]
+
+
+def report_pages(rows: Sequence[Row], notes: Sequence[str] | None = None) -> dict[str, str]:
+    """The files of the folder, by name. `index.html` has the table, and above it the `notes` on what no cell shows.
+    They default to the notes that `compare` prints."""
+    names = page_names(rows)
+    pages = {
+        names[row.spec.name, invariant]: page(reread(text, row.spec), INDEX)
+        for row in rows
+        for invariant, text in row.traces.items()
+    }
+    texts = [text for row in rows for text in reasons(row)] if notes is None else notes
+    texts = [*texts, *meaning_notes(rows)]
+    return {INDEX: _index(rows, names, list(dict.fromkeys(texts))), **pages}
+
+
+def _index(rows: Sequence[Row], names: Names, notes: Sequence[str]) -> str:
+    return filled(
+        "report/compare_pages.html",
+        sign=SIGN,
+        totals=totals(rows, None),
+        surprises=sum(bool(surprise(row.spec, found)) for row in rows for found in row.outcome.invariants),
+        notes=notes,
+        tables=[_table(section, names) for section in sections(rows)],
+        legend=[(sign, meaning) for (sign, _), meaning in legend(rows) if sign != MARK],  # the page spells this out
+    )
+
+
+def _table(rows: Sequence[Row], names: Names) -> dict[str, Any]:
+    """A section; its bounds stand above it if they are those of all rows, else in each row."""
+    asked, shared = properties(rows), same_bounds(rows)
+    return {
+        "title": title_of(rows),
+        "bounds": bounds_text(rows[0].spec) if shared else "",
+        "properties": asked,
+        "rows": [_row(row, names, asked, "" if shared else bounds_text(row.spec)) for row in rows],
+    }
+
+
+def _row(row: Row, names: Names, asked: Sequence[str], bounds: str) -> dict[str, Any]:
+    cells = dict(_cells(row, names))
+    return {
+        "name": row.spec.name,
+        "below": [text for text in (row.spec.title, rules_text(row.spec), bounds) if text],
+        "cells": [cells.get(name, {**_NOT_ASKED, "name": name}) for name in asked],
+        "explored": explored_text(row.outcome),
+    }
+
+
+def _cells(row: Row, names: Names) -> Iterator[tuple[str, dict[str, str]]]:
+    """The cell of each property. That of a violated one also has the file of its page and a text for screen readers."""
+    for found in row.outcome.invariants:
+        crashes = row.crashes.get(found.name, 0)
+        steps = steps_text(found.steps or 0) + (f", {crashes} of them a crash" if crashes else "")
+        yield (
+            found.name,
+            {
+                "name": found.name,
+                "verdict": "inconclusive" if found.unexercised else found.verdict.value,
+                "expected": surprise(row.spec, found),
+                "text": verdict_text(row, found).strip() + f" {REPLAYED}" * bool(row.outcome._account.replayed),
+                "page": names.get((row.spec.name, found.name), ""),
+                "label": f"{steps}: how {found.name} is violated in {row.spec.name}",
+            },
+        )
+
+
+_NOT_ASKED: Final = {"verdict": "unasked", "expected": "", "text": UNASKED, "page": ""}

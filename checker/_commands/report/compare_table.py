@@ -1,0 +1,265 @@
+"""The table of a comparison: a row for each spec, in the most explicit form that fits the screen."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Final, TypeAlias
+
+from tidegauge.checker._base.text import BLANK, Line, Piece, Style, faint, grid, plain, steps_text, wrapped
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.report.check import STYLE_OF
+from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome, Outcome, surprise
+from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.checker.spec.wording import bounds_text, rules_of, rules_text
+
+#: Follows a result that the spec does not expect.
+MARK: Final = "!"
+#: Follows a number of steps, once for each crash among them.
+CRASH: Final = "†"
+#: Follows `holds` if the invariant was not exercised.
+UNEXERCISED: Final = "*"
+#: A property that the spec does not check, or a bound that it does not use.
+UNASKED: Final = "·"
+OPEN: Final = "?"
+PROVED: Final = "proved"
+REPLAYED: Final = "replayed"
+CELL: Final = 5  # the least width of a short result
+BAR: Final = "│"
+
+#: A row of cells, or a line across all columns.
+Item: TypeAlias = "list[Piece] | Line"
+
+
+class Form(enum.Enum):
+    """How a table is laid out, most explicit first."""
+
+    WIDE = enum.auto()  # headings on one line, results in words
+    STACKED = enum.auto()  # a line for each heading, short results; columns that do not fit continue below
+    LISTED = enum.auto()  # a line for each result, if names leave no room for a column
+
+
+@dataclass(frozen=True, slots=True)
+class _Column:
+    """A cell is none where the column does not apply to the row."""
+
+    heading: str
+    cells: Sequence[Piece | None]
+
+    @property
+    def width(self) -> int:
+        return max(len(cell[0]) for cell in self.cells if cell)
+
+    def cell(self, number: int) -> Piece:
+        return self.cells[number] or faint(UNASKED)
+
+
+def fitting_table(rows: Sequence[Row], width: int) -> list[Line]:
+    """Specs down, properties across."""
+    return _table(rows, fitting_form(rows, width), width)
+
+
+def fitting_form(rows: Sequence[Row], width: int) -> Form:
+    """The first form whose lines all fit."""
+    return next((form for form in Form if _fits(_table(rows, form, width), width)), Form.LISTED)
+
+
+def _fits(lines: Sequence[Line], width: int) -> bool:
+    return all(len(each.text) <= width for each in lines)
+
+
+def same_bounds(rows: Sequence[Row]) -> bool:
+    """Whether the bounds can be stated once for all rows."""
+    return len({bounds_text(row.spec) for row in rows}) == 1
+
+
+def shared_bounds(rows: Sequence[Row]) -> dict[str, int | str]:
+    """The bounds that all rows agree on; the others get a column."""
+    used = [row.spec.stated_bounds() for row in rows]
+    return {name: value for name, value in used[0].items() if all(each.get(name) == value for each in used)}
+
+
+def shared_changes(rows: Sequence[Row]) -> dict[str, str]:
+    """The features that options have changed alike in all rows."""
+    changes = [row.spec.changed_features for row in rows]
+    return {name: rule for name, rule in changes[0].items() if all(each.get(name) == rule for each in changes)}
+
+
+def properties(rows: Sequence[Row]) -> list[str]:
+    """Every property that some row checks, the most widely checked first."""
+    names = [found.name for row in rows for found in row.outcome.invariants]
+    return sorted(dict.fromkeys(names), key=lambda name: -names.count(name))
+
+
+def _table(rows: Sequence[Row], form: Form, width: int) -> list[Line]:
+    if form is Form.LISTED:
+        return _laid_out(list(_listed(rows, width)), margin="    ")
+    labels = _labels(rows)
+    results = [_results(rows, name, form) for name in properties(rows)]
+    sizes = [*_bounds(rows), _states(rows)]
+    if form is Form.WIDE:
+        whole = _wide(rows, [labels, *results, *sizes], width)
+        return whole if _fits(whole, width) else _wide(rows, [labels, *results, *sizes[:-1]], width)
+    room = width - labels.width - 1
+    parts = _split([*results, *sizes], room)
+    if len(parts) > 1:
+        parts = [*_split(results, room), *_split(sizes, room)]
+    return [each for part in parts for each in (BLANK, *_stacked(rows, labels, part, width, part is parts[-1]))][1:]
+
+
+# Layouts
+
+
+def _wide(rows: Sequence[Row], columns: Sequence[_Column], width: int) -> list[Line]:
+    items: list[Item] = [[(column.heading, Style.HEADING) for column in columns]]
+    for number, row in enumerate(rows):
+        items += [[column.cell(number) for column in columns], *_rules(rows, row, width)]
+    return _laid_out(items)
+
+
+def _split(columns: Sequence[_Column], room: int) -> list[list[_Column]]:
+    parts: list[list[_Column]] = []
+    for column in columns:
+        if not parts or sum(each.width + 1 for each in (*parts[-1], column)) > room:
+            parts.append([])
+        parts[-1].append(column)
+    return parts
+
+
+def _stacked(
+    rows: Sequence[Row], labels: _Column, columns: Sequence[_Column], width: int, with_rules: bool
+) -> Iterator[Line]:
+    """Each heading has a line of its own that leads to its column, so that none is abbreviated."""
+    starts = [sum(each.width + 1 for each in columns[:place]) for place in range(len(columns))]
+    needed = (len(column.heading) + 1 - start for column, start in zip(columns, starts, strict=True))
+    margin = max(labels.width + 2, len(labels.heading) + 1, *needed)
+    if len(columns) > 1 and margin + starts[-1] + columns[-1].width > width:
+        yield from _stacked(rows, labels, columns[: len(columns) // 2], width, with_rules=False)
+        yield BLANK
+        yield from _stacked(rows, labels, columns[len(columns) // 2 :], width, with_rules)
+        return
+    bars = "".join(f"{BAR:{column.width + 1}}" for column in columns).rstrip()
+    for column, start in zip(reversed(columns), reversed(starts), strict=True):
+        rule = "─" * (margin + start - len(column.heading) - 1)
+        yield Line(((column.heading, Style.HEADING), faint(f" {rule}┐{bars[start + 1 :]}")))
+    yield Line((faint(f"{labels.heading:{margin}}{bars}"),))
+    for number, row in enumerate(rows):
+        if any(column.cells[number] for column in columns):
+            *cells, last = ((each.cell(number)[0].ljust(each.width + 1), each.cell(number)[1]) for each in columns)
+            yield Line((plain(labels.cell(number)[0].ljust(margin)), *cells, (last[0].rstrip(), last[1])))
+            yield from _rules(rows, row, width) if with_rules else ()
+
+
+def _listed(rows: Sequence[Row], width: int) -> Iterator[Item]:
+    for row in rows:
+        yield from wrapped(row.spec.name, width)
+        yield from _rules(rows, row, width)
+        yield from wrapped(f"{bounds_text(row.spec)}; {explored_text(row.outcome)}", width, Style.FAINT, "    ")
+        yield from ([plain(found.name), _cell(row, found)] for found in row.outcome.invariants)
+
+
+def _laid_out(items: Sequence[Item], margin: str = "") -> list[Line]:
+    cells = iter(grid([item for item in items if isinstance(item, list)], margin=margin))
+    return [next(cells) if isinstance(item, list) else item for item in items]
+
+
+# Columns
+
+
+def _labels(rows: Sequence[Row]) -> _Column:
+    folder = _folder(rows)
+    if folder and all(row.spec.varied for row in rows):
+        return _Column(", ".join(rows[0].spec.varied), [plain(", ".join(row.spec.varied.values())) for row in rows])
+    prefix = f"{folder}/" if folder else ""
+    return _Column(prefix or "spec", [plain(row.spec.name.removeprefix(prefix)) for row in rows])
+
+
+def _results(rows: Sequence[Row], name: str, form: Form) -> _Column:
+    def cell(row: Row, found: InvariantOutcome) -> Piece:
+        text, style = _cell(row, found)
+        return worded_cell(row, found) if form is Form.WIDE else (text.strip().ljust(CELL), style)
+
+    return _Column(
+        name, [next((cell(row, each) for each in row.outcome.invariants if each.name == name), None) for row in rows]
+    )
+
+
+def _bounds(rows: Sequence[Row]) -> Iterator[_Column]:
+    used, stated = [row.spec.stated_bounds() for row in rows], {*shared_bounds(rows), *rows[0].spec.varied}
+    for name in dict.fromkeys(name for each in used for name in each if name not in stated):
+        yield _Column(name.replace("_", " "), [faint(str(each[name])) if name in each else None for each in used])
+
+
+def _states(rows: Sequence[Row]) -> _Column:
+    texts = [_size_text(row.outcome) for row in rows]
+    return _Column("states", [faint(text.rjust(max(map(len, texts)))) for text in texts])
+
+
+def _rules(rows: Sequence[Row], row: Row, width: int) -> list[Line]:
+    """The rules that neither the row's name nor the table's heading gives, and the mark of a replayed row."""
+    spec, stated = row.spec, {*shared_changes(rows), *row.spec.varied}
+    changes = rules_of({name: rule for name, rule in spec.changed_features.items() if name not in stated})
+    texts = (
+        changes if spec.section or spec.varied else rules_text(spec),
+        REPLAYED * bool(row.outcome._account.replayed),
+    )
+    return wrapped("; ".join(filter(None, texts)), width, Style.FAINT, "    ")
+
+
+# Cells
+
+
+def verdict_cells(row: Row) -> list[Piece]:
+    """`holds`, `10` (steps), `9†` (with a crash) or `?` for each property, marked if the spec does not expect it."""
+    return [_cell(row, found) for found in row.outcome.invariants]
+
+
+def _cell(row: Row, found: InvariantOutcome) -> Piece:
+    return _marked(verdict_text(row, found), row, found)
+
+
+def worded_cell(row: Row, found: InvariantOutcome) -> Piece:
+    """`holds`, `holds, not exercised`, `violated, 9 steps†` or `inconclusive`."""
+    if found.verdict is Verdict.VIOLATED:
+        return _marked(f"violated, {steps_text(found.steps or 0)}{CRASH * row.crashes.get(found.name, 0)}", row, found)
+    return _marked("holds, not exercised" if found.unexercised else _word(found), row, found)
+
+
+def _word(found: InvariantOutcome) -> str:
+    return PROVED if found.method == PROOF else found.verdict.value
+
+
+def _marked(text: str, row: Row, found: InvariantOutcome) -> Piece:
+    mark = MARK if surprise(row.spec, found) else ""
+    return text + mark, Style.WARNING if found.unexercised else STYLE_OF[found.verdict]
+
+
+def verdict_text(row: Row, found: InvariantOutcome) -> str:
+    """The short form of a result; numbers of steps are two digits wide."""
+    texts = {
+        Verdict.HOLDS: _word(found) + (UNEXERCISED if found.unexercised else ""),
+        Verdict.VIOLATED: f"{found.steps or 0:>2}{CRASH * row.crashes.get(found.name, 0)}",
+        Verdict.INCONCLUSIVE: f" {OPEN}",
+    }
+    return texts[found.verdict]
+
+
+def explored_text(outcome: Outcome) -> str:
+    """`123,311 states`; of an incomplete search `over 123,311 states`."""
+    is_proved = not outcome.explored.distinct and {each.method for each in outcome.invariants} == {PROOF}
+    return "proved" if is_proved else f"{_size_text(outcome)} states"
+
+
+def _size_text(outcome: Outcome) -> str:
+    if outcome.method == SIZELESS:  # which makes several searches
+        return "uncounted"
+    over = "" if outcome.explored.is_sufficient else "over "
+    return f"{over}{outcome.explored.distinct:,}"
+
+
+def _folder(rows: Sequence[Row]) -> str:
+    """`published` for rows that are all called `published/…`; empty if they are not in one folder."""
+    folders = {row.spec.name.rpartition("/")[0] for row in rows}
+    return folders.pop() if len(folders) == 1 else ""

@@ -1,0 +1,304 @@
+"""The console: lines in colour on standard output, progress on the error stream. The only importer of rich."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import TextIO
+
+from tidegauge.checker._base.observer import Forecast, Observer, Progress
+from tidegauge.checker._base.text import (
+    Line,
+    Style,
+    bytes_text,
+    count_text,
+    one_line,
+    rate_text,
+    seconds_text,
+    text_of,
+    wrap,
+)
+from tidegauge.checker._commands.report.error_stream import (
+    WIDEST,
+    print_note,
+    terminal_columns,
+)
+from tidegauge.checker.spec.sources import pieces
+from tidegauge.model.errors import OutputError
+
+HEARTBEAT_SECONDS = 10.0
+FRAMES_PER_SECOND = 8
+
+_STYLES = {
+    Style.PLAIN: "",
+    Style.HEADING: "bold",
+    Style.FAINT: "dim",
+    Style.CHANGED: "cyan",
+    Style.GOOD: "green",
+    Style.BAD: "bold red",
+    Style.WARNING: "yellow",
+    Style.FOLLOWED: "bold magenta",
+    Style.BLOCK_0: "black on cyan",
+    Style.BLOCK_1: "black on yellow",
+    Style.BLOCK_2: "black on green",
+    Style.BLOCK_3: "white on blue",
+    Style.BLOCK_4: "black on white",
+    Style.BLOCK_5: "white on red",
+}
+
+
+class Console:
+    """Standard output, with colours if it is a terminal that wants them. With `quiet` nothing is written."""
+
+    def __init__(self, quiet: bool = False) -> None:
+        self._quiet = quiet
+
+    @property
+    def width(self) -> int:
+        """Columns to write in: those of the terminal, and no more than can be read well."""
+        return min(terminal_columns(), WIDEST)
+
+    def show(self, lines: Iterable[Line]) -> None:
+        """Print the lines. Raises `OutputError` when standard output does not take them (a closed pipe is fine)."""
+        if self._quiet:
+            return
+        if _is_styled(sys.stdout):
+            _show_in_colour(lines)
+        else:
+            write_document(text_of(lines))
+
+
+def _is_styled(stream: TextIO) -> bool:
+    """Whether the stream is a terminal, or the environment says to treat it as one. Only then is rich loaded, which
+    takes a tenth of the time of a short check."""
+    return stream.isatty() or any(map(os.environ.get, ("FORCE_COLOR", "TTY_COMPATIBLE")))
+
+
+def _show_in_colour(lines: Iterable[Line]) -> None:
+    from rich.console import Console as RichConsole
+    from rich.text import Text
+
+    class Forgiving(RichConsole):
+        """A reader may close the pipe early; that neither ends the command nor changes its exit code."""
+
+        def on_broken_pipe(self) -> None:
+            self.quiet = True
+            point_at_nothing(sys.stdout)
+
+    console = Forgiving(highlight=False, markup=False, emoji=False, soft_wrap=True)
+    for each in lines:
+        with _telling_of_failure():
+            console.print(Text.assemble(*_linked(each)))
+
+
+def _linked(shown: Line) -> Iterator[tuple[str, str]]:
+    """Its pieces in their styles; where a source is named, a terminal that has links leads there."""
+    for piece, style in shown.pieces:
+        for text, address in pieces(one_line(piece)):
+            yield text, f"{_STYLES[style]} link {address}".strip() if address else _STYLES[style]
+
+
+def write_document(text: str) -> None:
+    """Write to standard output as it is. Raises `OutputError` as `Console.show` does."""
+    with _telling_of_failure():
+        try:
+            sys.stdout.write(text)
+            sys.stdout.flush()
+        except BrokenPipeError:
+            point_at_nothing(sys.stdout)
+
+
+@contextlib.contextmanager
+def _telling_of_failure() -> Iterator[None]:
+    try:
+        yield
+    except OSError as error:
+        point_at_nothing(sys.stdout)
+        raise OutputError(f"standard output cannot be written: {error.strerror or error}") from error
+
+
+def point_at_nothing(stream: TextIO) -> None:
+    """Discard what is still buffered, so that Python does not complain of a closed pipe at exit."""
+    with contextlib.suppress(OSError, ValueError):
+        nothing = os.open(os.devnull, os.O_WRONLY)
+        os.dup2(nothing, stream.fileno())
+        os.close(nothing)
+
+
+# Progress
+
+
+class ProgressLine(Observer):
+    """The current progress, formatted on demand."""
+
+    def __init__(self) -> None:
+        self._started = time.monotonic()
+        self._is_quiet = False
+        self._spec = ""
+        self._phase = "starting"
+        self._done = self._plan = ""
+        self._progress: Progress | None = None
+        self._expected: int | None = None
+        #: Takes the progress off the terminal while results are printed.
+        self._hidden: Callable[[], contextlib.AbstractContextManager[None]] = contextlib.nullcontext
+
+    def spec(self, name: str) -> None:
+        """Set the current spec."""
+        self._spec = f"{name}: "
+        self._expected, self._plan = None, ""
+
+    def expecting(self, states: int) -> None:
+        """Set the number of states that will be stored."""
+        self._expected = states
+
+    def phase(self, name: str) -> None:
+        """A new phase begins."""
+        self._phase, self._progress, self._done = name, None, ""
+
+    def progress(self, progress: Progress) -> None:
+        """Record the progress of the search."""
+        self._progress = progress
+
+    def done(self, count: int, wanted: int, what: str) -> None:
+        """Record how much of the phase is done."""
+        self._done = f", {count:,} of {count_text(wanted, what)}"
+
+    def _planned(self, checklist: str) -> None:
+        self._plan = checklist
+
+    def _cannot_hold(self, message: str) -> None:
+        """Warn on the error stream, even if no progress is shown."""
+        with self._hidden():
+            warn(message)
+
+    def _so_far(self, message: str) -> None:
+        if not self._is_quiet:
+            with self._hidden():
+                margin = message.removesuffix(message.lstrip())
+                for number, text in enumerate(wrap(message.lstrip(), Console().width - 2 * len(margin))):
+                    print_note(margin * (2 if number else 1) + text)
+
+    @property
+    def parts(self) -> tuple[str, ...]:
+        """The current phase, then the size of the search, its rate of growth, and the plan."""
+        found, phase = self._progress, one_line(f"{self._spec}{self._phase}")
+        clock, plan = seconds_text(time.monotonic() - self._started), list(map(one_line, self._plan.splitlines()))
+        # A search within a plan ends at its budget, so only a long one at the plan's end has a forecast.
+        if found is None or (plan and (found.elapsed < HEARTBEAT_SECONDS or not plan[-1].startswith("…"))):
+            return (f"{phase}{f', {found.distinct:,} states' if found else self._done}, {clock}", *plan)
+        level = f"level {found.level} with {found.frontier:,} to go"
+        return (
+            f"{phase}{self._share(found)}",
+            f"{level}, {found.distinct:,} stored, {found.generated:,} successors",
+            f"{rate_text(found.rate)} a second, {bytes_text(found.resident)}, {clock}",
+            *(_forecast_text(found.forecast) if found.forecast else ()),
+            *plan,
+        )
+
+    def lines(self, width: int) -> list[str]:
+        """The same for a terminal with so many columns."""
+        first, *others = self.parts
+        return [*wrap(first, width), *(each for part in others for each in wrap(part, width, margin="  "))]
+
+    def _share(self, found: Progress) -> str:
+        """`57 %` if the number of states is known, else a range. The total is at least the number stored, and once
+        levels shrink, they are assumed to keep shrinking."""
+        if self._expected:
+            return f", {min(99, 100 * found.distinct // self._expected)} % done"
+        if found.forecast is None:
+            return ""
+        least, most = (min(100, 100 * found.distinct // states) for states in reversed(found.forecast.states))
+        return f", {least} to {most} % done"
+
+
+def _forecast_text(found: Forecast) -> Iterator[str]:
+    """What to expect, and what to do if that is too much."""
+    states, seconds, size = (
+        _range_text(*map(text, each))
+        for text, each in ((rate_text, found.states), (seconds_text, found.seconds), (bytes_text, found.size))
+    )
+    yield f"expected: {states} in all, {seconds} more, {size}{' of disk' if found.on_disk else ''}"
+    if not found.fits and found.on_disk:
+        yield "this will not fit on the disk: choose smaller bounds or another disk"
+    elif not found.fits:
+        yield "this will not fit into memory: choose smaller bounds, or use --scratch DIR"
+
+
+def _range_text(least: str, most: str) -> str:
+    """`8.9 to 13.2 million`, `980 MiB to 1.2 GiB`, `3 s`: a unit that both have is said once."""
+    number, *unit = least.split(" ")
+    is_shared = len(unit) == 1 and unit == most.split(" ")[1:]
+    return most if least == most else f"{number if is_shared else least} to {most}"
+
+
+@contextlib.contextmanager
+def live_progress(quiet: bool = False) -> Iterator[ProgressLine]:
+    """Show progress on the error stream while the block runs: live on a terminal, else as plain lines now and then."""
+    shown = ProgressLine()
+    if quiet:
+        shown._is_quiet = True
+        yield shown
+    elif _is_styled(sys.stderr):
+        with _live(shown):
+            yield shown
+    else:
+        with _heartbeat(shown):
+            yield shown
+
+
+@contextlib.contextmanager
+def _live(shown: ProgressLine) -> Iterator[None]:
+    from rich.console import Console as RichConsole
+    from rich.live import Live
+    from rich.text import Text
+
+    def render() -> Text:
+        return Text("\n".join(shown.lines(console.width)), style="dim", no_wrap=True, overflow="ellipsis")
+
+    console = RichConsole(stderr=True, highlight=False, markup=False, emoji=False)
+
+    def live() -> Live:
+        return Live(console=console, get_renderable=render, transient=True, refresh_per_second=FRAMES_PER_SECOND)
+
+    @contextlib.contextmanager
+    def hidden() -> Iterator[None]:
+        running.close()
+        yield
+        running.enter_context(live())  # a restarted one would erase the lines just printed
+
+    with contextlib.ExitStack() as running:
+        running.enter_context(live())
+        shown._hidden = hidden
+        yield
+
+
+@contextlib.contextmanager
+def _heartbeat(shown: ProgressLine) -> Iterator[None]:
+    """A thread, as some phases report nothing by themselves."""
+    ended = threading.Event()
+
+    def beat() -> None:
+        printed: Sequence[str] = ()
+        while not ended.wait(HEARTBEAT_SECONDS):
+            parts = [each for each in shown.parts if each not in printed]
+            printed = [each for each in shown.parts if each.lstrip().startswith(("✓", "✗", "·"))]
+            with contextlib.suppress(OSError, ValueError):
+                sys.stderr.write("tidegauge: " + "\ntidegauge:   ".join(parts) + "\n")
+                sys.stderr.flush()
+
+    thread = threading.Thread(target=beat, daemon=True)
+    thread.start()
+    try:
+        yield
+    finally:
+        ended.set()
+        thread.join(timeout=1)
+
+
+def warn(message: str) -> None:
+    """One sentence on the error stream."""
+    print_note(f"tidegauge: warning: {message}")

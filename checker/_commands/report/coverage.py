@@ -1,0 +1,256 @@
+"""The reports of `check --coverage` and `--threats`: which conditions decide, and which properties mutants violate."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any, Final, TypeAlias
+
+from tidegauge.checker._base.text import (
+    BLANK,
+    Line,
+    Piece,
+    Style,
+    count_text,
+    cut,
+    faint,
+    grid,
+    line,
+    plain,
+    steps_text,
+    wrapped,
+)
+from tidegauge.checker._commands.report.labels import end_of
+from tidegauge.checker._commands.report.mutate import mutant_lines
+from tidegauge.checker._core.results.coverage import (
+    ActionCount,
+    ChoiceCount,
+    Conjunct,
+    ConjunctCount,
+    Coverage,
+    VacuityReport,
+)
+from tidegauge.checker._core.results.outcome import Outcome
+
+_Count: TypeAlias = ConjunctCount | ChoiceCount
+
+HEADINGS: Final = ("alone", "false", "asked")
+CHOICE_HEADINGS: Final = ("true", "false")
+LEAST_SOURCE: Final = 40
+"""Columns that a condition wants beside its counts; where there are fewer, it goes below them."""
+
+EXPLAINED: Final = (
+    "For each guard condition: the (state, step) pairs in which it is evaluated, is false, and is the only "
+    "false condition."
+)
+NEVER: Final = "Redundant conditions: removing any one of these would enable no additional step."
+CHOICES: Final = "Branches of where(…) and first(…): the steps taken with the condition true, and with it false."
+ONE_SIDED: Final = "Only one branch of these is ever taken:"
+SAFE: Final = "No mutant violates"
+
+
+def coverage_report(outcome: Outcome, width: int) -> Iterator[Line]:
+    """The counts of every action and condition, and then what is never needed; nothing if it was not asked for."""
+    coverage = outcome.coverage
+    if coverage is None:
+        return
+    yield BLANK
+    yield from wrapped(_headline(coverage, outcome), width, Style.HEADING)
+    yield from wrapped(EXPLAINED, width, Style.FAINT)
+    required = [(_action(action), action.taken, action.conjuncts) for action in coverage.actions]
+    yield from _table(required, HEADINGS, coverage, width)
+    yield from _never(coverage, width)
+    yield from _choices(coverage, width)
+    if outcome.threats is None:
+        yield BLANK
+        yield from wrapped("Use --threats to list the invariants that no mutant violates.", width, Style.FAINT)
+
+
+def _headline(coverage: Coverage, outcome: Outcome) -> str:
+    """`Coverage of all 737,794 states:`"""
+    unfolded = f" ({outcome.explored.distinct:,} up to symmetry)" if outcome.symmetry.order > 1 else ""
+    if coverage.complete:
+        return f"Coverage of all {count_text(coverage.states, 'states')}{unfolded}:"
+    return f"Partial coverage of {count_text(coverage.states, 'states')}{unfolded}; all counts are lower bounds:"
+
+
+def _table(
+    actions: Sequence[tuple[str, int, Sequence[_Count]]], headings: Sequence[str], coverage: Coverage, width: int
+) -> Iterator[Line]:
+    """Under the title of each action, which may never have been taken, its conditions with a column for each
+    heading."""
+    rows = [count for _, _, counts in actions for count in counts]
+    places = max((len(_where(count.conjunct)) for count in rows), default=0)
+    numbers = [max((len(heading), *_lengths(rows, heading))) for heading in headings]
+    counted = sum(2 + number for number in numbers)
+    places = min(places, max(width - 4 - counted, 20))
+    left = 4 + places + counted + 2
+    beside = width - left if width - left >= LEAST_SOURCE else 0
+    heads = "".join(f"  {heading:>{number}}" for heading, number in zip(headings, numbers, strict=True))
+    yield BLANK
+    yield line(f"    {'':{places}}{heads}", Style.FAINT)
+    for title, taken, counts in actions:
+        yield from wrapped(title, width, _style(taken, coverage), margin="  ")
+        for count in counts:
+            found = [getattr(count, heading) for heading in headings]
+            figures = "".join(f"  {each:>{number},}" for each, number in zip(found, numbers, strict=True))
+            yield from _row(count.conjunct, places, (figures, _style(min(found), coverage)), beside, width)
+
+
+def _lengths(rows: Sequence[_Count], heading: str) -> list[int]:
+    return [len(f"{getattr(count, heading):,}") for count in rows]
+
+
+def _style(count: int, coverage: Coverage) -> Style:
+    return Style.WARNING if count == 0 and coverage.complete else Style.PLAIN
+
+
+def _action(action: ActionCount) -> str:
+    name = action.action
+    if not action.steps:
+        return f"{name}: has no valid parameters at these bounds"
+    return f"{name}: enabled in {count_text(action.enabled, 'states')}, {steps_text(action.taken)} taken"
+
+
+def _row(conjunct: Conjunct, places: int, numbers: Piece, beside: int, width: int) -> Iterator[Line]:
+    """Place and counts, with the condition beside them or below."""
+    pieces: list[Piece] = [plain(f"    {end_of(_where(conjunct), places):{places}}"), numbers]
+    if beside:
+        pieces.append(plain(f"  {cut(_condition(conjunct), beside)}"))
+    yield Line(tuple(pieces))
+    if not beside:
+        yield line(cut(_condition(conjunct), width - 8), Style.FAINT, " " * 8)
+
+
+def _where(conjunct: Conjunct) -> str:
+    return conjunct.place.portable if conjunct.place else "(no file)"
+
+
+def _condition(conjunct: Conjunct) -> str:
+    """The line of the source; of several conditions on one line, the one that is meant."""
+    source = conjunct.place.source() if conjunct.place else ""
+    return conjunct.shown if conjunct.is_one_of_several or not source else source
+
+
+def _never(coverage: Coverage, width: int) -> Iterator[Line]:
+    if not coverage.complete:
+        return
+    yield BLANK
+    if not coverage.undecided:
+        yield line("No condition is redundant.", Style.GOOD)
+        return
+    yield from wrapped(NEVER, width, Style.HEADING)
+    always = [count for count in coverage.undecided if count.false == 0]
+    others = [count for count in coverage.undecided if count.false]
+    yield from _listed("Never false:", always, width)
+    yield from _listed("False only where another condition of the step is false too:", others, width)
+
+
+def _listed(title: str, counts: Sequence[_Count], width: int) -> Iterator[Line]:
+    if counts:
+        yield from wrapped(title, width, margin="  ")
+        left = width - 6 - max(len(count.conjunct.action) for count in counts)
+        places = [end_of(_where(count.conjunct), left) for count in counts]
+        room = left - 2 - max(map(len, places))
+        yield from grid([_named(*each, room) for each in zip(counts, places, strict=True)], margin="    ")
+
+
+def _named(count: _Count, place: str, room: int) -> list[Piece]:
+    row: list[Piece] = [(count.conjunct.action, Style.WARNING), (place, Style.WARNING)]
+    return [*row, faint(cut(_condition(count.conjunct), room))] if room >= LEAST_SOURCE // 2 else row
+
+
+def _choices(coverage: Coverage, width: int) -> Iterator[Line]:
+    """The conditions that values depend on, if any."""
+    actions = [(action.action, action.taken, action.choices) for action in coverage.actions if action.choices]
+    if actions:
+        yield BLANK
+        yield from wrapped(CHOICES, width, Style.FAINT)
+        yield from _table(actions, CHOICE_HEADINGS, coverage, width)
+    if coverage.one_sided:
+        yield BLANK
+        yield from wrapped(ONE_SIDED, width, Style.HEADING)
+        yield from _listed("Never true:", [count for count in coverage.one_sided if not count.true], width)
+        yield from _listed("Never false:", [count for count in coverage.one_sided if count.true], width)
+
+
+# Properties
+
+
+def threats_report(outcome: Outcome, width: int) -> Iterator[Line]:
+    """The effect of mutations on each property that holds; nothing unless it was requested."""
+    threats = outcome.threats
+    if threats is None:
+        return
+    yield BLANK
+    tried = count_text(threats.tried, "mutants")
+    yield from wrapped(f"Invariants violated by a mutant ({tried} tried):", width, Style.HEADING)
+    for name, mutant in threats.threatened.items():
+        yield line(f"  {name}, {mutant.action}")
+        yield from mutant_lines(mutant, width)
+    if not threats.threatened:
+        yield line("  none", Style.FAINT)
+    for label, names, style in (
+        (SAFE, threats.safe, Style.WARNING),
+        ("Unknown (limit reached)", threats.unknown, Style.WARNING),
+        ("Violated without any mutation", threats.fallen, Style.BAD),
+    ):
+        if names:
+            yield from wrapped(f"{label}: {', '.join(names)}", width, style)
+
+
+# For other programs
+
+
+def coverage_document(coverage: Coverage | None) -> dict[str, Any]:
+    """The key `coverage` of a result, if it was asked for."""
+    if coverage is None:
+        return {}
+    return {
+        "coverage": {
+            "states": coverage.states,
+            "complete": coverage.complete,
+            "actions": [_action_document(each) for each in coverage.actions],
+            "never_decide": [_conjunct_document(count.conjunct) for count in coverage.undecided],
+        }
+    }
+
+
+def _action_document(action: ActionCount) -> dict[str, Any]:
+    return {
+        "action": action.action,
+        "where": action.place.portable if action.place else None,
+        "steps": action.steps,
+        "enabled": action.enabled,
+        "taken": action.taken,
+        "conjuncts": [
+            {**_conjunct_document(count.conjunct), "asked": count.asked, "false": count.false, "alone": count.alone}
+            for count in action.conjuncts
+        ],
+        "choices": [
+            {**_conjunct_document(count.conjunct), "true": count.true, "false": count.false} for count in action.choices
+        ],
+    }
+
+
+def _conjunct_document(conjunct: Conjunct) -> dict[str, Any]:
+    return {
+        "action": conjunct.action,
+        "where": conjunct.place.portable if conjunct.place else None,
+        "part": conjunct.part,
+        "source": conjunct.place.source() if conjunct.place else None,
+        "condition": conjunct.shown,
+    }
+
+
+def threats_document(threats: VacuityReport | None) -> dict[str, Any]:
+    """The key `threats` of a result, if they were asked for."""
+    if threats is None:
+        return {}
+    return {
+        "threats": {
+            "threatened": {name: mutant._document() for name, mutant in threats.threatened.items()},
+            "safe": list(threats.safe),
+            "unknown": list(threats.unknown),
+            "tried": threats.tried,
+        }
+    }

@@ -1,0 +1,36 @@
+"""The width of the terminal, and text for the error stream."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import sys
+
+from tidegauge.checker._base.text import one_line, wrap
+
+WIDEST = 120
+_USUAL_COLUMNS = 80
+
+
+def terminal_columns() -> int:
+    """The width in `COLUMNS`, else that of a terminal on any of the three streams: the report may be going to a file or
+    a pager."""
+    columns = os.environ.get("COLUMNS", "")
+    if columns.isdecimal() and int(columns):
+        return int(columns)
+    for stream in range(3):
+        with contextlib.suppress(OSError):
+            return os.get_terminal_size(stream).columns or _USUAL_COLUMNS
+    return _USUAL_COLUMNS
+
+
+def print_note(text: str) -> None:
+    with contextlib.suppress(OSError, ValueError):
+        sys.stderr.write(for_error_stream(one_line(text)) + "\n")
+        sys.stderr.flush()
+
+
+def for_error_stream(text: str) -> str:
+    """Wrapped on a terminal. In a log it stays one line, for grep, and so that a user's text never starts a line."""
+    width = min(terminal_columns(), WIDEST)
+    return "\n  ".join(wrap(text, max(width - 2, 1))) if len(text) > width and sys.stderr.isatty() else text

@@ -1,0 +1,110 @@
+"""What every report of the gate gives for a finding: its location, its name and its severity.
+
+Paths are those of the user's repository (the work tree around the working directory, else the working directory), so
+that the same findings give the same bytes wherever the repository lies.
+"""
+
+from __future__ import annotations
+
+import os
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._base.files import readable, work_tree
+from tidegauge.checker._base.text import count_text, seconds_text, text_of
+from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, Kind, SpecResult
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.cause import cause_of
+from tidegauge.checker._core.trace.cause_text import tell_with_cause
+from tidegauge.checker._core.trace.story import Telling
+from tidegauge.model.errors import ExitCode, SourceLocation
+
+STORY_WIDTH: Final = 78  # fits a terminal of 80 columns behind a margin
+
+
+@dataclass(frozen=True, slots=True)
+class Repository:
+    """The folder that paths in reports are relative to."""
+
+    root: str
+
+    @classmethod
+    def around(cls, folder: Path) -> Repository:
+        """The work tree that a folder belongs to, or the folder itself."""
+        return cls(str(work_tree(folder) or os.path.realpath(folder)))
+
+    def path(self, file: str) -> str | None:
+        """The path of a file from the root; none if it is not below it."""
+        real = os.path.realpath(file)
+        inside = os.path.commonpath([self.root, real]) == self.root
+        return readable(Path(os.path.relpath(real, self.root)).as_posix()) if inside and real != self.root else None
+
+
+def place_in_spec(judged: SpecResult, finding: Finding) -> SourceLocation:
+    """The line that a finding is about; at least the spec's file."""
+    return finding.place or SourceLocation(judged.file, 0)
+
+
+def shown_place(place: SourceLocation, repository: Repository) -> str:
+    """`specs/mine.toml:12`, as short as it can be."""
+    path = repository.path(place.file)
+    return readable(str(place if path is None else SourceLocation(path, place.line)))
+
+
+def counterexample(judged: SpecResult, finding: Finding) -> Trace | None:
+    """The trace of an unexpected violation."""
+    return judged.counterexamples.get(finding.name) if finding.about is About.INVARIANT else None
+
+
+def story(judged: SpecResult, trace: Trace) -> str:
+    """A counterexample of a spec as text, with its cause."""
+    about = judged.spec.name if judged.spec else judged.name
+    return text_of(tell_with_cause([trace], about, "", Telling(STORY_WIDTH), cause_of(trace)))
+
+
+def title(judged: SpecResult, finding: Finding) -> str:
+    """`published/kip-279: WeakIsr unexpectedly violated`."""
+    if finding.about is About.SPEC:
+        return f"{judged.name}: {finding.kind.value}"
+    return f"{judged.name}: {finding.name} {finding.kind.value}"
+
+
+def status(judged: SpecResult) -> str:
+    """`as wished`, `not as wished`, `inconclusive` or `error`, as in JSON: the most severe of its findings."""
+    if judged.code:
+        return Kind.ERROR.value
+    return _STATUS[judged.exit_code]
+
+
+_STATUS: Final = {
+    ExitCode.PASSED: Kind.PASSED.value,
+    ExitCode.FAILED: "not as wished",
+    ExitCode.INCONCLUSIVE: Kind.INCONCLUSIVE.value,
+}
+STATUSES: Final = (*_STATUS.values(), Kind.ERROR.value)
+
+
+def status_label(value: str) -> str:
+    """A status for display. JSON documents keep the released values."""
+    return {"as wished": "passed", "not as wished": "failed"}.get(value, value)
+
+
+def time_text(judged: SpecResult) -> str:
+    """`1.20 s`, `cached`; empty if there was nothing to check."""
+    return "cached" if judged.cached else seconds_text(judged.seconds) if judged.seconds else ""
+
+
+def totals(gate: Gate) -> str:
+    """`50 specs: 48 passed, 1 failed, 1 inconclusive. 46 cached.`"""
+    if not gate.specs:
+        return "No specs were selected."
+    statuses = [status(judged) for judged in gate.specs]
+    tally = ", ".join([_status_text(statuses.count(each), each) for each in STATUSES if each in statuses])
+    cached = sum(judged.cached for judged in gate.specs)
+    return f"{count_text(len(statuses), 'specs')}: {tally}.{f' {cached} cached.' if cached else ''}"
+
+
+def _status_text(count: int, status: str) -> str:
+    """`2 passed`, `2 errors`."""
+    return count_text(count, "errors") if status == Kind.ERROR.value else f"{count} {status_label(status)}"

@@ -1,0 +1,71 @@
+"""The gate as Markdown, for the summary page of a CI job: a table of specs, then whatever is not as expected."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Final
+
+from tidegauge.checker._base.text import one_line, text_of
+from tidegauge.checker._commands.report._gate.content import Entry, entries, heading, notes
+from tidegauge.checker._commands.report.findings import Repository, totals
+from tidegauge.checker._commands.suite.judgement import About, Gate
+
+#: GitHub refuses a summary of more than a mebibyte; counterexamples that would not fit are left out.
+MOST_BYTES: Final = 900_000
+
+_MARKS: Final = {"passed": "✅", "failed": "❌", "inconclusive": "❔", "error": "❌"}
+
+
+def markdown(gate: Gate, repository: Repository) -> str:
+    """The text of the page."""
+    stories = True
+    text = "".join(f"{line}\n" for line in _lines(gate, repository, stories))
+    if len(text.encode()) > MOST_BYTES:
+        text = "".join(f"{line}\n" for line in _lines(gate, repository, not stories))
+    return text
+
+
+def _lines(gate: Gate, repository: Repository, stories: bool) -> Iterator[str]:
+    found = entries(gate, repository)
+    yield from (f"## {heading(gate)}", "")
+    yield from ("| | spec | result | time |", "|---|---|---|---|") if found else ()
+    for each in found:
+        yield f"| {_MARKS[each.status]} {each.status} | {code(each.name)} | {escaped(each.sentence)} | {each.time} |"
+    yield ""
+    for each in (each for each in found if each.items):
+        yield from _details(each, stories)
+    yield from (f"{escaped(text)}\n" for text in (*notes(gate), f"tidegauge gate: {totals(gate)}"))
+
+
+def _details(entry: Entry, stories: bool) -> Iterator[str]:
+    yield from (f"### {_MARKS[entry.status]} {code(entry.name)}", "")
+    for label, finding, place, _ in entry.items:
+        subject = "" if finding.about is About.SPEC else f"{code(finding.name)} "
+        yield f"- **{label}**: {subject}{escaped(finding.text)} ({code(place)})"
+    yield ""
+    for trace in entry.traces if stories else ():
+        text = text_of(entry.lines(trace, 100))
+        yield from (f"<details open><summary>Counterexample to {code_in_html(trace.predicate.name)}</summary>", "")
+        fence = "`" * max(3, 1 + max((len(run) for run in re.findall("`+", text)), default=0))
+        yield from (f"{fence}text", text.rstrip("\n"), fence, "", "</details>", "")
+    if entry.undecided:
+        yield from ("<details><summary>Other properties</summary>", "", escaped(entry.undecided), "", "</details>", "")
+
+
+def escaped(text: str) -> str:
+    """Text in which nothing is markup."""
+    return re.sub(r"([\\`*_{}\[\]<>()#+!|~&])", r"\\\1", one_line(" ".join(text.split())))
+
+
+def code(text: str) -> str:
+    """Text as code, in a table or outside: between more backquotes than it has in a row."""
+    ticks = "`" * (1 + max((len(run) for run in re.findall("`+", text)), default=0))
+    space = " " if text.startswith("`") or text.endswith("`") else ""
+    shown = one_line(" ".join(text.split())).replace("|", "\\|")
+    return f"{ticks}{space}{shown}{space}{ticks}"
+
+
+def code_in_html(text: str) -> str:
+    """Names of invariants are identifiers; anything else is escaped."""
+    return f"<code>{text.replace('&', '&amp;').replace('<', '&lt;')}</code>"

@@ -1,0 +1,181 @@
+"""The report of `mutate`: what catches each mutant and how, or that it survives and why that is harmless."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from typing import Any, Final
+
+from tidegauge.checker._base.text import (
+    BLANK,
+    Line,
+    Style,
+    agreeing,
+    count_text,
+    cut,
+    faint,
+    line,
+    listed,
+    plain,
+    wrapped,
+)
+from tidegauge.checker._commands.analysis.equivalents import Equivalent
+from tidegauge.checker._commands.analysis.mutant_results import MutantResult, MutantStatus, MutationReport
+from tidegauge.checker._commands.report.labels import end_of
+from tidegauge.checker._core.results.mutants import Mutant
+from tidegauge.model.errors import ExitCode
+
+MUTATION: Final = "tidegauge/mutation/1"
+
+
+def mutate_report(report: MutationReport, width: int) -> tuple[Line, ...]:
+    """The whole report. Whatever needs the user's attention comes last."""
+    return tuple(_lines(report, width))
+
+
+def _lines(report: MutationReport, width: int) -> Iterator[Line]:
+    yield from wrapped(_headline(report), width, _style(report))
+    yield from wrapped(f"Specs: {', '.join(report.specs)}.", width, Style.FAINT)
+    for spec, assumed in report._assumes.items():
+        yield from wrapped(f"Survival in {spec} assumes that {assumed}.", width, Style.WARNING)
+    for spec, names in report.broken.items():
+        fall, judge = agreeing(len(names), "are"), "it cannot catch" if len(names) == 1 else "they cannot catch"
+        yield from wrapped(
+            f"{listed(names)} {fall} already violated in {spec}, so {judge} mutants there.", width, Style.WARNING
+        )
+    yield from _section("Caught", report.killed, width)
+    yield from _explanations(report.explained, width)
+    yield from _section("Undecided", report.undecided, width)
+    yield from _section("SURVIVE, unexplained", report.unexplained, width)
+    yield from _wrong(report, width)
+
+
+def _headline(report: MutationReport) -> str:
+    """`110 mutants: 48 caught, 62 survive, of which 60 are explained.`"""
+    survivors = len(report.explained) + len(report.unexplained)
+    parts = [f"{len(report.killed)} caught", f"{survivors} {agreeing(survivors, 'survive')}"]
+    if report.undecided:
+        parts.append(f"{len(report.undecided)} undecided")
+    explained = len(report.explained)
+    rest = f", of which {explained} {agreeing(explained, 'are')} explained" if survivors else ""
+    return f"{count_text(len(report.results), 'mutants')}: {', '.join(parts)}{rest}."
+
+
+def _style(report: MutationReport) -> Style:
+    return {ExitCode.PASSED: Style.GOOD, ExitCode.FAILED: Style.BAD}.get(report.exit_code, Style.WARNING)
+
+
+def _section(title: str, results: Sequence[MutantResult], width: int) -> Iterator[Line]:
+    if not results:
+        return
+    yield BLANK
+    yield line(f"{title}:", Style.HEADING)
+    for action, group in groupby(results, key=lambda result: result.mutant.action):
+        yield line(f"  {action}")
+        for result in group:
+            yield from mutant_lines(result.mutant, width)
+            yield from wrapped(_how(result), width, _STYLE[result.status], margin=" " * 6)
+
+
+_STYLE: Final = {
+    MutantStatus.KILLED: Style.GOOD,
+    MutantStatus.SURVIVES: Style.BAD,
+    MutantStatus.UNDECIDED: Style.WARNING,
+}
+
+
+def mutant_lines(mutant: Mutant, width: int) -> Iterator[Line]:
+    """The place, the change and the line; of a line with several conditions, the one that is meant."""
+    change = f"  {mutant.change.value}:"
+    yield Line((plain(f"    {end_of(mutant.place.portable, width - 4 - len(change))}"), faint(change)))
+    yield line(cut(mutant.source, width - 8), margin=" " * 8)
+    if mutant.shown and mutant.is_one_of_several:
+        yield line(cut(f"the condition {mutant.shown}", width - 6), Style.FAINT, " " * 6)
+
+
+def _how(result: MutantResult) -> str:
+    match result.status:
+        case MutantStatus.KILLED:
+            return f"{result.how} ({result.spec})"
+        case MutantStatus.UNDECIDED:
+            return f"{result.how} ({result.spec})" if result.spec else result.how
+        case MutantStatus.SURVIVES:
+            return (
+                f"different states in {result.spec}, but no violation"
+                if result.spec
+                else "the same states in every spec"
+            )
+
+
+def _explanations(results: Sequence[MutantResult], width: int) -> Iterator[Line]:
+    """Mutants that share an explanation stand together."""
+    if not results:
+        return
+    yield BLANK
+    yield line("Survive, explained:", Style.HEADING)
+    entries = dict.fromkeys(result.equivalent for result in results if result.equivalent is not None)
+    for entry in entries:
+        mine = [result for result in results if result.equivalent is entry]
+        actions = listed(list(dict.fromkeys(result.mutant.action for result in mine)))
+        yield line(f"  {actions}")
+        yield from mutant_lines(mine[0].mutant, width)
+        differs = any(result.spec for result in mine)
+        kind = "different states, no violation" if differs else "the same states in every spec"
+        yield from wrapped(f"{kind}: {entry.why}", width, Style.FAINT, margin=" " * 6)
+
+
+def _wrong(report: MutationReport, width: int) -> Iterator[Line]:
+    """Explanations of mutants that are caught after all, or that match no mutant."""
+    if not report.refuted and not report.stale:
+        return
+    yield BLANK
+    yield line("Explanations that are wrong:", Style.HEADING)
+    for result in report.refuted:
+        assert result.equivalent is not None
+        text = f"{result.mutant.action}, {result.mutant.change.value}: {result.mutant.source} is caught: {_how(result)}"
+        yield from wrapped(f"{_where(result.equivalent)}: {text}", width, Style.BAD, margin="  ")
+    for entry in report.stale:
+        text = f"{_where(entry)}: no mutant matches {entry.source!r}"
+        yield from wrapped(text, width, Style.BAD, margin="  ")
+
+
+def _where(entry: Equivalent) -> str:
+    return entry.place.portable if entry.place else ""
+
+
+# For other programs
+
+
+def mutation_document(report: MutationReport) -> dict[str, Any]:
+    """The document of a mutation run (schema `tidegauge/mutation/1`)."""
+    return {
+        "schema": MUTATION,
+        "specs": list(report.specs),
+        "broken": {spec: list(names) for spec, names in report.broken.items()},
+        **({"assumes": dict(report._assumes)} if report._assumes else {}),
+        "mutants": [_document(result) for result in report.results],
+        "caught": len(report.killed),
+        "explained": len(report.explained),
+        "unexplained": len(report.unexplained),
+        "undecided": len(report.undecided),
+        "wrong_explanations": [_explanation(entry) for entry in _wrong_entries(report)],
+    }
+
+
+def _document(result: MutantResult) -> dict[str, Any]:
+    return {
+        **result.mutant._document(),
+        "finding": result.status.value,
+        "spec": result.spec or None,
+        "how": _how(result),
+        "why": result.equivalent.why if result.is_explained and result.equivalent else None,
+    }
+
+
+def _wrong_entries(report: MutationReport) -> list[Equivalent]:
+    refuted = [result.equivalent for result in report.refuted if result.equivalent is not None]
+    return list(dict.fromkeys((*refuted, *report.stale)))
+
+
+def _explanation(entry: Equivalent) -> dict[str, Any]:
+    return {"actions": list(entry.actions), "change": entry.change.value, "source": entry.source, "part": entry.part}

@@ -1,0 +1,70 @@
+"""A trace as a table: one row a step, with the logs side by side."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from tidegauge.checker._base.text import Line, Piece, Style, faint, line, one_line, plain, wrap, wrapped
+from tidegauge.checker._core.trace.cause_text import ATTEMPT
+from tidegauge.checker._core.trace.frames import Timeline
+from tidegauge.checker._core.trace.lanes import MARKS
+from tidegauge.model.language.drawing import Lane
+
+#: With less room than this for the sentences, the logs go below them.
+_NARROWEST: Final = 32
+
+
+def step_table(timeline: Timeline, sentences: Sequence[str], width: int) -> Iterator[Line]:
+    logs = [{each.lane.name: _log(each.lane) for each in frame.lanes} for frame in timeline.frames]
+    used = (each.lane for frame in timeline.frames for each in frame.lanes if each.lane.cells is not None)
+    sizes = {lane.name: max(len(lane.name), *(len(each.get(lane.name, "")) for each in logs)) for lane in used}
+    margin = " " * (len(str(len(sentences))) + 3)
+    room = width - sum(size + 2 for size in sizes.values())
+    columns, room = (sizes, room) if room - len(margin) >= _NARROWEST else ({}, width)
+    legend = _legend(timeline)
+    room = min(room, len(margin) + max(_NARROWEST, len(legend), *map(len, sentences)))
+    if not columns or len(legend) > room:
+        yield from wrapped(legend, width, Style.FAINT)
+        legend = ""
+    if columns:
+        yield _beside([faint(legend)], room, [(name.ljust(size), Style.HEADING) for name, size in columns.items()])
+    starts_empty = not any(each.lane.cells for each in timeline.frames[0].lanes)
+    for number, text in list(enumerate(("Initially.", *sentences)))[starts_empty:]:
+        cause = timeline.cause and number in (timeline.cause.step, *timeline.cause.steps)
+        now = {name: logs[number].get(name, "") for name in sizes}
+        changed = [name for name in sizes if not number or now[name] != logs[number - 1].get(name, "")]
+        if timeline.loop == number - 1 or timeline.attempt == number:
+            yield line(ATTEMPT if timeline.attempt else "Cycle:", Style.HEADING)
+        head, *rest = wrap(text, room, margin) or [""]
+        label = f"{'◆' if cause else ' '}{number:{len(margin) - 3}}  ", Style.WARNING if cause else Style.FAINT
+        cells = [
+            (now[name].ljust(size), Style.CHANGED if name in changed else Style.FAINT) for name, size in columns.items()
+        ]
+        yield _beside([label, plain(one_line(head.lstrip()))], room, cells)
+        yield from map(line, rest)
+        for name in () if columns else sizes if number == len(sentences) else changed:
+            yield from wrapped(f"{name}  {now[name] or 'empty'}", width, Style.CHANGED, f"{margin}  ")
+
+
+def _beside(left: list[Piece], room: int, cells: list[Piece]) -> Line:
+    pieces = [*left, plain(" " * (room - sum(len(text) for text, _ in left)))]
+    pieces += [(f"  {text}", style) for text, style in cells]
+    while len(pieces) > 1 and not pieces[-1][0].strip():
+        pieces.pop()
+    return Line((*pieces[:-1], (pieces[-1][0].rstrip(), pieces[-1][1])))
+
+
+def _log(lane: Lane) -> str:
+    """`m0/e0✓|m1/e1`, with the sign of each mark at its offset."""
+    cells = [f"{'/'.join(filter(None, (each.text, each.note)))}{each.mark}" for each in lane.cells or ()]
+    cells += "·" * (max((mark.offset for mark in lane.marks), default=0) - len(cells))
+    signs = list(zip(MARKS, lane.marks, strict=False))
+    gaps = ("".join(sign for sign, mark in signs if mark.offset == at) or " " for at in range(len(cells) + 1))
+    return "".join(gap + cell for gap, cell in zip(gaps, (*cells, ""), strict=True)).strip()
+
+
+def _legend(timeline: Timeline) -> str:
+    signs = [f"{sign} {name}" for sign, (_, name) in zip(MARKS, timeline.marks, strict=False)]
+    signs += [f"{sign} {meaning}" for sign, meaning in timeline.signs]
+    return f"In the logs: {', '.join(signs)}." if signs else ""

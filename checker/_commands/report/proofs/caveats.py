@@ -1,0 +1,19 @@
+"""Sentences that qualify a proof in its headline."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from tidegauge.checker._base.text import count_text
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat
+from tidegauge.checker.spec.wording import bounds_text
+
+
+def learned_text(lemmas: int, spec: Spec | None) -> str:
+    bounds = f", for {text} only" if spec and (text := bounds_text(spec)) else ""
+    return f"The proof uses {count_text(lemmas, 'learned lemmas')}{bounds}." if lemmas else ""
+
+
+def objections(caveats: Iterable[Caveat]) -> list[str]:
+    return [f"But {each.text}" for each in caveats]

@@ -1,0 +1,68 @@
+"""A counterexample to induction, as text and as JSON."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from tidegauge.checker._base.text import (
+    BLANK,
+    Line,
+    Style,
+    faint,
+    grid,
+    labelled,
+    line,
+    plain,
+    wrapped,
+)
+from tidegauge.checker._core.prove.places import custom_place
+from tidegauge.checker._core.results.certify.result import InductionCounterexample
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.lanes import Lanes
+from tidegauge.checker._core.trace.trace_file import parameters_of
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.show import differences, to_json
+
+
+def induction_lines(found: InductionCounterexample, width: int) -> Iterator[Line]:
+    protocol, margin = found.protocol, "    "
+    yield from (BLANK, line("Counterexample to induction (possibly unreachable)", Style.HEADING))
+    place = custom_place(protocol, found.step.action)
+    step = step_text(protocol, found.step) + (f" at {place}" if place else "")
+    broken = f"{step} does not preserve {found.predicate.name}" if found.predicate else found.fault
+    yield from (*wrapped(f"{broken}.", width), BLANK)
+    unusual = [[faint(c.path), plain(c.after)] for c in differences(protocol, protocol.initial[0], found.before)]
+    before = line("  Before (variables not listed have their initial values)")
+    if found.predicate is None or found.after is None:
+        yield from (before, *fitted(unusual, width, margin))
+        return
+    # For drawing only: it starts in no initial state, so it is never stored or handed out as a trace.
+    pair = Trace(protocol, found.predicate, (found.step,), (found.before, found.after))
+    lanes, reason = Lanes(pair, width, full=True), pair.reason()
+    yield from (*lanes.legend(), before, *lanes.rows(0, margin), *fitted(unusual, width, margin), BLANK)
+    yield from wrapped(f"After: {pair.sentences()[0]}", width, margin="  ")
+    changes = [[faint(c.path), plain(f"{c.before} -> {c.after}")] for c in differences(protocol, *pair.states)]
+    yield from (*lanes.rows(1, margin), *fitted(changes, width, margin), BLANK)
+    yield from labelled("claim", " ".join(found.predicate.summary.split()), width)
+    yield from labelled("fails for", reason.bindings_text, width)
+    yield from labelled("fails at", reason.where, width)
+
+
+def fitted(rows: Sequence[Sequence[tuple[str, Style]]], width: int, margin: str) -> Iterator[Line]:
+    """Two columns; where a row is too wide, its second goes below its first."""
+    for (name, (text, style)), row in zip(rows, grid(rows, margin), strict=True):
+        yield from (
+            [row] if len(row.text) <= width else [line(*name, margin), *wrapped(text, width, style, f"{margin}  ")]
+        )
+
+
+def induction_document(found: InductionCounterexample) -> dict[str, Any]:
+    return {
+        "claim": found.predicate.name if found.predicate else None,
+        "fault": found.fault or None,
+        "action": found.step.action,
+        "parameters": parameters_of(found.protocol, found.step),
+        "before": to_json(found.protocol, found.before),
+        "after": None if found.after is None else to_json(found.protocol, found.after),
+    }

@@ -1,0 +1,107 @@
+"""The report of `prove`: which permutations were tried, what z3 showed for each part, and what prevented a proof."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+
+from tidegauge.checker._base.text import (
+    BLANK,
+    Line,
+    Piece,
+    Style,
+    count_text,
+    faint,
+    grid,
+    line,
+    listed,
+    plain,
+    seconds_text,
+    wrapped,
+)
+from tidegauge.checker._core.prove.certificate import Attempt, Finding, Kind
+from tidegauge.checker._core.prove.prover import SymmetryReport
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.wording import within
+from tidegauge.model.language.protocol import Permutation
+
+_STYLE = {Finding.PROVED: Style.GOOD, Finding.REFUTED: Style.BAD, Finding.UNKNOWN: Style.WARNING}
+
+#: What a part of the protocol counts.
+_UNITS = {
+    Kind.INITIAL: "initial states",
+    Kind.ACTION: "steps",
+    Kind.INVARIANT: "invariants",
+    Kind.WITNESS: "witnesses",
+}
+
+MEANING = (
+    '"Proved" means that in every type-correct state, reachable or not, the permutation preserves enabled '
+    "steps, their successors, and every invariant and witness."
+)
+
+
+def prove_report(
+    spec: Spec, proof: SymmetryReport, naming: Callable[[Permutation], str], width: int
+) -> tuple[Line, ...]:
+    """The whole report; `naming` puts a permutation into words."""
+    return tuple(_lines(spec, proof, naming, width))
+
+
+def _lines(spec: Spec, proof: SymmetryReport, naming: Callable[[Permutation], str], width: int) -> Iterator[Line]:
+    yield from wrapped(f"{spec.name}: {_finding(proof)}.", width, Style.HEADING)
+    yield from wrapped(within(spec), width, Style.FAINT)
+    yield BLANK
+    for attempt in proof.certificate.attempts:
+        yield from _attempt(attempt, naming(attempt.permutation))
+    if proof.from_cache:
+        yield from wrapped("This proof was cached; use --no-cache to repeat it.", width, Style.FAINT)
+    for text, style in _obstacles(proof):
+        yield from _paragraph(text, width, style)
+        yield BLANK
+    if proof.certificate.attempts:
+        yield from wrapped(MEANING, width, Style.FAINT)
+
+
+def _obstacles(proof: SymmetryReport) -> Iterator[tuple[str, Style]]:
+    yield from ((str(refutation), Style.BAD) for refutation in proof.refutations)
+    yield from ((unknown, Style.WARNING) for unknown in proof.unknowns)
+
+
+def _finding(proof: SymmetryReport) -> str:
+    group, scalarsets = proof.certificate.group, proof.certificate.scalarsets
+    if all(scalarset.count < 2 for scalarset in scalarsets):
+        return "there is nothing to permute"
+    if group.is_trivial:
+        return "no symmetry was proved, so none will be used"
+    whole = {(part.scalarset, len(part.members)) for part in group.components}
+    everything = whole == {(each.name, each.count) for each in scalarsets if each.count > 1}
+    if everything:
+        names = listed([each.name.lower() for each in scalarsets])
+        return f"symmetry is proved for all {group.order:,} permutations ({group.name}) of {names}s"
+    return f"symmetry is proved for only {group.order:,} permutations ({group.name})"
+
+
+def _attempt(attempt: Attempt, name: str) -> Iterator[Line]:
+    took = f" in {seconds_text(attempt.seconds)}"
+    yield Line((plain(f"  {name}: "), (attempt.finding.value, _STYLE[attempt.finding]), faint(took)))
+    parts = {finding: _parts(attempt, finding) for finding in Finding}
+    rows: list[list[Piece]] = [
+        [(finding.value, _STYLE[finding]), plain(names)] for finding, names in parts.items() if names
+    ]
+    yield from grid([row[1:] for row in rows] if len(rows) == 1 else rows, margin="    ")
+    yield BLANK
+
+
+def _parts(attempt: Attempt, finding: Finding) -> str:
+    """`1 initial state, 57 steps, 3 invariants and 2 witnesses`: the parts with this result."""
+    counts = {kind: attempt.count(kind, finding) for kind in Kind}
+    return listed([count_text(count, _UNITS[kind]) for kind, count in counts.items() if count])
+
+
+def _paragraph(text: str, width: int, style: Style) -> Iterator[Line]:
+    """The sentence wrapped, the table below it as it stands unless it is too wide."""
+    sentence, *table = text.splitlines()
+    yield from wrapped(sentence, width, style)
+    for row in table:
+        margin = row[: len(row) - len(row.lstrip())]
+        yield from wrapped(row.lstrip(), width, margin=margin) if len(row) > width else [line(row)]

@@ -1,0 +1,29 @@
+"""The report of `replay`: whether a stored trace is still a counterexample, and if not, where it stops being one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from tidegauge.checker._base.text import Line, Style, steps_text, wrapped
+from tidegauge.checker._core.trace import Trace
+from tidegauge.model.errors import TraceError, UndecidedTraceError
+
+
+def confirmed(path: Path, trace: Trace, width: int) -> list[Line]:
+    """The trace still ends in the same violation, or reaches the same witness; a walk only has to be possible."""
+    steps = f"Its {steps_text(len(trace.steps))} can be taken" if trace.steps else "It has no steps"
+    if trace.is_walk:
+        return wrapped(f"{path}: still possible. {steps}.", width, Style.GOOD)
+    what, end = ("still possible", "reached") if trace.is_of_witness else ("still a counterexample", "violated")
+    return wrapped(f"{path}: {what}. {steps}, and at the end {trace.predicate.name} is {end}.", width, Style.GOOD)
+
+
+def refused(path: Path, error: TraceError, width: int) -> Iterator[Line]:
+    """Why the model does not reproduce the trace. It may still have another counterexample."""
+    if isinstance(error, UndecidedTraceError):
+        yield from wrapped(f"{path}: inconclusive, the trace cannot be replayed on this model.", width, Style.WARNING)
+    else:
+        yield from wrapped(f"{path}: no longer a counterexample.", width, Style.BAD)
+    yield from wrapped(error.message[:1].upper() + error.message[1:], width)
+    yield from wrapped("Run tidegauge check to search for other counterexamples.", width, Style.FAINT)

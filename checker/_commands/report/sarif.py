@@ -1,0 +1,158 @@
+"""The gate as SARIF 2.1.0: what is not as expected, at the lines of the specs, with counterexamples as code flows.
+
+There is a rule for each property, and one each for counts, witnesses, idle actions, and specs that could not be judged.
+Files of the user's repository have paths relative to it (`%SRCROOT%`); the model's, where they are not part of it,
+relative to the installed tidegauge (`TIDEGAUGE`).
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping
+from typing import Any, Final
+from urllib.parse import quote
+
+from tidegauge.checker._base.cache import key_of, version_of
+from tidegauge.checker._base.files import readable
+from tidegauge.checker._base.text import one_line, printable
+from tidegauge.checker._commands.report.findings import Repository, counterexample, place_in_spec, title
+from tidegauge.checker._commands.report.labels import is_warning
+from tidegauge.checker._commands.suite.judgement import About, Finding, Gate, SpecResult
+from tidegauge.checker._core.trace import Trace
+from tidegauge.model.errors import ExitCode, SourceLocation
+
+SCHEMA: Final = "https://json.schemastore.org/sarif-2.1.0.json"
+VERSION: Final = "2.1.0"
+USERS: Final = "%SRCROOT%"
+OURS: Final = "TIDEGAUGE"
+
+Json = dict[str, Any]
+
+_HELP: Final = {
+    About.COUNT: ("counts", "State counts match [expect.counts]."),
+    About.WITNESS: ("witnesses", "Every witness listed under reachable is reached within the bounds."),
+    About.ACTION: ("never-enabled", "Every action not listed under never_enabled is enabled in some state."),
+    About.SPEC: ("spec", "The spec is valid and its search is complete."),
+}
+
+
+def sarif(gate: Gate, repository: Repository) -> str:
+    """The text of the file."""
+    rules = _rules(gate)
+    numbers = {rule["id"]: number for number, rule in enumerate(rules)}
+    shown = ((judged, finding) for judged in gate.specs for finding in (*judged.surprises, *judged.notices))
+    results = [_result(judged, finding, numbers, repository) for judged, finding in shown]
+    run = {
+        "tool": {"driver": _driver(rules)},
+        "originalUriBaseIds": _bases(),
+        "invocations": [
+            {
+                "executionSuccessful": gate.exit_code in (ExitCode.PASSED, ExitCode.FAILED),
+                "exitCode": gate.exit_code,
+            }
+        ],
+        "results": results,
+        "columnKind": "unicodeCodePoints",
+    }
+    return printable(
+        json.dumps({"$schema": SCHEMA, "version": VERSION, "runs": [run]}, indent=1, ensure_ascii=False) + "\n"
+    )
+
+
+def _message(text: str) -> Json:
+    """Braces mark placeholders, so literal ones are doubled (SARIF 2.1.0, section 3.11.5)."""
+    return {"text": one_line(text).replace("{", "{{").replace("}", "}}")}
+
+
+def _driver(rules: list[Json]) -> Json:
+    version = version_of("tidegauge")
+    return {"name": "tidegauge", "semanticVersion": version, "rules": rules}
+
+
+def _bases() -> Json:
+    return {
+        USERS: {"description": {"text": "The repository that the specs are in."}},
+        OURS: {"description": {"text": "Where tidegauge is installed."}},
+    }
+
+
+# Rules
+
+
+def _rules(gate: Gate) -> list[Json]:
+    """A rule for each property of each spec, whether it holds or not, and the other rules."""
+    properties: dict[str, Json] = {}
+    for judged in gate.specs:
+        for name in judged.spec.invariants if judged.spec else ():
+            predicate = judged.predicates.get(name)
+            properties.setdefault(name, _rule(name, predicate.summary if predicate else ""))
+    others = {name: _rule(name, text) for name, text in _HELP.values()}
+    return [*dict(sorted(properties.items())).values(), *others.values()]
+
+
+def _rule(name: str, text: str) -> Json:
+    description = text or f"The verdict of {name} matches the spec's expectation."
+    return {
+        "id": name,
+        "name": name,
+        "shortDescription": _message(description),
+        "fullDescription": _message(description),
+        "help": _message(description),
+        "defaultConfiguration": {"level": "error"},
+    }
+
+
+def _rule_of(finding: Finding) -> str:
+    return finding.name if finding.about is About.INVARIANT else _HELP[finding.about][0]
+
+
+# Results
+
+
+def _result(judged: SpecResult, finding: Finding, numbers: Mapping[str, int], repository: Repository) -> Json:
+    rule = _rule_of(finding)
+    result = {
+        "ruleId": rule,
+        "ruleIndex": numbers[rule],
+        "level": "warning" if is_warning(judged, finding) else "error",
+        "message": _message(f"{judged.name}: {finding.sentence}"),
+        "locations": [_location(place_in_spec(judged, finding), repository)],
+        "partialFingerprints": {"tidegauge/1": key_of(judged.name, finding.about.value, finding.name)[:32]},
+        "properties": {"spec": judged.name, "kind": finding.kind.value, "title": title(judged, finding)},
+    }
+    if finding.about is About.INVARIANT:
+        related = list(_related(judged, finding, repository))
+        result |= {"relatedLocations": related} if related else {}
+        trace = counterexample(judged, finding)
+        result |= {"codeFlows": [_flow(judged, finding, trace, repository)]} if trace and trace.steps else {}
+    return result
+
+
+def _related(judged: SpecResult, finding: Finding, repository: Repository) -> Iterator[Json]:
+    """The line of the property, and the file of the custom policy."""
+    predicate = judged.predicates.get(finding.name)
+    related = [(predicate.place if predicate else None, f"The property {finding.name}")]
+    policy = judged.spec.policy if judged.spec else None
+    related.append((None if policy is None else SourceLocation(str(policy), 0), "The truncation policy"))
+    places = [(place, text) for place, text in related if place is not None]
+    for number, (place, text) in enumerate(places, start=1):
+        yield {"id": number, **_location(place, repository), "message": _message(text)}
+
+
+def _flow(judged: SpecResult, finding: Finding, trace: Trace, repository: Repository) -> Json:
+    """One location for each step: the line of its action, with the sentence that the step says."""
+    steps = zip(trace.sentences(), trace.places(), strict=True)
+    locations = []
+    for number, (sentence, place) in enumerate(steps, start=1):
+        location = _location(place or place_in_spec(judged, finding), repository)
+        locations.append({"location": {**location, "message": _message(sentence)}, "executionOrder": number})
+    return {"message": _message(trace.reason().text or finding.sentence), "threadFlows": [{"locations": locations}]}
+
+
+def _location(place: SourceLocation, repository: Repository) -> Json:
+    path = repository.path(place.file)
+    base, uri = (USERS, path) if path is not None else (OURS, place.portable_file)
+    physical: Json = {"artifactLocation": {"uri": quote(readable(uri)), "uriBaseId": base}}
+    if place.line:
+        physical["region"] = {"startLine": place.line}
+    return {"physicalLocation": physical}

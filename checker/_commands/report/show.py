@@ -1,0 +1,111 @@
+"""The output of `show`: an index, the variables, then the source of each action and property."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import chain, groupby
+
+from tidegauge.checker._base.text import BLANK, Line, Style, line, wrapped
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._show.functions import Function, Listing
+from tidegauge.checker.spec._show.variables import Variable, domain_text, variables_of
+from tidegauge.checker.spec.wording import within_and_source
+from tidegauge.model.errors import UsageError, nearest
+from tidegauge.model.language._internal.arguments import without_keys
+from tidegauge.model.language._internal.meanings import INITIAL
+from tidegauge.model.language.protocol import NO_DEADLOCK, Protocol
+
+_MARGIN = "    "
+
+
+def protocol_report(spec: Spec, protocol: Protocol, width: int) -> Iterator[Line]:
+    """The whole protocol, with the properties that the spec selects. Each function is printed at its first use."""
+    selected = protocol.selecting(spec.invariants, spec.reachable)
+    variables = variables_of(protocol)
+    sections = {
+        "Actions": [each.name for each in protocol.actions],
+        "Invariants": [each.name for each in selected.invariants],
+        "Terminal states": [each.name for each in protocol.terminal if NO_DEADLOCK in spec.invariants],
+        "Liveness properties": [each.name for each in selected.progress],
+        "Witnesses": list(selected.witness_names),
+    }
+    yield from wrapped(f"{spec.name}: {spec.title}", width, Style.HEADING)
+    yield from wrapped(within_and_source(spec), width, Style.FAINT)
+    for title, names in {"Variables": _grouped(variables), **sections}.items():
+        if names:
+            yield line(title, Style.HEADING)
+            yield from wrapped(", ".join(names), width, margin="  ")
+    yield from (*_rule("Variables", width), *_variables(protocol, variables, width))
+    # NoDeadlock has no source, nor has the default initial state.
+    yield from _parts(
+        spec, protocol, [n for n in chain([INITIAL], *sections.values()) if n in protocol._stagers], width
+    )
+
+
+def part_report(spec: Spec, protocol: Protocol, name: str, width: int) -> Iterator[Line]:
+    """One action or property with everything that it runs. Raises `UsageError` for an unknown name."""
+    protocol = protocol._including([name])
+    if name not in protocol._stagers:
+        raise UsageError(f"there is no action or property {name!r}", instead=nearest(name, protocol._stagers))
+    yield from list(_parts(spec, protocol, [name], width))[1:]
+
+
+def _parts(spec: Spec, protocol: Protocol, names: Sequence[str], width: int) -> Iterator[Line]:
+    listing = Listing({name: protocol._stagers[name] for name in names}, traits_of(spec.protocol_source).printer)
+    shown: set[Function] = set()
+    for name in names:
+        yield from (*_rule(_signature(protocol, name), width), *_sources(protocol, name, listing, shown, width))
+    if listing.types:
+        yield from (*_rule("Types", width), *chain.from_iterable(map(_source, listing.types)))
+
+
+def _grouped(variables: Sequence[Variable]) -> list[str]:
+    """`quorum.(leader, isr)`: the fields of one record together."""
+    names = []
+    for owner, group in groupby((each.path.rpartition(".") for each in variables), key=lambda parts: parts[0]):
+        fields = ", ".join(field for _, _, field in group)
+        names.append(f"{owner}.({fields})" if owner else fields)
+    return names
+
+
+def _variables(protocol: Protocol, variables: Sequence[Variable], width: int) -> Iterator[Line]:
+    for scalarset in protocol.scalarsets:
+        yield from wrapped(f"{scalarset.name} = {{{', '.join(scalarset.members)}}}", width, Style.FAINT)
+    for each in variables:
+        head, *rest = wrapped(f"{each.path}: {domain_text(each.domain)}", width - len(_MARGIN))
+        yield from (head, *(line(more.text, margin=_MARGIN) for more in rest))
+        yield from wrapped(each.meaning, width, Style.FAINT, _MARGIN)
+
+
+def _signature(protocol: Protocol, name: str) -> str:
+    action = protocol.action_named.get(name)
+    if action is None:
+        return name
+    shown = without_keys(action, {each.name: domain_text(each.domain) for each in action.parameters})
+    shown |= {each: f"message {kind.name}" for each, kind in action._messages.items()}
+    return f"{name}({', '.join(f'{each}: {text}' for each, text in shown.items())})"
+
+
+def _rule(title: str, width: int) -> list[Line]:
+    return [BLANK, *wrapped(f"== {title}", width, Style.HEADING)]
+
+
+def _sources(protocol: Protocol, name: str, listing: Listing, shown: set[Function], width: int) -> Iterator[Line]:
+    functions = listing.functions[name]
+    if name in protocol.action_named and not any(step.action == name for step in protocol.steps):
+        yield line("It is never possible at these bounds, so its source may be incomplete.", Style.WARNING)
+    if name in protocol.action_named and not functions:  # an action of the network
+        yield from wrapped(protocol.action_named[name].summary, width)
+    if (action := protocol.action_named.get(name)) and action.fairness:
+        yield line(f"Fairness: {action.fairness.value}", Style.FAINT)
+    if action and (calls := listing.calls_of(name, ["state", *(each.name for each in action.parameters)])):
+        yield from (line("Each step runs:"), *(line(each, margin=_MARGIN) for each in calls))
+    above = dict.fromkeys(each.name for each in functions if each in shown)
+    yield from wrapped(f"Shown above: {', '.join(above)}" if above else "", width, Style.FAINT)
+    yield from chain.from_iterable(_source(each) for each in functions if each not in shown)
+    shown.update(functions)
+
+
+def _source(function: Function) -> list[Line]:
+    return [line(f"# {function.place.portable}", Style.FAINT), *map(line, filter(str.strip, function.lines))]

@@ -1,0 +1,130 @@
+"""Check several specs for one table.
+
+Specs are checked in processes, several at a time; what comes back is the same whatever the number of processes, in the
+order asked for. A process that dies makes its spec inconclusive, never the comparison green.
+"""
+
+from __future__ import annotations
+
+import signal
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import takewhile
+from typing import TypeAlias
+
+from tidegauge.checker._base.notes import Note, send_note, warn_cannot_hold
+from tidegauge.checker._base.observer import SILENT, Observer, Stoppable
+from tidegauge.checker._base.processes import WorkResult, processes_for, side_by_side
+from tidegauge.checker._base.stopping import Interruption
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._commands.suite.row import Row
+from tidegauge.checker._core.results.outcome import Outcome, unfinished
+from tidegauge.checker._core.trace.trace_file import render
+from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import Spec
+from tidegauge.model._internal.seen import snapshot
+from tidegauge.model.errors import ExitCode
+
+
+@dataclass(frozen=True, slots=True)
+class Comparison:
+    """The rows, in the order asked for."""
+
+    rows: tuple[Row, ...]
+
+    @property
+    def exit_code(self) -> ExitCode:
+        """That of a cell that differs from what its spec expects, else of one that is inconclusive, else 0."""
+        if any(row.differs for row in self.rows):
+            return ExitCode.FAILED
+        inconclusive = any(row.outcome.reasons for row in self.rows)
+        return ExitCode.INCONCLUSIVE if inconclusive else ExitCode.PASSED
+
+
+#: Gets each row, with its position, as soon as it is known.
+_OnRow: TypeAlias = Callable[[int, Row], None]
+_Check: TypeAlias = Callable[[Spec, Options, Observer], Outcome]
+
+
+@snapshot()
+def compare(
+    specs: Sequence[Spec],
+    options: Options = DEFAULTS,
+    observer: Observer = SILENT,
+    on_row: _OnRow = lambda _position, _row: None,
+    *,
+    _check: _Check | None = None,
+) -> Comparison:
+    """Check every spec, at its quick bounds if it has any. Ctrl-C leaves the specs not finished inconclusive."""
+    chosen = [spec.at_quick_bounds() if spec.is_as_written else spec for spec in specs]
+    check_all = _side_by_side if processes_for(len(chosen), options.processes) > 1 else _in_turn
+    return Comparison(tuple(check_all(chosen, options, observer, on_row, _check or check)))
+
+
+def _in_turn(specs: Sequence[Spec], options: Options, observer: Observer, on_row: _OnRow, how: _Check) -> Iterator[Row]:
+    is_interrupted = False
+    for done, spec in enumerate(specs):
+        observer.spec(f"{done} of {len(specs)} specs done, {spec.name}")
+        row = (
+            Row(spec, unfinished(spec.invariants, Stopped.INTERRUPTED))
+            if is_interrupted
+            else _row(spec, options, observer, how)
+        )
+        is_interrupted = row.outcome.was_interrupted
+        on_row(done, row)
+        yield row
+
+
+def _row(spec: Spec, options: Options, observer: Observer, how: _Check) -> Row:
+    """Check one spec; gives plain data, for there may be a process between."""
+    outcome = how(spec, options, observer)
+    traces = {found.name: render(found.trace, spec) for found in outcome.invariants if found.trace}
+    return Row(outcome._spec or spec, outcome.without_traces(), traces)
+
+
+# Several at a time
+
+
+class _Relay(Stoppable):
+    def _cannot_hold(self, message: str) -> None:
+        send_note(message)
+
+
+def _row_or_error(spec: Spec, options: Options, how: _Check) -> Row | Exception:
+    """In a process: what `_row` gives or raises."""
+    try:
+        return _row(spec, options, _Relay(), how)
+    except Exception as error:  # noqa: BLE001  # the receiver raises it
+        return error
+
+
+def _side_by_side(
+    specs: Sequence[Spec], options: Options, observer: Observer, on_row: _OnRow, how: _Check
+) -> list[Row]:
+    """Check the specs in parallel processes. Model errors and the like are raised as in a sequential run: specs start
+    in order, so the error is that of the first spec that has one. No spec starts once an error is known."""
+    rows: dict[int, Row] = {}
+    errors: dict[int, Exception] = {}
+
+    def done(number: int, result: WorkResult) -> None:
+        if isinstance(result.value, Note):
+            warn_cannot_hold(observer, result.value.text)
+            return
+        observer.spec(f"{len(rows) + len(errors) + 1} of {len(specs)} specs done")
+        if isinstance(result.value, Exception):
+            errors[number] = result.value
+        else:
+            why = options.why_stopped if result.exit is None else Stopped.DIED
+            rows[number] = result.value or Row(specs[number], unfinished(specs[number].invariants, why))
+            on_row(number, rows[number])
+
+    observer.spec(f"0 of {len(specs)} specs done")
+    observer.phase("checking")
+    interruption = Interruption(signal.SIGINT, signal.SIGTERM)
+    with interruption.heeded():
+        pieces = takewhile(lambda _: not errors, ((spec, options, how) for spec in specs))
+        side_by_side(_row_or_error, pieces, interruption, done, options.deadline or float("inf"), options.processes)
+    if errors:
+        raise errors[min(errors)]
+    return [rows[number] for number in range(len(specs))]

@@ -1,0 +1,58 @@
+"""`make counterexamples`: bring the shipped counterexamples up to date.
+
+A file that still replays to the expected violation in the expected number of steps is left alone, so only the specs
+that a change affects are searched.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+
+from tidegauge.checker._core.trace import compact
+from tidegauge.checker._core.trace.trace_file import file_name, load, load_within, to_document
+from tidegauge.checker.run import check
+from tidegauge.checker.spec import Spec, load_shipped
+from tidegauge.checker.spec.shipped import counterexamples_folder
+from tidegauge.model.errors import TidegaugeError
+
+
+def stored_specs() -> list[Spec]:
+    """Specs in slow/ repeat others at larger bounds, and traces of the examples need their code."""
+    return [spec for spec in load_shipped(is_trusted=True) if not spec.name.startswith(("slow/", "examples/"))]
+
+
+def expected_files(spec: Spec, folder: Path) -> dict[str, Path]:
+    """The file for each property that the spec expects to be violated."""
+    return {name: folder / file_name(spec, name) for name, wanted in spec.expect.items() if wanted.steps is not None}
+
+
+def is_current(path: Path, spec: Spec, name: str) -> bool:
+    """Whether the file, read by itself, is a counterexample of the expected length in the spec's model."""
+    try:
+        alone, within = load(path).trace, load_within(path, spec, spec.full_protocol()).trace
+    except TidegaugeError:
+        return False
+    return (alone.predicate.name, len(alone.steps), alone.states) == (name, spec.expect[name].steps, within.states)
+
+
+def update(specs: Iterable[Spec], folder: Path) -> Iterator[Path]:
+    """Write missing and outdated files and delete those that no spec expects. Yields each file that changed."""
+    unexpected = set(folder.glob("*.json"))
+    for spec in specs:
+        files = expected_files(spec, folder)
+        unexpected -= set(files.values())
+        outdated = {name: path for name, path in files.items() if not is_current(path, spec, name)}
+        for found in check(spec).invariants if outdated else ():
+            if found.name in outdated and found.trace is not None:
+                outdated[found.name].write_text(compact.render(found.trace, to_document(found.trace, spec)), "utf-8")
+                yield outdated[found.name]
+    for path in sorted(unexpected):
+        path.unlink()
+        yield path
+
+
+if __name__ == "__main__":
+    for changed in update(stored_specs(), counterexamples_folder()):
+        sys.stdout.write(f"{changed.name}\n")

@@ -1,0 +1,413 @@
+"""Compares a spec's expectations with its results: a finding for each invariant, count, witness and idle action.
+
+Nothing is run or printed here. Only a clear pass counts as one: a search that reached a limit, a process that died, a
+space in which nothing can happen are all `inconclusive`.
+"""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Final
+
+from tidegauge.checker._base.text import count_text, listed, steps_text
+from tidegauge.checker._base.verdict import ReasonKind, Verdict
+from tidegauge.checker._core.results.outcome import PROOF, Explored, InvariantOutcome, Outcome
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker.spec import LEAST_COUNT, Spec
+from tidegauge.checker.spec._internal.caveats import CaveatKind
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.keys import RESTRICTS
+from tidegauge.checker.spec._internal.meaning import scope_text
+from tidegauge.checker.spec.load import KEYS
+from tidegauge.checker.spec.proof import SIZELESS
+from tidegauge.model._internal.seen import saved_meanwhile
+from tidegauge.model.errors import ExitCode, SourceLocation, SpecError
+from tidegauge.model.language.protocol import Predicate
+
+
+class Kind(enum.Enum):
+    """The result for one expectation of a spec."""
+
+    PASSED = "as wished"
+    VIOLATED = "unexpectedly violated"
+    HOLDS = "unexpectedly holding"
+    LENGTH = "different length"
+    COUNTS = "different counts"
+    OPEN = "nothing expected"
+    UNREACHED = "witness not reached"
+    IDLE = "action never enabled"
+    NOT_IDLE = "action enabled after all"
+    INCONCLUSIVE = "inconclusive"
+    ERROR = "error"
+    UNEXERCISED = "not exercised"
+    UNSEEN = "action not seen"
+    MERGED = "merged steps"
+    UNLIMITED = "bound ignored"
+    OUTDATED = "outdated expectation"
+    RESTRICTED = "undeclared restriction"
+    CHANGED = "custom code"
+    STUCK = "stuck state"
+    UNCOMPARED = "custom code not compared"
+    AMBIGUOUS = "ambiguous code"
+    MISNAMED = "wrong name"
+    UNHANDLED = "handler never runs"
+    UNSELECTED = "property not selected"
+    UNUSED = "code not used"
+    CANNOT_FAIL = "cannot fail"
+    ASSUMED = "undeclared assumption"
+
+
+class About(enum.Enum):
+    """What a finding is about."""
+
+    INVARIANT = "invariant"
+    COUNT = "count"
+    WITNESS = "witness"
+    ACTION = "action"
+    SPEC = "spec"
+
+
+#: The first of these exit codes that occurs wins: an internal error, a spec that could not be judged, an unexpected
+#: result, an inconclusive result.
+PRECEDENCE: Final = (
+    ExitCode.INTERNAL_ERROR,
+    ExitCode.MISTAKE,
+    ExitCode.FAILED,
+    ExitCode.INCONCLUSIVE,
+)
+
+
+#: The notices that `--strict` fails on.
+_STRICT: Final = (Kind.IDLE, Kind.NOT_IDLE, Kind.MERGED, Kind.MISNAMED, Kind.UNHANDLED, Kind.UNEXERCISED)
+#: What further notices become under `--strict`, if the spec has the key `restricts`.
+_WITH_RESTRICTS: Final = {
+    Kind.RESTRICTED: Kind.RESTRICTED,
+    Kind.UNSEEN: Kind.INCONCLUSIVE,
+    Kind.UNCOMPARED: Kind.INCONCLUSIVE,
+}
+_CAN_RUN: Final = "is listed under never_enabled, but can run"
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """`fact` is what was found, a clause without its subject: `is violated in 9 steps`. `expected` is what the spec
+    says instead, `place` the line of the spec that it is about; both where there are any."""
+
+    about: About
+    name: str
+    kind: Kind
+    fact: str
+    place: SourceLocation | None = None
+    expected: str = ""
+
+    @property
+    def text(self) -> str:
+        """`is violated in 9 steps; the spec expects: holds`."""
+        return f"{self.fact}; the spec expects: {self.expected}" if self.expected else self.fact
+
+    @property
+    def passed(self) -> bool:
+        return self.kind is Kind.PASSED
+
+    @property
+    def is_inconclusive(self) -> bool:
+        return self.kind is Kind.INCONCLUSIVE
+
+    @property
+    def sentence(self) -> str:
+        """The text with its subject."""
+        return f"{self.name} {self.text}" if self.about is not About.SPEC else self.text
+
+
+@dataclass(frozen=True, slots=True)
+class SpecResult:
+    """One spec and its findings. `spec` and `outcome` are missing if it could not be loaded or its check did not
+    finish; `code` is the exit code of an error. `traces` are the texts of trace files, by invariant; `counterexamples`
+    are the unexpected ones. `predicates` are what the spec's names mean, `counted` the sizes that were found. `seconds`
+    is how long it took, `cached` whether that was an earlier run. `notices` are reported without failing it."""
+
+    name: str
+    file: str
+    findings: tuple[Finding, ...]
+    spec: Spec | None = None
+    outcome: Outcome | None = None
+    traces: Mapping[str, str] = field(default_factory=dict)
+    counterexamples: Mapping[str, Trace] = field(default_factory=dict)
+    predicates: Mapping[str, Predicate] = field(default_factory=dict)
+    counted: Mapping[str, int] = field(default_factory=dict)
+    seconds: float = 0.0
+    cached: bool = False
+    code: ExitCode = ExitCode.PASSED
+    notices: tuple[Finding, ...] = ()
+
+    @property
+    def surprises(self) -> tuple[Finding, ...]:
+        """The findings that are not as expected, in the order of the spec."""
+        return tuple(found for found in self.findings if not found.passed)
+
+    @property
+    def exit_code(self) -> ExitCode:
+        if self.code:
+            return self.code
+        if any(not found.is_inconclusive for found in self.surprises):
+            return ExitCode.FAILED
+        return ExitCode.INCONCLUSIVE if self.surprises else ExitCode.PASSED
+
+
+@dataclass(frozen=True, slots=True)
+class Gate:
+    """Every spec that was to be judged, by name. `skipped` are TOML files that are no specs; `remarks` say what else
+    was left out, each in a sentence."""
+
+    specs: tuple[SpecResult, ...]
+    skipped: tuple[str, ...] = ()
+    remarks: tuple[str, ...] = ()
+
+    @property
+    def exit_code(self) -> ExitCode:
+        codes = {judged.exit_code for judged in self.specs}
+        return next((code for code in PRECEDENCE if code in codes), ExitCode.PASSED)
+
+
+def strictly(judged: SpecResult) -> SpecResult:
+    """The same result, failed by each invariant that holds without being exercised, and by some notices."""
+    idle = {found.name for found in judged.outcome.invariants if found.unexercised} if judged.outcome else set()
+
+    def judged_again(found: Finding) -> Finding:
+        fails = found.about is About.INVARIANT and found.name in idle and found.passed
+        return replace(found, kind=Kind.UNEXERCISED) if fails else found
+
+    kinds = {kind: kind for kind in _STRICT} | {Kind.AMBIGUOUS: Kind.INCONCLUSIVE}
+    if judged.spec and RESTRICTS in judged.spec.document.data:
+        kinds |= _WITH_RESTRICTS
+    elif judged.spec and judged.outcome and judged.outcome._account.learned:
+        # Learning has spared the search that would have decided it, and a custom protocol cannot have the key.
+        kinds |= {} if traits_of(judged.spec.protocol_source).is_shipped else {Kind.UNSEEN: Kind.INCONCLUSIVE}
+    keys = judged.spec.document.data if judged.spec else {}  # a spec from before a list gets only the notice
+    assumed = [each for each in judged.notices if each.kind is Kind.ASSUMED and each.name in keys]
+    failing = (*(replace(each, kind=kinds[each.kind]) for each in judged.notices if each.kind in kinds), *assumed)
+    notices = tuple(each for each in judged.notices if each.kind not in kinds and each not in assumed)
+    return replace(judged, findings=(*map(judged_again, judged.findings), *failing), notices=notices)
+
+
+def require_expectations(spec: Spec) -> None:
+    """Raise `SpecError`, with the line, for a spec that leaves open what it expects: it could not fail."""
+    missing = [name for name in spec.invariants if name not in spec.expect]
+    if missing:
+        raise SpecError(
+            f"there is no expected result for {listed(missing)}",
+            where=spec.place_of(missing[0]),
+            why="Without one, the gate could never fail",
+            instead=f'Write {missing[0]} = "holds" or {{ violated = n }} under [expect]',
+        )
+    if spec.exact_counts and spec.counts is None:
+        raise SpecError(
+            'counts = "exact" needs expected counts, but the spec has none',
+            where=spec.place("gate", "counts"),
+            instead="Write them under [expect.counts]",
+        )
+
+
+def judge(spec: Spec, outcome: Outcome, unreduced: Explored | None = None) -> tuple[Finding, ...]:
+    """Everything the spec says, judged. The outcome's `never_enabled` names all idle actions, declared or not;
+    `unreduced` is what a second search without symmetry walked."""
+    return (
+        *_inconclusive_findings(spec, outcome),
+        *(_invariant(spec, outcome, found) for found in outcome.invariants),
+        *_counts(spec, outcome, unreduced),
+        *_witnesses(spec, outcome),
+        *_actions(spec, outcome),
+    )
+
+
+def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
+    """Compare the outcome's findings and idle actions with what the spec declares."""
+    findings = outcome._findings(spec)
+    for kind, text, name, place in findings.caveats(*(each for each in CaveatKind if each.notice)):
+        yield Finding(About.SPEC, name, Kind(kind.notice), text, place or _key_named(spec, name))
+    for each, text in findings.restrictions(findings.undeclared).items():
+        yield Finding(About.SPEC, each.action, Kind.RESTRICTED, f"{text} {findings.advice}", each.place)
+    if findings.intended:
+        yield Finding(About.SPEC, RESTRICTS, Kind.CHANGED, findings.intended, spec.place(RESTRICTS))
+    restricted = [each.name for each in findings.caveats(CaveatKind.RESTRICTED)]
+    for name in restricted if outcome.explored.complete else outcome.never_enabled:
+        if name not in spec.never_enabled and not outcome.explored.steps_taken.get(name):
+            text = "is never enabled with this custom code: correct the code, increase the bounds, or list the action"
+            text += " under never_enabled"
+            yield Finding(About.ACTION, name, Kind.IDLE, text)
+    for name in outcome._seen:
+        if name in spec.never_enabled and not outcome.explored.steps_taken.get(name) and not _insists(spec):
+            yield Finding(About.ACTION, name, Kind.NOT_IDLE, _CAN_RUN, _listed_at(spec, "never_enabled", name))
+    for name in outcome._unseen:
+        text = "was neither seen to run nor shown to be never enabled; `tidegauge check --coverage` decides that"
+        yield Finding(About.ACTION, name, Kind.UNSEEN, text)
+
+
+def _key_named(spec: Spec, name: str) -> SourceLocation | None:
+    return spec.place(name) if name in KEYS else None
+
+
+def undecided(spec: Spec, why: str) -> tuple[Finding, ...]:
+    """The findings of a spec whose check did not finish."""
+    about = [(About.INVARIANT, name, spec.place_of(name)) for name in spec.invariants]
+    return tuple(Finding(kind, name, Kind.INCONCLUSIVE, f"is inconclusive: {why}", at) for kind, name, at in about)
+
+
+def unless_saved(judged: SpecResult) -> SpecResult:
+    """Withdraw the findings if they are about a version of a file that is gone."""
+    if not (judged.spec and (saved := saved_meanwhile(judged.spec.files))):
+        return judged
+    findings = undecided(judged.spec, f"{saved}; check again")
+    return SpecResult(judged.name, judged.file, findings, spec=judged.spec, predicates=judged.predicates)
+
+
+def faulty(why: str, place: SourceLocation | None, kind: Kind = Kind.ERROR) -> Finding:
+    """The finding of a spec that could not be judged."""
+    return Finding(About.SPEC, "spec", kind, why, place)
+
+
+def _inconclusive_findings(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
+    """The reasons for an inconclusive result; missing witnesses have findings of their own."""
+    place = spec.place("bounds")
+    for reason in outcome.reasons:
+        if reason.kind is not ReasonKind.WITNESS:
+            yield Finding(About.SPEC, "search", Kind.INCONCLUSIVE, reason.text, place)
+
+
+def _why_stopped(outcome: Outcome) -> str:
+    """Empty for a complete search."""
+    return outcome.explored.stopped.text if outcome.explored.stopped else ""
+
+
+def _can_move(explored: Explored) -> bool:
+    return explored.complete and not explored.single and explored.generated > 0
+
+
+# Invariants
+
+
+def _invariant(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> Finding:
+    kind, fact = _verdict(spec, outcome, found)
+    expected = "" if kind in (Kind.PASSED, Kind.OPEN) else _expected(spec, found.name)
+    return Finding(About.INVARIANT, found.name, kind, fact, spec.place_of(found.name), expected)
+
+
+def _expected(spec: Spec, name: str) -> str:
+    return spec.expect[name].text if name in spec.expect else ""
+
+
+def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kind, str]:
+    if found.verdict is Verdict.INCONCLUSIVE and found.is_about_runs and found.remark:
+        return Kind.INCONCLUSIVE, f"is inconclusive: {found.remark}"
+    if found.verdict is Verdict.INCONCLUSIVE:
+        return Kind.INCONCLUSIVE, f"is inconclusive: {_why_stopped(outcome)}. {outcome._account.failure}".rstrip(". ")
+    is_searched = found.method != PROOF and not (found.is_about_runs and found._bounds)  # or by a search of its own
+    if found.verdict is Verdict.HOLDS and is_searched and not _can_move(outcome.explored):
+        return Kind.INCONCLUSIVE, "is inconclusive: no action changes the state"
+    steps = None if found.verdict is Verdict.HOLDS else found.steps
+    holds = found.exercise.text if found.exercise else "holds"
+    text = holds if steps is None else f"is violated in {steps_text(steps)}"
+    text = text if found.unexercised else f"{text} {scope_text(found._bounds)}".rstrip()
+    text += ", by learned lemmas" * bool(found.method == PROOF and outcome._account.learned)
+    expected = spec.expect.get(found.name)
+    text += ", but a shorter trace may exist" * (is_sampled := outcome._is_sampled(found.name))
+    if is_sampled and not (expected and (expected.steps is None or expected._run)):
+        return Kind.INCONCLUSIVE, text
+    if expected is None:
+        return Kind.OPEN, text
+    if steps == expected.steps or (expected._run and steps is not None) or (expected.steps and found._is_stall):
+        return Kind.PASSED, text
+    return Kind.HOLDS if steps is None else Kind.VIOLATED if expected.steps is None else Kind.LENGTH, text
+
+
+# Counts
+
+
+def counted(outcome: Outcome, unreduced: Explored | None = None) -> dict[str, int]:
+    """The known counts of the spec. With symmetry the search counts states up to symmetry, and only their successors;
+    without it, all states and all successors."""
+    explored = outcome.explored
+    if not explored.complete:
+        return {}
+    whole = explored if outcome.symmetry.order == 1 else unreduced
+    sizes = {"depth": explored.depth}
+    if outcome.symmetry.order > 1:
+        sizes["orbits"] = explored.distinct
+    if whole is not None and whole.complete:
+        sizes |= {"distinct": whole.distinct, "generated": whole.generated}
+    return sizes
+
+
+def _counts(spec: Spec, outcome: Outcome, unreduced: Explored | None) -> Iterator[Finding]:
+    sizes = counted(outcome, unreduced)
+    for name in LEAST_COUNT:
+        expected = getattr(spec.counts, name) if spec.counts else None
+        if expected is not None and (spec.exact_counts or name in sizes or not outcome.explored.complete):
+            yield _count(spec, name, expected, sizes.get(name), outcome)
+
+
+def _count(spec: Spec, name: str, expected: int, size: int | None, outcome: Outcome) -> Finding:
+    place = spec.place("expect", "counts", name)
+    if size is None:
+        why = _why_stopped(outcome) or "this search does not compute it"
+        return Finding(About.COUNT, name, Kind.INCONCLUSIVE, f"is not known: {why}", place)
+    if size == expected:
+        return Finding(About.COUNT, name, Kind.PASSED, f"is {size:,}", place)
+    return Finding(About.COUNT, name, Kind.COUNTS, f"is {size:,}", place, f"{expected:,}")
+
+
+# Witnesses and actions
+
+
+def _witnesses(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
+    for name, steps in outcome.witnesses.items():
+        place = _listed_at(spec, "reachable", name)
+        if steps is not None:
+            yield Finding(About.WITNESS, name, Kind.PASSED, f"is reached in {steps_text(steps)}", place)
+        elif outcome.explored.complete:
+            text = "is not reached at these bounds, so the result may be vacuous"
+            yield Finding(About.WITNESS, name, Kind.UNREACHED, text, place)
+        else:
+            text = f"is not reached so far: {_why_stopped(outcome)}"
+            yield Finding(About.WITNESS, name, Kind.INCONCLUSIVE, text, place)
+
+
+def _actions(spec: Spec, outcome: Outcome) -> Iterator[Finding]:
+    """A complete search shows which actions are idle; any search can show that one is not."""
+    for name in outcome.never_enabled if outcome.explored.complete else ():
+        if name not in spec.never_enabled:
+            text = "is never enabled: list it under never_enabled, or increase the bounds"
+            yield Finding(About.ACTION, name, Kind.IDLE, text, spec.place("bounds"))
+    is_inherited = outcome.method == SIZELESS and spec.document._is_shipped("never_enabled")  # and about other bounds
+    for name in () if is_inherited else spec.never_enabled:
+        yield from _declared(spec, outcome, name)
+
+
+def _declared(spec: Spec, outcome: Outcome, name: str) -> Iterator[Finding]:
+    place, taken = _listed_at(spec, "never_enabled", name), outcome.explored.steps_taken.get(name, 0)
+    if taken:
+        text = f"is listed under never_enabled, but is taken {count_text(taken, 'times')}"
+        yield Finding(About.ACTION, name, Kind.NOT_IDLE, text, place)
+    elif outcome.explored.complete or name in outcome.never_enabled:
+        yield Finding(About.ACTION, name, Kind.PASSED, "is never enabled, as declared", place)
+    elif not outcome.explored.is_sufficient:
+        text = f"is declared never enabled, but the search is incomplete: {_why_stopped(outcome)}"
+        yield Finding(About.ACTION, name, Kind.INCONCLUSIVE, text, place)
+    elif _insists(spec) and name in outcome._seen:
+        yield Finding(About.ACTION, name, Kind.NOT_IDLE, _CAN_RUN, place)
+    elif _insists(spec):
+        text = 'is declared never enabled, which auto could not show: remove it, or write method = "search"'
+        yield Finding(About.ACTION, name, Kind.INCONCLUSIVE, text, place)
+
+
+def _insists(spec: Spec) -> bool:
+    """Whether it asks for both `auto` and idle actions. If it inherits either, it only gets a notice."""
+    return spec._is_own("never_enabled") and spec._is_own("method") and not spec.section
+
+
+def _listed_at(spec: Spec, key: str, name: str) -> SourceLocation | None:
+    """The line on which a list of the spec names something. A list that is not in the file has no line."""
+    names: Sequence[object] = spec.document.data.get(key, [])
+    return spec.place(key, names.index(name)) if name in names else spec.place(key)

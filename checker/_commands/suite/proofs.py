@@ -1,0 +1,81 @@
+"""The gate's judgement of the proof that a spec asks for under `[certify]`."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Final
+
+from tidegauge.checker._base.files import readable
+from tidegauge.checker._base.observer import Stoppable
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._commands.suite.judgement import About, Finding, Kind
+from tidegauge.checker._commands.suite.result_cache import cheap_key, content_of
+from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import sizes_text
+from tidegauge.checker.spec._internal.symbolic import lifted_bounds
+from tidegauge.checker.spec.toml_file import CERTIFY
+from tidegauge.checker.spec.wording import bounds_text
+from tidegauge.model._internal.seen import snapshot
+from tidegauge.model.errors import ExitCode, TidegaugeError
+
+_PROVED: Final = "proved"
+
+
+@snapshot()
+def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
+    """The finding, and the exit code of an error. Only a proof that succeeded is cached."""
+    request, facts = spec.proof, []
+    options = replace(options, workers=1, symmetry="off" if options.symmetry == "off" else "on")
+    for all_sizes in [False] * (request is None or request.is_bounded) + [True] * bool(request and request.all_sizes):
+        finding, code = _judged(spec, options, all_sizes)
+        if not finding.passed:
+            return finding, code
+        facts.append(finding.fact)
+    return replace(finding, fact="; ".join(facts)), code
+
+
+def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, ExitCode]:
+    from tidegauge.checker._decide.request import requested
+
+    (subject, certify), store = requested(spec, all_sizes, {}), options.kept()
+    lifted = lifted_bounds(subject, spec.proof.kept) if all_sizes and spec.proof else ()
+    mode = " ".join((_PROVED, options.symmetry, *lifted))
+    key = cheap_key(subject, mode)
+    # The staged protocol does not show what code does beyond its bounds.
+    content = b"" if all_sizes and subject.code else _content(subject)
+    how = "induction"
+    if not content or recall(store, key, bytes) != content:
+        try:
+            found = certify(subject, options, Stoppable(), diagnose=False)
+        except TidegaugeError as error:
+            place = error.where or spec.place(CERTIFY)
+            return Finding(About.SPEC, "proof", Kind.ERROR, readable(error.message), place), error.exit_code
+        if found.stopped is Stopped.INTERRUPTED:
+            raise KeyboardInterrupt
+        if not found.is_proved:
+            missing = listed([each.name for each in found.unproved] or ["the range of every value"])
+            why = f"run `tidegauge certify{' --all-sizes' * all_sizes}` to see why {missing} could not be proved"
+            return unproved(spec, found.stopped.text if found.stopped else why, sizes_text(subject, lifted))
+        if found._learned:  # which the induction checker confirms on every run
+            how = "induction with learned lemmas"
+        elif content:
+            remember(store, key, content)
+    fact = f"proved by {how} ({sizes_text(subject, lifted)}): {listed(subject.invariants)}"
+    return Finding(About.SPEC, "proof", Kind.PASSED, fact, spec.place(CERTIFY)), ExitCode.PASSED
+
+
+def _content(subject: Spec) -> bytes:
+    """What a stored proof is about; empty if unknown. Custom code may load files that the key does not cover."""
+    try:
+        return (content_of(subject.protocol()) if subject.code else _PROVED).encode()
+    except TidegaugeError:  # `certify` reports it
+        return b""
+
+
+def unproved(spec: Spec, why: str, sizes: str = "") -> tuple[Finding, ExitCode]:
+    """A missing proof is inconclusive, never a violation."""
+    fact = f"no inductive proof ({sizes or bounds_text(spec.at_proof_bounds())}): {why}"
+    return Finding(About.SPEC, "proof", Kind.INCONCLUSIVE, fact, spec.place(CERTIFY)), ExitCode.PASSED

@@ -1,0 +1,69 @@
+"""Finished results that a gate reuses while no file of code has changed at all. This code is trusted."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.suite.result_cache import Result, answer_key
+from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._core.trace.trace_file import render
+from tidegauge.checker._decide.method import sizes_for
+from tidegauge.checker._decide.plans import GATE
+from tidegauge.checker._decide.store import recall, remember
+from tidegauge.checker.options import QUICK, SEARCH, Options
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.keys import RESTRICTS
+from tidegauge.checker.spec.toml_file import EXPECT
+from tidegauge.model._internal.seen import READ
+from tidegauge.model._internal.sources import source_text
+
+#: Code may read or load files that the key lacks, as there is no sandbox. `READ` misses a load that memory has spared.
+_READS: Final = re.compile(rb"\b(read_(text|bytes)|environ|getenv|__builtins__)\b|\.(open|exists|is_file)\(|\.py[\"':]")
+
+
+def recalled(spec: Spec, options: Options) -> Result | None:
+    """Return the result of an earlier check or gate, if it answers all that this gate asks."""
+    for is_general in (True, False):
+        if kept := recall(options.kept(), _key(spec, options, is_general), Result):
+            shown = kept.outcome._spec
+            shown = shown and replace(shown, name=spec.name, document=spec.document, expect=spec.expect)
+            return replace(kept, outcome=replace(kept.outcome, _spec=shown, phases={}))
+    return None
+
+
+def keep(spec: Spec, options: Options, outcome: Outcome, by_gate: Result | None = None) -> None:
+    """Keep a gate's result, or the outcome of a check that has done all that a gate would."""
+    if not by_gate and sizes_for(spec, options, GATE).is_sizeless and not outcome._is_sizeless:
+        return
+    # A check tests no claim. Outside `search`, expectations steer whether it searches, and for which actions.
+    is_tested = bool(by_gate) or not spec.never_enabled or spec.document._is_shipped("never_enabled")
+    is_usual = spec._is_hopeful and (not outcome.explored.complete or len(spec.expect) == len(spec.invariants))
+    is_general = outcome.method == SEARCH and outcome.explored.complete
+    is_general |= outcome.verdict is Verdict.HOLDS and is_usual and is_tested
+    is_general &= not any(each.method == QUICK for each in outcome.invariants)
+    is_counted = not spec.exact_counts or (by_gate and by_gate.is_complete)
+    is_unsure = {path for path, _ in READ.get()} - {*spec.code} or any(_READS.search(text) for _, text in READ.get())
+    if (is_general or by_gate) and is_counted and outcome._is_reusable and not (is_unsure or outcome._unseen):
+        remember(options.kept(), _key(spec, options, is_general), by_gate or result_of(spec, outcome))
+
+
+def result_of(spec: Spec, outcome: Outcome) -> Result:
+    return Result(outcome.without_traces(), {e.name: render(e.trace, spec) for e in outcome.invariants if e.trace})
+
+
+def _key(spec: Spec, options: Options, is_general: bool) -> str | None:
+    """Leave out what `restricts` lists and, from a general key, the expectations that list no run to replay."""
+    document, ignored = spec.document, (RESTRICTS, EXPECT) if is_general else (RESTRICTS,)
+    said = {key: (value, document._is_shipped(key)) for key, value in document.data.items() if key not in ignored}
+    bases = [*map(source_text, document.files[1:])]  # custom code is compared with the rules that it overrides
+    more = said, RESTRICTS in document.data, bases, spec.queries, spec._is_unsized, spec.code, spec.code and Path.cwd()
+    if spec.code and spec.path:  # `check mine/machine.py` and `gate mine` give one spec two names
+        spec = replace(spec, name=str(spec.path))
+    if is_general:
+        spec = replace(spec, expect={name: each for name, each in spec.expect.items() if each._run})
+        options = replace(options, _needs_lengths=False)
+    return answer_key(spec, options, repr((is_general, more)), _with_code=True)

@@ -1,0 +1,207 @@
+"""Writes results into the specs in place of their expectations; comments and layout stay as they are.
+
+Values are replaced, each in the file that says it: an expectation that comes from an extended spec is changed there.
+What the spec has left open is added below its own `[expect]`. Nothing is written until the whole of a new text has been
+read back and says exactly what it should.
+"""
+
+from __future__ import annotations
+
+import difflib
+import os
+import re
+import tomllib
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._base.text import one_line
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, SpecResult
+from tidegauge.checker.spec import HOLDS, VIOLATED
+from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
+from tidegauge.checker.spec.toml_lines import KeyPath, value_spans
+from tidegauge.model._internal.sources import read_once
+from tidegauge.model.errors import SourceLocation, SpecError
+from tidegauge.model.text_files import encoding_of
+
+#: What can be accepted. Whatever is inconclusive, a witness that is not reached and an action that is never enabled
+#: are no facts about the spec as it is meant.
+ACCEPTED: Final = (Kind.VIOLATED, Kind.HOLDS, Kind.LENGTH, Kind.COUNTS, Kind.OPEN)
+
+
+@dataclass(frozen=True, slots=True)
+class Edit:
+    """`value` is what the key is to say, as Python reads it: `"holds"`, `{"violated": 9}` or a number; `old` is what it
+    says now, none if it is not there yet."""
+
+    file: str
+    path: KeyPath
+    old: Any
+    value: Any
+    place: SourceLocation
+
+
+@dataclass(frozen=True, slots=True)
+class Rewritten:
+    """A spec's file with its old and its new text."""
+
+    path: Path
+    old: str
+    new: str
+    content: bytes = b""  # the new text, with the encoding and line ends of the file
+
+    @property
+    def difference(self) -> str:
+        """As a unified diff."""
+        old, new = (text.expandtabs().splitlines() for text in (self.old, self.new))
+        lines = difflib.unified_diff(old, new, fromfile=str(self.path), tofile=str(self.path), lineterm="")
+        return "".join(f"{one_line(line)}\n" for line in lines)
+
+
+def rewritten(specs: Sequence[SpecResult]) -> list[Rewritten]:
+    """The files that have to change so that the specs expect what was found. Raises `SpecError` where that cannot be
+    done with care: the file has changed meanwhile, or two specs that share a line found different things."""
+    edits = [edit for judged in specs for edit in _edits(judged)]
+    files = list(dict.fromkeys(edit.file for edit in edits))
+    return [_rewritten(file, [edit for edit in edits if edit.file == file]) for file in files]
+
+
+def accepted(judged: SpecResult) -> SpecResult:
+    """The same findings once the spec expects them."""
+    notices = tuple(each for each in judged.notices if each not in acceptable(judged))
+    findings = (replace(e, kind=Kind.PASSED, expected="") if e in acceptable(judged) else e for e in judged.findings)
+    return replace(judged, findings=tuple(findings), notices=notices)
+
+
+def acceptable(judged: SpecResult) -> list[Finding]:
+    outdated = (each for each in judged.notices if each.about is About.COUNT)
+    exact = (each for each in judged.findings if not (judged.outcome and judged.outcome._is_sampled(each.name)))
+    return [*(each for each in exact if each.kind in ACCEPTED), *outdated]
+
+
+def _edits(judged: SpecResult) -> Iterator[Edit]:
+    if judged.spec is None or judged.outcome is None:
+        return
+    outcomes = {found.name: found for found in judged.outcome.invariants}
+    for finding in acceptable(judged):
+        if finding.about is About.INVARIANT:
+            found = outcomes[finding.name]
+            steps = found.steps if found.verdict is Verdict.VIOLATED else None
+            yield from _edit(judged, (EXPECT, finding.name), HOLDS if steps is None else {VIOLATED: steps})
+        else:
+            yield from _edit(judged, (EXPECT, COUNTS, finding.name), judged.counted[finding.name])
+
+
+def _edit(judged: SpecResult, path: KeyPath, value: Any) -> Iterator[Edit]:
+    if judged.spec is None or judged.spec.path is None:
+        return
+    document = judged.spec.document
+    if judged.spec.path.suffix.lower() == ".py":  # a machine without a spec
+        return
+    old = _value(document.data, path) if path in document.lines else None  # else it is a default
+    place = SourceLocation(str(judged.spec.path), 0) if old is None else document.lines.get(path)
+    if place is not None:
+        yield Edit(os.path.realpath(place.file), path, old, value, place)
+
+
+# Rewriting a file
+
+#: The line that opens the table of expectations.
+_HEAD: Final = re.compile(rf"^[ \t]*\[[ \t]*{EXPECT}[ \t]*\][^\n]*\n", re.MULTILINE)
+
+
+def _rewritten(file: str, edits: Sequence[Edit]) -> Rewritten:
+    path = Path(edits[0].place.file)
+    saved, mark, encoding = _decoded(Path(file), edits[0].place)
+    old = re.sub(r"\r(?!\n)", "\n", saved)  # TOML has no bare CR
+    data, spans = tomllib.loads(old), value_spans(old)
+    changes: dict[tuple[int, int], str] = {}
+    for edit in edits:
+        if _value(data, edit.path) != edit.old:
+            raise SpecError("this line changed while the spec was checked", where=edit.place, instead="Run it again")
+        if edit.old is None:
+            continue
+        span, text = _change(edit, spans, old)
+        if changes.setdefault(span, text) != text:
+            what = f"two specs inherit {edit.path[-1]} from this line but have different results"
+            raise SpecError(what, where=edit.place, instead="Give one of them an expectation of its own")
+    new = old
+    for (start, end), text in sorted(changes.items(), reverse=True):
+        new = f"{new[:start]}{text}{new[end:]}"
+    new = _with_new_lines(new, [edit for edit in edits if edit.old is None])
+    _require_exact(data, edits, new)
+    newline = "\r" if "\r" in saved and "\n" not in saved else "\n"
+    return Rewritten(path, old, new, mark + new.replace("\n", newline).encode(encoding))
+
+
+def _with_new_lines(text: str, edits: Sequence[Edit]) -> str:
+    """With a line for each expectation that is not there yet: below `[expect]`, or in one at the end of the file."""
+    if not edits:
+        return text
+    end = "\r\n" if "\r\n" in text else "\n"
+    added = "".join(f"{edit.path[-1]} = {_toml(edit.value, '')}{end}" for edit in edits)
+    head = _HEAD.search(text)
+    if head is None:
+        return f"{text.rstrip()}{end}{end}[{EXPECT}]{end}{added}"
+    return f"{text[: head.end()]}{added}{text[head.end() :]}"
+
+
+def _decoded(path: Path, place: SourceLocation) -> tuple[str, bytes, str]:
+    """The text with its line ends as they are, the byte order mark and the encoding."""
+    try:
+        content = read_once(path)
+        mark, encoding = encoding_of(content)
+        return content[len(mark) :].decode(encoding), mark, encoding
+    except (OSError, UnicodeDecodeError) as error:
+        reason = error.strerror if isinstance(error, OSError) else None
+        raise SpecError(f"the spec can no longer be read: {reason or error}", where=place) from error
+
+
+def _value(data: Any, path: KeyPath) -> Any:
+    for key in path:
+        data = data.get(key) if isinstance(data, dict) else None
+    return data
+
+
+def _change(edit: Edit, spans: dict[KeyPath, tuple[int, int]], text: str) -> tuple[tuple[int, int], str]:
+    """The part of the text that holds the value, and what takes its place."""
+    steps = (*edit.path, VIOLATED)
+    if edit.path in spans:
+        start, end = spans[edit.path]
+        if steps in spans and isinstance(edit.value, dict):  # the number alone, in the layout that is there
+            return spans[steps], str(edit.value[VIOLATED])
+        return (start, end), _toml(edit.value, text[start:end])
+    if steps in spans and isinstance(edit.value, dict):
+        return spans[steps], str(edit.value[VIOLATED])
+    what = f"{edit.path[-1]} is written in a form that --update cannot edit"
+    raise SpecError(what, where=edit.place, instead=f"Write {edit.path[-1]} = {_toml(edit.value, '')} by hand")
+
+
+def _toml(value: Any, like: str) -> str:
+    """A value as TOML; a number has underscores if the one before had some."""
+    if isinstance(value, dict):
+        return f"{{ {VIOLATED} = {value[VIOLATED]} }}"
+    if isinstance(value, int):
+        return f"{value:_}" if "_" in like else str(value)
+    return f'"{value}"'
+
+
+def _require_exact(data: dict[str, Any], edits: Sequence[Edit], new: str) -> None:
+    """The new text, read back, differs from the old one in these values and in nothing else."""
+    for edit in edits:
+        table = data
+        for key in edit.path[:-1]:
+            table = table.setdefault(str(key), {})
+        table[str(edit.path[-1])] = edit.value
+    if _parsed(new) != data:
+        raise SpecError("--update cannot edit this file safely", where=edits[0].place, instead="Change it by hand")
+
+
+def _parsed(text: str) -> dict[str, Any] | None:
+    """None for what is no TOML any more."""
+    try:
+        return tomllib.loads(text)
+    except tomllib.TOMLDecodeError:
+        return None

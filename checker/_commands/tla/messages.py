@@ -1,0 +1,87 @@
+"""Messages in the export: named operators on their tables, and an invariant for the errors of sending."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any
+
+from tidegauge.checker._commands.tla.helpers import Helper, operations, remade, replaced
+from tidegauge.checker._commands.tla.syntax import claim
+from tidegauge.model.language._internal.clashes import Misuse
+from tidegauge.model.language._internal.draft import being_staged
+from tidegauge.model.language._internal.message_values import is_held
+from tidegauge.model.language._internal.messages import Kind, networks
+from tidegauge.model.language._internal.subsets import Subsets
+from tidegauge.model.language._symbolic import Action, Op, Predicate, Term, every, term_of
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.draft import Draft, Presumed
+from tidegauge.model.language._symbolic.messages import discarded, sent
+from tidegauge.model.language._symbolic.scalars import member, wrap
+from tidegauge.model.language.domains import Domain, Record, Scalar
+
+
+def kinds_of(variables: Mapping[str, Domain]) -> list[tuple[str, Kind]]:
+    return [(name, kind) for name, domain in networks(variables).items() for kind in domain._kinds.values()]
+
+
+def _variables(domains: Mapping[str, Domain]) -> list[Term]:
+    return [remade(t.node(Op.VARIABLE, domain, value=t.Name(name, 0))) for name, domain in domains.items()]
+
+
+def _slot(table: Term, keys: Sequence[Term]) -> Term:
+    return _slot(t.entry(table, keys[0]), keys[1:]) if keys else table
+
+
+def any_message(variables: Mapping[str, Domain], variable: str, kind: Kind) -> tuple[list[Term], Term, Term]:
+    """A variable for each key field, the slot under these keys, and the message in it."""
+    keys = _variables(kind.keys)
+    slot = _slot(t.field(t.node(Op.STATE, variables[variable], value=variable), kind.name), keys)
+    return keys, slot, t.node(Op.RECORD, kind.record, *keys, *(t.field(slot, name) for name in kind.payload))
+
+
+def operators(variables: Mapping[str, Domain]) -> list[Helper]:
+    """A kind without a key is one record, which is clear as it is."""
+    draft: Any = Draft(t.lowest(Record(**variables)), {}, ())
+    with being_staged(draft):
+        return list(_operators(kind for _, kind in kinds_of(variables) if kind.keys))
+
+
+def _operators(kinds: Iterable[Kind]) -> Iterator[Helper]:
+    for kind in kinds:
+        (table,), keys = _variables({f"{kind.name}s": kind.table}), _variables(kind.keys)
+        payload = _variables({name: kind.slot.fields[name] for name in kind.payload})
+        for verb, summary, more, body in (
+            ("send", "With this message added.", payload, sent(kind, table, keys, payload)),
+            ("discard", "With one copy less of the message with this key.", [], discarded(kind, table, keys)),
+            ("has", "A message has this key.", [], term_of(is_held(kind, wrap(_slot(table, keys))))),
+        ):
+            yield Helper(f"{verb}_{kind.name}", summary, (table, *keys, *more), replaced(body, {}), operations(body))
+
+
+def send_checks(actions: Sequence[Action], taken: set[str]) -> list[Predicate]:
+    """The invariant that no step fails to send, if one might. Without it TLC would overwrite a message silently.
+    Likewise the invariant that the module is faithful, if that was audited at small sizes only."""
+    sends = "No step sends a second payload under an occupied key, none for an individual, or a copy too many."
+    presumed = "Where this fails, a step commits several offsets, and this module commits only the first."
+    return _checks(actions, Misuse, "SendsFit", sends, taken) + _checks(actions, Presumed, "Faithful", presumed, taken)
+
+
+def _checks(actions: Sequence[Action], kind: type, name: str, summary: str, taken: set[str]) -> list[Predicate]:
+    parts = []
+    for action in actions:
+        for case in action.cases:
+            holds = t.both(*(each.holds for each in case.checks if isinstance(each.what, kind)))
+            for parameter, argument in reversed(list(zip(action.parameters, case.arguments, strict=True))):
+                if argument in holds.free:
+                    holds = _for_all(parameter.domain, argument, holds)
+            parts.append(holds)
+    term = t.both(*parts)
+    if term is t.TRUE:
+        return []
+    return [Predicate(claim(name, taken), summary, None, term, t.TRUE, (0, None))]
+
+
+def _for_all(domain: Scalar, variable: Term, holds: Term) -> Term:
+    if isinstance(domain, Subsets):
+        return t.both(*(t.substitute(holds, {variable: member(domain, code)}) for code in domain.codes()))
+    return t.bind(Op.ALL, t.BOOLEAN, variable, variable.value.text, every(domain), holds)

@@ -1,0 +1,365 @@
+"""The module and its configuration, section by section."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+from tidegauge.checker._commands.tla import syntax as s
+from tidegauge.checker._commands.tla.expressions import Globals, Scope
+from tidegauge.checker._commands.tla.facts import Facts, conjuncts, within
+from tidegauge.checker._commands.tla.helpers import CALL, Helper, Helpers, remade, replaced
+from tidegauge.checker._commands.tla.messages import any_message, kinds_of, operators, send_checks
+from tidegauge.checker._commands.tla.rewriting import Rewriter
+from tidegauge.checker._commands.tla.syntax import Box, applied, bullets, camel, comment, enclosed, hanging, row
+from tidegauge.model.language import domains as d
+from tidegauge.model.language._internal.messages import COPIES, Kind
+from tidegauge.model.language._internal.subsets import Subsets
+from tidegauge.model.language._symbolic import Action, Case, Form, Op, Predicate, Refused, Term, every, term_of, walk
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language._symbolic.staging import scalars_of, variable_of
+from tidegauge.model.language.marks import PredicateFunction
+from tidegauge.model.language.signature import compares_states
+
+#: Printed if they are used. Their own parameters are bound before any name of the model is declared.
+_LIBRARY: Final = {
+    "Nil": "\\* No number: Kafka's UNDEFINED. It compares and computes as -1.\nNil == -1",
+    "Min": "Min(a, b) == IF a < b THEN a ELSE b",
+    "Max": "Max(a, b) == IF a < b THEN b ELSE a",
+    "SetMin": "SetMin(S) == CHOOSE x \\in S : \\A y \\in S : x <= y",
+    "SetMax": "SetMax(S) == CHOOSE x \\in S : \\A y \\in S : x >= y",
+    "Take": "Take(seq, n) == IF n < Len(seq) THEN SubSeq(seq, 1, n) ELSE seq",
+    "Drop": "Drop(seq, n) == SubSeq(seq, n + 1, Len(seq))",
+    "BoundedSeq": "BoundedSeq(S, n) == {seq \\in Seq(S) : Len(seq) <= n}",
+    **{
+        name: f"\\* Applies Step for each member, in {order} order.\n{name}(Step(_, _), start, S) ==\n"
+        f"  LET fold[T \\in SUBSET S] ==\n        IF T = {{}} THEN start\n"
+        f"        ELSE LET last == CHOOSE x \\in T : {last}\n"
+        f"             IN  Step(fold[T \\ {{last}}], last)\n  IN  fold[S]"
+        for name, order, last in (("FoldUp", "ascending", "\\A y \\in T : x >= y"), ("FoldSet", "some", "TRUE"))
+    },
+}
+_STANDARD: Final = "Nat Int Seq Len Append Head Tail SubSeq SelectSeq Cardinality IsFiniteSet"
+_OURS: Final = "Init Next Spec TypeOK None vars"
+_DEADLOCK: Final = "\\* Run TLC with -deadlock: a behaviour may end when the bounds are used up."
+_COUNTS: Final = ("records", "epochs", "crashes", "losses")
+
+_Step = tuple[list[Term], dict[str, Term]]  # the conjuncts of the guard, and the variables that change
+
+
+@dataclass(frozen=True)
+class Files:
+    """`properties` has the module's name for each invariant."""
+
+    name: str
+    module: str
+    configuration: str
+    properties: Mapping[str, str]
+
+
+class Module:
+    """`least` has the least value of each unknown bound. Raises `ModelError` for code without a symbolic form."""
+
+    def __init__(self, form: Form, least: Mapping[str, int], invariants: Sequence[PredicateFunction]) -> None:
+        self.form, self.least = form, least
+        self.of_steps = [each.name for each in invariants if compares_states(each.function)]
+        self.helpers = Helpers(skipped={each.function.__name__ for each in form.functions})
+        with self.helpers.watching():
+            self.start, self.actions = form.initial(), form.actions()
+            self.invariants = [_staged(form, each) for each in invariants]
+        self.checks = send_checks(self.actions, {each.name for each in self.invariants})
+        self.helpers.ranked[:0] = operators(form.variables)
+        self.rewriter, self.facts = Rewriter(self.helpers), Facts(form.variables)
+        self.globals = Globals({*_LIBRARY, *_STANDARD.split(), *_OURS.split()}, self.helpers.labels)
+        self.scope = Scope(self.globals, self.globals.taken)
+        self.sorts = self._sorts()
+        self._name_globals()
+        start, actions, terms, helpers = self.rewritten = self._rewrite()
+        self.sections = {
+            "Types": [self._type_ok()],
+            "Messages": [self._messages(*each) for each in kinds_of(form.variables)],
+            "Helpers": [self._helper(*each) for each in helpers.items()],
+            "Actions": [self._init(start), *map(self._action, self.actions, actions), *self._next()],
+            "Invariants": list(map(self._invariant, [*self.invariants, *self.checks], terms)),
+        }
+
+    def _sorts(self) -> dict[str, d.Scalar]:
+        """The enumerations and scalarsets."""
+        actions = [self.start, *self.actions]
+        roots = [term for each in actions for case in each.cases for term in (*case.guard, *case.updates.values())]
+        found = [term.domain for term in walk([*roots, *(each.term for each in self.invariants)])]
+        found += [variable_of(parameter).domain for each in actions for parameter in each.parameters]
+        scalars = (
+            each.without_none for domain in (*self.form.variables.values(), *found) for each in scalars_of(domain)
+        )
+        return {each.sort: each for each in scalars if isinstance(each, d.Enum | d.Scalarset)}
+
+    def _name_globals(self) -> None:
+        name = self.globals.name
+        for invariant in (*self.invariants, *self.checks):
+            name(("invariant", invariant.name), invariant.name)
+        for each in self.form.variables:
+            name(("variable", each), each)
+        for each in self.least:
+            name(("bound", each), camel(f"max_{each}" if each in _COUNTS else each))
+        for sort, domain in self.sorts.items():
+            name(("domain", sort), camel(sort))
+            for code in domain.codes() if isinstance(domain, d.Scalarset) else ():
+                name(("member", sort, code), domain.show(code))
+        for each, domain in self.form.domains.items():
+            if isinstance(domain, d.Range) and term_of(domain.low) is not t.constant(-1):
+                self.globals.ranges.setdefault(every(domain).args, name(("range", each), camel(each)))
+        for action in self.actions:
+            name(("action", action.name), camel(action.name))
+
+    def _rewrite(self) -> tuple[list[_Step], list[list[_Step]], list[Term], dict[Helper, Term]]:
+        """The cases of Init and of each action, the invariants, and the bodies of the helpers that these call."""
+        start, *actions = ([self._case(each, case) for case in each.cases] for each in (self.start, *self.actions))
+        invariants = [self._rewritten(each.term, self.facts) for each in (*self.invariants, *self.checks)]
+        cases = (case for each in (start, *actions) for case in each)
+        helpers = self._helpers([*(term for guard, new in cases for term in (*guard, *new.values())), *invariants])
+        return start, actions, invariants, helpers
+
+    def files(self, name: str, introduction: Sequence[str], bounds: Mapping[str, int], lists_replicas: bool) -> Files:
+        self.globals.used |= {self._members("Replica")[0]} if lists_replicas else set()
+        sets, constants = self.sets(), self._constants(bounds)
+        sections = ([f"{'-' * s.WIDTH}\n\\* {title}", *parts] for title, parts in self.sections.items() if parts)
+        name = s.claim(f"{camel(name)[:60]}Spec", set(self.globals.taken))
+        blocks = [
+            "\n".join([f" MODULE {name} ".center(s.WIDTH, "-"), *comment("\n\n".join(introduction))]),
+            "EXTENDS FiniteSets, Integers, Sequences",
+            *(text for each, text in _LIBRARY.items() if each in self.globals.used),
+            *self._declarations(constants),
+            *sets,
+            *self._variables(),
+            *(each for section in sections for each in section),
+            "=" * s.WIDTH,
+        ]
+        properties = {each.name: self.globals.names["invariant", each.name] for each in self.invariants}
+        return Files(name, "\n\n".join(blocks) + "\n", self._configuration(constants, properties), properties)
+
+    # Terms
+
+    def _rewritten(self, term: Term, facts: Facts, within: Helper | None = None) -> Term:
+        called = self.helpers.called(term, within)
+        self.rewriter.begin([called])
+        simple = self.rewriter.simple(called, self.facts if within else facts)
+        self.rewriter.begin([simple])
+        return self.rewriter.lowered(simple, facts)
+
+    def _case(self, action: Action, case: Case) -> _Step:
+        facts, rewriter, guard = self.facts, self.rewriter, []
+        for parameter, argument in zip(action.parameters, case.arguments, strict=True):
+            variable, domain = remade(variable_of(parameter)), parameter.domain
+            if argument.op is not Op.VARIABLE:
+                guard.append(t.equal(variable, argument))
+            elif not isinstance(domain, Subsets):
+                facts = facts.given(within(domain, variable), True)
+        conditions = conjuncts(self.helpers.called(t.both(*case.guard)))
+        values = {name: self.helpers.called(value) for name, value in case.updates.items()}
+        rewriter.begin([*conditions, *values.values()])
+        for condition in conditions:
+            for each in conjuncts(rewriter.simple(condition, facts)):
+                guard.append(rewriter.lowered(each, facts))
+                facts = facts.given(each, True)
+        values = {name: rewriter.simple(value, facts) for name, value in values.items()}
+        rewriter.begin(values.values())
+        values = {name: rewriter.lowered(value, facts) for name, value in values.items()}
+        return guard, {name: new for name, new in values.items() if (new.op, new.value) != (Op.STATE, name)}
+
+    def _helpers(self, roots: list[Term]) -> dict[Helper, Term]:
+        """In the order of first use, each after those that it calls."""
+        bodies, assumed = {}, self.rewriter.assumed
+        for each in self.helpers.ranked:  # callers first, so that what they guarantee is known
+            if each in assumed:
+                bodies[each] = self._rewritten(each.body, self.facts.given(t.both(*assumed[each]), True), each)
+        ordered: dict[Helper, Term] = {}
+
+        def visit(terms: list[Term]) -> None:
+            for helper in (each.value for each in walk(terms) if each.op is CALL and each.value not in ordered):
+                visit([bodies[helper]])
+                function, dot, part = helper.name.partition(".")
+                self.globals.name(helper, camel(function) + dot + part)
+                ordered[helper] = bodies[helper]
+
+        visit(roots)
+        return ordered
+
+    # Definitions
+
+    def _helper(self, helper: Helper, body: Term) -> str:
+        scope = self.scope.binding({each: each.value.text for each in helper.parameters})
+        return _defined(
+            applied(self.globals.names[helper], *map(scope.box, helper.parameters)), scope.whole(body), helper.summary
+        )
+
+    def _messages(self, variable: str, kind: Kind) -> str:
+        keys, slot, message = any_message(self.form.variables, variable, kind)
+        scope = self.scope.binding({each: each.value.text for each in keys})
+        one = s.stack(
+            row("IF ", scope.box(t.field(slot, COPIES)), " > 0"),
+            row("THEN {", scope.box(message) if kind.record.fields else Box(s.string(kind.name)), "}"),
+            Box("ELSE {}"),
+        )
+        ranges = [
+            row(scope.box(key), " \\in ", self._type(each)) for key, each in zip(keys, kind.keys.values(), strict=True)
+        ]
+        body = row("UNION {", s.stack(row(one, " :"), s.commas(ranges)), "}") if keys else one
+        name = self.globals.name(("messages", variable, kind.name), camel(f"{kind.name}_messages"))
+        return _defined(Box(name), body, f"{variable}.{kind.name} has a slot for each key. These are its messages.")
+
+    def _parameters(self, action: Action) -> tuple[Scope, dict[str, Box]]:
+        """The scope in an action, and the set that each parameter ranges over."""
+        variables = {remade(variable_of(each)): each for each in action.parameters}
+        scope = self.scope.binding({term: each.name for term, each in variables.items()})
+        return scope, {scope.named[term]: self._type(each.domain) for term, each in variables.items()}
+
+    def _step(self, scope: Scope, guard: list[Term], updates: dict[str, Term], prime: str = "'") -> Box:
+        names = {each: self.globals.names["variable", each] for each in self.form.variables}
+        kept = [name for each, name in names.items() if each not in updates]
+
+        def body(inner: Scope) -> Box:
+            parts = [inner.box(each) for each in guard]
+            for each, value in updates.items():
+                parts.append(
+                    hanging(
+                        Box(f"{names[each]}{prime} ="), inner.box(value).at(s.SETS if value.op is not Op.IF else s.OPEN)
+                    )
+                )
+            return bullets("/\\", [*parts, *([row("UNCHANGED ", _tuple(kept))] if kept else [])], is_tall=True)
+
+        return scope.let([*guard, *updates.values()], body)
+
+    def _init(self, cases: list[_Step]) -> str:
+        scope, ranges = self._parameters(self.start)
+        body = bullets("\\/", [self._step(scope, *each, prime="") for each in cases], is_tall=True)
+        return _defined(Box("Init"), s.quantified("\\E", ranges, body), self.start.summary)
+
+    def _action(self, action: Action, cases: list[_Step]) -> str:
+        scope, names = self._parameters(action)
+        body = bullets("\\/", [self._step(scope, *each) for each in cases], is_tall=True)
+        return _defined(applied(self.globals.names["action", action.name], *map(Box, names)), body, _described(action))
+
+    def _next(self) -> Iterator[str]:
+        steps = []
+        for action in self.actions:
+            _, ranges = self._parameters(action)
+            call = applied(self.globals.names["action", action.name], *map(Box, ranges))
+            steps.append(s.quantified("\\E", ranges, call))
+        yield _defined(Box("Next"), bullets("\\/", steps, is_tall=True))
+        yield "Spec == Init /\\ [][Next]_vars"
+
+    def _invariant(self, invariant: Predicate, term: Term) -> str:
+        body = self.scope.whole(term)
+        name = self.globals.names["invariant", invariant.name]
+        return _defined(
+            Box(name), row("[][", body, "]_vars") if invariant.name in self.of_steps else body, _described(invariant)
+        )
+
+    def _type(self, domain: d.Domain) -> Box:
+        match domain:
+            case d.Record(fields=fields):
+                parts = [hanging(Box(f"{self.globals.field(name)} :"), self._type(fields[name])) for name in fields]
+                return enclosed("[", parts, "]") if parts else Box("{<<>>}")
+            case d.Map(key, value):
+                return row("[", hanging(row(self._type(key), " ->"), self._type(value)), "]")
+            case d.Set(element) | Subsets(element):
+                return row("SUBSET ", self._type(element).at(s.ATOM), level=s.SETS)
+            case d.Sequence(element, capacity):
+                return applied(self.globals.use("BoundedSeq"), self._type(element), self.scope.box(term_of(capacity)))
+        return self.scope.box(replaced(every(domain), {}))
+
+    def _type_ok(self) -> str:
+        names, variables = self.globals.names, self.form.variables
+        parts = [hanging(Box(f"{names['variable', each]} \\in"), self._type(variables[each])) for each in variables]
+        return _defined(Box("TypeOK"), bullets("/\\", parts, is_tall=True))
+
+    # Declarations
+
+    def _members(self, sort: str) -> list[str]:
+        return [self.globals.names["member", sort, code] for code in self.sorts[sort].codes()]
+
+    def is_listed(self, sort: str) -> bool:
+        """Whether the module, and not the configuration, lists the members."""
+        return isinstance(self.sorts[sort], d.Enum) or not self.globals.used.isdisjoint(self._members(sort))
+
+    def sets(self) -> list[str]:
+        names, lines = self.globals.names, []
+        for sort, domain in self.sorts.items():
+            if self.is_listed(sort):
+                members = [self.scope.box(t.constant(code, domain)) for code in domain.codes()]
+                lines.append(_defined(Box(names["domain", sort]), enclosed("{", members, "}")))
+        for limits, name in self.globals.ranges.items():
+            if name in self.globals.used:
+                lines.append(_defined(Box(name), self.scope.interval(*limits)))
+        return ["\n".join(lines)] if lines else []
+
+    def _constants(self, bounds: Mapping[str, int]) -> dict[str, str]:
+        """Each with its value. One that is its own value is a model value."""
+        names, constants = self.globals.names, dict[str, str]()
+        for sort in (sort for sort, domain in self.sorts.items() if isinstance(domain, d.Scalarset)):
+            members = self._members(sort)
+            whole = {names["domain", sort]: "{" + ", ".join(members) + "}"}
+            constants |= {each: each for each in members} if self.is_listed(sort) else whole
+        numbers = {"None": "None"} | {names["bound", each]: str(bounds[each]) for each in self.least}
+        return constants | {name: value for name, value in numbers.items() if name in self.globals.used}
+
+    def _declarations(self, constants: Mapping[str, str]) -> Iterator[str]:
+        names = self.globals.names
+        yield row("CONSTANTS ", _filled(list(constants))).text()
+        limits = [(names["bound", each], least) for each, least in self.least.items()]
+        facts = [f"{name} \\in Nat" + " \\ {0}" * least for name, least in limits if name in constants]
+        for sort in self.sorts if "None" in constants else ():
+            facts += [f"None \\notin {name}" for name in [names["domain", sort]] if name in constants]
+        yield row("ASSUME ", bullets("/\\", list(map(Box, facts)))).text()
+
+    def _variables(self) -> Iterator[str]:
+        names = [self.globals.names["variable", each] for each in self.form.variables]
+        lines = ["VARIABLES"]
+        for each, name in zip(self.form.variables, names, strict=True):
+            for path, meaning in self.form.meanings.items():
+                if meaning and path.partition(".")[0] == each:
+                    text = meaning if path == each else f"{path[len(each) :]}: {meaning}"
+                    lines += comment(" ".join(text.split()), "  ", "  " * (path != each))
+            lines.append(f"  {name}" + "," * (name != names[-1]))
+        yield "\n".join(lines)
+        yield row("vars == ", _tuple(names)).text()
+
+    def _configuration(self, constants: Mapping[str, str], properties: Mapping[str, str]) -> str:
+        of_steps = [properties[each] for each in self.of_steps]
+        checks = [self.globals.names["invariant", each.name] for each in self.checks]
+        sections = {
+            "CONSTANTS": [f"{name} = {value}" for name, value in constants.items()],
+            "INVARIANTS": ["TypeOK", *checks, *(each for each in properties.values() if each not in of_steps)],
+            "PROPERTIES": of_steps,
+        }
+        blocks = ["\n  ".join([title, *lines]) for title, lines in sections.items() if lines]
+        return "\n\n".join([f"{_DEADLOCK}\nSPECIFICATION Spec", *blocks]) + "\n"
+
+
+def _staged(form: Form, invariant: PredicateFunction) -> Predicate:
+    try:
+        return form.predicate(invariant)
+    except Refused as error:
+        if "--invariant" not in error.instead:
+            error.instead += f". To export without {invariant.name}, select the other invariants with --invariant"
+        raise
+
+
+def _described(part: Action | Predicate) -> str:
+    return f"{part.summary} ({part.place.portable})" if part.place else part.summary
+
+
+def _defined(head: Box, body: Box, summary: str = "") -> str:
+    return "\n".join([*comment(summary), hanging(row(head, " =="), body).text()])
+
+
+def _filled(names: list[str]) -> Box:
+    text = ", ".join(names)
+    return Box(text, [[each] for each in textwrap.wrap(text, 56, break_long_words=False)])
+
+
+def _tuple(names: list[str]) -> Box:
+    return row("<<", _filled(names), ">>")

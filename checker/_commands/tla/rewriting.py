@@ -1,0 +1,284 @@
+"""Two passes over a term: `simple` removes what is known, and `lowered` leaves only what TLA+ can say directly.
+
+Both replace the variable of a binder by a fresh one while they are inside it, so substitution captures nothing.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator
+from functools import cache
+
+from tidegauge.checker._commands.tla.facts import Facts, conjuncts, needs, negated
+from tidegauge.checker._commands.tla.helpers import (
+    CALL,
+    EXCEPT,
+    OLD,
+    TYPED,
+    Helper,
+    Helpers,
+    operations,
+    remade,
+    replaced,
+)
+from tidegauge.model.language._symbolic import BINDERS, Op, Term, every, walk
+from tidegauge.model.language._symbolic import terms as t
+from tidegauge.model.language.domains import Domain, Map, Record, Scalar, Set
+
+_Path = tuple["str | Term", ...]
+_Change = tuple[_Path, Term, Term]  # where, the new value and the old one
+
+
+def lowest(domain: Domain) -> Term:
+    if isinstance(domain, Record):
+        return t.node(Op.RECORD, domain, *map(lowest, domain.fields.values()))
+    if isinstance(domain, Map):
+        key = t.node(Op.VARIABLE, domain.key, value=t.Name("", -1))
+        return t.bind(Op.MAPPED, domain, key, "each", replaced(every(domain.key), {}), lowest(domain.value))
+    return remade(t.lowest(domain))
+
+
+class Rewriter:
+    """`assumed` has, for each helper that is called, what its reads need and all calls so far guarantee."""
+
+    def __init__(self, helpers: Helpers) -> None:
+        self.helpers = helpers
+        self.assumed: dict[Helper, list[Term]] = {}
+        self._shared: set[Term] = set()
+        self._run = cache(lambda rule, term, facts: helpers.labelled(rule(term, facts), term))
+
+    def begin(self, roots: Iterable[Term]) -> None:
+        """A large term with several uses is rewritten once for all branches, so that it stays one term."""
+        uses = Counter(arg for each in walk(roots) for arg in each.args)
+        self._shared |= {term for term, count in uses.items() if count > 1 and operations(term) > 8}
+
+    def simple(self, term: Term, facts: Facts) -> Term:
+        return self._run(self._simple, term, facts.lasting if term in self._shared else facts)
+
+    def lowered(self, term: Term, facts: Facts) -> Term:
+        return self._run(self._lowered, term, facts.lasting if term in self._shared else facts)
+
+    def _arguments(self, term: Term, facts: Facts, visit: Callable[[Term, Facts], Term]) -> list[Term]:
+        """Each under the conditions that TLC has tested before it. In an action it tries every disjunct."""
+        made: list[Term] = []
+        tested = made if visit == self.simple else term.args
+        for at, arg in enumerate(term.args):
+            if at and term.op in (Op.AND, Op.IMPLIES):
+                facts = facts.given(tested[at - 1])
+            is_branch = at and term.op is Op.IF
+            made.append(visit(arg, facts.given(tested[0] if at == 1 else negated(tested[0])) if is_branch else facts))
+        return made
+
+    def _opened(self, binder: Term, over: Term, facts: Facts) -> tuple[Term, list[Term], Facts]:
+        variable = t.node(Op.VARIABLE, binder.value.domain, value=t.Name("", -1 - facts.depth))
+        args = [t.substitute(each, {binder.value: variable}) for each in binder.args]
+        self.begin(args)
+        return variable, args, facts.given(t.node(Op.HAS, t.BOOLEAN, over, variable), True, 1)
+
+    # Simplification
+
+    def _simple(self, term: Term, facts: Facts) -> Term:
+        if term.op in BINDERS:
+            made = self._simple_binder(term, facts)
+        else:
+            made = self._folded(remade(term, *self._arguments(term, facts, self.simple)), facts)
+        if made.domain != t.BOOLEAN if isinstance(made.domain, Scalar) else True:
+            return made
+        return t.TRUE if facts.holds(made) else t.FALSE if facts.holds(negated(made)) else made
+
+    def _folded(self, term: Term, facts: Facts) -> Term:
+        op, (a, b, c, *_) = term.op, (*term.args, term, term, term)
+        match op:
+            case Op.LOWEST:
+                return lowest(term.domain)
+            case Op.NOT:
+                return negated(a)
+            case Op.OR if len(term.args) == 2 and a.op is Op.NOT:
+                return self.simple(t.implies(a.args[0], b), facts)
+            case Op.AND | Op.OR:
+                return t.junction(op, term.args)
+            case Op.IMPLIES if b.op is Op.IMPLIES:
+                return t.implies(t.both(a, b.args[0]), b.args[1])
+            case Op.WITH if a.op is Op.RECORD:
+                return remade(a, *(t.field(term, name) for name in a.domain.fields))
+            case Op.IMPLIES:
+                return negated(a) if b is t.FALSE else t.implies(a, b)
+            case Op.IF if b.op is c.op is Op.RECORD:
+                return self.simple(remade(b, *(t.field(term, name) for name in b.domain.fields)), facts)
+            case Op.IF if (
+                isinstance(b.domain, Record) and a.op is Op.EQUAL and a.args[0].op is a.args[1].op is Op.VARIABLE
+            ):
+                return t.choose(a, t.substitute(b, {a.args[1]: a.args[0]}), c)  # so that both update the same entry
+            case Op.IF:
+                return _chosen(a, b, c)
+            case Op.EQUAL:
+                return t.equal(b, a) if a.op is Op.CONSTANT else t.equal(a, b)
+            case Op.MINIMUM | Op.MAXIMUM:
+                return _extreme(term, facts)
+            case Op.ADD | Op.SUBTRACT | Op.MULTIPLY:
+                return t.arithmetic(op, a, b)
+            case Op.FIELD if (part := t.field(a, term.value)).op is not Op.FIELD or part.args[0] is not a:
+                return self.simple(part, facts)
+            case Op.ENTRY if a.op is Op.PUT:
+                return self.simple(t.choose(t.equal(b, a.args[1]), a.args[2], remade(term, a.args[0], b)), facts)
+            case Op.ENTRY if a.op is Op.MAPPED and not b.level and all(map(facts.holds, needs(term))):
+                return self.simple(t.substitute(a.args[1], {a.value: b}), facts)
+            case Op.HAS if a.op in (Op.UNION, Op.MINUS):
+                left, right = (self.simple(remade(term, each, b), facts) for each in a.args)
+                if Op.CONSTANT in (left.op, right.op):
+                    return t.junction(Op.OR, (left, right)) if a.op is Op.UNION else t.both(left, negated(right))
+            case Op.HAS if a.op is Op.SET and len(a.args) < 2:
+                return t.has(a, b)
+            case Op.MINUS if a is b:
+                return lowest(term.domain)
+            case Op.UNION | Op.MINUS if b.op is Op.SET and not b.args:
+                return a
+            case Op.TAKE if facts.at_most(t.length(a), b):
+                return a
+            case Op.LENGTH if a.op is Op.TAKE and facts.at_most(t.ZERO, a.args[1]):
+                return self.simple(t.arithmetic(Op.MINIMUM, a.args[1], t.length(a.args[0])), facts)
+        return term
+
+    def _simple_binder(self, term: Term, facts: Facts) -> Term:
+        op, over = term.op, self.simple(term.args[0], facts)
+        variable, args, inner = self._opened(term, over, facts)
+        body, rest = self.simple(args[1], inner), [self.simple(each, facts) for each in args[2 + (op is Op.FIRST) :]]
+        if op is Op.FIRST and body.op is Op.EQUAL and body.args[0] is variable and variable not in body.args[1].free:
+            value = t.substitute(args[2], {variable: body.args[1]})
+            return self.simple(t.choose(t.has(over, body.args[1]), value, rest[0]), facts)
+        if op is Op.FIRST:
+            rest.insert(0, self.simple(args[2], inner.given(body)))
+        if op is Op.ANY:
+            over, body = _narrowed(over, variable, body, facts)
+        if op is Op.ALL and body.op is Op.IMPLIES:
+            over, premise = _narrowed(over, variable, body.args[0], facts)
+            body = t.implies(premise, body.args[1])
+        if (op, body) in ((Op.ALL, t.TRUE), (Op.ANY, t.FALSE)) or (op is Op.LARGEST and body.op is Op.CONSTANT):
+            return body
+        if op is Op.ALL and body.op is Op.NOT and body.args[0].op in (Op.AND, Op.OR):
+            return t.negate(t.bind(Op.ANY, t.BOOLEAN, variable, term.value.value.text, over, body.args[0]))
+        return _closed(term, variable, over, body, *rest)
+
+    # Lowering
+
+    def _lowered(self, term: Term, facts: Facts) -> Term:
+        if term.op in t.READS:
+            read, missing = self._read(term, facts)
+            return t.choose(t.both(*missing), read, lowest(t.part_domain(term))) if missing else read
+        if term.op in (Op.WITH, Op.PUT):
+            return self._excepted(term, facts)
+        if term.op in BINDERS:
+            return self._lowered_binder(term, facts)
+        if term.op is CALL:
+            self._note(term, facts)
+        return remade(term, *self._arguments(term, facts, self.lowered))
+
+    def _read(self, term: Term, facts: Facts) -> tuple[Term, list[Term]]:
+        """A chain of reads, and what must be tested before it."""
+        if term.op not in t.READS:
+            return self.lowered(term, facts), []
+        whole, missing = self._read(term.args[0], facts)
+        missing += [self.lowered(each, facts) for each in needs(term) if not facts.holds(each)]
+        return remade(term, whole, *(self.lowered(key, facts) for key in term.args[1:])), missing
+
+    def _lowered_binder(self, term: Term, facts: Facts) -> Term:
+        variable, args, inner = self._opened(term, term.args[0], facts)
+        over, body = self.lowered(args[0], facts), self.lowered(args[1], inner)
+        if term.op is not Op.FIRST:
+            return _closed(term, variable, over, body, *(self.lowered(each, facts) for each in args[2:]))
+        text = term.value.value.text
+        found = t.bind(Op.FILTER, over.domain, variable, text, over, body)
+        least = t.bind(Op.SMALLEST, t.INTEGER, variable, text, found, variable)
+        self.helpers.labels |= {found: "candidates", least: "first"}
+        value = t.substitute(self.lowered(args[2], inner.given(args[1])), {variable: least})
+        return t.node(Op.IF, term.domain, t.equal(found, lowest(over.domain)), self.lowered(args[3], facts), value)
+
+    def _note(self, call: Term, facts: Facts) -> None:
+        helper: Helper = call.value
+        values = dict(zip(helper.parameters, call.args, strict=True))
+        if helper not in self.assumed:
+            wanted = [each for read in walk([helper.body]) for each in needs(read) if not each.level]
+            typed = [t.node(TYPED, t.BOOLEAN, each) for each in values if not isinstance(each.domain, Scalar)]
+            self.assumed[helper] = [each for each in (*wanted, *typed) if each.free <= values.keys()]
+
+        def holds(condition: Term) -> bool:
+            if condition.op is not TYPED:
+                return facts.holds(replaced(condition, values))
+            domain, declared = condition.args[0].domain, facts.declared(values[condition.args[0]])
+            is_plain = isinstance(declared, Set) and domain.element is not t.INTEGER
+            return declared is domain or (is_plain and declared == domain)
+
+        self.assumed[helper] = list(filter(holds, self.assumed[helper]))
+
+    def _excepted(self, term: Term, facts: Facts) -> Term:
+        """One EXCEPT for a chain of updates."""
+        base = _base(term)
+        args, paths = [self.lowered(base, facts)], []
+        for path, new, old in self._changes(term, base, (), facts):
+            value, before = self.lowered(new, facts), self.lowered(old, facts)
+            if value.op not in (*BINDERS, EXCEPT) and before.op in (Op.FIELD, Op.ENTRY):
+                value = remade(value, *(t.node(OLD, old.domain) if each is before else each for each in value.args))
+            args += [*(self.lowered(each, facts) for each in path if isinstance(each, Term)), value]
+            paths.append(tuple(each if isinstance(each, str) else None for each in path))
+        return t.node(EXCEPT, term.domain, *args, value=tuple(paths)) if paths else args[0]
+
+    def _changes(self, new: Term, old: Term, path: _Path, facts: Facts) -> Iterator[_Change]:
+        if new is old:
+            return
+        if isinstance(new.domain, Record) and _base(new) is _base(old):
+            for name in new.domain.fields:
+                parts = [self.simple(t.field(each, name), facts) for each in (new, old)]
+                yield from self._changes(parts[0], parts[1], (*path, name), facts)
+        elif new.op is Op.PUT and _base(new) is old:
+            table, key, value = new.args
+            yield from self._changes(table, old, path, facts)
+            before = self.simple(t.node(Op.ENTRY, table.domain.value, table, key), facts)
+            yield from self._changes(value, before, (*path, key), facts)
+        else:
+            yield path, new, old
+
+
+def _base(term: Term) -> Term:
+    """The container that a term is an update of."""
+    if term.op is Op.IF and isinstance(term.domain, Record):
+        base = _base(term.args[1])
+        return base if base is _base(term.args[2]) else term
+    return _base(term.args[0]) if term.op in (Op.WITH, Op.PUT) else term
+
+
+def _closed(like: Term, variable: Term, *args: Term) -> Term:
+    return t.bind(like.op, remade(like).domain, variable, like.value.value.text, *args)
+
+
+def _chosen(test: Term, then: Term, otherwise: Term) -> Term:
+    if otherwise.op is Op.IF and otherwise.args[1] is then and test.op is not Op.CONSTANT:
+        return t.choose(t.junction(Op.OR, (test, otherwise.args[0])), then, otherwise.args[2])
+    return t.choose(test, then, otherwise)
+
+
+def _extreme(term: Term, facts: Facts) -> Term:
+    for low, high in (term.args, term.args[::-1]):
+        if term.op is Op.MAXIMUM and high.op is Op.LARGEST and not low.level:
+            (over, body), variable = high.args, high.value
+            if body.op is Op.IF and body.args[1:] == (variable, low):  # the largest that qualifies, or a default
+                found = t.node(Op.FILTER, over.domain, over, body.args[0], value=variable)
+                return remade(high, t.combine(Op.UNION, found, t.node(Op.SET, over.domain, low)), variable)
+        if facts.at_most(low, high):
+            return low if term.op is Op.MINIMUM else high
+    return term
+
+
+def _narrowed(over: Term, variable: Term, condition: Term, facts: Facts) -> tuple[Term, Term]:
+    """A smaller set for a quantifier, and what is left of the condition on its members."""
+    rest = []
+    for each in conjuncts(condition):
+        other = each.args[each.op is Op.LESS] if each.op in (Op.LESS, Op.HAS) else variable
+        if variable in other.free or variable not in each.args:
+            rest.append(each)
+        elif each.op is Op.LESS and over.op is Op.RANGE and facts.at_most(other, over.args[1]):
+            over = remade(over, over.args[0], other)
+        elif each.op is Op.HAS and over.op is Op.EVERY and facts.declared(other) == over.domain:
+            over = other
+        else:
+            rest.append(each)
+    return over, t.both(*rest)

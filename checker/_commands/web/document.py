@@ -1,0 +1,120 @@
+"""What the page draws, as plain data: all of it is text and numbers, none of it markup."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from tidegauge.checker._commands.export.page import frame_document
+from tidegauge.checker._commands.export.space_time import diagram_document
+from tidegauge.checker._commands.export.template import visible
+from tidegauge.checker._commands.web.explorer import Explorer, Walk
+from tidegauge.checker._commands.web.view import ActionHere, Choice, Standing, as_before, broken_here
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.frames import timeline_of
+from tidegauge.checker._core.trace.reason import Reason
+from tidegauge.checker._core.trace.story import heading
+from tidegauge.model.language.protocol import Predicate, Protocol
+from tidegauge.model.language.show import differences
+
+MOST_BEGINNINGS = 24
+
+
+def model_document(explorer: Explorer, begin: Walk) -> dict[str, Any]:
+    """What stays the same wherever the walk goes; `begin` is where it starts if no link says otherwise."""
+    ways = {name: [walk.start, *walk.steps] for name, walk in explorer.ways().items()}
+    return {"model": explorer.model, "begin": [begin.start, *begin.steps], "ways": ways, "featured": explorer.featured}
+
+
+def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
+    """The last state of a walk, what can be done there, and the sentences of all its steps."""
+    view = explorer.view(walk)
+    timeline = timeline_of(explorer.trace_to_save(walk), explorer.spec.name)  # which knows what is violated
+    diagram = timeline._space_time
+    last, cause = timeline.frames[-1], view._cause
+    timeline = replace(timeline, cause=cause, turning_step=cause.step if cause else None)
+    document = {
+        "width": timeline.width,
+        "arrows": timeline.most_arrows,
+        "diagram": diagram_document(timeline),
+        "in_flight": diagram.in_flight(last.number) if diagram else [],
+        "frame": frame_document(last),
+        "values": last.values,
+        "legend": [[label, name] for label, name in timeline.marks if label != name],
+        "signs": timeline.signs,
+        "steps": [[frame.step, frame.sentence] for frame in timeline.frames[1:]],
+        "beginnings": _beginnings(view.trace.protocol, walk) if not walk.steps else [],
+        "actions": [_action(each) for each in view.actions],
+        "invariants": [_standing(each) for each in view.invariants],
+        "witnesses": [_standing(each) for each in view.witnesses],
+        "progress": [_standing(each) for each in view.progress],
+        "seen": "" if view.seen_at is None or view.endless else as_before(view.seen_at),
+        "cause": [cause.step, cause.heading, cause.texts] if cause else [],
+        "broken": [
+            *(
+                _broken(reason, invariants)
+                for reason, invariants in view.broken.items()
+                if not explorer.featured or any(each.name in explorer.featured for each in invariants)
+            ),
+            *(_endless(lasso, explorer.spec.name) for lasso in view.endless),
+        ],
+    }
+    return {name: visible(value) for name, value in document.items()}
+
+
+def _beginnings(protocol: Protocol, walk: Walk) -> list[list[Any]]:
+    """Other initial states, by what differs in them; of very many the first."""
+    here = protocol.initial[walk.start]
+    others = [number for number in range(len(protocol.initial)) if number != walk.start][:MOST_BEGINNINGS]
+    differing = ((number, differences(protocol, here, protocol.initial[number])) for number in others)
+    return [
+        [number, ", ".join(f"{change.path} = {change.after}" for change in changes)] for number, changes in differing
+    ]
+
+
+def _action(here: ActionHere) -> dict[str, Any]:
+    return {
+        "name": here.action.name,
+        "summary": here.action.summary,
+        "choices": [_choice(each) for each in here.choices],
+        "impossible": here.impossible,
+        "obstacles": [[each.text, _reason(each.reason)] for each in here.obstacles],
+    }
+
+
+def _choice(choice: Choice) -> dict[str, Any]:
+    return {
+        "step": choice.step.number,
+        "text": choice.text,
+        "sentence": choice.sentence,
+        "breaks": choice.breaks,
+        "reaches": choice.reaches,
+        "fault": choice.fault,
+    }
+
+
+def _standing(standing: Standing) -> dict[str, Any]:
+    return {
+        "name": standing.predicate.name,
+        "summary": standing.predicate.summary,
+        "is_true": standing.is_true,
+        "since": standing.since,
+    }
+
+
+def _broken(reason: Reason, invariants: list[Predicate]) -> list[Any]:
+    return [broken_here(invariants), [each.summary for each in invariants], _reason(reason), ""]
+
+
+def _endless(lasso: Trace, about: str) -> list[Any]:
+    return [heading([lasso], about), [lasso.predicate.summary], _reason(lasso.reason()), lasso.ending]
+
+
+def _reason(reason: Reason) -> dict[str, Any]:
+    return {
+        "bindings": reason.bindings_text,
+        "condition": reason.condition,
+        "where": reason.where,
+        "comparison": reason.comparison,
+        "readings": [[reading.path, reading.value] for reading in reason.readings],
+    }

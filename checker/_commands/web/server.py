@@ -1,0 +1,197 @@
+"""Serves the page on this machine, only to clients that have its token.
+
+All others get an empty refusal: other users of the machine, other pages in the same browser, and host names that an
+attacker points here (DNS rebinding), which is why the Host header is checked.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import secrets
+import sys
+import threading
+import webbrowser
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._base.limits import STACK_BYTES
+from tidegauge.checker._commands.export.page import page
+from tidegauge.checker._commands.export.template import filled
+from tidegauge.checker._commands.web.document import model_document, view_document
+from tidegauge.checker._commands.web.explorer import Explorer, Walk
+from tidegauge.checker._core.trace.trace_file import StoredTrace, file_name, render
+from tidegauge.checker.spec.wording import explaining, within_and_source
+from tidegauge.model.errors import TidegaugeError, UsageError
+
+HERE: Final = "127.0.0.1"
+LONGEST_QUESTION: Final = 2**20  # bytes; a walk of 100,000 steps
+HEADERS: Final = {
+    "Cache-Control": "no-store",
+    "Content-Security-Policy": "frame-ancestors 'none'",  # the page says the rest itself
+    "Cross-Origin-Opener-Policy": "same-origin",
+    "Cross-Origin-Resource-Policy": "same-origin",
+    "Referrer-Policy": "no-referrer",
+    "X-Content-Type-Options": "nosniff",
+    "X-Frame-Options": "DENY",
+}
+
+
+class Site(ThreadingHTTPServer):
+    """The page of one explorer. `begin` is the walk that it shows first, `port` 0 for any that is free. Raises
+    `UsageError` if the port cannot be had."""
+
+    daemon_threads = True
+
+    def __init__(self, explorer: Explorer, begin: Walk, port: int = 0) -> None:
+        self.explorer, self.begin = explorer, begin
+        self.token = secrets.token_urlsafe(24)
+        self.once = secrets.token_urlsafe(24)
+        self.working = threading.Lock()  # one response at a time: browsers send several requests at once
+        try:
+            super().__init__((HERE, port), _Request)
+        except (OSError, OverflowError) as error:
+            what = f"the page cannot be served at port {port}: {getattr(error, 'strerror', None) or error}"
+            raise UsageError(what, instead="Omit --port to use any free port") from error
+
+    @property
+    def address(self) -> str:
+        """The URL of the page. Anyone who knows it may use the explorer."""
+        return f"http://{HERE}:{self.server_port}/{self.token}/"
+
+    @property
+    def hosts(self) -> tuple[str, ...]:
+        """The host names that legitimate clients use for this machine."""
+        return tuple(f"{name}:{self.server_port}" for name in (HERE, "localhost"))
+
+    def open_browser(self) -> bool:
+        """Show the page, if there is a screen. The browser is given an address that works once: command lines can be
+        read by everybody on the machine."""
+        return has_screen() and webbrowser.open(f"http://{HERE}:{self.server_port}/{self.once}/")
+
+    def serve(self) -> None:
+        """Serve until interrupted."""
+        with _room_for_depth():
+            self.serve_forever()
+
+    def handle_error(self, request: Any, client_address: Any) -> None:
+        """A browser that has gone is no error."""
+        if not isinstance(sys.exception(), ConnectionError | TimeoutError):
+            super().handle_error(request, client_address)
+
+
+def has_screen() -> bool:
+    """Whether a browser would have a window: those for terminals cannot show the page."""
+    return sys.platform != "linux" or any(map(os.environ.get, ("BROWSER", "DISPLAY", "WAYLAND_DISPLAY")))
+
+
+@contextmanager
+def _room_for_depth() -> Iterator[None]:
+    """Threads that are started inside can evaluate conditions as deep as the main thread can."""
+    before = threading.stack_size(STACK_BYTES)
+    try:
+        yield
+    finally:
+        threading.stack_size(before)
+
+
+class _Request(BaseHTTPRequestHandler):
+    server: Site
+    timeout = 60.0  # seconds for a browser to say what it wants
+
+    def do_GET(self) -> None:  # the name that http.server looks for
+        if self._is_for("", self.server.once):
+            self.server.once = secrets.token_urlsafe(24)
+            self._answer(HTTPStatus.SEE_OTHER, {"Location": f"/{self.server.token}/"})
+        elif self._is_for("", self.server.token):
+            self._work(lambda: _page(self.server.explorer, self.server.begin), "text/html; charset=utf-8")
+        else:
+            self._refuse()
+
+    def do_POST(self) -> None:
+        answer = next((each for name, each in ANSWERS.items() if self._is_for(name, self.server.token)), None)
+        if answer is None:
+            self._refuse()
+            return
+        length = self.headers.get("Content-Length", "")
+        asked = self.rfile.read(int(length)) if length.isdecimal() and int(length) <= LONGEST_QUESTION else b""
+        self._work(lambda: json.dumps(answer(self.server.explorer, walk_of(asked))), "application/json")
+
+    def _is_for(self, name: str, token: str) -> bool:
+        is_meant = self.headers.get_all("Host") in [[host] for host in self.server.hosts]
+        is_known = secrets.compare_digest(self.path.encode(errors="replace"), f"/{token}/{name}".encode())
+        return is_meant and is_known
+
+    def _work(self, answer: Callable[[], str], kind: str) -> None:
+        """Send the response, or a one-sentence error."""
+        status = HTTPStatus.OK
+        try:
+            with self.server.working:
+                text = answer()
+        except TidegaugeError as error:
+            status, text = HTTPStatus.UNPROCESSABLE_ENTITY, json.dumps({"error": error.message})
+        except Exception as error:  # noqa: BLE001  # the page reports any error, and the server keeps running
+            what = f"This is a bug in tidegauge, please report it: {type(error).__name__}: {error}"
+            status, text = HTTPStatus.INTERNAL_SERVER_ERROR, json.dumps({"error": what})
+        self._answer(status, {"Content-Type": kind}, text)
+
+    def _refuse(self) -> None:
+        self._answer(HTTPStatus.FORBIDDEN, {})
+
+    def _answer(self, status: HTTPStatus, headers: dict[str, str], text: str = "") -> None:
+        body = text.encode(errors="replace")
+        self.send_response_only(status)
+        for name, value in {**HEADERS, **headers, "Content-Length": str(len(body))}.items():
+            self.send_header(name, value)
+        self.end_headers()
+        self.wfile.write(body)
+
+    def send_error(self, code: int, message: str | None = None, explain: str | None = None) -> None:  # noqa: ARG002
+        """An unrecognised request gets the same empty refusal as the rest."""
+        self._answer(HTTPStatus(code), {})
+
+    def log_message(self, format: str, *args: Any) -> None:  # noqa: A002  # http.server's own name
+        """Do not log requests to the terminal."""
+
+
+# Requests and responses
+
+
+def walk_of(text: bytes) -> Walk:
+    """`[start, step, step, …]`. Raises `UsageError` for anything else."""
+    try:
+        start, *steps = json.loads(text)
+    except (ValueError, TypeError, RecursionError):
+        start, steps = None, []
+    if not all(type(number) is int for number in (start, *steps)):
+        raise UsageError("invalid trace")
+    return Walk(start, tuple(steps))
+
+
+def _page(explorer: Explorer, begin: Walk) -> str:
+    spec = explorer.spec
+    return filled("web/page.html", spec=spec, about=within_and_source(spec), data=model_document(explorer, begin))
+
+
+def _trace_file(explorer: Explorer, walk: Walk) -> dict[str, str]:
+    spec, name = explorer.spec, file_name(explorer.spec, "walk")
+    then = f"Saved. Print it with {explaining(spec, Path(name))}"
+    return {"name": name, "text": render(explorer.trace_to_save(walk), spec), "then": then}
+
+
+def _story(explorer: Explorer, walk: Walk) -> dict[str, str]:
+    """The walk as a standalone page that needs no server."""
+    name = file_name(explorer.spec, "walk").removesuffix(".json")
+    text = page(StoredTrace(explorer.trace_to_save(walk), explorer.spec, ""))
+    return {"name": f"{name}.html", "text": text, "then": f"Saved as {name}.html."}
+
+
+ANSWERS: Final[dict[str, Callable[[Explorer, Walk], Any]]] = {
+    "view": view_document,
+    "trace": _trace_file,
+    "story": _story,
+}

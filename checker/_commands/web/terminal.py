@@ -1,0 +1,325 @@
+"""The explorer in the terminal: commands, one per line, and their output. A script can supply the commands too."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, field, replace
+from pathlib import Path
+from typing import Final
+
+from tidegauge.checker._base.files import write_text
+from tidegauge.checker._base.text import (
+    BLANK,
+    Line,
+    Piece,
+    Style,
+    faint,
+    grid,
+    line,
+    listed,
+    plain,
+    steps_text,
+    wrap,
+    wrapped,
+)
+from tidegauge.checker._commands.web.explorer import Explorer, Walk
+from tidegauge.checker._commands.web.view import Choice, Standing, View, as_before, broken_here
+from tidegauge.checker._core.trace.frames import DrawnLane, Timeline, without_diagram
+from tidegauge.checker._core.trace.lanes import Lanes
+from tidegauge.checker._core.trace.reason import Reason
+from tidegauge.checker._core.trace.story import heading
+from tidegauge.checker._core.trace.trace_file import render
+from tidegauge.checker.spec.wording import checking, explaining, within_and_source
+from tidegauge.model.errors import TidegaugeError, UsageError, nearest
+
+MARGIN: Final = "      "
+DEEPER: Final = "        "
+
+
+@dataclass
+class Terminal:
+    """One walk and its history. `undone` are steps that could be taken again, `left` are whole walks that were left."""
+
+    explorer: Explorer
+    walk: Walk
+    width: int
+    undone: tuple[int, ...] = ()
+    left: list[Walk] = field(default_factory=list)
+    has_ended: bool = False
+    _view: View = field(init=False)
+
+    def __post_init__(self) -> None:
+        self._view = self.explorer.view(self.walk)
+
+    def begin(self) -> Iterator[Line]:
+        """Where the walk starts."""
+        spec = self.explorer.spec
+        yield line(spec.name, Style.HEADING)
+        yield from wrapped(spec.title, self.width)
+        yield from wrapped(within_and_source(spec), self.width, Style.FAINT)
+        yield from wrapped("Type a step number, or help.", self.width, Style.FAINT)
+        yield BLANK
+        yield from Lanes(self._timeline, self.width).legend()
+        yield from self._here()
+
+    def answer(self, typed: str) -> Iterable[Line]:
+        """The output for a line of input. Raises `UsageError` if the line is not valid here, `OutputError` for a file
+        that cannot be written."""
+        word, _, argument = (part.strip() for part in typed.strip().partition(" "))
+        if not word or word.startswith("#"):
+            return ()
+        if word.isdecimal():
+            return self._take(_number(typed.strip(), len(self._view.choices), "step"))
+        word = "properties" if "promises".startswith(word) else word  # the released name
+        meant = [word] if word in COMMANDS else [name for name in COMMANDS if name.startswith(word)]
+        if len(meant) != 1:
+            raise UsageError(f"unknown command {word!r}", instead="Type the number of a step, or help")
+        command = COMMANDS[meant[0]]
+        if argument and not command.argument:
+            raise UsageError(f"{meant[0]} takes no argument")
+        return command.answer(self, argument)
+
+    # Going somewhere
+
+    def _take(self, number: int) -> Iterable[Line]:
+        step = self._view.choices[number - 1].step.number
+        undone = self.undone[1:] if self.undone[:1] == (step,) else ()
+        return self._go(replace(self.walk, steps=(*self.walk.steps, step)), undone)
+
+    def _undo(self, argument: str) -> Iterable[Line]:
+        kept = len(self.walk.steps) - _number(argument or "1", len(self.walk.steps), "step to undo")
+        undone = (*self.walk.steps[kept:], *self.undone)
+        return self._go(replace(self.walk, steps=self.walk.steps[:kept]), undone)
+
+    def _redo(self, argument: str) -> Iterable[Line]:
+        count = _number(argument or "1", len(self.undone), "step to redo")
+        return self._go(replace(self.walk, steps=(*self.walk.steps, *self.undone[:count])), self.undone[count:])
+
+    def _jump(self, argument: str) -> Iterable[Line]:
+        ways = self.explorer.ways()
+        if argument not in ways:
+            check = f"`{checking(self.explorer.spec)}` stores what it finds"
+            what = f"no trace to {argument or 'that'} is stored"
+            raise UsageError(what, instead=nearest(argument, ways) if ways else check)
+        return self._go(ways[argument])
+
+    def _begin(self, argument: str) -> Iterable[Line]:
+        return self._go(Walk(_number(argument, len(self.explorer.protocol.initial), "initial state") - 1))
+
+    def _go(self, walk: Walk, undone: tuple[int, ...] = ()) -> Iterable[Line]:
+        """Go to the end of another walk. The current walk is kept unless the other passes through it."""
+        self._view = self.explorer.view(walk)
+        old = replace(self.walk, steps=(*self.walk.steps, *self.undone))
+        new = replace(walk, steps=(*walk.steps, *undone))
+        if old.steps and (old.start, old.steps) != (new.start, new.steps[: len(old.steps)]):
+            self.left.append(old)
+        self.left = [each for each in self.left if each != new]
+        self.walk, self.undone = walk, undone
+        return self._here()
+
+    # Output
+
+    @property
+    def _timeline(self) -> Timeline:
+        return without_diagram(self._view.trace, self.explorer.spec.name)
+
+    def _here(self) -> Iterator[Line]:
+        timeline = self._timeline
+        last = timeline.frames[-1]
+        yield from _numbered(last.number, last.sentence, self.width, Style.FAINT)
+        for drawn in last.lanes:
+            if drawn.lane.cells is None and (drawn.lane.badges or drawn.lane.facts):
+                yield from wrapped(_facts_text(drawn), self.width, margin=MARGIN)
+        yield from Lanes(timeline, self.width, full=True).rows(last.number, MARGIN)
+        yield from grid([[faint(c.path), plain(f"{c.before} -> {c.after}")] for c in last.changes], MARGIN)
+        yield from self._broken()
+        yield BLANK
+        yield from self._choices()
+
+    def _broken(self) -> Iterator[Line]:
+        for reason, broken in self._view.broken.items():
+            yield from wrapped(f"{broken_here(broken)}:", self.width, Style.BAD, MARGIN)
+            yield from _why(reason, self.width)
+        if cause := self._view._cause:
+            yield from wrapped(cause.heading, self.width, Style.WARNING, MARGIN)
+            yield from (each for text in cause.texts for each in wrapped(text, self.width, Style.FAINT, DEEPER))
+        if self._view.seen_at is not None and not self._view.endless:
+            yield from wrapped(as_before(self._view.seen_at), self.width, Style.FAINT, MARGIN)
+        for lasso in self._view.endless:
+            yield from wrapped(heading([lasso], self.explorer.spec.name), self.width, Style.BAD, MARGIN)
+            yield from wrapped(lasso.ending, self.width, Style.FAINT, DEEPER)
+
+    def _choices(self) -> Iterator[Line]:
+        for number, choice in enumerate(self._view.choices, start=1):
+            yield from _numbered(number, _choice(choice), self.width, Style.GOOD)
+        if not self._view.choices:
+            yield line("No step is enabled.", Style.WARNING)
+        for choice in self._view.faults:
+            yield from wrapped(f"Model error: {choice.fault}", self.width, Style.BAD)
+        initial = len(self.explorer.protocol.initial)
+        if initial > 1 and not self.walk.steps:
+            text = f"This is initial state {self.walk.start + 1} of {initial:,}; begin N takes another."
+            yield from wrapped(text, self.width, Style.FAINT)
+
+    def _obstacles(self, argument: str) -> Iterator[Line]:
+        """For each action, the step that is nearest to being enabled; for a named action, all steps."""
+        actions = {each.action.name: each.obstacles for each in self._view.actions}
+        if argument and argument not in actions:
+            raise UsageError(f"there is no action {argument!r}", instead=nearest(argument, actions))
+        for name, obstacles in actions.items():
+            if obstacles and not argument:
+                yield from _entry(name, _values(obstacles[0].reason), self.width)
+        for each in actions.get(argument, ()):
+            yield from wrapped(each.text, self.width)
+            yield from _why(each.reason, self.width)
+
+    def _properties(self, _argument: str) -> Iterable[Line]:
+        rows = [(_invariant(each), each.predicate.name, "broken") for each in self._view.invariants]
+        rows += [(_progress(each), each.predicate.name, "broken") for each in self._view.progress]
+        rows += [(_witness(each), each.predicate.name, "reached") for each in self._view.witnesses]
+        ways = {name: steps_text(len(walk.steps)) for name, walk in self.explorer.ways().items()}
+        jumps = {name: f"jump {name}: {goal} after {ways[name]}" for _, name, goal in rows if name in ways}
+        return grid([[state, plain(name), faint(jumps.get(name, ""))] for state, name, _ in rows], "")
+
+    def _steps(self, _argument: str) -> Iterator[Line]:
+        for number, sentence in enumerate(self._view.trace.sentences(), start=1):
+            yield from _numbered(number, sentence, self.width, Style.FAINT)
+        if self.undone:
+            yield line(f"redo takes {steps_text(len(self.undone))} more.", Style.FAINT)
+
+    def _walks(self, argument: str) -> Iterable[Line]:
+        if argument:
+            return self._go(self.left[_number(argument, len(self.left), "walk") - 1])
+        return self._others()
+
+    def _others(self) -> Iterator[Line]:
+        for number, walk in enumerate(self.left, start=1):
+            text = f"{steps_text(len(walk.steps))}; the last: {self.explorer.trace_of(walk).sentences()[-1]}"
+            yield from _numbered(number, text, self.width, Style.GOOD)
+        if not self.left:
+            yield line("There are no other branches yet: undo, then take a different step.")
+
+    def _variables(self, _argument: str) -> Iterable[Line]:
+        return grid([[faint(path), plain(value)] for path, value in self._timeline.frames[-1].values], "")
+
+    def _save(self, argument: str) -> Iterable[Line]:
+        if not argument:
+            raise UsageError("save needs a name", instead="save walk.json")
+        path, spec = Path(argument), self.explorer.spec
+        write_text(path, render(self.explorer.trace_to_save(self.walk), spec))
+        return wrapped(f"Saved. Print it with `{explaining(spec, path)}`.", self.width, Style.GOOD)
+
+    def _help(self, _argument: str) -> Iterator[Line]:
+        rows = [("NUMBER", "take the step of that number")]
+        rows += [(f"{name} {command.argument}", command.what) for name, command in COMMANDS.items()]
+        yield from grid([[plain(usage), faint(what)] for usage, what in rows], "")
+        yield BLANK
+        yield from Lanes(self._timeline, self.width).legend()
+
+    def _quit(self, _argument: str) -> Iterable[Line]:
+        self.has_ended = True
+        return ()
+
+
+@dataclass(frozen=True, slots=True)
+class Command:
+    """`argument` is what may stand behind it, if anything may."""
+
+    argument: str
+    what: str
+    answer: Callable[[Terminal, str], Iterable[Line]]
+
+
+#: The beginning of a name is enough.
+COMMANDS: Final = {
+    "undo": Command("[N]", "go back one step, or N steps", Terminal._undo),
+    "redo": Command("[N]", "repeat steps that were undone", Terminal._redo),
+    "why": Command("[ACTION]", "list disabled steps and their failing guards", Terminal._obstacles),
+    "properties": Command("", "show properties, witnesses and jump targets", Terminal._properties),
+    "jump": Command("NAME", "load a stored counterexample", Terminal._jump),
+    "steps": Command("", "print the trace so far", Terminal._steps),
+    "walks": Command("[N]", "list abandoned branches, or return to one", Terminal._walks),
+    "begin": Command("N", "start again, in another initial state", Terminal._begin),
+    "state": Command("", "every variable with its value", Terminal._variables),
+    "save": Command("FILE", "save the trace for explain, replay and explore", Terminal._save),
+    "help": Command("", "show this help", Terminal._help),
+    "quit": Command("", "exit (or Ctrl-D)", Terminal._quit),
+}
+
+
+def converse(terminal: Terminal, typed: Iterable[str], show: Callable[[Iterable[Line]], None], is_script: bool) -> None:
+    """Run commands until the input ends, or until `quit`. A script's commands are echoed, and its first error is
+    raised; in interactive use, errors are printed."""
+    show(terminal.begin())
+    for text in typed:
+        if is_script:
+            show([line(f"> {text}", Style.HEADING)])
+        try:
+            show(terminal.answer(text))
+        except TidegaugeError as error:
+            if is_script:
+                raise
+            show(wrapped(error.message, terminal.width, Style.WARNING))
+        if terminal.has_ended:
+            return
+
+
+# Parts of the output
+
+
+def _number(text: str, most: int, what: str) -> int:
+    """A number from 1 to `most`. Raises `UsageError` for anything else."""
+    if text.isdecimal() and 1 <= int(text) <= most:
+        return int(text)
+    raise UsageError(f"{text!r} is not a valid {what}", instead=f"Choose from 1 to {most}" if most else "")
+
+
+def _numbered(number: int, text: str, width: int, style: Style) -> Iterator[Line]:
+    head, *rest = wrapped(text, width, margin="    ")
+    yield Line(((f"{number:2}  ", style), *head.pieces[1:]))
+    yield from rest
+
+
+def _entry(name: str, text: str, width: int) -> Iterator[Line]:
+    """`write: …`, with further lines behind a margin."""
+    head, *rest = wrap(f"{name}: {text}", width - len(MARGIN))
+    yield Line(((name, Style.HEADING), plain(head.removeprefix(name))))
+    yield from (line(each, margin=MARGIN) for each in rest)
+
+
+def _facts_text(drawn: DrawnLane) -> str:
+    """A lane without blocks, as text."""
+    lane = drawn.lane
+    parts = [badge.text for badge in lane.badges]
+    parts += [fact.text if fact.name == lane.name else f"{fact.name} {fact.text}" for fact in lane.facts]
+    return f"{lane.name}  {', '.join(parts)}"
+
+
+def _choice(choice: Choice) -> str:
+    verbs = (("violates", choice.breaks), ("reaches", choice.reaches))
+    news = ", ".join(f"{verb} {listed(names)}" for verb, names in verbs if names)
+    return f"{choice.sentence} ({news})" if news else choice.sentence
+
+
+def _invariant(standing: Standing) -> Piece:
+    return ("holds", Style.GOOD) if standing.is_true else ("violated", Style.BAD)
+
+
+def _progress(standing: Standing) -> Piece:
+    return ("not pending", Style.GOOD) if standing.is_true else ("pending", Style.WARNING)
+
+
+def _witness(standing: Standing) -> Piece:
+    return faint("not reached") if standing.since is None else ("reached", Style.GOOD)
+
+
+def _values(reason: Reason) -> str:
+    """The obstacle: the comparison that is false, or else the values that the condition reads."""
+    return reason.comparison or ", ".join(f"{each.path} = {each.value}" for each in reason.readings)
+
+
+def _why(reason: Reason, width: int) -> Iterator[Line]:
+    bindings = f"fails for {reason.bindings_text}" if reason.bindings else ""
+    condition = f"{reason.condition} in {reason.where}" if reason.where else ""
+    for text in (bindings, condition, _values(reason)):
+        yield from wrapped(text, width, Style.FAINT, DEEPER)

@@ -1,0 +1,221 @@
+"""The view of a walk's last state: which steps are enabled, why others are not, and the status of each property."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tidegauge.checker._base.text import agreeing, listed
+from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._core.trace.cause import Cause, cause_of
+from tidegauge.checker._core.trace.lasso import refutes
+from tidegauge.checker._core.trace.last_step import holds_on_arrival
+from tidegauge.checker._core.trace.reason import Reason, obstacle, reason_for
+from tidegauge.model.errors import ModelFault
+from tidegauge.model.language._internal.recovery import Recovery
+from tidegauge.model.language._internal.step_invariants import StepInvariant
+from tidegauge.model.language.evaluate import Memo, apply, changes, enabled, evaluate, step_text
+from tidegauge.model.language.protocol import Action, LivenessProperty, Predicate, Protocol, State, Step
+from tidegauge.model.language.show import sentence
+
+#: Per action: an action can have thousands of steps, which is too many reasons to read.
+MOST_OBSTACLES: Final = 24
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    """A step that is enabled. `breaks` are invariants that hold here and would not after it, `reaches` witnesses that
+    the walk has not come to yet. With a `fault` it cannot be taken: it would assign what a variable cannot hold."""
+
+    step: Step
+    text: str
+    sentence: str
+    breaks: tuple[str, ...] = ()
+    reaches: tuple[str, ...] = ()
+    fault: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Obstacle:
+    """A step that is not enabled, and the first condition of its guard that is false."""
+
+    text: str
+    reason: Reason
+
+
+@dataclass(frozen=True, slots=True)
+class ActionHere:
+    """An action with every enabled choice of its parameters, including those that lead to a model error. `impossible`
+    counts the disabled ones; reasons are given for those that are nearest to being enabled."""
+
+    action: Action
+    choices: tuple[Choice, ...]
+    impossible: int
+    obstacles: tuple[Obstacle, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Standing:
+    """An invariant or a witness on this walk. `is_true` is about its last state; `since` is the first state, counted
+    from 0, in which the invariant was false or the witness true, if there is one. `reason` says why an invariant is
+    false here. A liveness property is true if nothing is awaited; otherwise `since` is the state at which the wait
+    began."""
+
+    predicate: Predicate
+    is_true: bool
+    since: int | None
+    reason: Reason | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class View:
+    """Everything shown for the last state of `trace`. `endless` has a lasso for each liveness property that is violated
+    if the walk stops here, or forever repeats its steps since an earlier visit to this state."""
+
+    trace: Trace
+    actions: tuple[ActionHere, ...]
+    invariants: tuple[Standing, ...]
+    witnesses: tuple[Standing, ...]
+    progress: tuple[Standing, ...] = ()
+    endless: tuple[Trace, ...] = ()
+
+    @property
+    def seen_at(self) -> int | None:
+        """The number of an earlier state that is the same, if there is one."""
+        first = self.trace.states.index(self.trace.states[-1])
+        return first if first < len(self.trace.steps) else None
+
+    @property
+    def choices(self) -> tuple[Choice, ...]:
+        """Every step that can be taken, in the order of the actions."""
+        return tuple(choice for each in self.actions for choice in each.choices if not choice.fault)
+
+    @property
+    def faults(self) -> tuple[Choice, ...]:
+        """Steps that are enabled and cannot be taken."""
+        return tuple(choice for each in self.actions for choice in each.choices if choice.fault)
+
+    @property
+    def _cause(self) -> Cause | None:
+        """Of the first invariant that is violated here and has one."""
+        violated = (replace(self.trace, predicate=each.predicate) for each in self.invariants if not each.is_true)
+        return next(filter(None, map(cause_of, violated)), None)
+
+    @property
+    def broken(self) -> dict[Reason, list[Predicate]]:
+        """The invariants that are false here, by the reason why."""
+        found: dict[Reason, list[Predicate]] = {}
+        for standing in self.invariants:
+            if standing.reason is not None:
+                found.setdefault(standing.reason, []).append(standing.predicate)
+        return found
+
+
+def broken_here(invariants: Sequence[Predicate]) -> str:
+    """`WeakIsr and StrongIsr are violated here`."""
+    return f"{listed([each.name for each in invariants])} {agreeing(len(invariants), 'are')} violated here"
+
+
+def as_before(number: int) -> str:
+    """What to say in a state that is the same as an earlier one."""
+    return f"The state is the same as {f'after step {number}' if number else 'at the start'}."
+
+
+def view_of(trace: Trace) -> View:
+    """The view of a walk's last state."""
+    protocol, memos = trace.protocol, [Memo() for _ in trace.states]
+    invariants = tuple(_standing(trace, each, memos, wanted=False) for each in protocol.invariants)
+    witnesses = tuple(_standing(trace, each, memos, wanted=True) for each in protocol.witnesses)
+    kept = [each.predicate for each in invariants if each.is_true or isinstance(each.predicate, StepInvariant)]
+    missing = [each.predicate for each in witnesses if each.since is None]
+    here = _Here(protocol, trace.states[-1], memos[-1], kept, missing)
+    progress = tuple(_awaited(trace, liveness) for liveness in protocol.progress)
+    return View(trace, tuple(here.actions()), invariants, witnesses, progress, tuple(lassos(trace)))
+
+
+def lassos(trace: Trace) -> Iterator[Trace]:
+    """A trace for each liveness property that is not met in the last state of a walk, and is violated if the walk
+    forever repeats its steps since an earlier visit to that state, if it stops there, or because nothing can change any
+    more."""
+    protocol, steps, states = trace.protocol, trace.steps, trace.states
+    loops = [number for number, state in enumerate(states) if state == states[-1]]
+    for liveness in (each for each in protocol.progress if not isinstance(each, Recovery)):
+        unmet = [each for each in liveness.conjuncts if not evaluate(each.expr, states[-1])]
+        ways = loops if liveness.wants_fairness else [None] * _is_over(protocol, states[-1])
+        for loop in [way for way in ways if any(refutes(protocol, each, steps, states, way) for each in unmet)][:1]:
+            yield replay(protocol, liveness, states[0], steps, loop)
+
+
+def _is_over(protocol: Protocol, state: State) -> bool:
+    return not any(changes(protocol, step, state) for step in protocol.steps)
+
+
+def _awaited(trace: Trace, liveness: LivenessProperty) -> Standing:
+    if liveness.further:
+        waits = [_awaited(trace, each).since for each in liveness.conjuncts]
+        longest = min((since for since in waits if since is not None), default=None)
+        return Standing(liveness, longest is None, longest)
+    since = None
+    for number, state in enumerate(trace.states):
+        if evaluate(liveness.expr, state):
+            since = None
+        elif since is None and (liveness.premise is None or evaluate(liveness.premise.expr, state)):
+            since = number
+    return Standing(liveness, since is None, since)
+
+
+def _standing(trace: Trace, predicate: Predicate, memos: list[Memo], wanted: bool) -> Standing:
+    before = (None, *trace.states[:-1])
+    truths = [holds_on_arrival(predicate, *each) for each in zip(before, trace.states, memos, strict=True)]
+    since = truths.index(wanted) if wanted in truths else None
+    is_broken = not wanted and not truths[-1]
+    reason = reason_for(trace.protocol, predicate, trace.states[-1], before[-1]) if is_broken else None
+    return Standing(predicate, truths[-1], since, reason)
+
+
+@dataclass(frozen=True, slots=True)
+class _Here:
+    """A state, with the invariants that hold in it and the witnesses that are still to be reached."""
+
+    protocol: Protocol
+    state: State
+    memo: Memo
+    kept: list[Predicate]
+    missing: list[Predicate]
+
+    def actions(self) -> Iterator[ActionHere]:
+        possible: dict[str, list[Choice]] = {action.name: [] for action in self.protocol.actions}
+        impossible: dict[str, list[Step]] = {action.name: [] for action in self.protocol.actions}
+        for step in self.protocol.steps:
+            if enabled(step, self.state, self.memo):
+                possible[step.action].append(self._choice(step))
+            else:
+                impossible[step.action].append(step)
+        for action in self.protocol.actions:
+            blocked = impossible[action.name]
+            nearest = sorted(blocked, key=self._met, reverse=True)[:MOST_OBSTACLES]
+            yield ActionHere(action, tuple(possible[action.name]), len(blocked), tuple(map(self._obstacle, nearest)))
+
+    def _choice(self, step: Step) -> Choice:
+        text = step_text(self.protocol, step)
+        try:
+            after = apply(self.protocol, step, self.state, self.memo)
+        except ModelFault as fault:
+            return Choice(step, text, text, fault=fault.message)
+        memo: Memo = {}
+        return Choice(
+            step,
+            text,
+            sentence(self.protocol, step, self.state, after),
+            breaks=tuple(each.name for each in self.kept if not holds_on_arrival(each, self.state, after, memo)),
+            reaches=tuple(each.name for each in self.missing if evaluate(each.expr, after, memo)),
+        )
+
+    def _met(self, step: Step) -> int:
+        """How many conditions are met before the first that is not."""
+        truths = [evaluate(condition.expr, self.state, self.memo) for condition in step.guard]
+        return truths.index(0)
+
+    def _obstacle(self, step: Step) -> Obstacle:
+        return Obstacle(step_text(self.protocol, step), obstacle(self.protocol, step, self.state))

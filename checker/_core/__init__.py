@@ -1,0 +1,1 @@
+"""Searches, proofs, replay and the judge. A fault here can give a wrong verdict."""

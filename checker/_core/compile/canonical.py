@@ -1,0 +1,183 @@
+"""The function `canonical`: one representative for all states that permutations of the group turn into one another.
+
+    canonical(state, out)            reads `state`, then writes `out`; they may be the same
+    canonical_many(states, count)    the same for one or more consecutive states, in place
+
+1. Each member gets a key that no permutation changes (orbits.py).
+2. Members are sorted by key, with swaps of neighbours.
+3. Where keys tie, the order is open. If no swap of tied neighbours changes the state, none of the orders does.
+   Else every order of the tied members is visited, one swap from each to the next, and the smallest state wins.
+
+Two states of one orbit have the same keys, in another order; after step 2 they differ by an order of tied members at
+most, after step 3 not at all. Keys that tie by chance cost time only.
+
+The same writers produce scalar and vector code: each takes its width from its operands. In vector code every lane goes
+through steps 1 and 2, and the few lanes whose order is still open go to scalar code.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import reduce
+from itertools import pairwise
+
+from llvmlite import ir
+
+from tidegauge.checker._core.compile.arrangements import Arrangements
+from tidegauge.checker._core.compile.builder import Builder
+from tidegauge.checker._core.compile.expressions import WORD, constant, joined, load_words, move, store_words
+from tidegauge.checker._core.compile.lanes import each_lane, load_lanes, store_lanes
+from tidegauge.checker._core.compile.loops import loop, state_at
+from tidegauge.checker._core.compile.orbits import Counted, KeyWord, Naming, Orbits, Source, Swap
+from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker._core.compile.rewrites import emit_rewrites
+from tidegauge.checker._core.compile.swaps import SwapWriter, differing
+from tidegauge.checker._core.compile.tiers import CANONICAL_MANY, VECTOR_LANES
+from tidegauge.model.language.protocol import Step
+
+NAME = "canonical"
+
+# Odd numbers without a pattern (fractional digits of the square roots of 2, 3, 5, 7 and 11): a key of several words is
+# the sum of their products with these.
+_MIX = (0x6A09E667F3BCC909, 0xBB67AE8584CAA73B, 0x3C6EF372FE94F82B, 0xA54FF53A5F1D36F1, 0x510E527FADE682D1)
+
+
+def emit_canonical(module: ir.Module, orbits: Orbits) -> None:
+    """Add the function to the module."""
+    emit_representative(module, orbits.packing, orbits, ())
+
+
+def emit_representative(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrites: Sequence[Step]) -> None:
+    """The same function for a reduced protocol, which applies its `rewrites` first, and may have no symmetry."""
+    builder, state, out = _begin(module, NAME)
+    words = emit_rewrites(builder, packing, load_words(builder, state, packing.words), rewrites)
+    if orbits is None:
+        store_words(builder, out, words)
+        builder.ret_void()
+    else:
+        _arrange(builder, orbits, words, out)
+
+
+def emit_many(module: ir.Module, packing: Packing, orbits: Orbits | None, rewrites: Sequence[Step]) -> None:
+    """Add `canonical_many` as vector code, after `emit_representative`."""
+    function, count = _declare_many(module), packing.words
+    untie = module.get_global(NAME)
+    if orbits is not None and rewrites:  # `canonical` would apply them a second time
+        builder, state, out = _begin(module, "untie")
+        _arrange(builder, orbits, load_words(builder, state, count), out)
+        untie = builder.function
+
+    def body(builder: ir.IRBuilder, index: ir.Value) -> None:
+        states = state_at(builder, function.args[0], index, count)
+        words = emit_rewrites(builder, packing, load_lanes(builder, states, count, VECTOR_LANES), rewrites)
+        if orbits is None:
+            store_lanes(builder, states, words)
+            return
+        words, ties = _sorted(builder, orbits, words)
+        store_lanes(builder, states, words)
+        swaps = [swap for sorting in orbits.sortings for swap in sorting.swaps]
+        with each_lane(builder, _still_open(builder, words, swaps, ties)) as lane:
+            is_wanted = builder.icmp_unsigned("<", builder.add(index, lane), function.args[1])
+            with builder.if_then(is_wanted):
+                state = state_at(builder, states, lane, count)
+                builder.call(untie, [state, state])
+
+    loop(function, VECTOR_LANES, body)
+
+
+def _still_open(
+    builder: ir.IRBuilder, words: Sequence[ir.Value], swaps: Sequence[Swap], ties: Sequence[ir.Value]
+) -> ir.Value:
+    """The lanes in which a swap of tied neighbours changes the state. Often no lane has a tie to try."""
+    found, lanes = [], ir.IntType(VECTOR_LANES)
+    for swap, tie in zip(swaps, ties, strict=True):
+        before = builder.block
+        with builder.if_then(builder.icmp_unsigned("!=", builder.bitcast(tie, lanes), lanes(0))):
+            changes, inside = SwapWriter(builder).changes_any(words, [swap], [tie]), builder.block
+        found.append(joined(builder, {before: tie, inside: changes}))
+    return reduce(builder.or_, found)
+
+
+def emit_one_by_one(module: ir.Module, packing: Packing) -> None:
+    """Add `canonical_many` as a loop over `canonical`, which takes no time to compile."""
+    function = _declare_many(module)
+
+    def body(builder: ir.IRBuilder, index: ir.Value) -> None:
+        state = state_at(builder, function.args[0], index, packing.words)
+        builder.call(module.get_global(NAME), [state, state])
+
+    loop(function, 1, body)
+
+
+def _declare_many(module: ir.Module) -> ir.Function:
+    return ir.Function(module, ir.FunctionType(ir.VoidType(), [ir.PointerType(), WORD]), CANONICAL_MANY)
+
+
+def _begin(module: ir.Module, name: str) -> tuple[ir.IRBuilder, ir.Value, ir.Value]:
+    function = ir.Function(module, ir.FunctionType(ir.VoidType(), [ir.PointerType()] * 2), name)
+    state, out = function.args
+    return Builder(function.append_basic_block("entry")), state, out
+
+
+def _arrange(builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value], out: ir.Value) -> None:
+    words, ties = _sorted(builder, orbits, words)
+    Arrangements(SwapWriter(builder), orbits.sortings, words).emit(ties, out)
+
+
+def _sorted(builder: ir.IRBuilder, orbits: Orbits, words: list[ir.Value]) -> tuple[list[ir.Value], list[ir.Value]]:
+    """The words with their members sorted, and for each swap whether its members' keys tie."""
+    ties: list[ir.Value] = []
+    # All keys first: they are keys of the state as it is given.
+    keys = KeyWriter(builder, orbits, words)
+    keyed = [(sorting, [keys.key(key) for key in sorting.keys]) for sorting in orbits.sortings]
+    for sorting, values in keyed:
+        words = SwapWriter(builder).sort(words, sorting, values)
+        ties += [builder.icmp_unsigned("==", *pair) for pair in pairwise(values)]
+    return words, ties
+
+
+class KeyWriter:
+    """Writes the keys of members of one state, or of one in each lane."""
+
+    def __init__(self, builder: ir.IRBuilder, orbits: Orbits, words: Sequence[ir.Value]) -> None:
+        self.builder = builder
+        self.orbits = orbits
+        self.words = words
+        self._namings: dict[Naming, ir.Value] = {}
+
+    def key(self, parts: Sequence[KeyWord]) -> ir.Value:
+        values = [self._key_word(part) for part in parts]
+        if len(values) < 2:
+            return values[0] if values else self._word(0)
+        mixed = [self.builder.mul(value, self._word(_MIX[i % len(_MIX)] + 2 * i)) for i, value in enumerate(values)]
+        return reduce(self.builder.add, mixed)
+
+    def _word(self, value: int) -> ir.Value:
+        return constant(self.words[0].type, value)
+
+    def _key_word(self, part: KeyWord) -> ir.Value:
+        build = self.builder
+        gathered = [
+            build.and_(move(build, self._source(g.source), g.distance), self._word(g.mask)) for g in part.gathered
+        ]
+        counted = [move(build, self._count(counted), counted.shift) for counted in part.counted]
+        return reduce(build.or_, [*gathered, *counted])
+
+    def _count(self, counted: Counted) -> ir.Value:
+        build = self.builder
+        bits = (build.ctpop(build.and_(self._source(source), self._word(mask))) for source, mask in counted.sources)
+        return reduce(build.add, bits)
+
+    def _source(self, source: Source) -> ir.Value:
+        if not isinstance(source, Naming):
+            return self.words[source]
+        if source not in self._namings:
+            self._namings[source] = self._naming(source)
+        return self._namings[source]
+
+    def _naming(self, naming: Naming) -> ir.Value:
+        """The lowest bit of each field of the word that does name the member."""
+        fields = [f for f in self.orbits.fields[naming.scalarset] if f.word == naming.word and f.low <= naming.member]
+        value = self.words[naming.word]
+        others = [differing(self.builder, value, each, naming.member) for each in fields]
+        return self.builder.xor(reduce(self.builder.or_, others), self._word(sum(each.lowest for each in fields)))

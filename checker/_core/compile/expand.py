@@ -1,0 +1,228 @@
+"""The function `expand`: every enabled step's successor, written one after the other.
+
+expand(state, successors, step_ids) -> count, or -(step + 1) if that enabled step assigns outside a domain
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from llvmlite import ir
+
+from tidegauge.checker._core.compile.builder import Builder, QuickBuilder, constant
+from tidegauge.checker._core.compile.cases import Updates, split
+from tidegauge.checker._core.compile.comparisons import copy_of, same_coding
+from tidegauge.checker._core.compile.expressions import (
+    WORD,
+    Emitter,
+    joined,
+    load_words,
+    move,
+    number_type,
+    store_words,
+    word,
+)
+from tidegauge.checker._core.compile.guards import Branch, Leaf, Node, plan
+from tidegauge.checker._core.compile.packing import WORD_BITS, Packing
+from tidegauge.model.language.domains import BOOL
+from tidegauge.model.language.expr import Expr, Op
+from tidegauge.model.language.protocol import Protocol, Step, Update
+
+NAME = "expand"
+
+#: A nested choice is emitted once for each path to it, and the paths double with every level.
+MOST_CHOICES = 8
+
+_STEP_ID = ir.IntType(16)
+_POINTER = ir.PointerType()
+
+
+def emit_expand(module: ir.Module, protocol: Protocol, packing: Packing, *, _to_optimise: bool = True) -> None:
+    """Add the function to the module. Code that is not to be optimised is written so that it compiles quickly."""
+    function = ir.Function(module, ir.FunctionType(WORD, [_POINTER] * 3), NAME)
+    for argument, name in zip(function.args, ("state", "successors", "step_ids"), strict=True):
+        argument.name = name
+        argument.add_attribute("noalias")
+    _Expand(function, protocol, packing, _to_optimise).emit()
+
+
+class _Expand:
+    """One function under construction. The number of successors so far is threaded through the blocks."""
+
+    def __init__(self, function: ir.Function, protocol: Protocol, packing: Packing, to_optimise: bool) -> None:
+        self.state, self.successors, self.step_ids = function.args
+        self.protocol = protocol
+        self.packing = packing
+        self.to_optimise = to_optimise
+        self.builder = (Builder if to_optimise else QuickBuilder)(function.append_basic_block("entry"))
+        self.words = load_words(self.builder, self.state, packing.words)
+        assigned = [protocol.cells[update.cell].domain for step in protocol.steps for update in step.updates]
+        computed = [expr for step in protocol.steps for expr in step.expressions()]
+        self.emitter = Emitter(self.builder, packing, number_type(computed, assigned), self.words)
+        self.writer = WordWriter(self.emitter)
+        self.fault = function.append_basic_block("fault")
+        self.faults: dict[ir.Block, ir.Value] = {}
+
+    def emit(self) -> None:
+        count = self._nodes(plan(self.protocol.steps), word(0))
+        self.builder.ret(count)
+        self.builder.position_at_end(self.fault)
+        if self.faults:
+            self.builder.ret(joined(self.builder, self.faults))
+        else:
+            self.builder.unreachable()
+
+    def _nodes(self, nodes: Iterable[Node], count: ir.Value) -> ir.Value:
+        for node in nodes:
+            count = self._branch(node, count)
+        return count
+
+    def _branch(self, node: Node, count: ir.Value) -> ir.Value:
+        condition = self.emitter.all_of(node.conditions)
+        before = self.builder.block
+        inside, after = self.builder.append_basic_block(), self.builder.append_basic_block()
+        self.builder.cbranch(condition, inside, after)
+        self.builder.position_at_end(inside)
+        with self.emitter.branch():
+            more = self._nodes(node.inside, count) if isinstance(node, Branch) else self._leaf(node, count)
+        last = self.builder.block
+        self.builder.branch(after)
+        self.builder.position_at_end(after)
+        return joined(self.builder, {before: count, last: more})
+
+    def _leaf(self, leaf: Leaf, count: ir.Value) -> ir.Value:
+        step = leaf.step
+        self._check(step)
+        self._write(step, count)
+        return self.builder.add(count, word(1))
+
+    def _check(self, step: Step) -> None:
+        for update in step.updates:
+            if not update.proved and update.value.sort != BOOL:
+                self._check_one(step, update)
+
+    def _check_one(self, step: Step, update: Update) -> None:
+        domain = self.protocol.cells[update.cell].domain
+        value, kind = self.emitter.value(update.value), self.emitter.number
+        code = self.builder.sub(value, ir.Constant(kind, domain.low))
+        outside = self.builder.icmp_unsigned(">", code, ir.Constant(kind, domain.high - domain.low))
+        self.faults[self.builder.block] = word(-(step.number + 1))
+        inside = self.builder.append_basic_block()
+        self.builder.cbranch(outside, self.fault, inside)
+        self.builder.position_at_end(inside)
+
+    def _updated(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
+        if not self.to_optimise:
+            return self.writer._words_changed(words, updates, 1)
+        found = split(updates)
+        if found is None:
+            return self.writer.words_changed(words, updates)
+        words, index = self._updated(words, found.common), self.emitter.value(found.index)
+        blocks = {number: self.builder.append_basic_block() for number in found.cases}
+        switch, after = self.builder.switch(index, blocks[found.index.high]), self.builder.append_basic_block()
+        ends = {}
+        for number, block in blocks.items():
+            switch.add_case(constant(index.type, number), block)
+            self.builder.position_at_end(block)
+            with self.emitter.branch():
+                ends[block] = self.writer.words_changed(words, found.cases[number])
+            self.builder.branch(after)
+        self.builder.position_at_end(after)
+        return [joined(self.builder, {block: each[at] for block, each in ends.items()}) for at in range(len(words))]
+
+    def _write(self, step: Step, count: ir.Value) -> None:
+        words = self._updated(self.words, [(each.cell, each.value) for each in step.updates])
+        target = self.builder.mul(count, word(self.packing.words))
+        store_words(self.builder, self.builder.gep(self.successors, [target], source_etype=WORD), words)
+        place = self.builder.gep(self.step_ids, [count], source_etype=_STEP_ID)
+        self.builder.store(ir.Constant(_STEP_ID, step.number), place)
+
+
+class WordWriter:
+    """Writes the instructions for one word of a state after some updates."""
+
+    def __init__(self, emitter: Emitter) -> None:
+        self.emitter, self.builder, self.packing = emitter, emitter.builder, emitter.packing
+
+    def words_changed(self, words: Sequence[ir.Value], updates: Updates) -> list[ir.Value]:
+        """As `changed`, for every word of a state."""
+        return self._words_changed(words, updates, MOST_CHOICES)
+
+    def _words_changed(self, words: Sequence[ir.Value], updates: Updates, choices: int) -> list[ir.Value]:
+        return [
+            self.changed(base, [each for each in updates if self.packing.positions[each[0]].word == number], choices)
+            for number, base in enumerate(words)
+        ]
+
+    def changed(self, base: ir.Value, updates: Sequence[tuple[int, Expr]], choices: int = MOST_CHOICES) -> ir.Value:
+        """The word after these updates of cells in it, with this many nested choices. All reads are of the state
+        before."""
+        changes = Changes(self.packing, updates, choices > 0)
+        result = self._plain(base, changes)
+        for condition, (then, otherwise) in changes.choices.items():
+            sides = [self.changed(result, side, choices - 1) for side in (then, otherwise)]
+            result = self.builder.select(self.emitter.value(condition), *sides)
+        return result
+
+    def _plain(self, base: ir.Value, changes: Changes) -> ir.Value:
+        build, result, kind = self.builder, base, base.type
+        if changes.cleared:
+            result = build.and_(result, constant(kind, ~changes.cleared & (1 << WORD_BITS) - 1))
+        if changes.constant:
+            result = build.or_(result, constant(kind, changes.constant))
+        for (source, distance), mask in changes.copies.items():
+            result = build.or_(result, build.and_(self.emitter.shifted(source, distance), constant(kind, mask)))
+        for cell, value in changes.computed:
+            result = build.or_(result, self._placed(cell, value))
+        if changes.increment:
+            result = build.add(result, constant(kind, changes.increment))
+        return result
+
+    def _placed(self, cell: int, expr: Expr) -> ir.Value:
+        """The code of a value, where the cell stands."""
+        build, position, value = self.builder, self.packing.positions[cell], self.emitter.value(expr)
+        low = self.packing.protocol.cells[cell].domain.low
+        if expr.sort != BOOL and low:
+            value = build.sub(value, constant(self.emitter.number, low))
+        return move(build, build.zext(value, self.emitter.word), position.shift)
+
+
+class Changes:
+    """Updates of the cells of one word, sorted by how they are best done: a choice between values, if it may be, as one
+    between words."""
+
+    def __init__(self, packing: Packing, updates: Sequence[tuple[int, Expr]], may_choose: bool) -> None:
+        self.packing = packing
+        self.may_choose = may_choose
+        self.cleared = 0
+        self.constant = 0
+        self.increment = 0
+        self.copies: dict[tuple[int, int], int] = {}
+        self.computed: list[tuple[int, Expr]] = []
+        self.choices: dict[Expr, tuple[list[tuple[int, Expr]], list[tuple[int, Expr]]]] = {}
+        for cell, value in updates:
+            self._add(cell, value)
+
+    def _add(self, cell: int, value: Expr) -> None:
+        position, low = self.packing.positions[cell], self.packing.protocol.cells[cell].domain.low
+        match value.op:
+            case Op.READ if value.value == cell:
+                return
+            case Op.IF if self.may_choose:
+                condition, then, otherwise = value.args
+                sides = self.choices.setdefault(condition, ([], []))
+                sides[0].append((cell, then))
+                sides[1].append((cell, otherwise))
+                return
+            case Op.ADD if value.args[0].op is Op.READ and value.args[0].value == cell and value.args[1].is_constant:
+                self.increment += value.args[1].value << position.shift
+                return
+            case Op.CONSTANT:
+                self.constant |= (value.value - low) << position.shift & position.mask  # any value, if never taken
+            case Op.READ if same_coding(value.value, cell, self.packing):
+                copy = copy_of(value.value, cell, self.packing)
+                key = (copy.source, copy.distance)
+                self.copies[key] = self.copies.get(key, 0) | copy.mask
+            case _:
+                self.computed.append((cell, value))
+        self.cleared |= position.mask

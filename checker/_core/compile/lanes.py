@@ -1,0 +1,52 @@
+"""Consecutive states in memory as vectors: one for each word, with a lane for each state."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from typing import Final
+
+from llvmlite import ir
+
+from tidegauge.checker._core.compile.expressions import BIT, WORD, word
+
+_ALIGNMENT: Final = 8  # bytes
+
+
+def load_lanes(builder: ir.IRBuilder, states: ir.Value, count: int, lanes: int) -> list[ir.Value]:
+    """The `count` words of the states at an address."""
+    loaded = builder.load(states, typ=ir.VectorType(WORD, lanes * count), align=_ALIGNMENT)
+    return [_picked(builder, loaded, loaded, range(number, lanes * count, count)) for number in range(count)]
+
+
+def store_lanes(builder: ir.IRBuilder, states: ir.Value, words: Sequence[ir.Value]) -> None:
+    """The inverse of `load_lanes`."""
+    lanes, parts = words[0].type.count, list(words)
+    while len(parts) > 1:
+        parts += parts[-1:] * (len(parts) % 2)
+        pairs = zip(parts[::2], parts[1::2], strict=True)
+        parts = [_picked(builder, one, other, range(2 * one.type.count)) for one, other in pairs]
+    order = (number * lanes + lane for lane in range(lanes) for number in range(len(words)))
+    builder.store(_picked(builder, parts[0], parts[0], order), states, align=_ALIGNMENT)
+
+
+def _picked(builder: ir.IRBuilder, one: ir.Value, other: ir.Value, order: Iterable[int]) -> ir.Value:
+    places = list(order)
+    return builder.shuffle_vector(one, other, ir.Constant(ir.VectorType(ir.IntType(32), len(places)), places))
+
+
+@contextmanager
+def each_lane(builder: ir.IRBuilder, condition: ir.Value) -> Iterator[ir.Value]:
+    """A loop over the numbers of the lanes in which a condition holds."""
+    bits, before = builder.zext(builder.bitcast(condition, ir.IntType(condition.type.count)), WORD), builder.block
+    test, inside, after = (builder.append_basic_block() for _ in range(3))
+    builder.branch(test)
+    builder.position_at_end(test)
+    left = builder.phi(WORD)
+    left.add_incoming(bits, before)
+    builder.cbranch(builder.icmp_unsigned("!=", left, word(0)), inside, after)
+    builder.position_at_end(inside)
+    yield builder.cttz(left, BIT(1))
+    left.add_incoming(builder.and_(left, builder.sub(left, word(1))), builder.block)
+    builder.branch(test)
+    builder.position_at_end(after)

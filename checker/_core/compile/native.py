@@ -1,0 +1,163 @@
+"""Compiles a protocol to machine code: `expand`, `violated` and `canonical`, called by address.
+
+    expand(state, successors, step_ids) -> count, or -(step + 1) for a fault    expand.py
+    violated(state) -> mask, one bit for each invariant, then each witness      predicates.py
+    violated_by_any(states) -> mask of eight states together                    predicates.py
+    canonical(state, out): the representative of the state's orbit              canonical.py
+    canonical_many(states, count): the same for many states, in place           canonical.py
+
+All take packed states (packing.py), follow the C calling convention and keep no state of their own, so that any number
+of threads may call them. They start unoptimised (_tiers.py).
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import partial
+
+from llvmlite import ir
+
+from tidegauge.checker._base.cache import Cache, code_hash
+from tidegauge.checker._core.compile import canonical as native_canonical
+from tidegauge.checker._core.compile import expand as native_expand
+from tidegauge.checker._core.compile import predicates as native_predicates
+from tidegauge.checker._core.compile.orbits import Orbits
+from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker._core.compile.tiers import CANONICAL_MANY, Signature, tiered
+from tidegauge.checker._core.compile.toolchain import LoadedObject, kept_object, load_object
+from tidegauge.checker._core.prove.group import Group
+from tidegauge.model.language.protocol import Protocol
+
+CACHE_KIND = "native"
+
+#: Stored states, or steps of walks, after which unoptimised code has lost about as much time as optimising takes. Both
+#: grow with the size of the protocol. The unreduced search before a reduced one stops just short of this.
+_WORTH_OPTIMISING = 2**20
+
+
+@dataclass(frozen=True, slots=True)
+class NativeProtocol:
+    """The functions, callable as long as this object lives.
+
+    `expand`, `violated`, `violated_by_any` and `canonical` are addresses; `canonical` is 0 without symmetry. A state is
+    `words` words of 64 bits, and has at most `max_successors` successors. `seconds` is what making or finding the code
+    took; `cached` says which of the two it was.
+    """
+
+    words: int
+    max_successors: int
+    expand: int
+    violated: int
+    violated_by_any: int
+    canonical: int
+    seconds: float
+    cached: bool
+    loaded: LoadedObject = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class PortableProtocol:
+    """What is needed to build the functions on another machine, whose processor may differ: their LLVM IR, and what
+    `NativeProtocol` records about them. `identity` is what they depend on."""
+
+    identity: tuple[str, ...]
+    source: str
+    words: int
+    max_successors: int
+    symmetric: bool
+
+    def compile(self, cache: Cache) -> NativeProtocol:
+        """Optimised machine code for this machine."""
+        start = time.perf_counter()
+        content, cached = kept_object(cache, CACHE_KIND, self.identity, lambda: self.source)
+        loaded = load_object(content, _functions(self.symmetric))
+        return _native(loaded, self.words, self.max_successors, cached, start)
+
+
+def compile_native(protocol: Protocol, packing: Packing, group: Group | None, cache: Cache) -> NativeProtocol:
+    """Machine code for a protocol and, unless there is no symmetry, a group of permutations.
+
+    Which permutations are symmetries is not decided here: searches take a certificate and pass on its group.
+    """
+    start = time.perf_counter()
+    orbits = _orbits(packing, group)
+    identity, functions = tuple(_identity(protocol, packing, orbits)), _functions(_merges(protocol, orbits))
+    text = partial(_source, protocol, packing, orbits)
+    loaded, cached = tiered(cache, CACHE_KIND, identity, text, functions, _WORTH_OPTIMISING)
+    return _native(loaded, packing.words, len(protocol.steps), cached, start)
+
+
+def portable(protocol: Protocol, packing: Packing, group: Group | None) -> PortableProtocol:
+    """The same functions, to be compiled elsewhere."""
+    orbits = _orbits(packing, group)
+    return PortableProtocol(
+        identity=tuple(_identity(protocol, packing, orbits)),
+        source=source(protocol, packing, orbits),
+        words=packing.words,
+        max_successors=len(protocol.steps),
+        symmetric=_merges(protocol, orbits),
+    )
+
+
+def _merges(protocol: Protocol, orbits: Orbits | None) -> bool:
+    """Whether one stored state stands for several."""
+    return orbits is not None or bool(protocol.rewrites)
+
+
+def _orbits(packing: Packing, group: Group | None) -> Orbits | None:
+    return None if group is None or group.is_trivial else Orbits(packing, group)
+
+
+def _functions(symmetric: bool) -> dict[str, Signature]:
+    functions = {
+        native_expand.NAME: Signature("i64", ("ptr", "ptr", "ptr")),
+        native_predicates.NAME: Signature("i64", ("ptr",)),
+        native_predicates.NAME_OF_MANY: Signature("i64", ("ptr",)),
+    }
+    if symmetric:
+        functions[native_canonical.NAME] = Signature("void", ("ptr", "ptr"))
+        functions[CANONICAL_MANY] = Signature("void", ("ptr", "i64"))
+    return functions
+
+
+def _native(loaded: LoadedObject, words: int, successors: int, cached: bool, start: float) -> NativeProtocol:
+    return NativeProtocol(
+        words=words,
+        max_successors=successors,
+        expand=loaded.addresses[native_expand.NAME],
+        violated=loaded.addresses[native_predicates.NAME],
+        violated_by_any=loaded.addresses[native_predicates.NAME_OF_MANY],
+        canonical=loaded.addresses.get(native_canonical.NAME, 0),
+        seconds=time.perf_counter() - start,
+        cached=cached,
+        loaded=loaded,
+    )
+
+
+def source(protocol: Protocol, packing: Packing, orbits: Orbits | None) -> str:
+    """The functions in LLVM IR."""
+    return _source(protocol, packing, orbits, to_optimise=True)
+
+
+def _source(protocol: Protocol, packing: Packing, orbits: Orbits | None, to_optimise: bool) -> str:
+    """Vector code takes long to compile, so code that is not to be optimised has none for `canonical_many`."""
+    module = ir.Module("tidegauge")
+    native_expand.emit_expand(module, protocol, packing, _to_optimise=to_optimise)
+    native_predicates.emit_predicates(module, protocol, packing)
+    if _merges(protocol, orbits):
+        native_canonical.emit_representative(module, packing, orbits, protocol.rewrites)
+        if to_optimise:
+            native_canonical.emit_many(module, packing, orbits, protocol.rewrites)
+        else:
+            native_canonical.emit_one_by_one(module, packing)
+    return str(module)
+
+
+def _identity(protocol: Protocol, packing: Packing, orbits: Orbits | None) -> Iterator[str]:
+    """Everything that the machine code depends on but for the machine."""
+    yield from (protocol.content_hash, code_hash(__name__), repr(packing.positions))
+    yield str([(step.number, [update.proved for update in step.updates]) for step in protocol.steps])
+    if orbits is not None:
+        yield repr(orbits.sortings)

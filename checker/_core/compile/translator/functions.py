@@ -1,0 +1,323 @@
+"""From a kernel's syntax tree to LLVM IR. Every call is inlined, and tuples exist only during translation.
+
+A variable has one type, and must be assigned on every path to a use. Whatever has no case here raises `TypeError`.
+"""
+
+from __future__ import annotations
+
+import ast
+import inspect
+import itertools
+import textwrap
+from collections import ChainMap
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from types import CodeType, ModuleType
+from typing import Any, Final
+
+from llvmlite import ir
+
+from tidegauge.checker._core.compile.builder import Builder
+from tidegauge.checker._core.compile.translator import arithmetic
+from tidegauge.checker._core.compile.translator.arithmetic import WORD, Value, binary, compare, extended, literal, word
+
+_RELATIONS: Final = {ast.Lt: "<", ast.LtE: "<=", ast.Eq: "==", ast.NotEq: "!=", ast.GtE: ">=", ast.Gt: ">"}
+
+
+@dataclass(frozen=True, slots=True)
+class _Intrinsic:
+    emit: Callable[..., Any]
+    signed: bool
+
+
+def as_intrinsic(*, signed: bool = False) -> Callable[[Callable[..., Any]], Any]:
+    """Let kernels call what a function emits, given the builder and the arguments. `signed` describes its result."""
+    return lambda emit: _Intrinsic(emit, signed)
+
+
+def part(function: Callable[..., Any]) -> Any:
+    """Let kernels call a function."""
+    vars(function)["py_func"] = function
+    return function
+
+
+kernel = part  # one that is also given to `text_of`
+
+
+def text_of(kernels: Mapping[Any, Sequence[object]]) -> str:
+    """A module with `i64 NAME(const i64 *arguments)` for each kernel. The arguments have the types of the examples,
+    and take a word each, with tuples flattened."""
+    module = ir.Module("kernels")
+    for function, examples in kernels.items():
+        _define(module, function, tuple(examples))
+    return str(module)
+
+
+def _define(module: ir.Module, function: Any, examples: tuple[object, ...]) -> None:
+    entry = ir.Function(module, ir.FunctionType(WORD, [WORD.as_pointer()]), function.__name__)
+    stack, builder = ir.IRBuilder(entry.append_basic_block()), Builder(entry.append_basic_block())
+    addresses = (builder.gep(entry.args[0], [WORD(place)]) for place in itertools.count())
+    arguments = _each(lambda example: Value(builder.load(next(addresses)), example.signed), examples)
+    result = _Frame(function, builder, stack, ()).inline(arguments)
+    builder.ret(WORD(0) if result is None else word(result))
+    stack.branch(entry.blocks[1])
+
+
+def _each(change: Callable[..., Any], item: Any, *alike: Any) -> Any:
+    """Map the values in nested tuples of one shape."""
+    if isinstance(item, tuple):
+        return getattr(item, "_make", tuple)([_each(change, *row) for row in zip(item, *alike, strict=True)])
+    if not isinstance(item := literal(item), Value | None):
+        raise TypeError(f"kernels have no values of type {type(item).__name__}")
+    return None if item is None else change(item, *alike)
+
+
+def _type_of(item: Any) -> Any:
+    if isinstance(item, tuple):
+        return type(item), *map(_type_of, item)
+    return _each(lambda value: (str(value.code.type), value.signed), item)
+
+
+@cache
+def _parsed(code: CodeType) -> tuple[list[ast.stmt], set[str]]:
+    """A function's body, and the names that it assigns."""
+    tree = ast.parse(textwrap.dedent(inspect.getsource(code))).body[0]
+    if not isinstance(tree, ast.FunctionDef):
+        raise TypeError("write a kernel with `def`")
+    names = (node for node in ast.walk(tree) if isinstance(node, ast.Name))
+    return tree.body, {name.id for name in names if isinstance(name.ctx, ast.Store)}
+
+
+class _Frame:
+    """One call. Its variables are on the stack, from where LLVM moves them to registers."""
+
+    def __init__(self, function: Any, builder: Builder, stack: ir.IRBuilder, callers: tuple[Any, ...]) -> None:
+        if function in callers:
+            raise TypeError("kernels cannot recurse")
+        self.function, self.builder, self.stack, self.calls = function, builder, stack, (*callers, function)
+        self.body, self.locals = _parsed(function.__code__)
+        cells = zip(function.__code__.co_freevars, function.__closure__ or (), strict=True)
+        closure = {name: cell.cell_contents for name, cell in cells}
+        self.constants = ChainMap(closure, function.__globals__, function.__builtins__)
+        self.slots: dict[object, tuple[Any, Any]] = {}  # type and address, by a variable's name or a temporary's block
+        self.assigned: set[object] = set()
+        self.assigned_at: dict[ir.Block, set[object]] = {}
+        self.exit = builder.append_basic_block()
+
+    def inline(self, arguments: Sequence[Any]) -> Any:
+        bound = inspect.signature(self.function, follow_wrapped=False).bind(*arguments)
+        bound.apply_defaults()
+        self.constants.update(bound.arguments)
+        for name in sorted(self.locals & bound.arguments.keys()):
+            self.store(name, bound.arguments[name])
+        self.run([*self.body, ast.copy_location(ast.Return(None), self.body[-1])], (), self.exit)
+        if not self.enter(self.exit):
+            raise TypeError(f"{self.function.__name__} never returns")
+        return self.load("the result")
+
+    def store(self, name: object, item: Any) -> None:
+        if name not in self.slots:
+            slot = _each(lambda value: Value(self.stack.alloca(value.code.type), value.signed), item)
+            self.slots[name] = _type_of(item), slot
+        kind, slot = self.slots[name]
+        if kind != _type_of(item):
+            raise TypeError(f"{name if isinstance(name, str) else 'an expression'} has two types, or two signs")
+        _each(lambda value, address: self.builder.store(value.code, address.code), item, slot)
+        self.assigned.add(name)
+
+    def load(self, name: object) -> Any:
+        if name not in self.assigned:
+            raise TypeError(f"{name} may have no value here")
+        return _each(lambda slot: Value(self.builder.load(slot.code), slot.signed), self.slots[name][1])
+
+    def blocks(self, count: int) -> list[ir.Block]:
+        return [self.builder.append_basic_block() for _ in range(count)]
+
+    def jump(self, *targets: ir.Block, on: Any = None) -> None:
+        for target in targets:
+            self.assigned_at[target] = self.assigned_at.get(target, self.assigned) & self.assigned
+        self.builder.branch(*targets) if on is None else self.builder.cbranch(on, *targets)
+
+    def enter(self, block: ir.Block) -> bool:
+        """Continue in a block, and say whether anything leads there."""
+        self.builder.position_at_end(block)
+        self.assigned = set(self.assigned_at.get(block, ()))
+        if block not in self.assigned_at:
+            self.builder.unreachable()
+        return block in self.assigned_at
+
+    def run(self, body: Sequence[ast.stmt], loop: Sequence[ir.Block], after: ir.Block) -> None:
+        """`loop` has the targets of `continue` and `break`."""
+        for node in body:
+            try:
+                self.statement(node, loop)
+            except TypeError as error:
+                code = self.function.__code__
+                raise TypeError(f"{code.co_filename}:{code.co_firstlineno + node.lineno - 1}:\n{error}") from None
+            if self.builder.block.is_terminated:
+                return
+        self.jump(after)
+
+    def statement(self, node: ast.stmt, loop: Sequence[ir.Block]) -> None:
+        match node:
+            case ast.Pass():
+                pass
+            case ast.Expr(value):
+                self.evaluate(value)
+            case ast.Assign([target], value):
+                self.assign(target, self.evaluate(value))
+            case ast.AugAssign(ast.Name(name), operator, value):
+                self.store(name, binary(self.builder, type(operator), self.load(name), self.evaluate(value)))
+            case ast.AugAssign(ast.Subscript(array, index), operator, value):
+                address = self.address(self.evaluate(array), index)
+                self.write(address, binary(self.builder, type(operator), self.read(address), self.evaluate(value)))
+            case ast.Return(result):
+                self.store("the result", self.evaluate(result) if result else None)
+                self.jump(self.exit)
+            case ast.Continue() | ast.Break():
+                self.jump(loop[isinstance(node, ast.Break)])
+            case ast.If(test, body, otherwise):
+                yes, no, after = self.blocks(3)
+                self.branch(test, yes, no)
+                for block, statements in ((yes, body), (no, otherwise)):
+                    self.enter(block)
+                    self.run(statements, loop, after)
+                self.enter(after)
+            case ast.While(test, body, []):
+                head, inside, after = self.blocks(3)
+                self.jump(head)
+                self.enter(head)
+                self.jump(inside) if isinstance(test, ast.Constant) and test.value else self.branch(test, inside, after)
+                self.enter(inside)
+                self.run(body, (head, after), head)
+                self.enter(after)
+            case ast.For(_, ast.Call(ast.Name() as callee, bounds, []), _, []) if self.evaluate(callee) is range:
+                self.count(node, *[self.evaluate(each) for each in bounds])
+            case ast.For(target, ast.Tuple([_, *_] as items), body, []):
+                ends = self.blocks(len(items))
+                for item, end in zip(self.evaluate(node.iter), ends, strict=True):
+                    if not self.builder.block.is_terminated:
+                        self.assign(target, item)
+                        self.run(body, (end, ends[-1]), end)
+                    self.enter(end)
+            case _:
+                raise TypeError(f"kernels do not support this form of {type(node).__name__}")
+
+    def count(self, node: ast.For, start: Value, stop: Value | None = None, step: Value | None = None) -> None:
+        if stop is None:
+            start, stop = Value(word(start).type(0), start.signed), start
+        stride = word(step or literal(1))
+        if getattr(stride, "constant", 0) <= 0:
+            raise TypeError("the step of a range must be a positive constant")
+        inside, end, after = self.blocks(3)
+        self.store(inside, start)
+        self.jump(inside, after, on=compare(self.builder, "<", start, stop))
+        self.enter(inside)
+        self.assign(node.target, counter := self.load(inside))
+        following = Value(self.builder.add(counter.code, stride), arithmetic.common_sign(start, stop))
+        self.run(node.body, (end, after), end)
+        if self.enter(end):
+            self.store(inside, following)
+            goes_on = compare(self.builder, "<", following, stop)
+            if step:  # a longer step can overflow
+                goes_on = self.builder.and_(goes_on, compare(self.builder, "<", counter, following))
+            self.jump(inside, after, on=goes_on)
+        self.enter(after)
+
+    def assign(self, target: ast.expr, item: Any) -> None:
+        match target:
+            case ast.Name(name):
+                self.store(name, item)
+            case ast.Tuple(targets) if isinstance(item, tuple) and len(item) == len(targets):
+                for each, value in zip(targets, item, strict=True):
+                    self.assign(each, literal(value))
+            case ast.Subscript(array, index):
+                self.write(self.address(self.evaluate(array), index), item)
+            case _:
+                raise TypeError(f"cannot assign this to `{ast.unparse(target)}`")
+
+    def address(self, array: Any, index: ast.expr) -> Value:
+        if not isinstance(array, Value) or not isinstance(array.code.type, ir.PointerType):
+            raise TypeError("only a pointer can be indexed, or a tuple by a literal")
+        return Value(self.builder.gep(array.code, [word(self.evaluate(index))]), array.signed)
+
+    def read(self, address: Value) -> Value:
+        return extended(self.builder, self.builder.load(address.code), address.signed)
+
+    def write(self, address: Value, value: Value) -> None:
+        self.builder.store(self.builder.trunc(word(value), address.code.type.pointee), address.code)
+
+    def branch(self, test: ast.expr, yes: ir.Block, no: ir.Block, keep: object = None) -> None:
+        """Jump by the truth of an expression. Its value goes to the temporary `keep`, if there is one."""
+        if isinstance(test, ast.BoolOp):
+            for operand in test.values[:-1]:
+                (rest,) = self.blocks(1)
+                self.branch(operand, *((rest, no) if isinstance(test.op, ast.And) else (yes, rest)), keep)
+                self.enter(rest)
+            self.branch(test.values[-1], yes, no, keep)
+            return
+        value = self.evaluate(test)
+        if keep:
+            self.store(keep, value)
+        self.jump(yes, no, on=self.builder.icmp_unsigned("!=", word(value), WORD(0)))
+
+    def evaluate(self, node: ast.expr) -> Any:
+        builder = self.builder
+        match node:
+            case ast.Constant(constant):
+                return literal(constant)
+            case ast.Name(name):
+                is_constant = name in self.constants and name not in self.locals
+                return literal(self.constants[name]) if is_constant else self.load(name)
+            case ast.Attribute(base, name):
+                if isinstance(owner := self.evaluate(base), tuple | ModuleType) and hasattr(owner, name):
+                    return literal(getattr(owner, name))
+            case ast.Tuple(items):
+                return tuple(map(self.evaluate, items))
+            case ast.Subscript(base, index):
+                match self.evaluate(base), index:
+                    case tuple(values), ast.Constant(int(place)) if place < len(values):
+                        return literal(values[place])
+                    case array, _:
+                        return self.read(self.address(array, index))
+            case ast.BinOp(left, operator, right):
+                return binary(builder, type(operator), self.evaluate(left), self.evaluate(right))
+            case ast.UnaryOp(ast.Not(), operand):
+                return Value(builder.zext(builder.icmp_unsigned("==", word(self.evaluate(operand)), WORD(0)), WORD))
+            case ast.UnaryOp(ast.USub() | ast.Invert() as sign, operand):
+                value = self.evaluate(operand)
+                return Value((builder.neg if isinstance(sign, ast.USub) else builder.not_)(word(value)), value.signed)
+            case ast.Compare(left, [relation], [right]) if type(relation) in _RELATIONS:
+                holds = compare(builder, _RELATIONS[type(relation)], self.evaluate(left), self.evaluate(right))
+                return Value(builder.zext(holds, WORD))
+            case ast.BoolOp():
+                (after,) = self.blocks(1)
+                self.branch(node, after, after, keep=after)
+                self.enter(after)
+                return self.load(after)
+            case ast.IfExp(test, then, otherwise):
+                yes, no, after = self.blocks(3)
+                self.branch(test, yes, no)
+                for block, side in ((yes, then), (no, otherwise)):
+                    self.enter(block)
+                    self.store(after, self.evaluate(side))
+                    self.jump(after)
+                self.enter(after)
+                return self.load(after)
+            case ast.Call(ast.Attribute(base, "_replace"), [], [ast.keyword(str(name), value)]):
+                if name in getattr(owner := self.evaluate(base), "_fields", ()):
+                    return owner._replace(**{name: self.evaluate(value)})
+            case ast.Call(callee, arguments, []):
+                return self.call(self.evaluate(callee), [self.evaluate(each) for each in arguments])
+        raise TypeError(f"kernels do not support `{ast.unparse(node)}`")
+
+    def call(self, callee: Any, arguments: list[Any]) -> Any:
+        if isinstance(callee, _Intrinsic):
+            code = callee.emit(self.builder, *_each(lambda value: value.code, tuple(arguments)))
+            return None if code is None else extended(self.builder, code, callee.signed)
+        if hasattr(callee, "py_func"):
+            return _Frame(callee.py_func, self.builder, self.stack, self.calls).inline(arguments)
+        if hasattr(callee, "_fields"):
+            return callee(*arguments)
+        return arithmetic.builtin(self.builder, callee, arguments)

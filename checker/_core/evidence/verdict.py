@@ -1,0 +1,169 @@
+"""What a method can establish, and the one function that makes a verdict of it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from typing import TYPE_CHECKING
+
+from tidegauge.checker._base.text import agreeing, listed
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.results.outcome import PROOF, InvariantOutcome
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker.options import SEARCH
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.model.errors import InternalError
+from tidegauge.model.language._internal.recovery import Recovery
+from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol
+
+if TYPE_CHECKING:
+    from tidegauge.checker._core.prove.all_sizes.attempt import SizelessCertificate
+    from tidegauge.checker._core.prove.induction import InductionCertificate
+    from tidegauge.checker._core.prove.recovery import RecoveryCertificate
+
+
+@dataclass(frozen=True)
+class Evidence:
+    scope: Scope
+    goals: Sequence[Predicate]
+
+    def covers(self, goal: Predicate) -> bool:
+        return any(each.name == goal.name and each.expr is goal.expr for each in self.goals)
+
+    def carries_to(self, scope: Scope) -> bool:
+        """A run is one of every wider scope, and what is true of all runs is true of fewer."""
+        return self.scope <= scope if isinstance(self, Reached | Ran) else scope <= self.scope
+
+    def require_for(self, scope: Scope) -> None:
+        if not self.carries_to(scope):
+            raise InternalError(f"{type(self).__name__} evidence is about other runs than the question")
+
+
+@dataclass(frozen=True)
+class Reached(Evidence):
+    """A replayed trace that violates the goal, or reaches it if it is a witness. Only the method `search` gives a
+    shortest one."""
+
+    trace: Trace
+    method: str = SEARCH
+    trap: int | None = None
+
+    def placed(self) -> Trace:
+        """The trace with its bounds. That of an unbounded search has them already."""
+        numbers = tuple((name, value) for name, value in self.scope.bounds if isinstance(value, int))
+        return replace(self.trace, bounds=numbers) if numbers == self.scope.bounds else self.trace
+
+
+@dataclass(frozen=True)
+class Exhausted(Evidence):
+    """A search has seen every reachable state, and no violation of the goals."""
+
+    remark: str = ""
+
+
+@dataclass(frozen=True)
+class Inductive(Evidence):
+    """The goals are true in every state that is reached without a model error. `in_domains` rules such errors out.
+    Only this module makes one, and only from a prover's certificate."""
+
+    in_domains: bool
+
+    @classmethod
+    def of(cls, certificate: InductionCertificate, protocol: Protocol, spec: Spec | None) -> Inductive:
+        certificate.require_for(protocol)
+        return cls(Scope.of(protocol, spec and spec.window()), certificate.proved, certificate.in_domains)
+
+    @classmethod
+    def for_all_sizes(cls, certificate: SizelessCertificate, spec: Spec) -> Inductive:
+        """`spec` has the bounds at which the proof began. The certificate says which of them were unknown in it."""
+        with sized_for_proofs():
+            if certificate.model_hash != spec.full_protocol().content_hash:
+                raise InternalError(f"the proof for all sizes was made for another protocol than that of {spec.name}")
+        return cls(Scope.of_any(certificate.unknown, spec), certificate.proved, in_domains=True)
+
+
+@dataclass(frozen=True)
+class Recovers(Evidence):
+    """Every reachable state can recover. `provisos` are sentences on what that does and does not mean."""
+
+    provisos: tuple[str, ...]
+
+    @classmethod
+    def of(cls, certificate: RecoveryCertificate, spec: Spec | None, has_qualifying: bool) -> Recovers:
+        goal, used = certificate.goal, certificate.actions
+        spare = f"It may use {dict(goal.spare)['epochs']} more epochs, and skip the write at a bound."
+        provisos = [f"It is not certain: an ISR may flap forever. {spare}"]
+        if custom := [name for name in goal.custom if name in used]:
+            provisos.append(f"It assumes that {listed(custom)} eventually {agreeing(len(custom), 'run')}.")
+        provisos += [text for name, text in goal.caveats if name in used]
+        if not has_qualifying:
+            provisos.append("No state was found that qualifies for recovery while a broker stays down.")
+        return cls(Scope.of(certificate.protocol, spec), (goal,), tuple(provisos))
+
+
+class Receipt:
+    """What the store keeps of a certificate. Its key must include the formulas of the goals."""
+
+    def __init__(self, certificate: InductionCertificate, goals: Sequence[Predicate]) -> None:
+        proved = {(each.name, each.expr) for each in certificate.proved}
+        self._names = {each.name for each in goals if (each.name, each.expr) in proved}
+        self._in_domains = certificate.in_domains
+
+    def proof(self, scope: Scope, goals: Sequence[Predicate]) -> Inductive:
+        return Inductive(scope, [each for each in goals if each.name in self._names], self._in_domains)
+
+
+@dataclass(frozen=True)
+class Ran(Evidence):
+    """These actions were taken in reachable states."""
+
+    actions: frozenset[str]
+
+
+def judged(scope: Scope, goal: Predicate, evidence: Iterable[Evidence], up_to_errors: bool = False) -> InvariantOutcome:
+    """The verdict on a property; `up_to_errors`, in the runs without a model error. Raises `InternalError` for
+    evidence that is out of scope or contradictory."""
+    name, is_live = goal.name, isinstance(goal, LivenessProperty)
+    relevant = [each for each in evidence if _is_about(each, goal, scope)]
+    proofs = [each for each in relevant if isinstance(each, Inductive) and not is_live]
+    decisive = Recovers if isinstance(goal, Recovery) else Exhausted
+    searches: list[Evidence] = [each for each in relevant if isinstance(each, decisive)]
+    traces = [each for each in relevant if isinstance(each, Reached)]
+    if any(trace.carries_to(each.scope) for trace in traces for each in (*proofs, *searches)):
+        raise InternalError(f"{name} has both a proof and a counterexample")
+    complete = [*(each for each in proofs if each.in_domains or up_to_errors), *searches]
+    found = _best(traces) or next((each for each in complete if each.carries_to(scope)), None)
+    known = found or next(iter(complete), None)
+    bounds = known.scope.bounds if known and scope.is_chosen else ()
+    outcome = partial(InvariantOutcome, name, is_about_runs=is_live, _bounds=bounds)
+    if isinstance(found, Reached):
+        return outcome(
+            Verdict.VIOLATED, found.placed() if bounds else found.trace, trap=found.trap, method=found.method
+        )
+    if isinstance(found, Recovers):
+        return outcome(Verdict.HOLDS, method=PROOF, _provisos=found.provisos)
+    if isinstance(found, Exhausted):
+        return outcome(Verdict.HOLDS, remark=found.remark)
+    return outcome(Verdict.HOLDS, method=PROOF) if found else outcome(Verdict.INCONCLUSIVE)
+
+
+def _is_about(evidence: Evidence, goal: Predicate, scope: Scope) -> bool:
+    """A property has a formula for each size, so across sizes its name identifies it. A bounded proof is no error in a
+    question about all sizes, although it does not decide it."""
+    is_across = scope.staged is None or evidence.scope.staged is None
+    is_about = any(each.name == goal.name for each in evidence.goals) if is_across else evidence.covers(goal)
+    if is_about and not (scope.staged is None and evidence.scope <= scope):
+        evidence.require_for(scope)
+    return is_about
+
+
+def best_trace(goal: Predicate, evidence: Iterable[Evidence]) -> Reached | None:
+    return _best([each for each in evidence if isinstance(each, Reached) and each.covers(goal)])
+
+
+def _best(found: Sequence[Reached]) -> Reached | None:
+    """The latest of those that are known to be shortest, else the shortest."""
+    return min(reversed(found), key=lambda each: (each.method != SEARCH, len(each.trace.steps)), default=None)

@@ -1,0 +1,418 @@
+"""Breadth-first search over compiled functions: every reachable state, level by level.
+
+The initial states are level 1; the new successors of a level are the next one. A state is stored the first time it is
+generated, so its path back to an initial state is a shortest one, and the first state to meet a predicate is as near as
+any. The order is fixed: states in the order in which they were found, and the steps of each in the order in which the
+compiled code tries them. What is found, and where, does not depend on the clock, on the size of slices and batches, or
+on memory.
+
+The search runs in slices of about 100 ms. Between them it checks the time and the memory, reports progress, and handles
+the keyboard (Python sees a Ctrl-C only when compiled code returns).
+"""
+
+from __future__ import annotations
+
+import errno
+import sys
+import time
+from bisect import bisect_right
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from functools import partial
+from itertools import pairwise
+from typing import TYPE_CHECKING, Any, Final
+
+from tidegauge.checker._base.cache import NO_CACHE, Cache
+from tidegauge.checker._base.cgroup import spare_memory
+from tidegauge.checker._base.limits import reason_of, resident_memory
+from tidegauge.checker._base.observer import Progress
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.compile.tiers import Optimiser, optimiser_of
+from tidegauge.checker._core.explore.core.forecast import forecast
+from tidegauge.checker._core.explore.core.store import SharedStore, Store
+from tidegauge.checker._core.explore.core.visited import MOST_STATES, NativeFunctions, VisitedStore, Yielded
+
+if TYPE_CHECKING:  # what only larger searches need is loaded when they do
+    from tidegauge.checker._core.explore.cluster.coordinator import Cluster
+    from tidegauge.checker._core.explore.disk.columns import Storage
+
+__all__ = ["Exploration", "Fault", "FirstHit", "Limits", "NativeFunctions", "Progress", "Stopped", "explore"]
+
+
+WORTH_SHARING: Final = 2**17
+"""The number of states from which several workers or files pay off: starting them takes hundredths of a second."""
+
+WORTH_SENDING: Final = 2**20
+"""The number of states from which a cluster pays off."""
+
+SLICE_SECONDS: Final = 0.1
+FIRST_SLICE: Final = 1024
+PROGRESS_SECONDS: Final = 0.1
+MEMORY_OF_A_SLICE: Final = 16 * 2**20
+"""Bytes by which a slice may well add to the resident memory."""
+
+
+@dataclass(frozen=True, slots=True)
+class Limits:
+    """How far a search may go: states stored (at least 1), seconds, bytes of resident memory, levels (the initial
+    states are the first); None for no limit."""
+
+    max_states: int | None = None
+    time_limit: float | None = None
+    memory_limit: int | None = None
+    depth: int | None = None
+
+
+NO_LIMITS: Final = Limits()
+
+
+@dataclass(frozen=True, slots=True)
+class FirstHit:
+    """The first state that met a predicate: its index, and its depth (1 for an initial state)."""
+
+    index: int
+    depth: int
+
+
+@dataclass(frozen=True, slots=True)
+class Fault:
+    """A step that is enabled in a state and assigns a value outside its domain."""
+
+    index: int
+    step: int
+
+
+@dataclass(frozen=True, slots=True)
+class Exploration:
+    """What a search found.
+
+    `level_sizes`: new states of each level; if the search was stopped, the last one may be unfinished. `steps_taken`:
+    how many successors each step generated, new or not. `first`: for each predicate where it was met first, None if
+    nowhere. `seconds`: the search alone, without compiling, and without the search that it resumes, which had stored
+    `kept` states. Under symmetry a state is the representative of its orbit.
+    """
+
+    level_sizes: tuple[int, ...]
+    steps_taken: tuple[int, ...]
+    first: tuple[FirstHit | None, ...]
+    stopped: Stopped | None
+    fault: Fault | None
+    seconds: float
+    store: Store = field(repr=False)
+    kept: int = 0
+
+    @property
+    def complete(self) -> bool:
+        """Whether every reachable state was found and expanded."""
+        return self.stopped is None
+
+    @property
+    def distinct(self) -> int:
+        """Number of states found."""
+        return sum(self.level_sizes)
+
+    @property
+    def generated(self) -> int:
+        """Number of successors, new or not; the initial states do not count."""
+        return sum(self.steps_taken)
+
+    @property
+    def depth(self) -> int:
+        """Number of levels; an initial state alone has depth 1."""
+        return len(self.level_sizes)
+
+    def path(self, index: int) -> list[tuple[tuple[int, ...], int | None]]:
+        """A shortest path from an initial state to a state: each state with the step that led to it, None at first."""
+        return self.store.path(index)
+
+
+def explore(
+    functions: NativeFunctions,
+    initial_states: Sequence[Sequence[int]],
+    *,
+    predicates: int = 0,
+    stop_mask: int = 0,
+    enough: int = 0,
+    limits: Limits = NO_LIMITS,
+    progress: Callable[[Progress], None] | None = None,
+    interrupted: Callable[[], bool] | None = None,
+    cache: Cache = NO_CACHE,
+    workers: int = 1,
+    storage: Storage | None = None,
+    cluster: Callable[[], Cluster] | None = None,
+) -> Exploration:
+    """Find every state that can be reached from packed initial states, unless something ends the search before.
+
+    `predicates` (0 to 64) is how many bits of `violated` count. Once a predicate of the bit mask `stop_mask` is met,
+    the search ends with the level that is being generated; so it does once every predicate of the mask `enough` is met,
+    if there are any. `progress` is called at most ten times a second, `interrupted` before each slice; a Ctrl-C ends
+    the search just as a true result from the latter does, and loses nothing. The search loop is taken from the cache,
+    or compiled and kept there. A search that is large enough is shared by `workers`, threads of this process, or by the
+    members that `cluster` gathers when they are needed; with `storage` on a disk it keeps there what it can, and
+    continues when memory is full. What is found depends on none of them. ValueError if `max_states` or the number of
+    predicates is out of range; `UsageError` if the storage cannot be written to.
+    """
+    if storage is not None:
+        storage.require()
+    most_states = MOST_STATES if limits.max_states is None else limits.max_states
+    if most_states < 1:
+        raise ValueError(f"max_states must be at least 1, not {most_states}")
+    if not 0 <= predicates <= 64 or stop_mask >> predicates:
+        raise ValueError(f"stop_mask {stop_mask:#x} does not fit {predicates} predicates, of which there may be 64")
+    larger: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None = None
+    if cluster is not None:
+        from tidegauge.checker._core.explore.cluster.coordinator import ClusterStore
+
+        larger = partial(ClusterStore, functions, most_states=limits.max_states or sys.maxsize, gather=cluster)
+    elif workers > 1 or storage is not None:
+        larger = partial(_sharded, functions, most_states=most_states, threads=workers, storage=storage, cache=cache)
+    store = partial(VisitedStore, functions, predicates, most_states, cache)
+    worth_it = WORTH_SENDING if cluster else 0 if storage and storage.last else WORTH_SHARING
+    watch, ask = _Watch(progress), interrupted or (lambda: False)
+    optimiser = None if cluster else optimiser_of(functions.code)  # members compile their own code
+    return _Search(store(), limits, stop_mask, enough, watch, ask, larger, worth_it, optimiser).run(initial_states)
+
+
+def _sharded(*given: Any, storage: Storage | None, **settings: Any) -> SharedStore | None:
+    """Imported on demand, because it pulls in threads and files. None if one worker has to continue alone, as the
+    system has no memory or address space for more."""
+    from tidegauge.checker._core.explore.threads.sharded_store import ShardedStore
+
+    try:
+        return ShardedStore(*given, storage=storage, **settings)
+    except OSError as refused:
+        if storage is not None or refused.errno != errno.ENOMEM:
+            raise
+        return None
+
+
+class _Watch:
+    """The clock of a search, and its reports."""
+
+    def __init__(self, progress: Callable[[Progress], None] | None) -> None:
+        self._progress = progress
+        self.kept = 0  # states that an earlier search has found
+        self.start()
+
+    def start(self) -> None:
+        self._started = time.perf_counter()
+        self._last, self._distinct = 0.0, 0
+        self._resident = resident_memory()
+
+    @property
+    def elapsed(self) -> float:
+        """Seconds since the search began."""
+        return time.perf_counter() - self._started
+
+    def report(self, store: Store, levels: Sequence[int], limit: int | None) -> None:
+        """Report progress, if there is a listener and a report is due. `levels` are the first states of all levels,
+        including the one that is being generated."""
+        elapsed, distinct = self.elapsed, len(store)
+        if self._progress is None or elapsed - self._last < PROGRESS_SECONDS:
+            return
+        rate = (distinct - max(self._distinct, self.kept)) / (elapsed - self._last)
+        self._last, self._distinct = elapsed, distinct
+        generated = sum(store.steps_taken)
+        resident, sizes = resident_memory(), [end - start for start, end in pairwise(levels)]
+        resident += store.resident
+        ahead = forecast(
+            sizes,
+            distinct,
+            kept=self.kept,
+            seconds=elapsed,
+            memory=max(0, resident - self._resident),
+            resident=resident,
+            limit=limit,
+            disk=store.disk,
+        )
+        frontier = levels[-1] - store.cursor
+        self._progress(Progress(len(sizes), distinct, generated, frontier, rate, resident, elapsed, ahead))
+
+
+class _Search:
+    """A running search."""
+
+    def __init__(
+        self,
+        store: VisitedStore,
+        limits: Limits,
+        stop_mask: int,
+        enough: int,
+        observer: _Watch,
+        interrupted: Callable[[], bool],
+        larger: Callable[[VisitedStore, Sequence[int]], SharedStore | None] | None,
+        worth_it: int,
+        optimiser: Optimiser | None,
+    ) -> None:
+        self._optimiser = optimiser
+        self._counted = 0  # states that the optimiser knows of
+        self._compiling = 0.0  # seconds
+        self._store: Store = store
+        self._limits = limits
+        self._stop_mask = stop_mask
+        self._enough = enough
+        self._observer = observer
+        self._interrupted = interrupted
+        self._slice = FIRST_SLICE
+        self._next_reading = 0.0
+        self._taken_before: tuple[int, ...] | None = None  # the successors of all levels but the last that is wanted
+        # Where each level starts among the states. The last entry is the level being generated.
+        self._levels = [0]
+        self._larger, self._worth_it = larger, worth_it
+
+    def run(self, initial_states: Sequence[Sequence[int]]) -> Exploration:
+        """Search to the end, whichever it is."""
+        try:
+            stopped = self._out_of_rows() if self._admit(initial_states) is Yielded.FULL else self._search()
+        except KeyboardInterrupt as interruption:
+            stopped = reason_of(interruption)
+        except MemoryError:
+            stopped = Stopped.MEMORY_LIMIT
+        except OSError as refused:
+            stopped = Stopped.MEMORY_LIMIT if refused.errno == errno.ENOMEM else Stopped.DISK_FULL
+        return self._exploration(stopped)
+
+    def _admit(self, initial_states: Sequence[Sequence[int]]) -> Yielded:
+        assert isinstance(self._store, VisitedStore), "every search begins with one"
+        self._store.compile()
+        self._observer.start()
+        return self._store.admit(initial_states)
+
+    def _search(self) -> Stopped | None:
+        while self._store.cursor < len(self._store):
+            self._share_work()
+            stopped = self._found() or self._expand_level()
+            if stopped is not None:
+                return stopped
+        return None
+
+    def _found(self) -> Stopped | None:
+        """Whether what was found so far ends the search, at the end of a level."""
+        seen = self._store.seen
+        if seen & self._stop_mask:
+            return Stopped.FAIL_FAST
+        return Stopped.ANSWERED if self._enough and not self._enough & ~seen else None
+
+    def _share_work(self) -> None:
+        """At the end of a level: switch to several workers, or to rows on disk, once that pays off."""
+        if self._larger and isinstance(self._store, VisitedStore) and len(self._store) >= self._worth_it:
+            found, larger, self._larger = len(self._store), self._larger, None
+            shared = larger(self._store, self._levels)
+            if shared is None:
+                return
+            self._store = shared  # no other reference may keep the old one, which is large
+            if len(self._store) > found:  # an earlier search has kept more; initial states are no work
+                self._observer.kept = len(self._store) - (found if len(self._levels) > 1 else 0)
+            self._levels = list(self._store.levels)
+
+    def _expand_level(self) -> Stopped | None:
+        end = len(self._store)
+        if self._limits.depth is not None and len(self._levels) >= self._limits.depth:
+            self._look_beyond()
+        self._levels.append(end)
+        while self._store.cursor < end:
+            stopped = self._ended() or self._expand_slice(end)
+            if stopped is not None:
+                return stopped
+            self._observer.report(self._store, self._levels, None if self._on_disk else self._limits.memory_limit)
+        return None
+
+    def _look_beyond(self) -> None:
+        """The level that follows is not wanted; only whether there is anything new in it."""
+        self._taken_before = self._store.steps_taken
+        self._store.close()
+
+    @property
+    def _on_disk(self) -> bool:
+        return self._store.on_disk
+
+    def _ended(self) -> Stopped | None:
+        """Whether an interruption or a limit ends the search here."""
+        if self._interrupted():
+            return Stopped.INTERRUPTED
+        if self._limits.time_limit is not None and self._observer.elapsed >= self._limits.time_limit:
+            return Stopped.TIME_LIMIT
+        return self._out_of_memory(MEMORY_OF_A_SLICE)
+
+    def _out_of_memory(self, wanted: int) -> Stopped | None:
+        limit = self._limits.memory_limit
+        spare = self._spare_memory(wanted)
+        if spare is not None and spare < wanted:
+            limit = min(limit or sys.maxsize, resident_memory() + spare)
+        if limit is None or resident_memory() + wanted <= limit:
+            return None
+        saved = self._store.make_do(limit - MEMORY_OF_A_SLICE)
+        return None if saved else Stopped.MEMORY_LIMIT
+
+    def _spare_memory(self, wanted: int) -> int | None:
+        """Other processes, such as the workers of `gate`, may have filled the container since the limit was chosen.
+        Reading its files takes a millisecond, so small searches and very short slices skip it."""
+        now = time.monotonic()
+        if len(self._store) < WORTH_SHARING or (wanted <= MEMORY_OF_A_SLICE and now < self._next_reading):
+            return None
+        self._next_reading = now + SLICE_SECONDS / 2
+        return spare_memory()
+
+    def _out_of_rows(self) -> Stopped:
+        """The store is full: by the user's limit or its own, or because the machine's memory allows no more rows."""
+        most = min(self._limits.max_states or MOST_STATES, MOST_STATES)
+        return Stopped.MAX_STATES if len(self._store) >= most else Stopped.MEMORY_LIMIT
+
+    def _expand_slice(self, end: int) -> Stopped | None:
+        self._count_work()
+        first, started = self._store.cursor, time.perf_counter()
+        pause = self._store.advance(min(end, first + self._slice))
+        self._set_pace(self._store.cursor - first, time.perf_counter() - started)
+        match pause:
+            case Yielded.FULL | Yielded.FAULT if self._taken_before is not None:
+                return Stopped.DEPTH
+            case Yielded.CROWDED:
+                return self._grow()
+            case Yielded.FULL:
+                return self._out_of_rows()
+            case Yielded.FAULT:
+                return Stopped.FAULT
+            case Yielded.DONE:
+                return None
+
+    def _count_work(self) -> None:
+        """Have the code optimised once that pays off. The states of a resumed search count, and so do those of earlier
+        searches with the same code."""
+        if self._optimiser is not None:
+            started, new = time.perf_counter(), len(self._store) - self._counted
+            self._counted += new
+            self._optimiser.count(new)
+            self._compiling += time.perf_counter() - started
+
+    def _set_pace(self, expanded: int, seconds: float) -> None:
+        """Choose how many states make a slice, careful when it gets longer: one measurement may mislead."""
+        if expanded:
+            self._slice = max(1, min(2 * self._slice, int(expanded * SLICE_SECONDS / max(seconds, 1e-9))))
+
+    def _grow(self) -> Stopped | None:
+        if stopped := self._out_of_memory(self._store.growth + MEMORY_OF_A_SLICE):
+            return stopped
+        try:
+            for _ in self._store.grow():
+                if stopped := self._ended():
+                    return stopped
+        except (MemoryError, OSError):
+            return Stopped.MEMORY_LIMIT
+        return None
+
+    def _exploration(self, stopped: Stopped | None) -> Exploration:
+        store, taken = self._store, None if stopped is None else self._taken_before
+        starts = pairwise([*self._levels, len(store)])
+        return Exploration(
+            level_sizes=tuple(after - start for start, after in starts if after > start),
+            steps_taken=store.steps_taken if taken is None else taken,
+            first=tuple(self._sighting(store.first(predicate)) for predicate in range(store.predicates)),
+            stopped=stopped,
+            fault=Fault(store.cursor, store.faulty_step) if stopped is Stopped.FAULT else None,
+            seconds=self._observer.elapsed - self._compiling,
+            store=store,
+            kept=self._observer.kept,
+        )
+
+    def _sighting(self, index: int | None) -> FirstHit | None:
+        return None if index is None else FirstHit(index, bisect_right(self._levels, index))

@@ -1,0 +1,251 @@
+"""Members of a search as Ray actors. Ray starts them, carries their messages, and notices if one dies.
+
+The only importer of ray, itself imported in the process of a `proxy.py` only. An actor does one thing after the other,
+in the order in which it was asked. What it returns stays in its machine's object store, and goes straight to the member
+that it is for: the coordinator has nothing but references.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import secrets
+import socket
+import tempfile
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from multiprocessing.connection import Connection
+from pathlib import Path
+from typing import Any, Final
+
+import numpy as np
+import ray
+from ray.exceptions import RayError, RayTaskError
+from ray.util.scheduling_strategies import NodeAffinitySchedulingStrategy
+
+from tidegauge.checker._base.cache import DIRECTORY_VARIABLE, user_cache
+from tidegauge.checker._core.explore.cluster.coordinator import MemberLostError, Parcels
+from tidegauge.checker._core.explore.cluster.member import Member
+from tidegauge.checker._core.explore.cluster.member_config import MemberConfig
+from tidegauge.checker._core.explore.cluster.proxy import SOCKETS_VARIABLE, Reply, answer, starts_cluster
+from tidegauge.model.errors import MissingError
+
+STORE_BYTES: Final = 300 * 2**20
+"""The size of the object store of a cluster that we start, for data in transit; in /dev/shm."""
+
+#: The first version of Ray that authenticates local clusters by default.
+OLDEST_RAY: Final = (2, 59)
+
+SECONDS_TO_JOIN: Final = 300.0
+SECONDS_TO_ANSWER: Final = 30.0
+SECONDS_TO_LEAVE: Final = 5.0
+
+
+class _Host:
+    """The actor around a member, for one search after the other."""
+
+    def __init__(self) -> None:
+        self._config: MemberConfig | None = None
+        self._member: Member | None = None
+
+    def join(self, recruits: MemberConfig, number: int, sharing: int, replacing: bool) -> None:
+        """Become a member, on a machine that this many members share."""
+        self.leave()
+        self._config, self._member = recruits, recruits.member(number, sharing, replacing=replacing)
+
+    def do(self, part: str, *given: Any) -> Any:
+        return getattr(self._member, part)(*given)
+
+    def exchange(self, part: str, *given: Any) -> Any:
+        """The same where each member gets a part of the result; Ray has no tuples of one."""
+        said = self.do(part, *given)
+        return said if len(said) > 1 else said[0]
+
+    def leave(self) -> None:
+        """Be none any more."""
+        self._member = None
+        if self._config is not None:
+            self._config.tidy()
+
+
+@dataclass(frozen=True, slots=True)
+class _Place:
+    """A machine of the cluster: Ray's name for it, and its address."""
+
+    node: str
+    address: str
+
+
+class RayCluster:
+    """Members on some machines; see `Cluster`."""
+
+    def __init__(self, places: Sequence[_Place], threads: int) -> None:
+        """One member for each place, as soon as there is something to do."""
+        self.members, self.threads = len(places), threads
+        self._places = places
+        self._actors = [self._actor(number, cores=threads) for number in range(self.members)]
+        self._config: MemberConfig | None = None
+
+    def recruit(self, recruits: MemberConfig) -> None:
+        """See `Engine`. Members that are in another search leave it."""
+        self._config = recruits
+        self._joining = self._start_joining(range(self.members), replacing=False)
+
+    def join(self) -> None:
+        """See `Engine`. An actor that dies of it is lost, which the next request to it reveals."""
+        if ray.wait(self._joining, num_returns=len(self._joining), timeout=SECONDS_TO_JOIN)[1]:
+            what = f"the cluster had no free resources for {SECONDS_TO_JOIN:.0f} seconds"
+            raise MissingError(what, instead="Check it with `ray status`")
+        with contextlib.suppress(MemberLostError):
+            self.barrier(self._joining)
+
+    def _start_joining(self, numbers: Iterable[int], replacing: bool) -> list[Any]:
+        hosts = [place.address for place in self._places]
+        return [
+            self._actors[number].join.remote(self._config, number, hosts.count(hosts[number]), replacing)
+            for number in numbers
+        ]
+
+    def _actor(self, number: int, cores: int) -> Any:
+        """The actor for a member, on its machine, or on another if that is gone."""
+        place = NodeAffinitySchedulingStrategy(node_id=self._places[number].node, soft=True)
+        actor = ray.remote(_Host).options(num_cpus=cores, scheduling_strategy=place, max_restarts=0)
+        return actor.remote()
+
+    def exchange(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
+        """See `Cluster`."""
+        given_out = self._tell("exchange", self.members, part, given, parcels)
+        return [each if isinstance(each, list) else [each] for each in given_out]
+
+    def ask(self, part: str, *given: object, parcels: Parcels = None) -> Parcels:
+        """See `Cluster`."""
+        return self._tell("do", 1, part, given, parcels)
+
+    def _tell(self, method: str, returns: int, part: str, given: Sequence[object], parcels: Parcels) -> list[Any]:
+        """One reference, or a list of them, for each member. What is large is sent once to each machine."""
+        sent = [ray.put(each) if isinstance(each, np.ndarray) else each for each in given]
+        columns = zip(*parcels, strict=True) if parcels else [()] * self.members
+        return [
+            getattr(actor, method).options(num_returns=returns).remote(part, *sent, *column)
+            for actor, column in zip(self._actors, columns, strict=True)
+        ]
+
+    def barrier(self, results: Parcels, seconds: float | None = None) -> list[Any] | None:
+        """See `Cluster`."""
+        try:
+            if ray.wait(results, num_returns=len(results), timeout=seconds)[1]:
+                return None
+            found: list[Any] = ray.get(results)
+        except RayTaskError as error:
+            if isinstance(error.cause, RayError):
+                raise MemberLostError(_first_line(error.cause)) from None
+            raise error.cause from None
+        except RayError as error:
+            raise MemberLostError(_first_line(error)) from None
+        return found
+
+    def mend(self) -> None:
+        """See `Cluster`. A member that does not respond for a long time counts as lost too."""
+        answers = [actor.do.remote("marks") for actor in self._actors]
+        ray.wait(answers, num_returns=len(answers), timeout=SECONDS_TO_ANSWER)
+        lost = [number for number, answer in enumerate(answers) if not self._is_there(answer)]
+        for number in lost:
+            ray.kill(self._actors[number])
+            self._actors[number] = self._actor(number, cores=0)  # there may be none left where it comes to
+        if lost:
+            self._joining = self._start_joining(lost, replacing=True)
+            self.join()
+
+    def _is_there(self, answer: Any) -> bool:
+        try:
+            ray.get(answer, timeout=0)
+        except RayTaskError as error:
+            return not isinstance(error.cause, RayError)
+        except RayError:
+            return False
+        return True
+
+    def leave(self) -> None:
+        """Let all members go."""
+        gone = [actor.leave.remote() for actor in self._actors]
+        ray.wait(gone, num_returns=len(gone), timeout=SECONDS_TO_LEAVE)
+        for actor in self._actors:
+            ray.kill(actor)
+
+
+def serve(connection: Connection, where: str) -> None:
+    """In a process of its own: have a cluster, and do what is asked for; see `proxy.py`."""
+    with _connected(where) as cluster:
+        connection.send(Reply((cluster.members, cluster.threads)))
+        answer(connection, cluster)
+
+
+@contextlib.contextmanager
+def _connected(where: str) -> Iterator[RayCluster]:
+    """The cluster at an address, or one that is running here for `auto`, with a member for each of its machines; for a
+    number a cluster of our own with this many members, here, which ends with the block; for `local` likewise, with one
+    member that has every core. Raises `MissingError` if there is none."""
+    own = int(where) if where.isdecimal() else 0
+    try:
+        _connect(where, own)
+        cluster = RayCluster(*_places(own))
+        try:
+            yield cluster
+        finally:
+            cluster.leave()
+    finally:
+        ray.shutdown()
+
+
+def _connect(where: str, own: int) -> None:
+    ours: dict[str, Any] = {}
+    if starts_cluster(where):
+        if tuple(map(int, ray.__version__.split(".")[:2])) < OLDEST_RAY:
+            what = f"Ray {ray.__version__} would start a cluster without authentication"
+            raise MissingError(what, instead="Upgrade it: pip install 'ray[client]>=2.59'")
+        ours = {"num_cpus": own or None, "object_store_memory": STORE_BYTES, "include_dashboard": False}
+        ours["_temp_dir"] = os.environ.get(SOCKETS_VARIABLE) or tempfile.gettempdir()
+        os.environ["RAY_AUTH_TOKEN"] = secrets.token_hex(32)  # else Ray makes one, and leaves it in the user's home
+        os.environ.setdefault("RAY_worker_niceness", "0")  # else whatever else runs here comes first
+        os.environ.update(private_home(Path(tempfile.mkdtemp())))
+    try:
+        _require_listener(where)
+        ray.init(address="local" if ours else where, **ours)
+    except (ConnectionError, OSError, RuntimeError, ValueError, RayError) as error:
+        what = "Ray cannot be started here" if ours else f"the Ray cluster {where} cannot be used"
+        raise MissingError(f"{what}: {_first_line(error)}") from error
+
+
+def private_home(folder: Path) -> dict[str, str]:
+    """The environment for local nodes that contact nothing else. Even with usage statistics off, Ray 2.61 queries the
+    cloud providers' metadata addresses unless it finds this file in its home directory."""
+    (folder / "ray_bootstrap_config.yaml").write_text("{}\n", encoding="utf-8")
+    cache = user_cache().directory or folder
+    return {
+        "HOME": str(folder),
+        DIRECTORY_VARIABLE: str(cache),
+        "RAY_USAGE_STATS_ENABLED": "0",
+        "RAY_USAGE_STATS_REPORT_URL": "",  # else a head that `ray.init` did not start reports that they are off
+        "TPU_VISIBLE_CHIPS": "",  # else a node with TPUs asks Google's metadata server about them
+    }
+
+
+def _require_listener(where: str) -> None:
+    """Raise `OSError` if nothing listens at an address; Ray would try for minutes."""
+    host, _, port = where.removeprefix("ray://").rpartition(":")
+    if host and port.isdecimal():
+        socket.create_connection((host, int(port)), SECONDS_TO_ANSWER).close()
+
+
+def _places(own: int) -> tuple[list[_Place], int]:
+    """Where members go, always in the same order, and how many threads each of them has."""
+    nodes = [node for node in ray.nodes() if node["Alive"] and node["Resources"].get("CPU", 0) >= 1]
+    if not nodes:
+        raise MissingError("no node of the cluster has a CPU")
+    nodes.sort(key=lambda node: (node["NodeManagerAddress"], node["NodeManagerPort"]))
+    places = [_Place(node["NodeID"], node["NodeManagerAddress"]) for node in nodes]
+    return (places * own, 1) if own else (places, min(int(node["Resources"]["CPU"]) for node in nodes))
+
+
+def _first_line(error: BaseException) -> str:
+    return next(iter(str(error).strip().splitlines()), type(error).__name__)

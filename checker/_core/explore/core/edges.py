@@ -1,0 +1,81 @@
+"""The edges of a finished search: where the steps of stored states lead, as compressed rows.
+
+Of each source its edges stand one after the other, in the order of the compiled code:
+
+    targets[starts[i] : starts[i + 1]]      the states that the steps of source i lead to
+    steps[starts[i] : starts[i + 1]]        the steps
+
+Steps that lead back to where they start from are left out.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+import numpy as np
+from numpy.typing import NDArray
+
+from tidegauge.checker._base.cache import NO_CACHE, Cache
+from tidegauge.checker._core.explore.core import arrays
+from tidegauge.checker._core.explore.core.arrays import addresses
+from tidegauge.checker._core.explore.core.search_loop import LinkLoop, link_loop
+from tidegauge.checker._core.explore.core.visited import BATCH, VisitedStore, empty_batch
+
+SLICE: Final = 2**17
+"""Sources that are linked in one call: about ten milliseconds, so that a Ctrl-C is handled promptly."""
+
+
+@dataclass(frozen=True, slots=True)
+class Edges:
+    """Edges of some `sources` (states, by their indices). `starts` has one entry more than there are sources."""
+
+    sources: NDArray[np.uint32]
+    starts: NDArray[np.int64]
+    targets: NDArray[np.uint32]
+    steps: NDArray[np.uint16]
+
+
+def chosen(
+    starts: NDArray[np.int64],
+    targets: NDArray[np.int32],
+    wanted: NDArray[np.bool_],
+    nodes: NDArray[np.bool_],
+    loop: LinkLoop,
+) -> tuple[NDArray[np.int64], NDArray[np.int32]]:
+    """The wanted edges among wanted nodes, as rows of their own: starts and targets. None leads where another one of
+    the same node does. An edge that leads to no node must not be wanted."""
+    met, own_starts = np.full(len(nodes), arrays.NO_PARENT, np.uint32), np.empty(len(starts), np.int64)
+    own_targets = np.empty(int(np.count_nonzero(wanted)) + 1, np.int32)
+    choice = arrays.Choice(starts, targets, wanted, nodes, met, own_starts, own_targets)
+    return own_starts, own_targets[: loop.choose_edges(addresses(choice), len(nodes))]
+
+
+def mark_sources(edges: Edges, marked: NDArray[np.bool_], loop: LinkLoop, backwards: bool) -> int:
+    """Mark sources from which an edge leads to a marked state, from the first to the last or `backwards`; one that is
+    marked counts for those that follow. Returns how many were marked."""
+    count = len(edges.sources)
+    ways = addresses(arrays.Ways(edges.sources, edges.starts, edges.targets, marked))
+    return loop.mark_sources(ways, *((count - 1, -1) if backwards else (0, 1)), count)
+
+
+def edges_of(
+    store: VisitedStore, sources: NDArray[np.uint32], each: int | None = None, cache: Cache = NO_CACHE
+) -> Edges:
+    """The edges of some different states of a complete search; only `each` per state, if that is enough."""
+    each = store.native.max_successors if each is None else each
+    functions, table, rows = store.parts
+    sources = np.ascontiguousarray(sources, np.uint32)
+    most = min(sum(store.steps_taken), len(sources) * each)
+    counts, targets, steps = np.zeros(len(sources), np.uint32), np.empty(most, np.uint32), np.empty(most, np.uint16)
+    longest = BATCH + store.native.max_successors
+    loop, batch, done = link_loop(len(functions.width), cache), empty_batch(len(functions.width), longest), 0
+    for first in range(0, len(sources), SLICE):
+        end = min(first + SLICE, len(sources))
+        links = arrays.Links(sources, counts, targets[done:], steps[done:])
+        done += loop.find_edges(
+            functions, addresses(table), addresses(rows), addresses(batch), BATCH, addresses(links), first, end, each
+        )
+    starts = np.zeros(len(sources) + 1, np.int64)
+    np.cumsum(counts, out=starts[1:])
+    return Edges(sources, starts, targets[:done], steps[:done])

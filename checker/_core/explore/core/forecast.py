@@ -1,0 +1,69 @@
+"""How large a search will get, from the sizes of its levels so far.
+
+Levels grow, slower and slower, and then shrink. So the share of the last level in all states so far indicates how much
+is still to come: at an eighth, 15 to 70 % more; at two fifths, four to forty times as much. The bounds are drawn around
+what 33 models of replication with 50,000 to 10,800,000 states did: of 652 levels one is outside
+(`tests/explore/test_forecast.py`).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from math import exp
+from typing import Final, NamedTuple
+
+from tidegauge.checker._base.observer import Forecast
+
+EARLY: Final = 0.45
+"""With a larger share than that in the last level, nothing useful can be said."""
+
+SLOW: Final = 0.1
+"""Levels that still grow, with a smaller share than that, are of another kind, and may keep growing for long."""
+
+FIRST_STATES: Final = 10_000
+"""Until this search has found this many states, no forecast is made."""
+
+
+class Disk(NamedTuple):
+    """Where states are kept: bytes that are free, and those that each state takes."""
+
+    free: int
+    a_state: int
+
+
+def expected_states(levels: Sequence[int]) -> tuple[int, int] | None:
+    """The least and the most states that there will be, from the sizes of all whole levels; None if it is too early."""
+    known = sum(levels)
+    if known < FIRST_STATES:
+        return None
+    share, growing = levels[-1] / known, levels[-1] > levels[-2]
+    if share > EARLY or (growing and share < SLOW):
+        return None
+    return round(known * exp(9 * share**2)), round(known * exp(2 * share + 18 * share**2))
+
+
+def forecast(
+    levels: Sequence[int],
+    states: int,
+    *,
+    seconds: float,
+    memory: int,
+    resident: int,
+    limit: int | None,
+    kept: int = 0,
+    disk: Disk | None = None,
+) -> Forecast | None:
+    """The estimated cost of the search, if the remaining states are like those so far, which take `memory` bytes and
+    took `seconds`, not counting those that an earlier search has `kept`. `resident` is the memory in use now, and
+    `limit` the most allowed; None if it makes no difference. With a `disk` memory is always enough."""
+    expected = expected_states(levels)
+    if expected is None or states - kept < FIRST_STATES:
+        return None
+    least, most = (max(0, total - states) for total in expected)
+    rate = (states - kept) / seconds
+    times = least / rate, most / rate
+    if disk is not None:
+        size = expected[0] * disk.a_state, expected[1] * disk.a_state
+        return Forecast(expected, times, size, fits=least * disk.a_state <= disk.free, on_disk=True)
+    size = resident + least * memory // states, resident + most * memory // states
+    return Forecast(expected, times, size, fits=limit is None or size[0] <= limit)

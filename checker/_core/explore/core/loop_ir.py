@@ -1,0 +1,29 @@
+"""The search loops as LLVM IR, translated from the kernels."""
+
+from __future__ import annotations
+
+import importlib
+from functools import cache
+from pathlib import Path
+from typing import Final
+
+#: The module that defines each loop.
+MODULES: Final = {
+    "beam_kernels": "tidegauge.compat._beam",
+    "kernels": "tidegauge.checker._core.explore.kernels.kernels",
+    "link_kernels": "tidegauge.checker._core.explore.kernels.edge_kernels",
+    "round_kernels": "tidegauge.checker._core.explore.kernels.round_kernels",
+    "walk_kernels": "tidegauge.checker._core.explore.kernels.walk_kernels",
+}
+
+
+@cache
+def loop_ir(module: str, words: int) -> str:
+    """The IR of a loop for states of this many words."""
+    return str(importlib.import_module(MODULES[module]).source(words))
+
+
+# Released names; nothing is stored in this folder.
+FOLDER: Final = Path(__file__).parent
+WIDTHS: Final = range(1, 5)
+written_loop = text_to_write = loop_ir

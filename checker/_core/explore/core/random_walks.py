@@ -1,0 +1,196 @@
+"""Random walks over compiled functions. Only counts and the shortest path to each predicate are kept.
+
+Each walk depends on the seed and its own number only. So it does not matter how many walkers there are, and a walk that
+found something is replayed to get its steps.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, replace
+from typing import Final
+
+import numpy as np
+
+from tidegauge.checker._base.cache import NO_CACHE, Cache
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.compile.tiers import optimiser_of
+from tidegauge.checker._core.explore.core import arrays
+from tidegauge.checker._core.explore.core.arrays import AT_FAULT, BEFORE, ENDED, GONE, START, Track, Walks, addresses
+from tidegauge.checker._core.explore.core.search_loop import walk_loop
+from tidegauge.checker._core.explore.core.visited import NativeFunctions, addresses_of
+
+ROUND_SECONDS: Final = 0.05
+FIRST_ROUND: Final = 2**16
+"""Steps that the walks of the first round may have together."""
+
+NOT_MET: Final = 2**63
+"""More steps than any walk has."""
+
+
+@dataclass(frozen=True, slots=True)
+class Way:
+    """What the first `steps` steps of a walk lead to."""
+
+    walk: int
+    steps: int
+
+
+@dataclass(frozen=True, slots=True)
+class Walked:
+    """The results of the walks. `walks`: how many were run; `steps_taken`: how often each step was taken; `met`: for
+    each predicate the shortest path to it, from the first walk that has it; `ended`: walks that reached a state in
+    which nothing is enabled; `fault`: the path to a state in which an enabled step leaves its domain, which ended the
+    walks."""
+
+    walks: int
+    steps_taken: tuple[int, ...]
+    met: tuple[Way | None, ...]
+    ended: int
+    seconds: float
+    stopped: Stopped | None = None
+    fault: Way | None = None
+
+
+@dataclass(frozen=True)
+class Ground:
+    """Where walks begin and what they may do: packed initial states; the number of the action that each step belongs
+    to; how many predicates `violated` knows; how many steps a walk has at most; the seed (0 to 2**63 - 1)."""
+
+    functions: NativeFunctions
+    initial: Sequence[Sequence[int]]
+    actions: Sequence[int]
+    predicates: int
+    depth: int
+    seed: int
+    cache: Cache = NO_CACHE
+
+    def walk(
+        self,
+        walks: int,
+        workers: int = 1,
+        stop_mask: int = 0,
+        deadline: float | None = None,
+        progress: Callable[[int], None] = lambda _walks: None,
+        interrupted: Callable[[], bool] = lambda: False,
+    ) -> Walked:
+        """Run this many walks, or fewer: until one meets a predicate of the bit mask `stop_mask`, until the deadline on
+        the monotonic clock, or until a Ctrl-C. `progress` is called with the number done."""
+        # Only one walker can stop at the very walk that makes an end.
+        walkers = [_Walker(self, stop_mask) for _ in range(1 if stop_mask else workers)]
+        started, counted = time.perf_counter(), 0
+        done, size, stopped = 0, max(1, FIRST_ROUND // max(1, self.depth)), None
+        try:
+            with ThreadPoolExecutor(len(walkers)) as pool:  # which waits for all of them, whatever happens
+                while done < walks and stopped is None:
+                    counted = self._count_work(walkers, counted)
+                    began, last = time.perf_counter(), min(walks, done + size)
+                    bounds = [done + (last - done) * place // len(walkers) for place in range(len(walkers) + 1)]
+                    before = [walker.track for walker in walkers]
+                    ends = list(pool.map(_Walker.go, walkers, bounds, bounds[1:]))
+                    faulty = [end for end, walker in zip(ends, walkers, strict=True) if walker.register(AT_FAULT)]
+                    if faulty:
+                        return _up_to_fault(walkers, before, done, faulty[0], time.perf_counter() - started)
+                    done, size = last, _paced(size, time.perf_counter() - began)
+                    progress(done)
+                    is_found = any(walker.met & stop_mask for walker in walkers)
+                    stopped = (
+                        Stopped.FAIL_FAST if is_found else _why_over(interrupted, deadline) if done < walks else None
+                    )
+        except KeyboardInterrupt as interruption:
+            stopped = reason_of(interruption)
+        return _together(walkers, time.perf_counter() - started, stopped)
+
+    def _count_work(self, walkers: Sequence[_Walker], counted: int) -> int:
+        """Have the code optimised once that pays off. Returns the number of steps so far."""
+        steps = sum(int(walker.track.taken.sum()) for walker in walkers)
+        if optimiser := optimiser_of(self.functions.code):
+            optimiser.count(steps - counted)
+        return steps
+
+    def path(self, way: Way) -> tuple[int, tuple[int, ...]]:
+        """The index of the initial state that a path begins with, and its steps."""
+        walker = _Walker(self, 0)
+        walker.go(way.walk, way.walk + 1)
+        return walker.register(START), tuple(walker.track.path[: way.steps].tolist())
+
+
+def _up_to_fault(walkers: Sequence[_Walker], before: Sequence[Track], done: int, faulty: int, seconds: float) -> Walked:
+    """After a model error, nothing seen on later walks counts: the last round is rerun up to the faulty walk."""
+    for walker, track in zip(walkers, before, strict=True):
+        walker.track = track
+    walkers[0].go(done, faulty + 1)
+    fault = Way(faulty, walkers[0].register(BEFORE))
+    return replace(_together(walkers, seconds, Stopped.FAULT), fault=fault)
+
+
+def _paced(size: int, seconds: float) -> int:
+    """How many walks make the next round."""
+    return max(1, min(2 * size, int(size * ROUND_SECONDS / max(seconds, 1e-9))))
+
+
+def _why_over(interrupted: Callable[[], bool], deadline: float | None) -> Stopped | None:
+    if interrupted():
+        return Stopped.INTERRUPTED
+    return Stopped.TIME_LIMIT if deadline is not None and time.monotonic() >= deadline else None
+
+
+class _Walker:
+    """Goes walks, one after the other, and keeps count."""
+
+    def __init__(self, ground: Ground, stop_mask: int) -> None:
+        functions, depth = ground.functions, ground.depth
+        self._loop = walk_loop(functions.words, ground.cache)
+        self._functions = addresses_of(functions)
+        self._walks = Walks(
+            initial=np.array(ground.initial, np.uint64),
+            starts=len(ground.initial),
+            actions=np.array(ground.actions, np.uint16),
+            most=depth,
+            seed=ground.seed,
+            predicates=(1 << ground.predicates) - 1,
+            stop=stop_mask,
+        )
+        self.track = Track(
+            state=np.zeros(functions.words, np.uint64),
+            successors=np.zeros(functions.words * functions.max_successors, np.uint64),
+            steps=np.zeros(functions.max_successors, np.uint16),
+            path=np.zeros(depth, np.uint16),
+            taken=np.zeros(functions.steps, np.uint64),
+            shortest=np.full(ground.predicates, NOT_MET, np.uint64),
+            found=np.zeros(ground.predicates, np.uint64),
+            registers=np.zeros(arrays.WALK_REGISTERS, np.uint64),
+        )
+
+    def go(self, first: int, end: int) -> int:
+        """Run these walks; returns the number of the next one, which hit a model error if it is not `end`. Earlier
+        results stay unchanged, for callers that still hold them."""
+        self.track = Track(*(array.copy() for array in self.track))
+        return self._loop.walk(self._functions, addresses(self._walks), addresses(self.track), first, end)
+
+    @property
+    def met(self) -> int:
+        """The predicates that some state has met, one bit each."""
+        return sum(1 << predicate for predicate, steps in enumerate(self.track.shortest.tolist()) if steps != NOT_MET)
+
+    def register(self, place: int) -> int:
+        """One of `Track.registers`."""
+        return int(self.track.registers[place])
+
+
+def _together(walkers: Sequence[_Walker], seconds: float, stopped: Stopped | None) -> Walked:
+    """The combined results of all walkers. Among paths of equal length, that of the first walk counts."""
+    found = [zip(each.track.shortest.tolist(), each.track.found.tolist(), strict=True) for each in walkers]
+    shortest = (min(ways) for ways in zip(*found, strict=True))
+    taken = sum((each.track.taken for each in walkers[1:]), walkers[0].track.taken)
+    return Walked(
+        walks=sum(each.register(GONE) for each in walkers),
+        steps_taken=tuple(taken.tolist()),
+        met=tuple(None if steps == NOT_MET else Way(walk, steps) for steps, walk in shortest),
+        ended=sum(each.register(ENDED) for each in walkers),
+        seconds=seconds,
+        stopped=stopped,
+    )

@@ -1,0 +1,133 @@
+"""The kernels as machine code, compiled on first use and cached."""
+
+from __future__ import annotations
+
+import ctypes
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from functools import cache
+from typing import TypeVar
+
+from tidegauge.checker._base.cache import Cache, code_hash
+from tidegauge.checker._core.compile.toolchain import (
+    LoadedObject,
+    compile_object,
+    kept_object,
+    load_object,
+)
+from tidegauge.checker._core.explore.core.arrays import leaves
+from tidegauge.checker._core.explore.core.loop_ir import MODULES, loop_ir
+
+CACHE_KIND = "loop"
+
+#: Of LLVM's standard pipeline. A third level compiles for longer to no effect that could be measured.
+SPEED_LEVEL = 2
+
+#: Calls through ctypes let go of Python's lock, so that other threads run meanwhile.
+_ENTRY = ctypes.CFUNCTYPE(ctypes.c_int64, ctypes.c_void_p)
+
+
+@dataclass(frozen=True, slots=True)
+class SearchLoop:
+    """The kernels of a single-threaded search, for states of this many words; see `kernels.py`. Callable as long as
+    this object lives."""
+
+    advance: Callable[..., int]
+    move: Callable[..., int]
+    loaded: LoadedObject = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class ShardLoop:
+    """The kernels of a search over shards; see `shard_kernels.py` and `round_kernels.py`. Callable as long as this
+    object lives."""
+
+    expand: Callable[..., int]
+    insert: Callable[..., int]
+    arrange: Callable[..., int]
+    share: Callable[..., int]
+    index: Callable[..., int]
+    move: Callable[..., int]
+    loaded: LoadedObject = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class LinkLoop:
+    """The kernels that find edges again, choose among them, and look along them; see `edge_kernels.py`. Callable as
+    long as this object lives."""
+
+    find_edges: Callable[..., int]
+    choose_edges: Callable[..., int]
+    mark_sources: Callable[..., int]
+    loaded: LoadedObject = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class WalkLoop:
+    """The kernel of random walks; see `walk_kernels.py`. Callable as long as this object lives."""
+
+    walk: Callable[..., int]
+    loaded: LoadedObject = field(repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class _BeamLoop:
+    advance: Callable[..., int]
+    loaded: LoadedObject = field(repr=False)
+
+
+_Loop = TypeVar("_Loop")
+
+
+@cache
+def search_loop(words: int, kept: Cache) -> SearchLoop:
+    """The loop for states of this many words, loaded once in a process."""
+    return _loaded(SearchLoop, "kernels", words, kept)
+
+
+@cache
+def shard_loop(words: int, kept: Cache) -> ShardLoop:
+    """The same for shards."""
+    return _loaded(ShardLoop, "round_kernels", words, kept)
+
+
+@cache
+def link_loop(words: int, kept: Cache) -> LinkLoop:
+    """The same for edges."""
+    return _loaded(LinkLoop, "link_kernels", words, kept)
+
+
+@cache
+def walk_loop(words: int, kept: Cache) -> WalkLoop:
+    """The same for walks."""
+    return _loaded(WalkLoop, "walk_kernels", words, kept)
+
+
+@cache
+def beam_loop(kept: Cache) -> _BeamLoop:
+    """A released name, which the checker no longer uses."""
+    return _loaded(_BeamLoop, "beam_kernels", 0, kept)
+
+
+def _loaded(loop: Callable[..., _Loop], module: str, words: int, kept: Cache) -> _Loop:
+    identity = code_hash(MODULES[module]), code_hash(__name__), module, str(words)
+    content, _ = kept_object(kept, CACHE_KIND, identity, lambda: loop_ir(module, words), SPEED_LEVEL)
+    names = [name for name in loop.__annotations__ if name != "loaded"]
+    loaded = load_object(content, names)
+    return loop(**{name: _called(loaded.addresses[name]) for name in names}, loaded=loaded)
+
+
+def compiled(words: int, module: str = "kernels", written: str | None = None) -> bytes:
+    """The kernels of a module as an object file; `written` is their IR, if the caller has it."""
+    return compile_object(written or loop_ir(module, words), speed_level=SPEED_LEVEL)
+
+
+def _called(address: int) -> Callable[..., int]:
+    """An entry as a Python function of its kernel's arguments."""
+    entry = _ENTRY(address)
+
+    def call(*arguments: object) -> int:
+        words = list(leaves(arguments))
+        return int(entry((ctypes.c_uint64 * len(words))(*words)))
+
+    return call

@@ -1,0 +1,256 @@
+"""Checkpoints: rows in named files, and marks that say how much of each file counts and what its checksum is.
+
+    identity           what is searched: a JSON object
+    marks              a line for each mark, with a digest in front; of a line that was cut short nothing is believed
+    parents, steps     for every state the number of the one that it was reached from, and the step
+    states-N           the words of shard N's states
+    frontier-N         the words of the level that begins with state N, in order
+
+What a mark counts has reached the disk before the mark is written, and nothing of it is changed afterwards. So whatever
+happens at whatever moment, the files hold what the last whole mark says, and perhaps something behind it.
+"""
+
+from __future__ import annotations
+
+import errno
+import fcntl
+import hashlib
+import json
+import os
+import shlex
+import time
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._base.files import write_text
+from tidegauge.checker._core.explore.core.arrays import Kind
+from tidegauge.checker._core.explore.disk.columns import Column, Storage
+from tidegauge.checker._core.explore.disk.integrity import checksums, damage
+from tidegauge.checker._core.explore.disk.marks import FORMAT, Mark
+from tidegauge.checker._core.explore.origin.origin import explained, inferred
+from tidegauge.model.errors import UsageError
+
+MARK_SECONDS: Final = 10.0
+"""The minimum time between two marks."""
+
+MARK_SHARE: Final = 0.1
+"""The largest share of the time that is spent on marks."""
+
+_IDENTITY, _MARKS, _FRONTIER = "identity", "marks", "frontier-"
+
+_SAME_OPTIONS: Final = "Use the spec and options that it was started with"
+_SAME_VERSION: Final = "Resume it with the version of tidegauge that wrote it"
+
+#: For each key of the identity: what a difference means, and the remedy.
+_OTHERS: Final = {
+    "version": ("in another checkpoint format", _SAME_VERSION),
+    "model": ("of another model, or with other bounds or properties", _SAME_OPTIONS),
+    "symmetry": ("with another symmetry group", _SAME_OPTIONS),
+    "packing": ("with another state layout", _SAME_VERSION),
+    "part": ("for another cluster size", _SAME_OPTIONS),
+}
+
+#: Format 1 recorded a hash of the release's sources as its version. Its files and packing are those of format 2.
+_FORMAT_1: Final = "a06c3e13fa1e6c716aaca67ee7f2623755634da44647944d6c3fd4a1f4c113bb"
+
+
+class Checkpoint(Storage):
+    """A folder with a search, which one process at a time may resume."""
+
+    def __init__(self, folder: Path, identity: Mapping[str, Any], *, resume: bool) -> None:
+        """Start a checkpoint, or resume the one that is there. `identity` says what is searched: `version`, `model` and
+        `symmetry`, which `part` this is if it is shared, and perhaps its `origin`. Raises `UsageError` if the folder
+        has another search, or cannot be used."""
+        super().__init__(folder)
+        self._path = folder
+        self._columns: dict[str, Column] = {}
+        self._due = 0.0
+        # Files copied from a checkpoint of another search then fail their checksums.
+        self._seed = int(_digest_of({name: identity.get(name, "") for name in ("model", "symmetry", "part")})[:8], 16)
+        whole = folder.parent if "part" in identity else folder
+        try:
+            if resume:
+                _require_same(folder, identity)
+            else:
+                _require_unused(folder, whole)
+            self._file = os.open(folder / _MARKS, os.O_RDWR | os.O_CREAT | os.O_APPEND, 0o600)
+            fcntl.flock(self._file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            if not resume:
+                _require_unused(folder, whole)  # another process may have been faster
+                write_text(
+                    folder / _IDENTITY, json.dumps({**identity, "checksum": _digest_of(identity)}, indent=2) + "\n"
+                )
+                _sync(folder / _IDENTITY)
+            self._marks = self._usable_marks()
+        except BlockingIOError as error:
+            what = f"another process is using the checkpoint in {folder}"
+            raise UsageError(what, instead="Wait until it ends, or name another directory") from error
+        except OSError as error:
+            what = f"cannot use {folder} for a checkpoint: {error.strerror}"
+            raise UsageError(what, instead="Name a writable directory") from error
+
+    def __del__(self) -> None:
+        if hasattr(self, "_file"):
+            os.close(self._file)
+
+    @property
+    def last(self) -> Mark | None:
+        """The mark to resume from; none if there is none yet."""
+        return self._marks[-1] if self._marks else None
+
+    @property
+    def within_reach(self) -> tuple[tuple[int, str], ...]:
+        """The marks that can be restored, as all their data is there: the number of each, from 1, and its `whole`."""
+        return tuple((number, mark.whole) for number, mark in enumerate(self._marks, start=1) if self._has(mark))
+
+    def go_back(self, number: int) -> Mark | None:
+        """Forget all marks behind the one with that number, which is returned; with 0 all of them."""
+        if 0 < number < len(self._marks):
+            self._verify(self._marks[number - 1])
+        del self._marks[number:]
+        os.truncate(self._file, sum(len(_line(mark)) for mark in self._marks))
+        self._columns.clear()
+        return self.last
+
+    def require(self) -> None:
+        """It has been seen to already."""
+
+    def column(self, name: str, kind: Kind, width: int = 1, parts: int = 1) -> Column:  # noqa: ARG002  # they are files
+        """What is in the file of that name, or an empty one."""
+        self._columns[name] = Column(kind, width, os.open(self._path / name, os.O_RDWR | os.O_CREAT, 0o600))
+        return self._columns[name]
+
+    def renewed(self, column: Column, name: str) -> Column:
+        """Another file: a mark may need the old one."""
+        return self.column(name, column.kind, column.width)
+
+    def mark(self, at: Mark) -> None:
+        """Let everything up to a mark last, if it is time. OSError if the system refuses."""
+        started = time.monotonic()
+        if started >= self._due:
+            self.keep(at)
+            self._due = time.monotonic() + max(MARK_SECONDS, (time.monotonic() - started) / MARK_SHARE)
+        self.tidy(at)
+
+    def keep(self, at: Mark) -> None:
+        """Let everything up to a mark last. OSError if the system refuses."""
+        for column in self._columns.values():
+            column.sync()
+        _sync(self._path)
+        at = replace(at, checksums=checksums(self._path, at, self._seed, self.last))
+        line = _line(at)
+        if os.write(self._file, line) < len(line):  # the disk is full, and nothing may come behind half a line
+            raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+        os.fsync(self._file)
+        self._marks.append(at)
+
+    def tidy(self, at: Mark) -> None:
+        """Drop the frontiers of levels that are over, unless one of the last two marks needs them."""
+        needed = {f"{_FRONTIER}{number}" for number in (at.end, *(mark.start for mark in (*self._marks[-2:], at)))}
+        for path in self._path.glob(f"{_FRONTIER}*"):
+            if path.name not in needed:
+                self._columns.pop(path.name, None)
+                path.unlink()
+
+    def _usable_marks(self) -> list[Mark]:
+        """All marks up to the last one of which everything is there; the rest is truncated."""
+        marks, ends = [], [0]
+        for line in (self._path / _MARKS).read_bytes().splitlines(keepends=True):
+            digest, _, text = line.removesuffix(b"\n").partition(b" ")
+            if digest != _digest(text) or not line.endswith(b"\n"):
+                break
+            marks.append(Mark.read(text))
+            ends.append(ends[-1] + len(line))
+        while marks and not self._has(marks[-1]):
+            marks.pop()
+        if marks:
+            self._verify(marks[-1])
+        os.truncate(self._file, ends[len(marks)])
+        return marks
+
+    def _verify(self, mark: Mark) -> None:
+        if how := damage(self._path, mark, self._seed):
+            raise _damaged(self._path, how)
+
+    def _has(self, mark: Mark) -> bool:
+        """Whether the files are as long as a mark says."""
+        paths = {self._path / name: size for name, size in mark.sizes.items()}
+        return all(path.exists() and path.stat().st_size >= size for path, size in paths.items())
+
+
+def _require_unused(folder: Path, whole: Path) -> None:
+    """Never overwrite existing files. `whole` is the folder that a user named."""
+    if (folder / _IDENTITY).exists():
+        instead = f"Resume it with {shlex.join(['--resume', str(whole)])}, or name another directory"
+        raise UsageError(f"{whole} already has a checkpoint", instead=instead)
+    folder.mkdir(parents=True, exist_ok=True)
+    if any(path.name != _MARKS or path.stat().st_size for path in folder.iterdir()):
+        raise UsageError(f"{folder} is not empty", instead="Name a directory that is new or empty")
+
+
+def _require_same(folder: Path, identity: Mapping[str, Any]) -> None:
+    try:
+        present = json.loads((folder / _IDENTITY).read_bytes())
+        is_format_1 = present["version"] == _FORMAT_1
+        if is_format_1 and identity["version"] == FORMAT:
+            present |= {"version": FORMAT, "packing": identity.get("packing")}
+    except FileNotFoundError as error:
+        what = f"{folder} has no checkpoint to resume: the file {_IDENTITY} is missing"
+        raise UsageError(what, instead="Start one with --checkpoint") from error
+    except (ValueError, KeyError, TypeError, RecursionError) as error:
+        raise _damaged(folder, f"{_IDENTITY} cannot be parsed") from error
+    if present.pop("checksum", None) not in (None, _digest_of(present)):
+        raise _damaged(folder, f"{_IDENTITY} does not match its checksum")
+    for name, (other, instead) in _OTHERS.items():
+        if present.get(name) != identity.get(name):
+            reason = _model_differs(folder, present, identity, is_format_1) if name == "model" else None
+            instead = f"{instead}, or start again in a new directory"
+            raise reason or UsageError(f"{folder} has a search {other}", instead=instead)
+
+
+def _model_differs(
+    folder: Path, present: Mapping[str, Any], identity: Mapping[str, Any], is_format_1: bool
+) -> UsageError | None:
+    if "origin" not in identity:
+        return None
+    if "origin" in present:
+        return explained(folder, present, identity)
+    return inferred(folder, present, identity, "0.1.0" if is_format_1 else "0.2.0", _steps_in(folder))
+
+
+def _steps_in(folder: Path) -> int | None:
+    """How many steps the searched protocol has, if there is a whole mark to say so."""
+    with suppress(OSError), (folder / _MARKS).open("rb") as file:
+        digest, _, text = file.readline().removesuffix(b"\n").partition(b" ")
+        if digest == _digest(text):
+            return len(Mark.read(text).steps_taken)
+    return None
+
+
+def _damaged(folder: Path, how: str) -> UsageError:
+    instead = "Restore it from a copy, or start again in a new directory"
+    return UsageError(f"the checkpoint in {folder} is damaged: {how}", instead=instead)
+
+
+def _digest_of(identity: Mapping[str, Any]) -> str:
+    return _digest(json.dumps(dict(identity), sort_keys=True).encode()).decode()
+
+
+def _line(mark: Mark) -> bytes:
+    return _digest(mark.written) + b" " + mark.written + b"\n"
+
+
+def _digest(text: bytes) -> bytes:
+    return hashlib.sha256(text).hexdigest()[:16].encode()
+
+
+def _sync(path: Path) -> None:
+    """Let a file last, or the names of new ones in a folder."""
+    opened = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(opened)
+    finally:
+        os.close(opened)

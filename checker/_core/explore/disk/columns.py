@@ -1,0 +1,175 @@
+"""Append-only arrays, accessed by address: in memory, or in memory-mapped files."""
+
+from __future__ import annotations
+
+import ctypes
+import mmap
+import os
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+from tidegauge.checker._core.explore.core.arrays import INDEX, Kind
+from tidegauge.checker._core.explore.core.memory import address_of, advise, give_back, memory_of_machine, reserve
+from tidegauge.checker._core.explore.disk.marks import Mark
+from tidegauge.model.errors import UsageError
+
+if TYPE_CHECKING:  # see `arrays.addresses`
+    from numpy.typing import NDArray
+
+STEP: Final = 2**20
+"""Files grow by whole steps of so many bytes, and by an eighth at least."""
+
+
+UNEVEN: Final = 8
+"""How many times its even share of the rows one of several columns may get."""
+
+
+class Column:
+    """Rows of `width` numbers each, all of one type. In memory the capacity is as many rows as the machine can hold,
+    which costs nothing until they are written to; in a file it is as many as have been reserved."""
+
+    def __init__(self, kind: Kind, width: int, file: int | None = None, parts: int = 1) -> None:
+        """`file` is an open descriptor, which is closed with the column. If several `parts` share the rows, memory is
+        reserved for only a few times the share of one: a process has limited address space. OSError if the system
+        refuses."""
+        self.kind = kind
+        self.width = width
+        self._file = file
+        self._order = mmap.MADV_SEQUENTIAL
+        self.row_bytes = ctypes.sizeof(kind) * width
+        if file is None:
+            possible = memory_of_machine() // 4 * 3 // self.row_bytes  # a system may refuse more than it has
+            self._area = reserve(possible * min(UNEVEN, parts) // parts * self.row_bytes)
+        else:
+            self._area = self._mapped(file, max(os.fstat(file).st_size, STEP))
+
+    def __del__(self) -> None:
+        if self._file is not None:
+            os.close(self._file)
+
+    def _mapped(self, file: int, size: int) -> mmap.mmap:
+        """The file, with so much of the disk set aside for it that writing to memory cannot fail later."""
+        if hasattr(os, "posix_fallocate"):
+            os.posix_fallocate(file, 0, size)
+        else:
+            os.truncate(file, size)
+        area = mmap.mmap(file, size)
+        advise(area, self._order, 0, size)
+        return area
+
+    @property
+    def free(self) -> int | None:
+        """Bytes that are left on the disk that it is on, if it is on one."""
+        if self._file is None:
+            return None
+        disk = os.fstatvfs(self._file)
+        return disk.f_bavail * disk.f_frsize
+
+    def scatter(self) -> None:
+        """From now on rows are read here and there, not one after the other. To read their neighbours too would push
+        more out of memory than it brings."""
+        self._order = mmap.MADV_RANDOM
+        if self._file is not None:
+            advise(self._area, self._order, 0, len(self._area))
+
+    def make_room(self, rows: int) -> None:
+        """Reserve capacity for this many rows; OSError if there is no space. Addresses may change."""
+        needed = rows * self.row_bytes
+        if needed <= len(self._area):
+            return
+        if self._file is None:
+            raise MemoryError
+        self._area = self._mapped(self._file, -(-max(needed, len(self._area) * 9 // 8) // STEP) * STEP)
+
+    @property
+    def address(self) -> int:
+        """The address of the first row, valid until the column grows."""
+        return address_of(self._area)
+
+    def row(self, number: int) -> tuple[int, ...]:
+        """The numbers of one row."""
+        return tuple((self.kind * self.width).from_buffer(self._area, number * self.row_bytes))
+
+    def rows(self, first: int, end: int) -> NDArray[Any]:
+        """Some rows, to be read or written without a copy, for bulk access."""
+        import numpy as np
+
+        if first == end:
+            return np.empty((0, self.width), self.kind)
+        flat = np.frombuffer(self._area, self.kind, (end - first) * self.width, first * self.row_bytes)
+        return flat.reshape(end - first, self.width)
+
+    def write(self, rows: int, source: int) -> None:
+        """Copy this many rows from an address to the first ones here."""
+        self.make_room(rows)
+        ctypes.memmove(self.address, source, rows * self.row_bytes)
+
+    def find(self, row: Sequence[int], first: int, end: int) -> int:
+        """The first of some rows that has these numbers; -1 if there is none."""
+        wanted, stop = bytes((self.kind * self.width)(*row)), end * self.row_bytes
+        place = self._area.find(wanted, first * self.row_bytes, stop)
+        while place > 0 and place % self.row_bytes:
+            place = self._area.find(wanted, place + 1, stop)
+        return place // self.row_bytes
+
+    def cool(self, first: int, end: int) -> None:
+        """Rows that will hardly be read again need no memory, if they are in a file. Rows that are read occasionally
+        may stay cached while the system has free memory; it has more if it does not keep the rest."""
+        start, stop = -(-first * self.row_bytes // mmap.PAGESIZE), end * self.row_bytes // mmap.PAGESIZE
+        if self._file is not None and start < stop:
+            place, size = start * mmap.PAGESIZE, (stop - start) * mmap.PAGESIZE
+            give_back(self._area, place, size)
+            if self._order == mmap.MADV_SEQUENTIAL and hasattr(os, "posix_fadvise"):
+                os.posix_fadvise(self._file, place, size, os.POSIX_FADV_DONTNEED)
+
+    def sync(self) -> None:
+        """Wait until everything is on the disk."""
+        if self._file is not None:
+            self._area.flush()
+            os.fsync(self._file)
+
+    def expect(self, end: int) -> None:
+        """All rows up to `end` are about to be read, one after the other. Of whatever Linux is asked for at a time it
+        reads but the first few MiB."""
+        if self._file is not None and hasattr(mmap, "MADV_WILLNEED"):
+            for start in range(0, min(len(self._area), end * self.row_bytes), STEP):
+                advise(self._area, mmap.MADV_WILLNEED, start, STEP)
+
+
+class Storage:
+    """Where columns are: in memory, or in a folder, as files without names that vanish with the process."""
+
+    def __init__(self, folder: Path | None = None) -> None:
+        self.folder = folder
+
+    @property
+    def last(self) -> Mark | None:
+        """The mark to resume from, if the search is resumed."""
+        return None
+
+    def mark(self, at: Mark) -> None:
+        """A level begins. Nothing lasts here."""
+
+    def require(self) -> None:
+        """Raises `UsageError` if nothing can be written there."""
+        if self.folder is None:
+            return
+        try:
+            self.column("nothing", INDEX)
+        except OSError as error:
+            what = f"cannot store states in {self.folder}: {error.strerror}"
+            raise UsageError(what, instead="Name a writable directory") from error
+
+    def renewed(self, column: Column, name: str) -> Column:  # noqa: ARG002  # files may have names
+        """A column for new rows, in place of this one, whose rows are no longer needed: here it is the same one."""
+        return column
+
+    def column(self, name: str, kind: Kind, width: int = 1, parts: int = 1) -> Column:  # noqa: ARG002  # files may have names
+        """An empty one, one of `parts` columns that share their rows. OSError if the system refuses."""
+        if self.folder is None:
+            return Column(kind, width, parts=parts)
+        path = self.folder / f"tidegauge-{os.getpid()}-{os.urandom(8).hex()}"
+        file = os.open(path, os.O_RDWR | os.O_CREAT | os.O_EXCL, 0o600)
+        path.unlink()
+        return Column(kind, width, file)

@@ -1,0 +1,58 @@
+"""Detect damage in a checkpoint. Resuming from wrong rows would skip states, and could report a false `holds`."""
+
+from __future__ import annotations
+
+import zlib
+from bisect import bisect_left
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._core.explore.disk.marks import Mark
+
+_CHUNK: Final = 2**20
+
+
+def checksums(folder: Path, mark: Mark, seed: int, previous: Mark | None = None) -> tuple[int, ...]:
+    """A CRC-32 of each file, as far as the mark counts it. Files only grow, so only what was added since the `previous`
+    mark is read."""
+    known = {}
+    if previous is not None and previous.checksums:
+        known = {
+            name: (size, crc) for (name, size), crc in zip(previous.sizes.items(), previous.checksums, strict=True)
+        }
+    return tuple(_extended(folder / name, *known.get(name, (0, seed)), size) for name, size in mark.sizes.items())
+
+
+def _extended(path: Path, start: int, crc: int, end: int) -> int:
+    with path.open("rb") as file:
+        file.seek(start)
+        for position in range(start, end, _CHUNK):
+            crc = zlib.crc32(file.read(min(_CHUNK, end - position)), crc)
+    return crc
+
+
+def damage(folder: Path, mark: Mark, seed: int) -> str | None:
+    """What is wrong with the files of a mark, if anything is."""
+    if mark.checksums:
+        files = zip(mark.sizes, mark.checksums, checksums(folder, mark, seed), strict=True)
+        return next((f"{name} does not match its checksum" for name, wanted, found in files if wanted != found), None)
+    if mark.whole or _frontier_is_in_shards(folder, mark):  # a cluster member's frontier is in other members' shards
+        return None
+    return f"frontier-{mark.start} does not match the visited states"
+
+
+def _frontier_is_in_shards(folder: Path, mark: Mark) -> bool:
+    """Format 1 has no checksums, but it stores the frontier twice: its states are also the last rows of the shards."""
+    import numpy as np
+
+    def rows(name: str, count: int) -> Any:
+        return np.memmap(folder / name, f"S{8 * mark.words}", "r", shape=count)
+
+    def is_in_frontier(row: bytes) -> bool:
+        return bool(frontier.searchsorted(row) < frontier.searchsorted(row, "right"))
+
+    frontier = np.sort(rows(f"frontier-{mark.start}", mark.end - mark.start))
+    shards = [rows(f"states-{number}", kept) for number, kept in enumerate(mark.kept) if kept]
+    tails = np.concatenate([shard[bisect_left(shard, True, key=is_in_frontier) :] for shard in shards])
+    tails.sort()
+    return bool(np.array_equal(frontier, tails))

@@ -1,0 +1,1 @@
+"""The search loops, as Python functions that `compile/translator` turns into LLVM IR."""

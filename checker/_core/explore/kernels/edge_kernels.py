@@ -1,0 +1,132 @@
+"""The loop that finds the edges of a finished search again: it takes the steps of stored states once more, and looks up
+where they lead.
+
+A search counts its steps and forgets them, all but one for each state. Its store still knows every state, so an edge
+costs as much as it did the first time, and only the requested edges are computed.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+import numpy as np
+
+from tidegauge.checker._core.compile.translator.functions import kernel, part, text_of
+from tidegauge.checker._core.explore.core.arrays import Choice, Links, Ways
+from tidegauge.checker._core.explore.kernels.intrinsics import (
+    call_expand,
+    memory,
+    read,
+    read_16,
+    read_32,
+    write,
+    write_16,
+    write_32,
+)
+from tidegauge.checker._core.explore.kernels.kernels import (
+    AHEAD,
+    EMPTY,
+    INDEX,
+    ONE,
+    are_equal,
+    as_candidates,
+    canonicalise,
+    examples,
+    find_state,
+    prefetch_rows,
+)
+
+_EIGHT: Final = 8  # bytes of a word
+_read_8, _write_8 = memory(8)
+
+
+@part
+def _row_of(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) -> Any:
+    """The row that holds a candidate: nearly always the one that was prefetched."""
+    words = np.uint64(len(width))
+    row = read(batch.rows, candidate)
+    if read(batch.tagged, candidate) == EMPTY or not are_equal(
+        rows.words, row * words, batch.words, candidate * words, width
+    ):
+        place = find_state(table, rows, batch, candidate, width)
+        row = (read(table.slots, place) & INDEX) - ONE
+    return row
+
+
+@kernel
+def find_edges(
+    functions: Any, table: Any, rows: Any, batch: Any, most: Any, links: Any, first: Any, end: Any, each: Any
+) -> Any:
+    """Write down where the steps of the sources from `first` up to `end` lead, unless they lead back to the source;
+    returns how many that are. Of each source `each` steps are looked at. `most` successors make a batch."""
+    width, done = functions.width, np.int64(0)
+    size_of_state = len(width) * _EIGHT
+    while first < end:
+        size = 0
+        while first < end and size < most:
+            state = rows.words + np.int64(read_32(links.sources, np.uint64(first))) * size_of_state
+            successors = batch.words + size * size_of_state
+            more = min(call_expand(functions.expand, state, successors, batch.steps + size * 2), each)
+            for i in range(more):
+                write_32(batch.parents, np.uint64(size + i), first)
+            size += more
+            first += 1
+        canonicalise(functions, batch, size)
+        prefetch_rows(table, rows, as_candidates(batch, batch.words, size, width), size, width, AHEAD)
+        for i in range(size):
+            candidate, place = np.uint64(i), np.uint64(done)
+            parent = np.uint64(read_32(batch.parents, candidate))
+            target = _row_of(table, rows, batch, candidate, width)
+            write_32(links.targets, place, target)
+            write_16(links.steps, place, read_16(batch.steps, candidate))
+            new = np.int64(target != np.uint64(read_32(links.sources, parent)))
+            write_32(links.counts, parent, np.int64(read_32(links.counts, parent)) + new)
+            done += new
+    return done
+
+
+@kernel
+def choose_edges(choice: Any, nodes: Any) -> Any:
+    """Write down the wanted edges among wanted nodes, of those between two nodes the first; returns how many."""
+    done = np.int64(0)
+    for node in range(nodes):
+        place = np.uint64(node)
+        write(choice.chosen_starts, place, np.uint64(done))
+        if _read_8(choice.nodes, place) != 0:
+            for edge in range(np.int64(read(choice.starts, place)), np.int64(read(choice.starts, place + ONE))):
+                target = read_32(choice.targets, np.uint64(edge))
+                if _read_8(choice.wanted, np.uint64(edge)) != 0 and _read_8(choice.nodes, np.uint64(target)) != 0:
+                    write_32(choice.chosen_targets, np.uint64(done), target)
+                    done += np.int64(read_32(choice.met, np.uint64(target)) != place)
+                    write_32(choice.met, np.uint64(target), np.uint32(node))
+    write(choice.chosen_starts, np.uint64(nodes), np.uint64(done))
+    return done
+
+
+@kernel
+def mark_sources(ways: Any, place: Any, more: Any, count: Any) -> Any:
+    """Mark sources from which an edge leads to a marked state: this many rows one after the other, from that at `place`
+    on, up or down by one (`more`). What is marked counts for those that follow. Returns how many were marked."""
+    found = np.int64(0)
+    for _ in range(count):
+        state = np.uint64(read_32(ways.sources, np.uint64(place)))
+        if _read_8(ways.marked, state) == 0:
+            edge, end = (
+                np.int64(read(ways.starts, np.uint64(place))),
+                np.int64(read(ways.starts, np.uint64(place + 1))),
+            )
+            while edge < end and _read_8(ways.marked, np.uint64(read_32(ways.targets, np.uint64(edge)))) == 0:
+                edge += 1
+            if edge < end:
+                _write_8(ways.marked, state, np.uint8(1))
+                found += 1
+        place += more
+    return found
+
+
+def source(words: int) -> str:
+    """The kernel in LLVM IR, for states of this many words."""
+    functions, table, rows, batch, _ = examples(words)
+    links, choice, ways = Links(0, 0, 0, 0), Choice(*[0] * len(Choice._fields)), Ways(0, 0, 0, 0)
+    finding = {find_edges: (functions, table, rows, batch, 0, links, 0, 0, 0)}
+    return text_of({**finding, choose_edges: (choice, 0), mark_sources: (ways, 0, 0, 0)})

@@ -1,0 +1,433 @@
+"""The inner loops of the search, which must be fast.
+
+The kernels know nothing of levels, limits or memory: they fill arrays that `visited.py` owns, and return when the
+caller has to act. They are given the arrays' addresses. The layout of `functions`, `table`, `rows`, `batch` and `tally`
+is described in `arrays.py`.
+
+How a state is looked up. Its hash has 64 bits. The upper half, the *tag*, is kept in the slot beside the state's index:
+
+    slot   63 ........ 32 | 31 ........ 0
+              tag           index + 1          a slot of 0 is empty
+
+Eight slots are a line, 64 bytes: what memory delivers in one go, and what one vector instruction compares. The first
+bits of the tag give the home line; a full line passes on to the next. So a slot alone determines where it belongs:
+doubling the table is one orderly sweep that touches no state, and threads can share it. The other bits of the tag
+distinguish nearly all different states; an equal tag proves nothing, so then the whole states are compared.
+
+Memory latency is what a look-up costs: it waits for a line of slots, and for the words of a state if the tag is there.
+Two things are done about it. First, most successors that are not new were met a moment ago, because steps that do not
+touch each other can be taken in either order: a small *recent* memory, which stays in the processor's cache, recognises
+these, and only the others become candidates. Then, candidates are looked up in batches. `_generate` asks for all lines
+of slots, `prefetch_rows` for all states that they point to, and only then does `_keep_unknown` compare, and
+`find_state` look again for what is left, in the order in which the candidates were generated. Neither changes what is
+found, only when memory is read; and where a processor cannot guess which way a comparison goes, the code computes both
+ways instead of branching."""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+import numpy as np
+
+from tidegauge.checker._core.compile.translator.functions import kernel, part, text_of
+from tidegauge.checker._core.explore.core.arrays import (
+    COUNT,
+    CROWDED,
+    CURSOR,
+    DONE,
+    FAULT,
+    FAULTY,
+    FULL,
+    RECENT_BITS,
+    UNSEEN,
+    Batch,
+    Counters,
+    Functions,
+    Rows,
+    Table,
+)
+from tidegauge.checker._core.explore.kernels.intrinsics import (
+    call_canonical,
+    call_expand,
+    call_many,
+    call_violated,
+    compare,
+    lowest,
+    prefetch,
+    read,
+    read_16,
+    read_32,
+    write,
+    write_16,
+    write_32,
+)
+
+# Typed, because an operation on an unsigned and a plain integer has a signed result.
+EMPTY: Final = np.uint64(0)
+ONE: Final = np.uint64(1)
+HALF: Final = np.uint64(32)
+INDEX: Final = np.uint64(2**32 - 1)
+_SLOTS: Final = np.uint64(8)  # of a line; so also bits of each half of what `compare` says
+_TOGETHER: Final = np.uint64(8)  # rows checked by `violated_by_any`
+_BYTE: Final = np.uint64(2**8 - 1)
+_LAST_SLOT: Final = np.uint64(2**7)
+_RECENT: Final = np.uint64(64 - RECENT_BITS)
+NONE: Final = np.int64(0)
+AHEAD: Final = np.int64(32)  # states ahead of the one that is looked up or entered, whose home line is prefetched
+SOON: Final = np.uint64(24)  # words ahead in buckets and the frontier: another thread may have had that memory last
+# Odd numbers without a pattern: the fractions of the golden ratio, of the square root of 3 and of the square root of 5.
+_SEED: Final = np.uint64(0x9E3779B97F4A7C15)
+_MIX: Final = np.uint64(0xBB67AE8584CAA73B)
+_LAST: Final = np.uint64(0x3C6EF372FE94F82B)
+
+
+@part
+def _after(table: Any, line: Any) -> Any:
+    """The line that a full one passes on to."""
+    return line + ONE & table.last
+
+
+# States, each `width` words from a start on
+
+
+@part
+def hash_of(words: Any, start: Any, width: Any) -> Any:
+    """Mix the words of a state so that each bit of them reaches the upper half."""
+    mixed = _SEED
+    for word in range(len(width)):
+        mixed = (mixed ^ read(words, start + np.uint64(word))) * _MIX
+        mixed ^= mixed >> HALF
+    return mixed * _LAST
+
+
+@part
+def are_equal(some: Any, start: Any, others: Any, other_start: Any, width: Any) -> Any:
+    """Whether two states are the same, word for word."""
+    difference = EMPTY
+    for word in range(len(width)):
+        difference |= read(some, start + np.uint64(word)) ^ read(others, other_start + np.uint64(word))
+    return difference == EMPTY
+
+
+@part
+def copy_state(words: Any, source: Any, others: Any, target: Any, width: Any) -> None:
+    """Write a state elsewhere."""
+    for word in range(len(width)):
+        write(others, target + np.uint64(word), read(words, source + np.uint64(word)))
+
+
+@part
+def ask_for_home(table: Any, hashed: Any) -> None:
+    """Prefetch the home line of a hash, to be read soon."""
+    prefetch(table.slots, (hashed >> table.shift) * _SLOTS)
+
+
+# From a state to its candidates
+
+
+@part
+def seen_recently(batch: Any, hashed: Any, start: Any, width: Any) -> Any:
+    """Whether the recent memory has a state of the batch; if not, it has it from now on. A place is for all hashes that
+    begin with its number, and holds one state: its hash, then its words but for the last one. With these equal the last
+    words are equal too, because each step of hashing can be undone."""
+    place = (hashed >> _RECENT) * np.uint64(len(width))
+    difference = read(batch.recent, place) ^ hashed
+    write(batch.recent, place, hashed)
+    for word in range(len(width) - 1):
+        value = read(batch.words, start + np.uint64(word))
+        difference |= read(batch.recent, place + np.uint64(word + 1)) ^ value
+        write(batch.recent, place + np.uint64(word + 1), value)
+    return difference == EMPTY
+
+
+@part
+def canonicalise(functions: Any, batch: Any, count: Any) -> None:
+    """Replace the first states of the batch by their representatives. The few that follow may be overwritten."""
+    if functions.canonical != 0 and count > 0:
+        if functions.canonical_many != 0:
+            call_many(functions.canonical_many, batch.words, count)
+        else:
+            for i in range(count):
+                call_canonical(functions.canonical, batch.words, np.uint64(i * len(functions.width)))
+
+
+@part
+def _generate(functions: Any, table: Any, batch: Any, count: Any) -> Any:
+    """Turn successors into candidates: canonicalise and hash them, leave out those just met, prefetch home lines.
+
+    Returns the number of candidates. One that was just met is overwritten by the next.
+    """
+    width, words, last = functions.width, np.uint64(len(functions.width)), EMPTY
+    canonicalise(functions, batch, count)
+    for i in range(count):
+        target = last * words
+        copy_state(batch.words, np.uint64(i) * words, batch.words, target, width)
+        hashed = hash_of(batch.words, target, width)
+        write(batch.hashes, last, hashed)
+        write(batch.places, last, i)
+        ask_for_home(table, hashed)
+        last += ONE - np.uint64(seen_recently(batch, hashed, target, width))
+    return np.int64(last)
+
+
+@part
+def fill(functions: Any, states: Any, batch: Any, count: Any, first: Any, end: Any, most: Any) -> Any:
+    """Add to `count` successors those of the states from `first` on, until there are `most`; the last state may add
+    more. Without `expand` each state is its own successor.
+
+    Returns how many there are, the next state to expand, and -1 or the faulty step in that state.
+    """
+    width, more = functions.width, 1
+    while first < end and count < most:
+        state, place = states + first * len(width) * 8, batch.words + count * len(width) * 8
+        prefetch(state, SOON)
+        if functions.expand == 0:
+            copy_state(state, EMPTY, place, EMPTY, width)
+        else:
+            more = call_expand(functions.expand, state, place, batch.steps + count * 2)
+        if more < 0:
+            return count, first, -more - 1
+        for i in range(more):
+            write_32(batch.parents, count + i, first)
+        count += more
+        first += 1
+    return count, first, -1
+
+
+@part
+def as_candidates(batch: Any, words: Any, count: Any, width: Any) -> Any:
+    """The batch with this many states at an address as its candidates."""
+    for i in range(count):
+        write(batch.hashes, i, hash_of(words, np.uint64(i * len(width)), width))
+    return batch._replace(words=words)
+
+
+# From candidates to new states
+
+
+@part
+def prefetch_rows(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: Any) -> None:
+    """Find the lines where the lookups continue, and prefetch the states that they point to. If the home lines have not
+    been prefetched yet, this does so, `ahead` candidates in advance.
+
+    Such a line is the home line, or the next one if that is full and lacks the candidate's tag. It stays right while
+    the batch is stored: slots are filled once and never emptied. A candidate whose tag is not in its home line is given
+    row 0, so as to need no branch.
+    """
+    for i in range(min(ahead, size)):
+        ask_for_home(table, read(batch.hashes, i))
+    for i in range(size):
+        if ahead != 0:
+            ask_for_home(table, read(batch.hashes, min(i + ahead, size - 1)))
+        hashed = read(batch.hashes, i)
+        line = hashed >> table.shift
+        found = compare(table.slots, line, hashed)
+        tags = found & _BYTE
+        tagged = np.uint64(tags != EMPTY)
+        slot = read(table.slots, line * _SLOTS + lowest(tags | _LAST_SLOT))
+        row = (slot & INDEX & (EMPTY - tagged)) - tagged
+        line = line + np.uint64(found == EMPTY) & table.last
+        prefetch(table.slots, line * _SLOTS)  # to read it now would wait for memory
+        write(batch.lines, i, line)
+        write(batch.rows, i, row)
+        write(batch.tagged, i, tagged)
+        prefetch(rows.words, row * np.uint64(len(width)))
+        prefetch(rows.words, (row + ONE) * np.uint64(len(width)) - ONE)  # a row may span two lines
+
+
+@part
+def _keep_unknown(rows: Any, batch: Any, size: Any, width: Any) -> Any:
+    """List the candidates that are not in the rows found for them; returns their number."""
+    words, fresh = np.uint64(len(width)), EMPTY
+    for i in range(size):
+        candidate = np.uint64(i)
+        same = are_equal(rows.words, read(batch.rows, i) * words, batch.words, candidate * words, width)
+        write(batch.fresh, fresh, candidate)
+        fresh += ONE - (read(batch.tagged, i) & np.uint64(same))
+    return np.int64(fresh)
+
+
+@part
+def find_state(table: Any, rows: Any, batch: Any, candidate: Any, width: Any) -> Any:
+    """The slot that holds a candidate, or the empty slot where it belongs."""
+    line, hashed, words = read(batch.lines, candidate), read(batch.hashes, candidate), np.uint64(len(width))
+    while True:
+        found = compare(table.slots, line, hashed)
+        tagged = found & _BYTE
+        while tagged != EMPTY:
+            place = line * _SLOTS + lowest(tagged)
+            row = (read(table.slots, place) & INDEX) - ONE
+            if are_equal(rows.words, row * words, batch.words, candidate * words, width):
+                return place
+            tagged &= tagged - ONE
+        if found >> _SLOTS != EMPTY:
+            return line * _SLOTS + lowest(found >> _SLOTS)
+        line = _after(table, line)
+
+
+@part
+def keep_new(table: Any, rows: Any, batch: Any, size: Any, width: Any, ahead: Any, tally: Any) -> Any:
+    """Store those of the first `size` candidates that are new, in order; returns the one that finds no row left, or -1.
+    They are listed in `fresh`. The table must have more than `size` empty slots. For `ahead` see `prefetch_rows`."""
+    prefetch_rows(table, rows, batch, size, width, ahead)
+    words, count = np.uint64(len(width)), read(tally.registers, COUNT)
+    first = count
+    for i in range(_keep_unknown(rows, batch, size, width)):
+        candidate = read(batch.fresh, i)
+        place = find_state(table, rows, batch, candidate, width)
+        if read(table.slots, place) == EMPTY:
+            if count == rows.most:
+                return np.int64(candidate)
+            copy_state(batch.words, candidate * words, rows.words, count * words, width)
+            write(batch.fresh, count - first, candidate)
+            count += ONE
+            write(table.slots, place, (read(batch.hashes, candidate) & ~INDEX) | count)
+            write(tally.registers, COUNT, count)
+    return -1
+
+
+@part
+def _note_origins(rows: Any, batch: Any, first: Any, end: Any) -> None:
+    """Write down where the rows from `first` up to `end` come from: the candidates listed in `fresh`."""
+    for i in range(end - first):
+        place = read(batch.places, read(batch.fresh, i))
+        write_32(rows.parents, first + i, read_32(batch.parents, place))
+        write_16(rows.steps, first + i, read_16(batch.steps, place))
+
+
+@part
+def judge_states(functions: Any, rows: Any, first: Any, end: Any, tally: Any) -> None:
+    """Record, in order, rows from `first` up to `end` as the first ones for the predicates that they are first to meet.
+    Rows are checked eight at a time as long as there is nothing to record."""
+    unseen, words = read(tally.registers, UNSEEN), np.uint64(len(functions.width))
+    if unseen == EMPTY:
+        return
+    while first < end:
+        together = functions.violated_by_any != 0 and end - first >= _TOGETHER
+        if together and call_violated(functions.violated_by_any, rows.words, first * words) & unseen == EMPTY:
+            first += _TOGETHER
+            continue
+        found = call_violated(functions.violated, rows.words, first * words) & unseen
+        unseen ^= found
+        while found != EMPTY:
+            write(tally.first, lowest(found), first)
+            found &= found - ONE
+        first += ONE
+    write(tally.registers, UNSEEN, unseen)
+
+
+@part
+def count_steps(batch: Any, successors: Any, tally: Any) -> None:
+    """Count the first successors of a batch, new or not, for the steps that led to them."""
+    for i in range(successors):
+        step = read_16(batch.steps, i)
+        write(tally.steps, step, read(tally.steps, step) + ONE)
+
+
+@part
+def _settle(functions: Any, table: Any, rows: Any, batch: Any, size: Any, place: Any, tally: Any) -> Any:
+    """Look up `size` candidates, made of `place` successors; False if a new one finds no row left. Every successor up
+    to there counts for its step, new or not."""
+    first = read(tally.registers, COUNT)
+    failed = keep_new(table, rows, batch, size, functions.width, NONE, tally)
+    end = read(tally.registers, COUNT)
+    _note_origins(rows, batch, first, end)
+    judge_states(functions, rows, first, end, tally)
+    if failed >= 0:
+        place = np.int64(read(batch.places, failed))
+    count_steps(batch, place, tally)
+    return failed < 0
+
+
+@kernel
+def advance(functions: Any, table: Any, rows: Any, batch: Any, given: Any, most: Any, tally: Any, end: Any) -> Any:
+    """Expand the rows from the cursor up to, and not including, row `end`; returns why it stopped.
+
+    The batch starts with `given` states that came from elsewhere: initial states, with their steps and parents. Its
+    arrays are longer than `most`, the successors that make a batch, by the most successors that a state can have.
+    """
+    cursor = np.int64(read(tally.registers, CURSOR))
+    while given > 0 or cursor < end:
+        if np.int64(read(tally.registers, COUNT)) + batch.longest > table.most:
+            return CROWDED
+        place, cursor, faulty = fill(functions, rows.words, batch, given, cursor, end, most)
+        size = _generate(functions, table, batch, place)
+        if not _settle(functions, table, rows, batch, size, place, tally):
+            return FULL
+        write(tally.registers, CURSOR, cursor)
+        if faulty >= 0:
+            write(tally.registers, FAULTY, faulty)
+            return FAULT
+        given = 0
+    return DONE
+
+
+# A larger table
+
+
+@part
+def _taken(slots: Any, line: Any) -> Any:
+    """How many slots of a line are taken; they are filled in order."""
+    return lowest(compare(slots, line, EMPTY) >> _SLOTS | (_BYTE + ONE))
+
+
+@part
+def _taken_in_pair(table: Any, line: Any) -> Any:
+    """The same of a line and of the one after it, in a byte each."""
+    return _taken(table.slots, line) | _taken(table.slots, line + ONE) << _SLOTS
+
+
+@part
+def enter_state(table: Any, slot: Any, first: Any, lines: Any) -> Any:
+    """Put a slot into the first line, from its home line on, that is not full. False if it would have to leave the
+    `lines` lines from `first` on."""
+    line = slot >> table.shift
+    while line - first < lines:
+        used = _taken(table.slots, line)
+        if used < _SLOTS:
+            write(table.slots, line * _SLOTS + used, slot)
+            return True
+        line = _after(table, line)
+    return False
+
+
+@kernel
+def move(old: Any, first: Any, end: Any, table: Any) -> Any:
+    """Enter lines `first` to `end`, not included, of an old table's slots into a table of twice the size.
+
+    Slots at home in a line go to one of two new lines. How many slots of these are taken is counted in two bytes of a
+    word. What had been passed on by another line, and what finds its new line full, is entered like anything else.
+
+    No other line is touched than those two for each: what belongs elsewhere is left. Returns how many slots that are;
+    they are at the beginning of the old lines then.
+    """
+    left, start, lines = EMPTY, np.uint64(first), np.uint64(end - first)
+    for i in range(first, end):
+        line = np.uint64(i)
+        home = line + line
+        taken = _taken_in_pair(table, home)
+        for j in range(np.int64(_taken(old, line))):
+            slot = read(old, line * _SLOTS + np.uint64(j))
+            side = (slot >> table.shift) - home
+            used = taken >> side * _SLOTS & _BYTE
+            if side > ONE or used == _SLOTS:
+                if not enter_state(table, slot, start + start, lines + lines):
+                    write(old, start * _SLOTS + left, slot)
+                    left += ONE
+                taken = _taken_in_pair(table, home)
+            else:
+                write(table.slots, (home + side) * _SLOTS + used, slot)
+                taken += ONE << side * _SLOTS
+    return left
+
+
+def examples(words: int) -> tuple[Functions, Table, Rows, Batch, Counters]:
+    """What kernels are given, for states of this many words: only the types matter."""
+    functions, table, rows = Functions(0, 0, 0, 0, (0,) * words), Table(0, EMPTY, EMPTY, 0), Rows(0, 0, 0, EMPTY)
+    return functions, table, rows, Batch(*[0] * len(Batch._fields)), Counters(0, 0, 0)
+
+
+def source(words: int) -> str:
+    """The kernels in LLVM IR, for states of this many words."""
+    functions, table, rows, batch, tally = examples(words)
+    return text_of({advance: (functions, table, rows, batch, 0, 0, tally, 0), move: (0, 0, 0, table)})

@@ -1,0 +1,259 @@
+"""The loop of the threads that share a round: each idle thread takes the next available task.
+
+    expand     the next piece of the frontier, once there is an outbox for it
+    insert     the bucket of a piece, once its shard is through with all pieces before
+    arrange    the new states of a piece, once all shards have answered; it is given its rows in the order of pieces
+
+A thread finds that task under a lock, by reading a few numbers. So no thread waits for all others, as it would between
+the parts of a round; and what a piece has generated is still in the processor's cache when it is inserted and arranged.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+import numpy as np
+
+from tidegauge.checker._core.compile.translator.functions import kernel, part, text_of
+from tidegauge.checker._core.explore.core import arrays
+from tidegauge.checker._core.explore.core.arrays import Bucket, Counters, Outbox, Pieces, Round, Rows, Table
+from tidegauge.checker._core.explore.kernels.intrinsics import lock, read, unlock, write
+from tidegauge.checker._core.explore.kernels.kernels import EMPTY, ONE, examples, move
+from tidegauge.checker._core.explore.kernels.shard_kernels import arrange, expand, index, insert, note_origins
+
+_PATIENCE: Final = 100
+"""How often a thread looks for something to do before it lets the system run another one."""
+
+# The kinds of task.
+_NOTHING: Final = 0
+_EXPAND: Final = 1
+_INSERT: Final = 2
+_ARRANGE: Final = 3
+
+_BYTES: Final = np.int64(8)
+
+# Words of what a round has for each slot, for each bucket, and for each shard.
+_OF_SLOT: Final = np.int64(len(Outbox._fields) + 1)
+_OF_BUCKET: Final = np.int64(len(Bucket._fields) + 1)
+_TABLE: Final = len(Table._fields)
+_ROWS: Final = _TABLE + len(Rows._fields)
+_OF_SHARD: Final = np.int64(_ROWS + len(Counters._fields))
+
+_END_OF_BUCKET: Final = np.uint64(Bucket._fields.index("end"))
+
+
+@part
+def _add(words: Any, place: Any, count: Any) -> None:
+    write(words, place, read(words, place) + count)
+
+
+@part
+def _clear(words: Any, count: Any) -> None:
+    for i in range(count):
+        write(words, np.uint64(i), EMPTY)
+
+
+# From addresses to what is there
+
+
+@part
+def _number(words: Any, place: Any) -> Any:
+    """A word as an address, or as a count."""
+    return np.int64(read(words, np.uint64(place)))
+
+
+@part
+def _outbox(given: Any) -> Any:
+    words, filled, origins, news = _number(given, 0), _number(given, 1), _number(given, 2), _number(given, 3)
+    new_count, taken, registers = _number(given, 4), _number(given, 5), _number(given, 6)
+    shards, room, most = read(given, np.uint64(7)), read(given, np.uint64(8)), _number(given, 9)
+    return Outbox(words, filled, origins, news, new_count, taken, registers, shards, room, most)
+
+
+@part
+def _table(given: Any) -> Any:
+    return Table(_number(given, 0), read(given, np.uint64(1)), read(given, np.uint64(2)), _number(given, 3))
+
+
+@part
+def _rows(given: Any) -> Any:
+    return Rows(_number(given, 0), _number(given, 1), _number(given, 2), read(given, np.uint64(3)))
+
+
+@part
+def _counters(given: Any) -> Any:
+    return Counters(_number(given, 0), _number(given, 1), _number(given, 2))
+
+
+# The next task, for the thread that holds the lock: the task, the piece, and the shard or the first row
+
+
+@part
+def _to_arrange(shared: Any, shards: Any) -> Any:
+    """Whether all shards have answered for the next piece; if so, it gets its rows."""
+    piece = read(shared.registers, arrays.ARRANGING)
+    for shard in range(shards):
+        if read(shared.next, np.uint64(shard)) <= piece:
+            return _NOTHING, piece, EMPTY
+    outbox = _outbox(shared.outboxes + np.int64(piece % shared.slots) * _OF_SLOT * _BYTES)
+    row = read(shared.registers, arrays.ROW)
+    for shard in range(shards):
+        _add(shared.registers, arrays.ROW, read(outbox.new_count, np.uint64(shard)))
+    write(shared.registers, arrays.ARRANGING, piece + ONE)
+    return _ARRANGE, piece, row
+
+
+@part
+def _to_insert(shared: Any, shards: Any, start: Any) -> Any:
+    """The first shard, from a given one on, for which a piece is ready and which no thread is working on."""
+    for i in range(shards):
+        shard = (start + np.uint64(i)) % shards
+        piece = read(shared.next, shard)
+        there = piece < read(shared.registers, arrays.PIECES)
+        there = there and read(shared.stages, piece % shared.slots) == piece + piece + ONE
+        if there and read(shared.busy, shard) == EMPTY:
+            write(shared.busy, shard, ONE)
+            return _INSERT, piece, shard
+    return _NOTHING, EMPTY, EMPTY
+
+
+@part
+def _to_expand(shared: Any, shards: Any, room: Any) -> Any:
+    """The next piece, if its slot is free and no shard can overflow. If one could, and no thread is still expanding a
+    piece that would refine the estimate, the round ends here."""
+    piece = read(shared.registers, arrays.EXPANDING)
+    ended = piece >= read(shared.registers, arrays.PIECES)
+    if ended or read(shared.stages, piece % shared.slots) != piece + piece:
+        return _NOTHING, piece, EMPTY
+    fullest, expanders = EMPTY, read(shared.registers, arrays.EXPANDERS)
+    for shard in range(shards):
+        fullest = max(fullest, read(shared.posted, np.uint64(shard)))
+    if fullest + (expanders + ONE) * _outbox(shared.outboxes).room <= np.uint64(room):
+        write(shared.registers, arrays.EXPANDING, piece + ONE)
+        write(shared.registers, arrays.EXPANDERS, expanders + ONE)
+        return _EXPAND, piece, EMPTY
+    if expanders == EMPTY:
+        write(shared.registers, arrays.PIECES, piece)
+    return _NOTHING, piece, EMPTY
+
+
+@part
+def _choose(shared: Any, shards: Any, room: Any, start: Any) -> Any:
+    """The task nearest to completion comes first: it frees space for others."""
+    task, piece, place = _to_arrange(shared, shards)
+    if task == _NOTHING:
+        task, piece, place = _to_insert(shared, shards, start)
+    if task == _NOTHING:
+        task, piece, place = _to_expand(shared, shards, room)
+    return task, piece, place
+
+
+# The tasks. Each ends with the lock held, as its completion has to be published to the other threads.
+
+
+@part
+def _expand(
+    functions: Any, frontier: Any, pieces: Any, shared: Any, batch: Any, most: Any, piece: Any, given: Any
+) -> None:
+    outbox, steps = _outbox(given), _number(given, _OF_SLOT - 1)
+    _clear(outbox.filled, outbox.shards)
+    _clear(outbox.new_count, outbox.shards)
+    _clear(outbox.read, outbox.shards + outbox.shards)
+    _clear(outbox.registers, arrays.REGISTERS)
+    _clear(steps, pieces.steps)
+    first = pieces.first + np.int64(piece) * pieces.each
+    end = min(first + pieces.each, pieces.end)
+    expand(functions, frontier, first, end, first, batch, most, outbox, Counters(steps, 0, 0))
+    lock(shared.registers)
+    buckets = shared.buckets + np.int64(piece % shared.slots * outbox.shards) * _OF_BUCKET * _BYTES
+    for i in range(outbox.shards):
+        shard = np.uint64(i)
+        filled = read(outbox.filled, shard)
+        _add(shared.posted, shard, filled)
+        write(buckets + np.int64(i) * _OF_BUCKET * _BYTES, _END_OF_BUCKET, filled)
+    if _number(outbox.registers, arrays.CURSOR) != end:
+        write(shared.registers, arrays.PIECES, min(read(shared.registers, arrays.PIECES), piece + ONE))
+    write(shared.registers, arrays.EXPANDERS, read(shared.registers, arrays.EXPANDERS) - ONE)
+    write(shared.stages, piece % shared.slots, piece + piece + ONE)
+
+
+@part
+def _insert(functions: Any, shared: Any, batch: Any, most: Any, piece: Any, shard: Any, shards: Any) -> None:
+    bucket = shared.buckets + np.int64(piece % shared.slots * shards + shard) * _OF_BUCKET * _BYTES
+    given = shared.shards + np.int64(shard) * _OF_SHARD * _BYTES
+    table, rows, tally = _table(given), _rows(given + _TABLE * _BYTES), _counters(given + _ROWS * _BYTES)
+    insert(functions, table, rows, batch, bucket, 1, most, tally)
+    lock(shared.registers)
+    write(shared.next, shard, piece + ONE)
+    write(shared.busy, shard, EMPTY)
+
+
+@part
+def _arrange(functions: Any, pieces: Any, shared: Any, rows: Any, taken: Any, piece: Any, row: Any, given: Any) -> None:
+    outbox, steps, end = _outbox(given), _number(given, _OF_SLOT - 1), row
+    for shard in range(outbox.shards):
+        end += read(outbox.new_count, np.uint64(shard))
+    if outbox.shards == ONE:
+        note_origins(outbox, rows, row, end)
+    else:
+        arrange(functions, outbox, rows, np.int64(row), np.int64(end))
+    for i in range(pieces.steps):
+        _add(taken, np.uint64(i), read(steps, np.uint64(i)))
+    lock(shared.registers)
+    write(shared.stages, piece % shared.slots, (piece + shared.slots) * np.uint64(2))
+
+
+@kernel
+def share(
+    functions: Any, frontier: Any, pieces: Any, shared: Any, batch: Any, most: Any, rows: Any, taken: Any, start: Any
+) -> Any:
+    """Do what there is to do in a round. Returns why it stopped.
+
+    Inserts `most` states at a time, and looks after the shards from `start` on first; counts the successors of what it
+    arranges by step.
+    """
+    shards, tries, done = _outbox(shared.outboxes).shards, 0, 0
+    while tries < _PATIENCE:
+        if done == pieces.at_a_time:
+            return arrays.MORE
+        lock(shared.registers)
+        task, piece, place = _choose(shared, shards, pieces.room, start)
+        if task != _NOTHING:
+            _add(shared.registers, arrays.AT_WORK, ONE)
+        idle = read(shared.registers, arrays.AT_WORK) == EMPTY
+        over = read(shared.registers, arrays.ARRANGING) >= read(shared.registers, arrays.PIECES)
+        unlock(shared.registers)
+        tries += 1
+        if task == _NOTHING:
+            if idle or over:
+                return arrays.OVER
+            continue
+        tries = 0
+        done += 1
+        given = shared.outboxes + np.int64(piece % shared.slots) * _OF_SLOT * _BYTES
+        if task == _EXPAND:
+            _expand(functions, frontier, pieces, shared, batch, most, piece, given)
+        elif task == _INSERT:
+            _insert(functions, shared, batch, most, piece, place, shards)
+        else:
+            _arrange(functions, pieces, shared, rows, taken, piece, place, given)
+        write(shared.registers, arrays.AT_WORK, read(shared.registers, arrays.AT_WORK) - ONE)
+        unlock(shared.registers)
+    return arrays.WAIT
+
+
+def source(words: int) -> str:
+    """The kernels of a search over shards in LLVM IR, for states of this many words."""
+    functions, table, rows, batch, tally = examples(words)
+    outbox = Outbox(0, 0, 0, 0, 0, 0, 0, EMPTY, EMPTY, 0)
+    pieces, shared = Pieces(0, 0, 0, 0, 0, 0), Round(0, 0, 0, 0, 0, 0, 0, 0, EMPTY)
+    return text_of(
+        {
+            expand: (functions, 0, 0, 0, 0, batch, 0, outbox, tally),
+            insert: (functions, table, rows, batch, 0, 0, 0, tally),
+            arrange: (functions, outbox, rows, 0, 0),
+            share: (functions, 0, pieces, shared, batch, 0, rows, 0, EMPTY),
+            index: (functions, table, 0, 0, 0),
+            move: (0, 0, 0, table),
+        }
+    )

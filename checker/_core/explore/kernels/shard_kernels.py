@@ -1,0 +1,191 @@
+"""The loops of a search over shards: the work of `advance`, split where states pass between threads.
+
+    expand     states of the frontier -> successors in buckets, one for each shard, and the origin of each
+    insert     buckets -> the places in them of those states that are new to the shard
+    arrange    buckets and responses -> the new states in the order in which they were generated, with their origins
+    index      states that a shard holds -> its table, made anew
+
+`arrays.py` describes the layout of the arguments, and `kernels.py` the lookup in a shard.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+import numpy as np
+
+from tidegauge.checker._core.compile.translator.functions import kernel, part
+from tidegauge.checker._core.explore.core.arrays import COUNT, CURSOR, FAULTY, NO_PARENT
+from tidegauge.checker._core.explore.kernels.intrinsics import (
+    prefetch_to_write,
+    read,
+    read_16,
+    read_32,
+    write,
+    write_16,
+    write_32,
+)
+from tidegauge.checker._core.explore.kernels.kernels import (
+    AHEAD,
+    EMPTY,
+    HALF,
+    INDEX,
+    ONE,
+    SOON,
+    as_candidates,
+    ask_for_home,
+    canonicalise,
+    copy_state,
+    count_steps,
+    enter_state,
+    fill,
+    hash_of,
+    judge_states,
+    keep_new,
+    seen_recently,
+)
+
+_LAST_OF_ALL: Final = np.uint32(NO_PARENT)
+# Where an origin has the step and the shard, above the parent.
+_STEP: Final = np.uint64(32)
+_OWNER: Final = np.uint64(48)
+_SIXTEEN: Final = np.uint64(2**16 - 1)
+
+# Each bucket that `insert` is given has the fields of `Bucket`, and a slot for the number of new states.
+_FIRST: Final = np.uint64(1)
+_END: Final = np.uint64(2)
+_NEWS: Final = np.uint64(3)
+_NEW_COUNT: Final = np.uint64(4)
+_NEW: Final = np.uint64(5)
+_FIELDS: Final = np.uint64(6)
+_HALF_WORD: Final = np.uint64(4)  # bytes of a response
+
+
+@part
+def _post(functions: Any, batch: Any, outbox: Any, size: Any, fullest: Any, count: Any, before: Any) -> Any:
+    """Put this many successors into buckets, but for those just met. There are states `before` row 0 of the frontier.
+
+    Returns how many there are in all buckets, and in the fullest.
+    """
+    width, words = functions.width, np.uint64(len(functions.width))
+    last = np.uint64(size)
+    for i in range(count):
+        start = np.uint64(i) * words
+        hashed = hash_of(batch.words, start, width)
+        owner = (hashed & INDEX) * outbox.shards >> HALF
+        place = read(outbox.filled, owner)
+        target = (owner * outbox.room + place) * words
+        copy_state(batch.words, start, outbox.words, target, width)
+        prefetch_to_write(outbox.words, target + SOON)
+        parent = np.uint64(before) + np.uint64(read_32(batch.parents, i))
+        write(outbox.origins, last, parent | np.uint64(read_16(batch.steps, i)) << _STEP | owner << _OWNER)
+        new = ONE - np.uint64(seen_recently(batch, hashed, start, width))
+        write(outbox.filled, owner, place + new)
+        fullest = max(fullest, place + new)
+        last += new
+    return np.int64(last), fullest
+
+
+@kernel
+def expand(
+    functions: Any, frontier: Any, first: Any, end: Any, parent: Any, batch: Any, most: Any, outbox: Any, tally: Any
+) -> Any:
+    """Expand the frontier's states from `first` up to `end` while there is space; `first` has the number `parent`.
+
+    Takes some `most` successors at a time. The registers say how many there are in the buckets, before as well as
+    after, at which state it stopped, and the faulty step plus one, if it stopped for that.
+    """
+    before, size, fullest, faulty = parent - first, np.int64(read(outbox.registers, COUNT)), EMPTY, -1
+    for shard in range(outbox.shards):
+        fullest = max(fullest, read(outbox.filled, shard))
+    while first < end and faulty < 0 and size < outbox.most and fullest + np.uint64(batch.longest) <= outbox.room:
+        count, first, faulty = fill(functions, frontier, batch, 0, first, end, most)
+        canonicalise(functions, batch, count)
+        size, fullest = _post(functions, batch, outbox, size, fullest, count, before)
+        count_steps(batch, count, tally)
+    write(outbox.registers, COUNT, size)
+    write(outbox.registers, CURSOR, first)
+    write(outbox.registers, FAULTY, faulty + 1)
+    return 0
+
+
+@part
+def _insert(functions: Any, table: Any, rows: Any, batch: Any, bucket: Any, news: Any, most: Any, tally: Any) -> Any:
+    """Keep what is new in one of the buckets; returns how many states that are. `news` is where their places go."""
+    width, listed = functions.width, EMPTY
+    words, place, end = np.int64(read(bucket, EMPTY)), np.int64(read(bucket, _FIRST)), np.int64(read(bucket, _END))
+    while place < end:
+        given = min(most, end - place)
+        candidates = as_candidates(batch, words + place * len(width) * 8, given, width)
+        first = read(tally.registers, COUNT)
+        keep_new(table, rows, candidates, given, width, AHEAD, tally)
+        last = read(tally.registers, COUNT)
+        judge_states(functions, rows, first, last, tally)
+        for i in range(last - first):
+            write_32(news, listed + i, read(batch.fresh, i) + np.uint64(place))
+        listed += last - first
+        place += given
+    write_32(news, listed, _LAST_OF_ALL)
+    return listed
+
+
+@kernel
+def insert(functions: Any, table: Any, rows: Any, batch: Any, buckets: Any, count: Any, most: Any, tally: Any) -> Any:
+    """Keep the new states of the buckets, in order, check the predicates on them, and list their places.
+
+    Takes `most` states at a time. The table and the rows must have capacity for all of them.
+    """
+    for i in range(count):
+        bucket = buckets + i * np.int64(_FIELDS) * 8
+        new_count = np.int64(read(bucket, _NEW_COUNT))
+        before = read(new_count, EMPTY)
+        news = np.int64(read(bucket, _NEWS) + _HALF_WORD * before)
+        new = _insert(functions, table, rows, batch, bucket, news, most, tally)
+        write(new_count, EMPTY, before + new)
+        write(bucket, _NEW, new)
+    return 0
+
+
+@kernel
+def arrange(functions: Any, outbox: Any, rows: Any, first: Any, end: Any) -> Any:
+    """Write the new states of all buckets to rows `first` to `end`, in the order in which they were generated.
+
+    What is not new is written too, and the next one over it.
+    """
+    width, words = functions.width, np.uint64(len(functions.width))
+    answers, row, i = outbox.room + ONE, np.uint64(first), EMPTY
+    while row < np.uint64(end):
+        origin = read(outbox.origins, i)
+        owner = origin >> _OWNER
+        counters = owner + owner
+        place, taken = read(outbox.read, counters), read(outbox.read, counters + ONE)
+        copy_state(outbox.words, (owner * outbox.room + place) * words, rows.words, row * words, width)
+        write_32(rows.parents, row, origin & INDEX)
+        write_16(rows.steps, row, origin >> _STEP & _SIXTEEN)
+        new = np.uint64(read_32(outbox.news, owner * answers + taken) == place)
+        write(outbox.read, counters, place + ONE)
+        write(outbox.read, counters + ONE, taken + new)
+        row += new
+        i += ONE
+    return 0
+
+
+@part
+def note_origins(outbox: Any, rows: Any, first: Any, end: Any) -> None:
+    """The same where there is one bucket alone: its shard has the new states in this order, and only their origins are
+    still to be written."""
+    for i in range(end - first):
+        origin, row = read(outbox.origins, np.uint64(read_32(outbox.news, i))), first + i
+        write_32(rows.parents, row, origin & INDEX)
+        write_16(rows.steps, row, origin >> _STEP & _SIXTEEN)
+
+
+@kernel
+def index(functions: Any, table: Any, words: Any, first: Any, end: Any) -> Any:
+    """Enter states from `first` up to `end` into a table; all of them are different, and none is there."""
+    width, size = functions.width, np.uint64(len(functions.width))
+    for i in range(first, end):
+        row = np.uint64(i)
+        ask_for_home(table, hash_of(words, min(row + np.uint64(AHEAD), np.uint64(end) - ONE) * size, width))
+        enter_state(table, (hash_of(words, row * size, width) & ~INDEX) | (row + ONE), EMPTY, table.last + ONE)
+    return 0

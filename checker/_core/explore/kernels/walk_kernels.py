@@ -1,0 +1,118 @@
+"""The loop of random walks: from an initial state, one randomly chosen enabled step after the other.
+
+The random numbers depend on the seed and on the number of the walk alone, and what is chosen does not depend on the
+order in which compiled code tries steps. So a walk is the same on every machine, whichever worker runs it, and can be
+replayed to see its steps. An action is chosen first, then its parameters: else those with few choices, such as a crash,
+would hardly ever happen.
+"""
+
+from __future__ import annotations
+
+from typing import Any, Final
+
+import numpy as np
+
+from tidegauge.checker._core.compile.translator.functions import kernel, part, text_of
+from tidegauge.checker._core.explore.core.arrays import AT_FAULT, BEFORE, ENDED, GONE, START, Track, Walks
+from tidegauge.checker._core.explore.kernels.intrinsics import (
+    call_expand,
+    call_violated,
+    lowest,
+    read,
+    read_16,
+    write,
+    write_16,
+)
+from tidegauge.checker._core.explore.kernels.kernels import EMPTY, HALF, INDEX, ONE, copy_state, examples
+
+# splitmix64 (Steele, Lea and Flood: Fast Splittable Pseudorandom Number Generators, 2014).
+_NEXT: Final = np.uint64(0x9E3779B97F4A7C15)
+_FIRST: Final = np.uint64(0xBF58476D1CE4E5B9)
+_SECOND: Final = np.uint64(0x94D049BB133111EB)
+_FIRST_SHIFT: Final = np.uint64(30)
+_SECOND_SHIFT: Final = np.uint64(27)
+_LAST_SHIFT: Final = np.uint64(31)
+
+# Each has a number of its own to draw with: steps those from 1 to 2**16, actions multiples above that.
+_ACTION: Final = np.uint64(2**16)
+_TWO: Final = np.uint64(2)
+_ALL_ONES: Final = np.uint64(2**64 - 1)
+
+
+@part
+def _rolled(dice: Any) -> Any:
+    """The next number of a sequence without a pattern."""
+    mixed = dice + _NEXT
+    mixed = (mixed ^ mixed >> _FIRST_SHIFT) * _FIRST
+    mixed = (mixed ^ mixed >> _SECOND_SHIFT) * _SECOND
+    return mixed ^ mixed >> _LAST_SHIFT
+
+
+@part
+def _chosen(walks: Any, track: Any, count: Any, dice: Any) -> Any:
+    """The place of one of this many successors. Each action draws a lot, and each step: the lowest of both wins."""
+    best, place, winner = _ALL_ONES, EMPTY, _ALL_ONES
+    for i in range(count):
+        step = np.uint64(read_16(track.steps, i))
+        action = np.uint64(read_16(walks.actions, step))
+        lot = _rolled(dice ^ (action + _TWO) * _ACTION) & ~INDEX | _rolled(dice ^ (step + ONE)) >> HALF
+        if lot < best or (lot == best and step < winner):
+            best, place, winner = lot, np.uint64(i), step
+    return place
+
+
+@part
+def _judge(functions: Any, track: Any, walks: Any, number: Any, taken: Any) -> Any:
+    """Note the walk for the predicates that its state meets after fewer steps than any before; gives all that it
+    meets."""
+    met = call_violated(functions.violated, track.state, EMPTY) & walks.predicates
+    left = met
+    while left != EMPTY:
+        predicate = lowest(left)
+        if taken < read(track.shortest, predicate):
+            write(track.shortest, predicate, taken)
+            write(track.found, predicate, number)
+        left &= left - ONE
+    return met
+
+
+@kernel
+def walk(functions: Any, walks: Any, track: Any, first: Any, end: Any) -> Any:
+    """Run the walks from `first` up to, and not including, `end`. Returns the number of the next one: of one that hits
+    a model error, or of the one after a walk that met a predicate of the mask `stop`."""
+    words, most = np.uint64(len(functions.width)), np.uint64(walks.most)
+    for each in range(first, end):
+        number, taken = np.uint64(each), EMPTY
+        dice = _rolled(_rolled(np.uint64(walks.seed)) ^ number)
+        start = (dice >> HALF) * np.uint64(walks.starts) >> HALF
+        write(track.registers, START, start)
+        copy_state(walks.initial, start * words, track.state, EMPTY, functions.width)
+        met = _judge(functions, track, walks, number, taken)
+        while taken < most:
+            count = call_expand(functions.expand, track.state, track.successors, track.steps)
+            if count < 0:
+                write(track.registers, AT_FAULT, np.uint64(-count))
+                write(track.registers, BEFORE, taken)
+                return each
+            if count == 0:
+                write(track.registers, ENDED, read(track.registers, ENDED) + ONE)
+                break
+            dice = _rolled(dice)
+            place = _chosen(walks, track, count, dice)
+            step = read_16(track.steps, place)
+            copy_state(track.successors, place * words, track.state, EMPTY, functions.width)
+            write_16(track.path, taken, step)
+            write(track.taken, np.uint64(step), read(track.taken, np.uint64(step)) + ONE)
+            taken += ONE
+            met |= _judge(functions, track, walks, number, taken)
+        write(track.registers, GONE, read(track.registers, GONE) + ONE)
+        if met & walks.stop != EMPTY:
+            return each + 1
+    return end
+
+
+def source(words: int) -> str:
+    """The kernel in LLVM IR, for states of this many words."""
+    functions, *_ = examples(words)
+    walks = Walks(0, 0, 0, 0, 0, EMPTY, EMPTY)
+    return text_of({walk: (functions, walks, Track(*[0] * len(Track._fields)), 0, 0)})

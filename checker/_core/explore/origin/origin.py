@@ -1,0 +1,89 @@
+"""The `origin` in a checkpoint's identity. It says how to rebuild what was searched, and explains a refusal to resume.
+
+The releases before 0.3.0 write none, and ignore it.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._base.text import listed
+from tidegauge.checker._core.explore.origin.corrections import CORRECTIONS, Correction
+from tidegauge.checker._core.explore.origin.subject import Subject
+from tidegauge.checker._core.prove.reductions.certificate import ReductionCertificate
+from tidegauge.model.errors import UsageError
+from tidegauge.model.language.protocol import Protocol
+
+_START_AGAIN: Final = "Start again in a new directory"
+_SAME_OPTIONS: Final = "Use the spec and options that it was started with, or start again in a new directory"
+
+
+def recorded(origin: Mapping[str, Any] | None, searched: Protocol, certificate: object) -> dict[str, Any]:
+    """What to add to an identity. With the reductions and the predicates that they preserve, a release that would
+    choose others can still rebuild the protocol that was searched."""
+    if origin is None:
+        return {}
+    results = certificate.results if isinstance(certificate, ReductionCertificate) else None
+    reductions = None if results is None else [f"{each.kind} {each.name}" for each in results if each.is_used]
+    predicates = [*searched.invariant_names, *searched.witness_names]
+    return {"origin": {**origin, "reductions": reductions, "revised": True, "predicates": predicates}}
+
+
+def begun_with(checkpoint: Path) -> tuple[bool, list[str] | None]:
+    """Whether the search began with a model's `Revision`, and the reductions that it used, if it recorded them."""
+    with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
+        file, *_ = sorted((*checkpoint.glob("identity"), *checkpoint.glob("*/identity")))
+        origin = json.loads(file.read_bytes())["origin"]
+        return "revised" in origin, list(origin["reductions"])
+    return False, None
+
+
+def explained(folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any]) -> UsageError | None:
+    """Why the model in a stored identity is not the wanted one; none if nothing more is known than that."""
+    then, now = stored["origin"], wanted["origin"]
+    is_upgraded = then["release"] != now["release"]
+    same_release = f"Resume it with tidegauge {then['release']}, or start again in a new directory"
+    if then["unreduced"] == now["unreduced"]:
+        what = f"{folder} has a search of this model with other reductions"
+        return UsageError(what, instead=same_release if is_upgraded and now["reductions"] else _SAME_OPTIONS)
+    subject = Subject(**now["subject"])
+    if differences := subject.differences(then["subject"]):
+        return UsageError(f"{folder} has a search of {then['spec']} with {listed(differences)}", instead=_SAME_OPTIONS)
+    if found := [each for each in CORRECTIONS if each.name not in then["corrections"] and each.concerns(subject)]:
+        return _corrected(folder, found, is_certain=subject.code is not None)
+    if is_upgraded and subject.code is not None:
+        return UsageError(f"{folder} has a search of this spec as another release modelled it", instead=same_release)
+    return None
+
+
+def inferred(
+    folder: Path, stored: Mapping[str, Any], wanted: Mapping[str, Any], release: str, steps: int | None
+) -> UsageError | None:
+    """As `explained`, for a checkpoint of that `release`, which has no origin. `steps` is the number in its marks."""
+    now = wanted["origin"]
+    later = (each for each in CORRECTIONS if _number(each.release) > _number(release))
+    found = [each for each in later if each.concerns(Subject(**now["subject"]))]
+    is_another = (
+        stored.get("symmetry") != wanted["symmetry"]
+        or (stored.get("packing") != wanted["packing"] and not any(each.changes_layout for each in found))
+        or (steps not in (None, now["steps"]) and not any(each.changes_steps for each in found))
+    )
+    return _corrected(folder, found, is_certain=False) if found and not is_another else None
+
+
+def _corrected(folder: Path, corrections: Sequence[Correction], *, is_certain: bool) -> UsageError:
+    named = " ".join(f"Correction {each.name} ({each.release}): {each.sentence}" for each in corrections)
+    if is_certain:
+        return UsageError(
+            f"{folder} has a search from before this model was corrected", why=named, instead=_START_AGAIN
+        )
+    what = f"{folder} has a search from before this model was corrected, or of another spec or other options"
+    return UsageError(what, why=named, instead="If it was started with this command, start again in a new directory")
+
+
+def _number(release: str) -> tuple[int, ...]:
+    return tuple(map(int, release.split(".")))

@@ -1,0 +1,92 @@
+"""The origin of a search, from its spec. Apart from `origin.py`, so that the engines do not import specs."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import asdict, replace
+from pathlib import Path
+from typing import Any, Final
+
+from tidegauge.checker._base.cache import key_of, version_of
+from tidegauge.checker._core.explore.origin.corrections import CORRECTIONS
+from tidegauge.checker._core.explore.origin.subject import Subject
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.user_protocol import UserSource
+from tidegauge.model.language.protocol import Protocol
+
+_KEPT: Final = "This began with an earlier tidegauge, and keeps its ISR messages, which bypass the custom code."
+
+
+def origin_of(spec: Spec | None, protocol: Protocol, watched: Protocol) -> dict[str, Any]:
+    """`watched` is the protocol with its situations, before any reduction."""
+    return {
+        "release": version_of("tidegauge"),
+        "corrections": [each.name for each in CORRECTIONS],
+        "spec": spec.name if spec else protocol.name,
+        "subject": asdict(_subject_of(spec, protocol)),
+        "steps": len(protocol.steps),
+        # Hashed again, because an identity that contains the hash itself is taken for that of an unreduced search.
+        "unreduced": key_of(watched.content_hash),
+    }
+
+
+def as_begun(spec: Spec, checkpoint: Path | None) -> Spec:
+    """The spec with the rules that its search began with. A checkpoint without an origin is older than the messages."""
+    if checkpoint is not None:
+        with suppress(OSError, ValueError, TypeError, LookupError, RecursionError):  # resuming reports the damage
+            files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
+            identities = [json.loads(file.read_bytes()) for file in files if file.is_file()]
+            if any("origin" not in each for each in identities):
+                return _uncorrected(spec._before_messages())
+            origin = identities[0]["origin"]
+            features = origin["subject"]["features"]
+            spec = spec if "custom-proposals" in origin["corrections"] else _with_isr_messages(spec, features)
+            narrowed = traits_of(spec.protocol_source).narrowed_features(features)
+            spec = spec.changed(features=narrowed) if narrowed else spec
+            return spec if "custom-commits" in origin["corrections"] else _uncorrected(spec)
+    return spec
+
+
+def _uncorrected(spec: Spec) -> Spec:
+    """As 0.4.0 staged it; the spec itself if that makes no difference."""
+    source = spec.protocol_source
+    with prints_aside():
+        older = traits_of(source).uncorrected()
+        if older == source or older.protocol().content_hash == source.protocol().content_hash:
+            return spec
+    return replace(spec, protocol_source=older, expect={}, counts=None)
+
+
+def _with_isr_messages(spec: Spec, features: Mapping[str, str]) -> Spec:
+    """0.3.0 kept them for custom code that assigns a leader's ISR or proposal."""
+    source, name = spec.protocol_source, "isr_messages"
+    if name not in traits_of(source).fallback():
+        return spec
+    if isinstance(source, UserSource) and name not in traits_of(older := replace(source, _as_in_0_3=True)).fallback():
+        return replace(spec, protocol_source=older, notes=_KEPT, expect={}, counts=None)
+    return replace(spec.changed(features={name: features[name]}), notes=_KEPT) if name in features else spec
+
+
+def _subject_of(spec: Spec | None, protocol: Protocol) -> Subject:
+    """`protocol` is that of the spec, if there is a spec."""
+    properties = [each.name for each in (*protocol.invariants, *protocol.progress)]
+    if spec is None:
+        return Subject(properties, list(protocol.witness_names), protocol.name)
+    traits = traits_of(spec.protocol_source)
+    is_shipped, defaults = traits.is_shipped, traits.default_features()
+    document = json.loads(json.dumps(spec.model_document()))
+    return Subject(
+        properties,
+        list(protocol.witness_names),
+        protocol="" if is_shipped else protocol.name,
+        features={name: rule for name, rule in spec.all_features().items() if rule != defaults.get(name)},
+        bounds=spec.stated_bounds(),
+        initial=document.get("initial"),
+        mechanisms=len(document.get("mechanisms", ())),
+        queries=[query.name for query in spec.queries],
+        code=[key_of(path.read_bytes().hex()) for path in spec.code] if is_shipped or spec.code else None,
+    )

@@ -1,0 +1,165 @@
+"""The threads that share a round of a search over shards. The loop of each is in `round_kernels.py`."""
+
+from __future__ import annotations
+
+import ctypes
+import time
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from functools import partial
+from typing import Any, Final
+
+from tidegauge.checker._base.cache import Cache
+from tidegauge.checker._core.explore.core import arrays
+from tidegauge.checker._core.explore.core.arrays import (
+    WORD,
+    Counters,
+    Functions,
+    Pieces,
+    Round,
+    Rows,
+    Table,
+    addresses,
+    leaves,
+)
+from tidegauge.checker._core.explore.core.memory import reserved
+from tidegauge.checker._core.explore.core.search_loop import shard_loop
+from tidegauge.checker._core.explore.core.visited import BATCH, NativeFunctions, SideBySide, empty_batch, forget_recent
+from tidegauge.checker._core.explore.threads.shards import Shards, bucket_of, empty_outbox, outbox_bytes
+
+SLOTS: Final = 8
+"""Outboxes for every thread, so that it can continue while another one is held up."""
+
+
+@dataclass(frozen=True, slots=True)
+class Done:
+    """How far a round came: the next row of the frontier to expand, the states there are, and successors by step; also
+    the step that is enabled in that row and leaves the domains, if there is one."""
+
+    cursor: int
+    states: int
+    steps_taken: tuple[int, ...]
+    faulty_step: int | None
+
+
+_NO_ROWS: Final = Rows(0, 0, 0, 0)
+_NO_PARTS: Final = (0,) * sum(len(part._fields) for part in (Table, Rows, Counters))
+
+
+class WorkerPool:
+    """Owns outboxes, and what threads remember of the states that they met last."""
+
+    def __init__(
+        self, functions: NativeFunctions, shards: int, threads: int, side_by_side: SideBySide, piece: int, cache: Cache
+    ) -> None:
+        """Pieces of the frontier are to have some `piece` successors each; one may have twice as many."""
+        self._loop = shard_loop(functions.words, cache)
+        self._map, self._piece, self._steps = side_by_side, piece, functions.steps
+        self._most_successors = functions.max_successors
+        self._fan = 1.0 + functions.max_successors  # successors to be expected of a state
+        self._batches = [empty_batch(functions.words, BATCH + functions.max_successors) for _ in range(threads)]
+        self._taken = [self._no_steps() for _ in range(threads)]
+        longest = self._batches[0].longest
+        self._outboxes = [empty_outbox(functions.words, shards, 2 * piece, longest) for _ in range(threads * SLOTS)]
+        self._taken_by_piece = [self._no_steps() for _ in self._outboxes]
+        self._given = _flat(
+            zip(map(addresses, self._outboxes), map(ctypes.addressof, self._taken_by_piece), strict=True)
+        )
+        self._buckets = _flat((bucket_of(outbox, shard), 0) for outbox in self._outboxes for shard in range(shards))
+        self.bytes = len(self._outboxes) * piece * outbox_bytes(functions.words)
+        self.bucket = int(self._outboxes[0].room)
+
+    def _no_steps(self) -> Any:
+        return reserved(WORD, self._steps)
+
+    def work(
+        self,
+        functions: Functions,
+        frontier: int,
+        states: range,
+        first: int,
+        shards: Shards,
+        room_for: Callable[[int], Rows],
+    ) -> Done:
+        """Expand these states of the frontier: until there is no more, or until a shard might get more than it can
+        hold. State 0 would be at the address that is given. New states have numbers from `first` on, and go to the rows
+        that `room_for` returns for their number."""
+        threads, count = len(self._batches), len(shards.each)
+        each = max(1, min(int(self._piece / self._fan), len(states) // (4 * threads)))
+        pieces = -(-len(states) // each)
+        if shards.take_turns:  # each of them has to be there until the last shard has had its turn
+            pieces = min(pieces, len(self._outboxes))
+        layout = Pieces(states.start, states.stop, each, self._steps, shards.room, 1 if shards.take_turns else 2**32)
+        shared = self._round(count)
+        shared.registers[arrays.PIECES], shared.registers[arrays.ROW] = pieces, first
+        new = [min(shards.room, len(states) * self._most_successors)] * count
+        for there in shards.in_turn():
+            shared.busy[:] = [number not in there for number in range(count)]
+            rows = room_for(sum(new)) if there.stop == count else _NO_ROWS  # nothing is arranged before the last one
+            parts = _flat(shard.parts(new[i]) if i in there else _NO_PARTS for i, shard in enumerate(shards.each))
+            held = shards, room_for
+            task = partial(self._share, held, functions, frontier, layout, shared._replace(shards=parts), rows)
+            try:
+                list(self._map(task, range(threads)))
+            except BaseException:
+                shared.registers[arrays.PIECES] = 0  # a Ctrl-C: threads are to end with what they are at
+                raise
+            new = shared.posted[:]
+        return self._done(shared, states.start + (shared.registers[arrays.PIECES] - 1) * each)
+
+    def _round(self, shards: int) -> Round:
+        """Nothing is done, and every outbox is free."""
+        for taken in self._taken:
+            ctypes.memset(taken, 0, ctypes.sizeof(taken))
+        return Round(
+            registers=(WORD * arrays.ROUND_REGISTERS)(),
+            next=(WORD * shards)(),
+            busy=(WORD * shards)(),
+            posted=(WORD * shards)(),
+            stages=(WORD * len(self._outboxes))(*range(0, 2 * len(self._outboxes), 2)),
+            outboxes=self._given,
+            buckets=self._buckets,
+            shards=None,
+            slots=len(self._outboxes),
+        )
+
+    def _share(
+        self,
+        _held: object,
+        functions: Functions,
+        frontier: int,
+        layout: Pieces,
+        shared: Round,
+        rows: Rows,
+        thread: int,
+    ) -> None:
+        """One thread's part of a round. Each begins with its own shards, whose tables may still be in its cache.
+        `_held` keeps the owners of the addresses alive: after a Ctrl-C there may be no other reference to them."""
+        batch, taken = addresses(self._batches[thread]), ctypes.addressof(self._taken[thread])
+        start = thread * len(shared.next) // len(self._batches)
+        while stopped := self._loop.share(
+            functions, frontier, layout, addresses(shared), batch, BATCH, rows, taken, start
+        ):
+            if stopped == arrays.WAIT:
+                time.sleep(0)
+
+    def _done(self, shared: Round, last_piece: int) -> Done:
+        """What came of it; the last piece that counts begins with a state."""
+        assert shared.registers[arrays.ARRANGING] == shared.registers[arrays.PIECES], "every shard had its turn"
+        last = self._outboxes[(shared.registers[arrays.PIECES] - 1) % len(self._outboxes)].registers
+        if shared.registers[arrays.EXPANDING] > shared.registers[arrays.PIECES]:
+            for batch in self._batches:  # what was not inserted must not be taken for known
+                forget_recent(batch)
+        self._fan = 1.0 + 1.1 * last[arrays.COUNT] / max(1, last[arrays.CURSOR] - last_piece)
+        return Done(
+            cursor=last[arrays.CURSOR],
+            states=shared.registers[arrays.ROW],
+            steps_taken=tuple(map(sum, zip(*self._taken, strict=True))),
+            faulty_step=last[arrays.FAULTY] - 1 if last[arrays.FAULTY] else None,
+        )
+
+
+def _flat(numbers: Iterable[Any]) -> Any:
+    """Words for the threads to read."""
+    words = list(leaves(numbers))
+    return (WORD * len(words))(*words)

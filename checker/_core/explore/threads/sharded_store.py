@@ -1,0 +1,350 @@
+"""The visited store for several workers, for rows on a disk, and for more states than memory can hold: see `shards.py`.
+
+It does in rounds what `VisitedStore` does in one go, and answers the same questions.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING, Final
+
+from tidegauge.checker._base.cache import NO_CACHE, Cache
+from tidegauge.checker._base.limits import resident_memory
+from tidegauge.checker._core.explore.core.arrays import INDEX, STEP, WORD, Rows, addresses
+from tidegauge.checker._core.explore.core.forecast import Disk
+from tidegauge.checker._core.explore.core.visited import (
+    MOST_STATES,
+    NativeFunctions,
+    SideBySide,
+    VisitedStore,
+    Yielded,
+    addresses_of,
+    frozen,
+    successors,
+)
+from tidegauge.checker._core.explore.disk.columns import Storage
+from tidegauge.checker._core.explore.disk.marks import Mark
+from tidegauge.checker._core.explore.threads.frontiers import Levels, LevelsInColumns, LevelsInShard
+from tidegauge.checker._core.explore.threads.pool import SLOTS, Done, WorkerPool
+from tidegauge.checker._core.explore.threads.shards import Shard, Shards, Worker, outbox_bytes
+
+if TYPE_CHECKING:  # see `arrays.addresses`
+    import numpy as np
+    from numpy.typing import NDArray
+
+ROUND: Final = 2**19
+"""Successors that a thread generates in a round, at most: about 40 ms of work. All tables must have capacity for
+them."""
+
+LONGER: Final = 4
+"""The largest factor by which rounds get longer, once a round is small compared with the stored states: at the end of
+each round, threads wait for each other."""
+
+BUCKETS: Final = 2**10
+"""The most buckets into which a thread puts successors, so that a shard gets a few hundred at a time."""
+
+PIECES: Final = 32
+"""The most pieces of a round per thread: the output of one should fit into a processor's cache."""
+
+SHARDS_EACH: Final = 2
+"""Shards per thread: a thread that finds one busy takes another. Two threads share a single shard: its rows are in
+order, so nothing has to be copied, and processing its buckets is still less than half of the work."""
+
+SHARDS_IN_FILES: Final = 32
+"""Where memory may get short there are more shards than workers, as it is by whole shards that it is saved."""
+
+
+class ShardedStore:
+    """Distinct states by number, in the order in which breadth-first search finds them; see `VisitedStore`."""
+
+    resident: Final = 0
+
+    def __init__(
+        self,
+        functions: NativeFunctions,
+        visited: VisitedStore,
+        levels: Sequence[int],
+        most_states: int,
+        *,
+        threads: int,
+        storage: Storage | None = None,
+        cache: Cache = NO_CACHE,
+    ) -> None:
+        """Continue from a store that is at the end of a level, or resume from what the storage has kept of this search;
+        `levels` are the first states of all levels so far. OSError if the system refuses."""
+        storage = storage or Storage()
+        self._functions = addresses_of(functions)
+        self._native = functions
+        self._cache = cache
+        self.capacity = min(most_states, MOST_STATES)
+        self.predicates = visited.predicates
+        self.faulty_step = 0
+        self._map: SideBySide = ThreadPoolExecutor(threads).map if threads > 1 else map
+        count = SHARDS_IN_FILES if storage.folder else 1 if threads == 2 else threads * SHARDS_EACH
+        kept = storage.last.kept if storage.last else [0] * count
+        columns = [storage.column(f"states-{number}", WORD, functions.words, len(kept)) for number in range(len(kept))]
+        shards = [
+            Shard(functions, column, visited.predicates, cache, of) for column, of in zip(columns, kept, strict=True)
+        ]
+        self._shards = Shards(shards, self._map, threads)
+        self._storage = storage
+        self._parents, self._steps = storage.column("parents", INDEX), storage.column("steps", STEP)
+        self._initial = [visited.state(number) for number in range(levels[1] if len(levels) > 1 else len(visited))]
+        self._threads = threads
+        self._start_pool(ROUND, max(4, min(PIECES, BUCKETS // len(kept))))
+        self._others: int | None = None  # what else was in memory when that got short
+        self._warm = [self._shards.kept] * 2  # how many states each shard had at the start of the last two levels
+        at = storage.last or self._taken_over(visited, tuple(levels))
+        self._levels = self._levels_at(at, addresses(visited.parts[2]).words)
+        if storage.last is None:
+            storage.mark(at)
+        self._at = at
+        self.capacity = max(self.capacity, at.states)  # of what an earlier search has kept none is given up
+
+    def _start_pool(self, most: int, pieces: int) -> None:
+        """Have a pool for rounds in which each thread generates this many successors, in this many pieces."""
+        shards = len(self._shards.each)
+        self._pool = WorkerPool(self._native, shards, self._threads, self._map, -(-most // pieces), self._cache)
+        self._plan(most * self._threads)
+
+    def _plan(self, successors: int) -> None:
+        """Size a round to generate this many."""
+        self._shards.room = successors // len(self._shards.each) + (self._threads + 1) * self._pool.bucket
+
+    def _levels_at(self, at: Mark, words: int) -> Levels:
+        """Where states are found by number from a mark on; unless they were kept, all of them are at an address."""
+        if self._shards.is_one:
+            return LevelsInShard(self._shards.each[0].words)
+        levels = LevelsInColumns(self._storage, self._native.words, at)
+        if self._storage.last is None:
+            levels.write(at.end - at.start, words + at.start * 8 * self._native.words)
+        return levels
+
+    def _taken_over(self, visited: VisitedStore, levels: tuple[int, ...]) -> Mark:
+        states, rows = len(visited), addresses(visited.parts[2])
+        self._parents.write(states, rows.parents)
+        self._steps.write(states, rows.steps)
+        self._keep(rows.words, states)
+        return Mark(
+            levels=levels,
+            cursor=levels[-1],
+            end=states,
+            states=states,
+            words=self._native.words,
+            kept=self._shards.kept,
+            steps_taken=visited.steps_taken,
+            first=tuple(-1 if row is None else row for row in map(visited.first, range(visited.predicates))),
+        )
+
+    def _keep(self, words: int, states: int) -> None:
+        """Hand this many distinct states, whose words are at an address, to the shards."""
+        if self._shards.is_one:
+            self._shards.each[0].have(words, states)
+            return
+        itself, done = self._functions._replace(expand=0, canonical=0), 0
+        worker = Worker(self._native, len(self._shards.each), ROUND, self._cache)
+        while done < states:
+            done = worker.expand(itself, words, range(done, states), 0)
+            self._shards.grow()
+            self._shards.insert(worker)
+
+    def advance(self, end: int) -> Yielded:
+        """Do a round with states from the cursor on, up to and not including number `end` at most, and move the cursor
+        along. CROWDED if the store has to grow first; FULL and FAULT as `VisitedStore.advance` has them."""
+        if self.growth:
+            return Yielded.CROWDED
+        if self._at.cursor == self._at.end:
+            self._begin_level()
+        for shard in self._shards.each:
+            shard.look_for(self._at.unseen)
+        self._cool()
+        done = self._work(self._at.end if self._shards.take_turns else min(end, self._at.end))
+        after = replace(
+            self._at,
+            cursor=done.cursor,
+            states=done.states,
+            kept=self._shards.kept,
+            steps_taken=_summed(self._at.steps_taken, done.steps_taken),
+            first=self._first(done.states),
+        )
+        if after.states > self.capacity:
+            self._at = self._cut(after)
+            return Yielded.FULL
+        self._at = after
+        if self._others is None:
+            shortest = self._threads * ROUND
+            self._plan(min(LONGER * shortest, max(shortest, after.states // 8)))
+        if done.faulty_step is None:
+            return Yielded.DONE
+        self.faulty_step = done.faulty_step
+        return Yielded.FAULT
+
+    def _work(self, end: int) -> Done:
+        states = range(self._at.cursor, end)
+        return self._pool.work(
+            self._functions, self._levels.expanded, states, self._at.states, self._shards, self._room_for
+        )
+
+    def _room_for(self, new: int) -> Rows:
+        """The destination of this many more states; OSError if there is no space."""
+        most = self._at.states + new
+        self._parents.make_room(most)
+        self._steps.make_room(most)
+        return Rows(self._levels.found(most), self._parents.address, self._steps.address, 2**32 - 1)
+
+    def close(self) -> None:
+        """From now on `advance` gives FULL as soon as it meets a new state."""
+        self.capacity = self._at.states
+
+    def _begin_level(self) -> None:
+        at = self._at
+        self._levels.begin(at.states)
+        self._at = replace(at, levels=(*at.levels, at.end), end=at.states)
+        self._storage.mark(self._at)
+        self._warm = [self._warm[1], self._at.kept]
+
+    def _cool(self) -> None:
+        """Origins are not read again, and states from more than one level ago hardly ever are."""
+        self._parents.cool(0, self._at.states)
+        self._steps.cool(0, self._at.states)
+        self._levels.cool(self._at)
+        for shard, kept in zip(self._shards.each, self._warm[0], strict=True):
+            shard.words.cool(0, kept)
+
+    @property
+    def on_disk(self) -> bool:
+        """Whether it can continue when memory is full."""
+        return self._storage.folder is not None
+
+    @property
+    def disk(self) -> Disk | None:
+        """What is free there, and what a state takes."""
+        free, columns = self._parents.free, (self._shards.each[0].words, self._parents, self._steps)
+        return None if free is None else Disk(free, sum(column.row_bytes for column in columns))
+
+    def make_do(self, limit: int) -> bool:
+        """Stay within this many bytes of resident memory from now on; False if that cannot be.
+
+        With rows in files, tables can be put away, and made anew when it is their turn. So that this is not needed too
+        often, rounds are longer then: a quarter of the memory is for outboxes.
+        """
+        if not self.on_disk:
+            return False
+        self._cool()
+        if self._others is None:
+            del self._pool  # another one takes its memory
+            self._others = resident_memory() - self._shards.table_bytes
+            share = (limit - self._others) // 4 // self._threads // outbox_bytes(self._native.words)
+            self._start_pool(max(ROUND // 4, share), SLOTS)
+        others = resident_memory() - self._shards.table_bytes
+        return self._shards.make_do(limit - max(others, self._others + self._pool.bytes))
+
+    def _first(self, states: int) -> tuple[int, ...]:
+        """For each predicate the first state that met it, of all up to number `states`."""
+        at, first = self._at, list(self._at.first)
+        for shard in self._shards.each:
+            for predicate, row in shard.met(at.unseen):
+                number = self._number(shard, row, states)
+                first[predicate] = number if first[predicate] < 0 else min(first[predicate], number)
+        return tuple(first)
+
+    def _number(self, shard: Shard, row: int, states: int) -> int:
+        """The number of a shard's row that was new in this round, after which there are `states` states."""
+        return self._levels.number(shard.words, row, range(self._at.states, states))
+
+    def _cut(self, after: Mark) -> Mark:
+        """What one worker would have found when there was no row left for the next new state: nothing that was
+        generated from that one on counts."""
+        at, last = self._at, self.capacity
+        parent, step = self._noted(last)
+        steps = at.steps_taken
+        worker, row = Worker(self._native, 1, ROUND, self._cache), at.cursor
+        while row < parent:
+            row = worker.expand(self._functions, self._levels.expanded, range(row, parent), row)
+            steps = _summed(steps, worker.steps_taken)
+        taken = [taken for taken, _ in successors(self._native, self._levels.state(parent))]
+        before = Counter(taken[: taken.index(step)])
+        return replace(
+            after,
+            states=last,
+            kept=tuple(
+                bisect_left(range(rows), last, lo=kept, key=partial(self._number, shard, states=after.states))
+                for shard, kept, rows in zip(self._shards.each, at.kept, after.kept, strict=True)
+            ),
+            steps_taken=tuple(count + before[number] for number, count in enumerate(steps)),
+            first=tuple(-1 if number >= last else number for number in after.first),
+        )
+
+    def origin(self, number: int) -> tuple[int, int] | None:
+        """The number of the state that a state was first reached from, and the step; None for an initial state."""
+        return None if number < len(self._initial) else self._noted(number)
+
+    def _noted(self, number: int) -> tuple[int, int]:
+        return self._parents.row(number)[0], self._steps.row(number)[0]
+
+    @property
+    def growth(self) -> int:
+        """The bytes by which the tables must grow to be sure to hold the next round."""
+        return self._shards.growth
+
+    def grow(self) -> Iterator[None]:
+        """Grow the tables by that much; OSError if the system refuses."""
+        self._shards.grow()
+        yield
+
+    def __len__(self) -> int:
+        return self._at.states
+
+    @property
+    def cursor(self) -> int:
+        """Number of the next state to expand."""
+        return self._at.cursor
+
+    @property
+    def levels(self) -> tuple[int, ...]:
+        """The first states of all levels up to the one being expanded."""
+        return self._at.levels
+
+    @property
+    def seen(self) -> int:
+        """Bit mask of the predicates that some state has met."""
+        return (1 << self.predicates) - 1 & ~self._at.unseen
+
+    @property
+    def steps_taken(self) -> tuple[int, ...]:
+        """How often each step was taken: successors generated by it, new or not."""
+        return self._at.steps_taken
+
+    def first(self, predicate: int) -> int | None:
+        """Number of the first state that met a predicate, None if there is none."""
+        return None if self._at.first[predicate] < 0 else self._at.first[predicate]
+
+    def path(self, number: int) -> list[tuple[tuple[int, ...], int | None]]:
+        """A shortest path from an initial state to a state: each state with the step that led to it, None at first."""
+        steps: list[int] = []
+        while (origin := self.origin(number)) is not None:
+            number, step = origin
+            steps.append(step)
+        path: list[tuple[tuple[int, ...], int | None]] = [(self._initial[number], None)]
+        for step in reversed(steps):
+            path.append((dict(successors(self._native, path[-1][0]))[step], step))
+        return path
+
+    def state(self, number: int) -> tuple[int, ...]:
+        """The words of a state, found by going to it step by step."""
+        return self.path(number)[-1][0]
+
+    def blocks(self) -> Iterator[NDArray[np.uint64]]:
+        """All states, each once, in no order: one row a state, one column a word. Read-only, no copy."""
+        for shard, kept in zip(self._shards.each, self._at.kept, strict=True):
+            yield frozen(shard.words.rows(0, kept))
+
+
+def _summed(*counts: Sequence[int]) -> tuple[int, ...]:
+    """Successors by step, of several together."""
+    return tuple(map(sum, zip(*counts, strict=True)))

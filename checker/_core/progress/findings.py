@@ -1,0 +1,124 @@
+"""The results of a finished search for progress properties: that they hold, or a counterexample.
+
+Nothing is believed before the evaluator has replayed it.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import TypeAlias
+
+from tidegauge.checker._base.cache import Cache
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind
+from tidegauge.checker._core.evidence.scope import Scope
+from tidegauge.checker._core.evidence.verdict import Evidence, Exhausted, Reached, judged
+from tidegauge.checker._core.progress.lasso import find_lasso
+from tidegauge.checker._core.progress.reaching import lost_states, trap_size
+from tidegauge.checker._core.progress.region import FairSteps, Region, region_of
+from tidegauge.checker._core.progress.stored import StoredGraph
+from tidegauge.checker._core.results.outcome import InvariantOutcome
+from tidegauge.checker._core.search import Search
+from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker.options import Options
+from tidegauge.model.errors import InternalError, StaleTraceError
+from tidegauge.model.language._internal.recovery import Recovery
+from tidegauge.model.language.protocol import LivenessProperty
+
+#: A counterexample with the size of its trap, or a remark on a property that has none.
+_Found: TypeAlias = tuple[Trace, int] | str
+
+
+def progress_outcomes(
+    search: Search, options: Options, clock: Clock
+) -> tuple[list[InvariantOutcome], InconclusiveReason | None]:
+    """The outcome of each progress property, and why some are unknown, if time or memory ran out. Raises what
+    `Findings.outcome` raises."""
+    scope = Scope.of(search.protocol)
+    found, reason = Findings(search, options.kept())._evidence(scope, clock)
+    return [judged(scope, each, found) for each in search.protocol.progress], reason
+
+
+@dataclass(frozen=True)
+class Findings:
+    """A complete search, queried for one property after the other."""
+
+    search: Search
+    cache: Cache = field(repr=False)
+
+    def outcome(self, liveness: LivenessProperty) -> InvariantOutcome:
+        """Whether a property holds, else how it is violated. Raises `InternalError` if the evaluator does not agree."""
+        scope = Scope.of(self.search.protocol)
+        return judged(scope, liveness, [self._about(liveness, scope)])
+
+    def _evidence(self, scope: Scope, clock: Clock) -> tuple[list[Evidence], InconclusiveReason | None]:
+        found: list[Evidence] = []
+        if self.search.exploration.complete and self.search.protocol.progress:
+            try:
+                with clock.phase("looking for progress"):
+                    found.extend(self._about(each, scope) for each in self.search.protocol.progress)
+            except KeyboardInterrupt as interruption:
+                stopped = reason_of(interruption)
+                why = f"The liveness check is not complete: {stopped.text}."
+                return found, InconclusiveReason(ReasonKind.REQUEST, why, stopped)
+        return found, None
+
+    def _about(self, liveness: LivenessProperty, scope: Scope) -> Evidence:
+        if isinstance(liveness, Recovery):  # the graph has faults among its steps, and no spare epochs
+            return Exhausted(scope, ())
+        try:
+            found = self._of_conjuncts(liveness) if liveness.wants_fairness else self._of_ways(liveness)
+        except StaleTraceError as error:
+            what = f"the search says that {liveness.name} is violated, and the evaluator does not agree: {error}"
+            raise InternalError(what) from error
+        if isinstance(found, str):
+            return Exhausted(scope, (liveness,), remark=found)
+        return Reached(scope, (liveness,), found[0], trap=found[1])
+
+    @cached_property
+    def _graph(self) -> StoredGraph:
+        return StoredGraph(self.search.packing, self.search.exploration, self.cache)
+
+    @cached_property
+    def _fair(self) -> FairSteps:
+        return FairSteps.of(self.search.protocol, self._graph)
+
+    def _of_ways(self, liveness: LivenessProperty) -> _Found:
+        """Whether the goal is reachable from every state, else the nearest state from which it is not."""
+        (goal,) = self._graph.marks([liveness.expr])
+        lost = lost_states(self._graph, goal)
+        if not len(lost):
+            return ""
+        nearest = int(lost[0])
+        return self.search.trace_to_state(liveness, nearest), trap_size(self._graph, lost, nearest)
+
+    def _of_conjuncts(self, liveness: LivenessProperty) -> _Found:
+        """The first violation of a conjunct. A remark is kept only if it is true of all of them."""
+        remarks = set()
+        for found in map(self._of_runs, liveness.conjuncts):
+            if not isinstance(found, str):
+                return found
+            remarks.add(found)
+        return remarks.pop() if len(remarks) == 1 else ""
+
+    def _of_runs(self, liveness: LivenessProperty) -> _Found:
+        """Whether every fair run satisfies the property, else one that cycles without ever doing so."""
+        region = region_of(self._graph, liveness, self._fair, self.search.protocol.goes_on)
+        lasso = find_lasso(self._graph, region)
+        if lasso is None:
+            return self._remark(liveness, region)
+        protocol = self.search.protocol
+        steps = [protocol.steps[number] for number in lasso.steps]
+        initial = self.search.packing.unpack(lasso.initial)
+        return replay(protocol, liveness, initial, steps, lasso.loop), lasso.size
+
+    def _remark(self, liveness: LivenessProperty, region: Region) -> str:
+        """A caveat on a property that holds, if the result may mean less than it seems to."""
+        if liveness.premise is not None and not region.premised.any():
+            (premised,) = self._graph.marks([liveness.premise.expr])
+            if not premised.any():
+                return "vacuous: its premise is true in no reachable state"
+        is_too_strong = self._fair.is_strong.any() and find_lasso(self._graph, region.with_weak_fairness) is None
+        return "weak fairness is sufficient" if is_too_strong else ""

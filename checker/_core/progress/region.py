@@ -1,0 +1,144 @@
+"""The states in which a property's goal is pending, with their steps. A fair run that stays there violates it.
+
+always_eventually(Q)     states without Q
+eventually_always(Q)     all states; a run that breaks it comes through one without Q again and again
+leads_to(P, Q)           states without Q that can be reached, without Q, from one with P
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+from functools import cached_property
+
+import numpy as np
+from numpy.typing import NDArray
+
+from tidegauge.checker._core.explore.core.edges import Edges, chosen
+from tidegauge.checker._core.explore.core.search_loop import LinkLoop
+from tidegauge.checker._core.progress.graph import Graph, Marks, Nodes
+from tidegauge.checker._core.progress.stored import Some, StoredGraph
+from tidegauge.model.language.expr import TRUE
+from tidegauge.model.language.protocol import Course, Fairness, LivenessProperty, Protocol
+
+OUTSIDE = -1
+"""The target of an edge that leaves the region, and the number of a step without fairness."""
+
+
+@dataclass(frozen=True)
+class FairSteps:
+    """The steps that are waited for, numbered from 0 on in `numbers`, which has -1 for all others. Steps of which any
+    will do have one number, if there are such. Some are waited for only in some states."""
+
+    numbers: NDArray[np.int32]
+    is_strong: Marks
+    only_in: dict[int, Marks]
+    any_will_do: bool
+
+    @classmethod
+    def of(cls, protocol: Protocol, graph: StoredGraph) -> FairSteps:
+        """Those of a protocol."""
+        fair = [step for steps in protocol.awaited for step in steps]
+        numbers = np.full(len(protocol.steps), OUTSIDE, np.int32)
+        for number, steps in enumerate(protocol.awaited):
+            numbers[[step.number for step in steps]] = number
+        conditions = list(dict.fromkeys(step.fair_where for step in fair if step.fair_where is not TRUE))
+        marks = dict(zip(conditions, graph.marks(conditions), strict=True)) if conditions else {}
+        only_in = {step.number: marks[step.fair_where] for step in fair if step.fair_where in marks}
+        strong = [protocol.action_named[step.action].fairness is Fairness.STRONG for step, *_ in protocol.awaited]
+        return cls(numbers, np.array(strong, np.bool_), only_in, len(fair) > len(strong))
+
+    def awaited(self, edges: Edges, sources: Nodes) -> NDArray[np.int32]:
+        """For each edge the number of its step, if that is waited for in the edge's source."""
+        found = self.numbers[edges.steps]
+        for step, states in self.only_in.items():
+            places = np.flatnonzero(edges.steps == step)
+            is_idle = ~states[edges.sources[sources[places]]]
+            found[places[is_idle]] = OUTSIDE
+        return found
+
+
+@dataclass(frozen=True)
+class Region:
+    """`states` are the nodes, by their indices in the search. `whole` has all their edges; those that lead out of the
+    region have no target. Of each edge there is the step, and its number among those that are `awaited`, or none; where
+    `any_will_do`, edges from one node may have the same.
+    `missed` are the nodes without the goal, `premised` those with the premise. A run that is `undisturbed` goes round
+    on awaited edges only. One that `goes_on` stops only where there is no edge."""
+
+    states: Some
+    whole: Graph
+    steps: NDArray[np.uint16]
+    awaited: NDArray[np.int32]
+    is_strong: Marks
+    any_will_do: bool
+    missed: Marks
+    premised: Marks
+    undisturbed: bool
+    goes_on: bool
+    loop: LinkLoop
+
+    @cached_property
+    def inside(self) -> Marks:
+        """The edges that lead to nodes."""
+        found: Marks = self.whole.targets != OUTSIDE
+        return found
+
+    @cached_property
+    def rounds(self) -> Marks:
+        """The edges on which a run may go for ever."""
+        return self.inside & (self.awaited != OUTSIDE) if self.undisturbed else self.inside
+
+    def bonds(self, nodes: Marks) -> Graph:
+        """These edges among some nodes, of those between two nodes one."""
+        return Graph(*chosen(self.whole.starts, self.whole.targets, self.rounds, nodes, self.loop))
+
+    @cached_property
+    def resting(self) -> Marks:
+        """The nodes in which nothing is waited for: the system may stop there."""
+        before = np.zeros(len(self.awaited) + 1, np.int32)
+        np.cumsum((self.awaited != OUTSIDE) | self.goes_on, out=before[1:])
+        counts = before[self.whole.starts]
+        found: Marks = counts[1:] == counts[:-1]
+        return found
+
+    @property
+    def with_weak_fairness(self) -> Region:
+        """The same, with weak fairness in place of strong fairness."""
+        return replace(self, is_strong=np.zeros_like(self.is_strong))
+
+
+def region_of(graph: StoredGraph, liveness: LivenessProperty, fair: FairSteps, goes_on: bool) -> Region:
+    """The states in which a property's goal may be pending, whether or not the premise was met on the path to them."""
+    premise = TRUE if liveness.premise is None else liveness.premise.expr
+    goal, premised = graph.marks([liveness.expr, premise])
+    is_owed = np.ones(len(graph), np.bool_) if liveness.course is Course.EVENTUALLY_ALWAYS else ~goal
+    states = np.flatnonzero(is_owed).astype(np.uint32)
+    edges = graph.edges(states)
+    whole = Graph(edges.starts, _renumbered(edges, is_owed))
+    return Region(
+        states=states,
+        whole=whole,
+        steps=edges.steps,
+        awaited=fair.awaited(edges, whole.sources),
+        is_strong=fair.is_strong,
+        any_will_do=fair.any_will_do,
+        missed=~goal[states],
+        premised=premised[states],
+        undisturbed=liveness.undisturbed,
+        goes_on=goes_on and not liveness.undisturbed,
+        loop=graph.loop,
+    )
+
+
+def _renumbered(edges: Edges, is_owed: Marks) -> Nodes:
+    """The targets of edges, as nodes of the region."""
+    if len(edges.sources) == len(is_owed):
+        return edges.targets.view(np.int32)
+    places = np.cumsum(is_owed, dtype=np.int32) - 1
+    places[~is_owed] = OUTSIDE
+    return places[edges.targets]
+
+
+def nodes_of(marks: Marks) -> Nodes:
+    """The nodes that are marked, ascending."""
+    return np.flatnonzero(marks).astype(np.int32)

@@ -1,0 +1,83 @@
+"""A finished search as a graph: which stored states satisfy a condition, and where their steps lead."""
+
+from __future__ import annotations
+
+import ctypes
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import accumulate
+from typing import Final, TypeAlias
+
+import numpy as np
+from numpy.typing import NDArray
+
+from tidegauge.checker._base.cache import Cache
+from tidegauge.checker._core.compile.packing import Packing
+from tidegauge.checker._core.compile.predicates import LANES
+from tidegauge.checker._core.compile.truths import compile_truths
+from tidegauge.checker._core.explore.breadth_first import Exploration
+from tidegauge.checker._core.explore.core.edges import Edges, edges_of
+from tidegauge.checker._core.explore.core.search_loop import LinkLoop, link_loop
+from tidegauge.checker._core.explore.core.visited import VisitedStore
+from tidegauge.model.language.expr import Expr
+
+#: For each state of a search, by its index, whether something holds.
+Marks: TypeAlias = "NDArray[np.bool_]"
+#: Some states, by their indices, ascending.
+Some: TypeAlias = "NDArray[np.uint32]"
+
+_TRUTHS: Final = ctypes.CFUNCTYPE(None, ctypes.c_void_p, ctypes.c_uint64, ctypes.c_void_p, ctypes.c_uint64)
+
+
+@dataclass(frozen=True)
+class StoredGraph:
+    """The states that a complete search has stored, in the order in which it found them: nearer ones first."""
+
+    packing: Packing
+    exploration: Exploration
+    cache: Cache
+
+    @cached_property
+    def store(self) -> VisitedStore:
+        store = self.exploration.store
+        assert isinstance(store, VisitedStore), "shards do not know the numbers of their states"
+        return store
+
+    def __len__(self) -> int:
+        return len(self.store)
+
+    @cached_property
+    def loop(self) -> LinkLoop:
+        """What walks along edges."""
+        return link_loop(self.store.states.shape[1], self.cache)
+
+    @cached_property
+    def levels(self) -> tuple[int, ...]:
+        """Where each level begins, and the end of the last."""
+        return tuple(accumulate(self.exploration.level_sizes, initial=0))
+
+    def marks(self, conditions: Sequence[Expr]) -> list[Marks]:
+        """For each condition the states that meet it."""
+        native = compile_truths(self.packing, conditions, self.cache, len(self))
+        count, states = len(self), self.store.states
+        bits = np.zeros((len(conditions), -(-count // LANES)), np.uint8)
+        whole = count // LANES * LANES
+        for first, some in ((0, states[:whole]), (whole, _padded(states[whole:]))):
+            if len(some):
+                place = bits[:, first // LANES :].ctypes.data
+                _TRUTHS(native.truths)(some.ctypes.data, len(some), place, bits.shape[1])
+        return [np.unpackbits(row, count=count, bitorder="little").view(np.bool_) for row in bits]
+
+    def edges(self, sources: Some, each: int | None = None) -> Edges:
+        """Where the steps of some states lead; only the first few steps of `each`, if that many are enough."""
+        return edges_of(self.store, sources, each, self.cache)
+
+
+def _padded(states: NDArray[np.uint64]) -> NDArray[np.uint64]:
+    """The last few states, with nothing behind them up to a multiple of eight."""
+    if not len(states):
+        return states
+    whole = np.zeros((LANES, states.shape[1]), np.uint64)
+    whole[: len(states)] = states
+    return whole

@@ -1,0 +1,197 @@
+"""The same formulas at small bounds, as circuits over the cells of ordinary staging: the audit, and advice."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import chain, groupby, product
+from typing import Any
+
+from tidegauge.checker._core.prove import circuit as c
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes.formulas import Formula
+from tidegauge.checker._core.prove.all_sizes.lowering import HOLE, LENGTH, Key, Tree, limits
+from tidegauge.checker._core.prove.all_sizes.system import Step, System
+from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.normal_form import normal_form
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.prove.symbolic import arbitrary
+from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.language import domains
+from tidegauge.model.language.domains import BOOL
+from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.protocol import Cell, Protocol
+
+
+def _leaf(state: Tree, cell: Cell) -> tuple[Formula, Formula | None, Formula]:
+    """The formula of a cell in a state, the index to put for `HOLE` in it, and whether its slot is in use."""
+    index, is_used = None, f.TRUE
+    for part in cell.path.parts:
+        if isinstance(part, domains.Field | domains.Length):
+            state = state[part.name if isinstance(part, domains.Field) else LENGTH]
+        elif isinstance(part, domains.Slot):
+            index = f.constant(part.index)
+            state, is_used = state[HOLE], f.less(index, state[LENGTH])
+        elif HOLE in state:
+            state, index = state[HOLE], f.constant(part.code)
+        else:
+            state = state[Key(part.domain.sort, part.code)]
+    return state, index, is_used
+
+
+def _differs(what: str, place: SourceLocation | None) -> ModelError:
+    return ModelError(
+        f"{what} is not shown to mean the same with unknown bounds as with small ones",
+        where=place,
+        why="A proof for all sizes or an export to TLA+ would be about another model",
+        instead="Remove Python code that tests the type of a value, or keeps something between calls. If a custom "
+        "producer.committed reads what it assigned for an earlier offset, commit one offset in each step",
+    )
+
+
+class Circuits:
+    """For formulas about the unknown state `before`, whose ordinary staging at these `sizes` has the `cells`."""
+
+    def __init__(self, before: Tree, cells: Sequence[Cell], sizes: Mapping[str, int]) -> None:
+        self.sizes, self.now = sizes, arbitrary(cells)
+        self._circuit = self.now.circuit
+        self._normal = self.now.holds(normal_form(cells))
+        self._memo: dict[object, Any] = {}
+        self._cells: dict[f.Cell, dict[int | None, c.Integer]] = {}
+        for cell, value in zip(cells, self.now.values, strict=True):
+            try:
+                leaf, index, _ = _leaf(before, cell)
+            except KeyError:
+                raise _differs(f"the variable {cell.path}", None) from None
+            unknown = next(each.value for each in f.walk([leaf]) if each.kind is f.CELL)
+            self._cells.setdefault(unknown, {})[None if index is None else index.value] = value
+
+    def __call__(self, formula: Formula, given: Mapping[Formula, int] | None = None) -> Any:
+        """A literal or an integer of the circuit."""
+        key = (formula, *[given[each] for each in formula.free]) if given and formula.free else formula
+        if (found := self._memo.get(key)) is None:
+            found = self._memo[key] = (self._bound if formula.kind >= f.ALL else self._plain)(formula, given or {})
+        return found
+
+    def _plain(self, formula: Formula, given: Mapping[Formula, int]) -> Any:
+        make, kind, args = self._circuit, formula.kind, [self(arg, given) for arg in formula.args]
+        if kind is f.CONSTANT:
+            return (c.TRUE if formula.value else c.FALSE) if formula.sort == BOOL else c.constant(formula.value)
+        if kind in (f.VARIABLE, f.BOUND):
+            return c.constant(given[formula] if kind is f.VARIABLE else self.sizes[formula.value.name])
+        if kind is f.CELL:
+            if formula.value not in self._cells:  # an argument
+                return make.integer(-1, max(self.sizes.values()) + 1)
+            entries = self._cells[formula.value]
+            value = entries.get(None, c.constant(0))
+            for index in entries if args else ():
+                value = make.choose(make.within(args[0], index or 0, index or 0), entries[index], value)
+            return value.at_least(1) if formula.sort == BOOL else value
+        if kind in (f.NOT, f.NEGATIVE):
+            return -args[0] if kind is f.NOT else args[0].negated()
+        if kind in (f.AND, f.LESS):
+            return make.all_of(args) if kind is f.AND else -make.at_most(args[1], args[0])
+        return make.choose(*args) if kind is f.IF else make.add(*args) if kind is f.ADD else make.equal(*args)
+
+    def _bound(self, binder: Formula, given: Mapping[Formula, int]) -> Any:
+        make, low, high = self._circuit, self(binder.args[0], given), self(binder.args[1], given)
+        inside = {
+            index: make.both(-low.at_least(index + 1), high.at_least(index + 1))
+            for index in reversed(range(low.values[0], high.values[-1]))
+        }
+        bodies = {index: self(binder.args[2], {**given, binder.value: index}) for index in inside}
+        if binder.kind is f.ALL:
+            return make.all_of([make.implies(inside[index], body) for index, body in bodies.items()])
+        found = make.add(low, c.constant(-1))
+        for index, body in bodies.items():
+            fits = (
+                body if binder.kind is f.LEAST else make.all_of([make.at_most(each, body) for each in bodies.values()])
+            )
+            found = make.choose(make.both(inside[index], fits), c.constant(index), found)
+        return found
+
+    def solver(self, *assumed: Formula) -> SatSolver:
+        solver = SatSolver(self.now)
+        solver.assume(self._normal, *map(self, assumed))
+        return solver
+
+    def premises(self, solver: SatSolver, candidates: Sequence[Formula], goal: Formula) -> list[Formula] | None:
+        """A minimal set of the candidates that implies the goal at these sizes, or none if all of them do not."""
+        named = {self(each): each for each in reversed(candidates)}
+        needed = solver._fewest(self(goal), list(named)[::-1])
+        return None if needed is None else [named[each] for each in needed]
+
+
+class Finite(Circuits):
+    """The audit. `protocol` is the ordinary staging at these `sizes`."""
+
+    def __init__(self, system: System, protocol: Protocol, sizes: Mapping[str, int]) -> None:
+        super().__init__(system.before, protocol.cells, sizes)
+        self.system, self.protocol = system, protocol
+        self._numbers = tuple(map(f.constant, range(-2, 2 * max(sizes.values()) + 2)))
+        cells = [(str(each.path), each.domain.low, each.domain.high) for each in protocol.cells]
+        self._state = system.stored.key(dict(sizes), cells, system.before, system.in_domains(system.before))
+
+    def audit_claim(self, name: str, place: SourceLocation | None, ours: Formula, theirs: Expr) -> None:
+        if (key := self.system.stored.key(self._state, ours, theirs)) in self.system.stored:
+            return
+        with self.solver() as solver:
+            if solver.prove_each(self._circuit.iff(self(ours), self.now.holds(theirs))) != Proved():
+                raise _differs(name, place)
+        self.system.stored.add(key)
+
+    def audit(self, without: Collection[str] = ()) -> None:
+        """Raise `ModelError` unless the initial states are the same, and so is each step in every state in which ours
+        has no model error. The induction shows that there is none. The actions `without` are skipped."""
+        starts = [
+            each for step in self.system.starts for _, each in self._instances(step) if self(each.guard) != c.FALSE
+        ]
+        ours = {tuple(value for each in self._values(step.after) for value in each.values) for step in starts}
+        if ours != set(self.protocol.initial) or any(self(step.guard) != c.TRUE for step in starts):
+            raise _differs("the initial state", None)
+        theirs = {(step.action, step.arguments): step for step in self.protocol.steps if step.action not in without}
+        wanted = (step for step in self.system.steps if step.action.name not in without)
+        for name, steps in groupby(wanted, lambda step: step.action.name):
+            instances = chain.from_iterable(map(self._instances, steps))
+            self._audit_action([(each, theirs.pop((name, arguments), None)) for arguments, each in instances])
+        with self.solver() as solver:
+            for other in theirs.values():
+                if solver.prove(-self.now.holds(other.enabled)) != Proved():
+                    raise _differs(f"the action {other.action}", None)
+
+    def _audit_action(self, pairs: Sequence[tuple[Step, Any]]) -> None:
+        ordinary = [each and [each.enabled, {one.cell: one.value for one in each.updates}] for _, each in pairs]
+        key = self.system.stored.key(self._state, [each.meaning for each, _ in pairs], ordinary)
+        if key not in self.system.stored:
+            with self.solver() as solver:
+                for each, other in pairs:
+                    if not self._agrees(solver, each, other):
+                        raise _differs(f"the action {each.action.name}", each.action.place)
+            self.system.stored.add(key)
+
+    def _agrees(self, solver: SatSolver, ours: Step, theirs: Any) -> bool:
+        make, guard = self._circuit, self(ours.guard)
+        same = [make.iff(guard, self.now.holds(theirs.enabled) if theirs else c.FALSE)]
+        if theirs:
+            pairs = zip(self._values(ours.after), self.now.after(theirs.updates).values, strict=True)
+            same += [make.implies(guard, make.equal(a, b)) for a, b in pairs if a != b]
+        if solver.prove(claim := make.all_of(same)) == Proved():  # usual, and the assumptions take long to state
+            return True
+        in_domains = make.implies(guard, self(self.system.in_domains(ours.after, self._numbers)))
+        return solver.prove(claim, [self(ours.has_no_error), in_domains]) == Proved()
+
+    def _instances(self, step: Step) -> Iterator[tuple[tuple[int, ...], Step]]:
+        choices: list[Sequence[int]] = []
+        for parameter, argument in zip(step.action.parameters, step.arguments, strict=True):
+            if isinstance(argument, Formula):
+                low, high = (self(each).values[0] for each in limits(parameter.domain))
+            choices.append(range(low, high) if isinstance(argument, Formula) else [argument])
+        for codes in product(*choices):
+            pairs = zip(step.arguments, codes, strict=True)
+            yield codes, step.given({each: f.constant(code) for each, code in pairs if isinstance(each, Formula)})
+
+    def _values(self, state: Tree) -> Iterator[c.Integer]:
+        for cell in self.protocol.cells:
+            leaf, index, is_used = _leaf(state, cell)
+            leaf = leaf if index is None else f.put(leaf, HOLE, index)
+            value = self(f.choose(is_used, leaf, f.constant(cell.domain.low, cell.domain.sort)))
+            yield c.zero_or_one(value) if leaf.sort == BOOL else value

@@ -1,0 +1,44 @@
+"""Obligations that earlier runs have proved, named by a digest of all that they state. This code is trusted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from hashlib import sha256
+from typing import Any, Final, cast
+
+from tidegauge.checker._base.cache import Cache, code_hash, key_of, version_of
+from tidegauge.checker._core.prove.all_sizes.formulas import Formula
+from tidegauge.model.language.expr import Expr, walk
+
+_KIND: Final = "obligations"
+
+
+class Stored:
+    def __init__(self, cache: Cache) -> None:
+        self._cache, self._digests = cache, dict[Any, str]()
+        self._prover = key_of(code_hash(f"{__package__}.attempt"), version_of("z3-solver"), version_of("python-sat"))
+
+    def __contains__(self, key: str) -> bool:
+        return self._cache.load(_KIND, key) == key.encode()
+
+    def add(self, key: str) -> None:
+        self._cache.store(_KIND, key, key.encode())
+
+    def key(self, *parts: object) -> str:
+        """Of formulas, expressions and plain values, also in lists and dictionaries."""
+        return key_of(self._prover, self._text([*parts])) if self._cache.directory else ""
+
+    def _text(self, part: object) -> str:
+        if isinstance(part, Formula | Expr):
+            return self._digests.get(part) or self._digest(part)
+        if isinstance(part, dict):
+            part = [*part, *part.values()]
+        return f"[{','.join(map(self._text, part))}]" if isinstance(part, list) else repr(part)
+
+    def _digest(self, root: Any) -> str:
+        digests = self._digests
+        for node in cast(Iterator[Formula | Expr], walk([root], _known=digests)):
+            kind = node.kind.value if isinstance(node, Formula) else node.op.value
+            text = f"{kind} {node.sort} {self._text(node.value)} {[digests[arg] for arg in node.args]}"
+            digests[node] = sha256(text.encode()).hexdigest()[:32]
+        return digests[root]

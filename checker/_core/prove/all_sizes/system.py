@@ -1,0 +1,194 @@
+"""A symbolic form as a transition system over formulas: an unknown state, steps from it, and claims about states."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from itertools import product
+from typing import Any, Final
+
+from tidegauge.checker._base.cache import NO_CACHE, Cache
+from tidegauge.checker._core.prove.all_sizes import formulas as f
+from tidegauge.checker._core.prove.all_sizes import lowering
+from tidegauge.checker._core.prove.all_sizes.formulas import Cell, Formula
+from tidegauge.checker._core.prove.all_sizes.lowering import (
+    HOLE,
+    LENGTH,
+    Key,
+    Lowering,
+    Tree,
+    bound_on,
+    keys_of,
+    limits,
+)
+from tidegauge.checker._core.prove.all_sizes.stored import Stored
+from tidegauge.model.errors import ModelError, SourceLocation
+from tidegauge.model.language._internal.messages import Messages
+from tidegauge.model.language._symbolic import Action, Case, Form, Op, Predicate
+from tidegauge.model.language._symbolic.draft import Presumed
+from tidegauge.model.language._symbolic.scalars import member
+from tidegauge.model.language.domains import BOOL, INT, Bool, Domain, Map, Range, Record, Scalar, Sequence, Set
+
+#: Any number at all. A set of numbers stays in its domain if it cannot hold this one outside it.
+_STRAY: Final = f.node(f.CELL, INT, (), Cell(("any number",)))
+
+
+@dataclass(frozen=True, eq=False)
+class Step:
+    """`arguments` has a code for each parameter, or a variable if it ranges up to a bound. `is_safe` rules out model
+    errors other than a value outside its domain, and has what the symbolic form presumes. `has_no_error` does not."""
+
+    action: Action
+    arguments: tuple[int | Formula, ...]
+    guard: Formula
+    is_safe: Formula
+    after: Tree
+    has_no_error: Formula
+
+    def __str__(self) -> str:
+        pairs = zip(self.action.parameters, self.arguments, strict=True)
+        shown = (f"{each.name}={each.domain.show(code) if isinstance(code, int) else 'any'}" for each, code in pairs)
+        return f"{self.action.name}({', '.join(shown)})"
+
+    @property
+    def meaning(self) -> list[Tree]:
+        return [self.guard, self.is_safe, self.after, self.has_no_error]
+
+    def given(self, values: Mapping[Formula, Formula]) -> Step:
+        """With values for its variables."""
+        parts = {"guard": self.guard, "is_safe": self.is_safe, "after": self.after, "has_no_error": self.has_no_error}
+        for variable, value in values.items():
+            parts = lowering.put(parts, variable, value)
+        return Step(self.action, self.arguments, **parts)
+
+    def closed(self) -> Step:
+        """With an unknown for each variable."""
+        named = ((at, each) for at, each in enumerate(self.arguments) if isinstance(each, Formula))
+        return self.given(
+            {each: f.node(f.CELL, INT, (), Cell(("argument", at), "", each.value[1], 0)) for at, each in named}
+        )
+
+
+@contextmanager
+def _located(place: SourceLocation | None) -> Iterator[None]:
+    try:
+        yield
+    except ModelError as error:
+        error.where = error.where or place
+        raise
+
+
+class System:
+    """Raises `ModelError` for what has no symbolic form, or no formula."""
+
+    def __init__(self, form: Form, cache: Cache = NO_CACHE) -> None:
+        self.form, self.record, self.stored = form, Record(**form.variables), Stored(cache)
+        self.before = _unknown(self.record, ())
+        self._now = Lowering(self.before)
+        self._variables: dict[tuple[str, int], Formula] = {}
+        self._hints = form.hints()
+        self.actions = [form.initial(), *form.actions()]
+        self.starts = list(self._steps(self.actions[0]))
+        self.steps = [step for action in self.actions[1:] for step in self._steps(action)]
+
+    def _steps(self, action: Action) -> Iterator[Step]:
+        for case in action.cases:
+            for arguments in product(*(self._choices(action, case, at) for at in range(len(case.arguments)))):
+                with _located(action.place):
+                    step = self._step(action, case, arguments)
+                if step.guard is not f.FALSE or step.is_safe is not f.TRUE:
+                    yield step
+
+    def _choices(self, action: Action, case: Case, at: int) -> list[int | Formula]:
+        domain, argument = action.parameters[at].domain, case.arguments[at]
+        if keys_of(domain) != [HOLE]:
+            return [code for code in domain.codes() if argument.op is Op.VARIABLE or member(domain, code) is argument]
+        variable = self._variables.setdefault((action.name, at), f.fresh(bound_on(domain.high)))
+        self._now.ranges[variable] = limits(domain)
+        return [variable]
+
+    def _step(self, action: Action, case: Case, arguments: tuple[int | Formula, ...]) -> Step:
+        now, given = self._now, {}
+        for parameter, term, value in zip(action.parameters, case.arguments, arguments, strict=True):
+            given[term] = value if isinstance(value, Formula) else now(member(parameter.domain, value))
+        in_range = f.both(*(f.within(each, *now.ranges[each]) for each in arguments if isinstance(each, Formula)))
+        guard = f.both(in_range, *(now(each, given) for each in case.guard))
+        is_safe, has_no_error = (
+            f.implies(in_range, f.both(*(now(each.holds, given) for each in checks)))
+            for checks in (case.checks, [each for each in case.checks if not isinstance(each.what, Presumed)])
+        )
+        updates = {name: now(value, given) for name, value in case.updates.items() if guard is not f.FALSE}
+        return Step(action, arguments, guard, is_safe, self.before | updates, has_no_error)
+
+    def holds(self, predicate: Predicate, lowered: Lowering | None = None) -> Formula:
+        """In the unknown state, unless another is given."""
+        with _located(predicate.place):
+            formula: Formula = (lowered or self._now)(predicate.term)
+        return formula
+
+    def hints(self, step: Step) -> Iterator[Formula]:
+        """Those whose parameters the action has."""
+        pairs = zip(step.action.parameters, step.arguments, strict=True)
+        named = {(each.name, each.domain.sort): code for each, code in pairs if isinstance(code, int)}
+        lowered = Lowering(self.before, step.after)
+        for parameters, term in self._hints:
+            wanted = {each: (each.value.text, each.domain.sort) for each in parameters}
+            if named.keys() >= set(wanted.values()):
+                yield lowered(term, {each: f.constant(named[key], key[1]) for each, key in wanted.items()})
+
+    def in_domains(self, state: Tree, strays: tuple[Formula, ...] = (_STRAY,)) -> Formula:
+        """Sets of numbers are looked at only for the `strays`."""
+        return _fits(self.record, state, strays)
+
+
+def _unknown(domain: Domain, path: tuple[Any, ...], indexed_by: str | None = None) -> Tree:
+    def inner(part: Domain, key: Any, limit: Any = None) -> Tree:
+        if key is not HOLE:
+            return _unknown(part, (*path, key), indexed_by)
+        if indexed_by is not None:
+            raise lowering.unsupported(
+                f"the variable {path[0]}, which nests two containers that are indexed by numbers"
+            )
+        return _unknown(part, (*path, "*"), bound_on(limit))
+
+    match domain:
+        case Record(fields=fields):
+            with _located(domain._place if isinstance(domain, Messages) else None):
+                return {name: inner(part, name) for name, part in fields.items()}
+        case Map(key, value):
+            return {each: inner(value, each, key.high) for each in keys_of(key)}
+        case Set(element) if element.sort == INT:
+            return {HOLE: f.both(f.within(HOLE, *limits(element)), inner(Bool(), HOLE, element.high))}
+        case Set(element):
+            return {
+                each: inner(Bool(), each) if each.code >= element.low else f.FALSE
+                for each in lowering.members_of(element)
+            }
+        case Sequence(capacity=capacity, slot=slot):
+            return {LENGTH: inner(Range(0, capacity), LENGTH), HOLE: inner(slot, HOLE, capacity)}
+    cell = Cell(path, indexed_by or "", bound_on(domain.high))
+    return f.node(f.CELL, domain.sort, () if indexed_by is None else (HOLE,), cell)
+
+
+def _fits(domain: Domain, value: Tree, strays: tuple[Formula, ...]) -> Formula:
+    def each(keys: Scalar, part: Domain, end: Formula | None = None) -> Formula:
+        fits, (low, high) = _fits(part, value[HOLE], strays), limits(keys)
+        return f.for_all(bound_on(keys.high), low, end or high, lambda index: f.put(fits, HOLE, index))
+
+    match domain:
+        case Record(fields=fields):
+            return f.both(*(_fits(part, value[name], strays) for name, part in fields.items()))
+        case Map(key, part):
+            return each(key, part) if HOLE in value else f.both(*(_fits(part, one, strays) for one in value.values()))
+        case Set(element) if element.sort == INT:
+            return f.both(*(f.implies(f.put(value[HOLE], HOLE, n), f.within(n, *limits(element))) for n in strays))
+        case Set(element):
+            return f.both(*(f.negate(flag) for key, flag in value.items() if key.code < element.low))
+        case Sequence(element=element, capacity=capacity, slot=slot):
+            offsets = Range(0, capacity - 1)
+            used = f.TRUE if slot == element else each(offsets, element, value[LENGTH])  # only unused slots hold none
+            return f.both(_fits(Range(0, capacity), value[LENGTH], strays), each(offsets, slot), used)
+    if domain.sort in (BOOL, INT):
+        return f.TRUE if domain.sort == BOOL else f.within(value, *limits(domain))
+    return f.either(*(f.equal(value, Key(domain.sort, code).formula) for code in domain.codes()))

@@ -1,0 +1,154 @@
+"""What has been proved about permutations, and the group that follows from it.
+
+A `SymmetryCertificate` can be made by the prover only (`prover.py`); code that prunes takes one as an
+argument. It holds the permutations tried and the result for each part of the protocol; the group is *computed* from
+that, so a certificate cannot claim more than was proved.
+"""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Iterable, Mapping
+from dataclasses import InitVar, dataclass, field
+from functools import cached_property
+from typing import Any
+
+from tidegauge.checker._core.prove.group import Group, components
+from tidegauge.checker._core.prove.seals import SYMMETRY_SEAL
+from tidegauge.model.errors import InternalError
+from tidegauge.model.language.domains import Scalarset
+from tidegauge.model.language.protocol import Permutation, Protocol, State
+
+
+class Finding(enum.Enum):
+    """The result of a query. Only `PROVED` justifies a reduction."""
+
+    PROVED = "proved"
+    REFUTED = "refuted"
+    UNKNOWN = "unknown"
+
+
+class Kind(enum.Enum):
+    """The parts of a protocol that a permutation must preserve."""
+
+    INITIAL = "initial states"
+    ACTION = "action"
+    INVARIANT = "invariant"
+    WITNESS = "witness"
+
+
+@dataclass(frozen=True, slots=True)
+class Obligation:
+    """One part of the protocol under one permutation.
+
+    `count` is how many initial states or steps it stands for. A refutation that the evaluator has confirmed has the
+    `state` in which it shows and, for an action, the number of the `step`; an unknown has a `reason`.
+    """
+
+    kind: Kind
+    name: str
+    count: int
+    finding: Finding
+    state: State | None = None
+    step: int | None = None
+    reason: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class Attempt:
+    """One permutation and what came out for each part. `seconds` is for people; nothing may depend on it."""
+
+    permutation: Permutation
+    obligations: tuple[Obligation, ...]
+    seconds: float = field(default=0.0, compare=False)
+
+    @property
+    def finding(self) -> Finding:
+        found = {obligation.finding for obligation in self.obligations}
+        return next((worst for worst in (Finding.REFUTED, Finding.UNKNOWN) if worst in found), Finding.PROVED)
+
+    def count(self, kind: Kind, finding: Finding = Finding.PROVED) -> int:
+        """How many initial states, steps, invariants or witnesses came out so."""
+        return sum(each.count for each in self.obligations if each.kind is kind and each.finding is finding)
+
+
+@dataclass(frozen=True)
+class SymmetryCertificate:
+    """The permutations tried for the protocol with this content hash. `normal_form` says that the proofs assume, and
+    that it was shown, that sequences keep the lowest value in their unused places."""
+
+    model_hash: str
+    scalarsets: tuple[Scalarset, ...]
+    normal_form: bool
+    attempts: tuple[Attempt, ...]
+    seal: InitVar[object]
+
+    def __post_init__(self, seal: object) -> None:
+        if seal is not SYMMETRY_SEAL:
+            raise InternalError("a symmetry certificate was made by something other than the prover")
+
+    @cached_property
+    def group(self) -> Group:
+        """What the proved permutations generate, restricted to products of full permutation groups."""
+        proved = [attempt.permutation for attempt in self.attempts if attempt.finding is Finding.PROVED]
+        parts = (part for scalarset in self.scalarsets for part in components(scalarset, proved))
+        return Group(tuple(parts), self.scalarsets)
+
+    @property
+    def generators(self) -> tuple[Attempt, ...]:
+        """The proved permutations."""
+        return tuple(attempt for attempt in self.attempts if attempt.finding is Finding.PROVED)
+
+    def require_for(self, protocol: Protocol) -> None:
+        """Raise `InternalError` if this certificate is for another protocol."""
+        if (self.model_hash, self.scalarsets) != (protocol.content_hash, protocol.scalarsets):
+            raise InternalError(f"the symmetry certificate was made for another protocol than {protocol.name}")
+
+
+# The stored form. Reading raises KeyError, TypeError or ValueError for anything that is not one.
+
+
+def attempts_to_json(attempts: Iterable[Attempt]) -> list[dict[str, Any]]:
+    return [
+        {
+            "scalarset": attempt.permutation.scalarset,
+            "image": list(attempt.permutation.image),
+            "obligations": [_obligation_to_json(obligation) for obligation in attempt.obligations],
+            "seconds": round(attempt.seconds, 3),
+        }
+        for attempt in attempts
+    ]
+
+
+def attempts_from_json(data: Any) -> tuple[Attempt, ...]:
+    return tuple(
+        Attempt(
+            Permutation(str(each["scalarset"]), tuple(map(int, each["image"]))),
+            tuple(map(_obligation_from_json, each["obligations"])),
+            float(each["seconds"]),
+        )
+        for each in data
+    )
+
+
+def _obligation_to_json(obligation: Obligation) -> dict[str, Any]:
+    stored = {
+        "kind": obligation.kind.value,
+        "name": obligation.name,
+        "count": obligation.count,
+        "finding": obligation.finding.value,
+    }
+    optional = {"state": obligation.state, "step": obligation.step, "reason": obligation.reason or None}
+    return stored | {key: value for key, value in optional.items() if value is not None}
+
+
+def _obligation_from_json(data: Mapping[str, Any]) -> Obligation:
+    return Obligation(
+        Kind(data["kind"]),
+        str(data["name"]),
+        int(data["count"]),
+        Finding(data["finding"]),
+        tuple(map(int, data["state"])) if "state" in data else None,
+        data.get("step"),
+        str(data.get("reason", "")),
+    )

@@ -1,0 +1,65 @@
+"""Equivariance by z3: which parts of a protocol a permutation leaves unchanged, in every type-correct state.
+
+Small numbers go to z3's SAT core in the order encoding, where structural hashing settles most claims. A protocol with
+wide numbers is encoded in bit-vectors. So is one that the SAT core leaves undecided: it cannot reorder a long sum.
+"""
+
+from __future__ import annotations
+
+import time
+from contextlib import suppress
+from typing import Final
+
+from tidegauge.checker._core.prove.answers import Answer
+from tidegauge.checker._core.prove.certificate import Attempt, Finding, Obligation
+from tidegauge.checker._core.prove.circuit import TooWide
+from tidegauge.checker._core.prove.in_order import InOrderEncoding
+from tidegauge.checker._core.prove.refutation import Renaming, Test, plainest
+from tidegauge.checker._core.prove.smt import Term
+from tidegauge.checker._core.prove.symmetry_obligations import Trial
+from tidegauge.checker._core.prove.type_correct import TypeCorrect
+from tidegauge.model.language.expr import Op, walk
+from tidegauge.model.language.protocol import Permutation, Protocol, State
+
+#: A sum in the order encoding grows with the square of its range. Up to this many values, that does not matter.
+_MOST_VALUES: Final = 64
+
+
+class Equivariance:
+    """Tries permutations of one protocol. `budget`, in z3's resource units, is for each of them in each encoding."""
+
+    def __init__(self, protocol: Protocol, budget: int) -> None:
+        self.protocol = protocol
+        self.states = (InOrderEncoding if _is_narrow(protocol) else TypeCorrect)(protocol, budget)
+        self._budget = budget
+
+    def attempt(self, permutation: Permutation) -> Attempt:
+        """What comes out for each part of the protocol."""
+        start = time.perf_counter()
+        if isinstance(self.states, InOrderEncoding):
+            with suppress(TooWide):  # the circuit can give a number more values than staging does
+                made = Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
+                if made.finding is not Finding.UNKNOWN:
+                    return made
+            self.states = TypeCorrect(self.protocol, self._budget)
+        return Attempt(permutation, self._obligations(permutation), time.perf_counter() - start)
+
+    def _obligations(self, permutation: Permutation) -> tuple[Obligation, ...]:
+        terms, solver = self.states.terms, self.states.solver(self._budget)
+
+        def prove(claim: Term, *premises: Term) -> Answer:
+            return solver.prove(terms.implies(terms.all_of(premises), claim))
+
+        trial = Trial(Renaming(self.protocol, permutation), self.states.state, prove, self._plainest)
+        return tuple(trial.obligations())
+
+    def _plainest(self, harms: Test, state: State) -> State:
+        return plainest(harms, self.states.admits, state, self.protocol.initial[0])
+
+
+def _is_narrow(protocol: Protocol) -> bool:
+    """A choice between distant values, such as a sentinel, has a wide range but few values, so it does not count."""
+    arithmetic = (Op.ADD, Op.SUBTRACT, Op.MULTIPLY)
+    spans = [cell.domain.high - cell.domain.low for cell in protocol.cells]
+    spans += [node.high - node.low for node in walk(protocol.expressions()) if node.op in arithmetic]
+    return max(spans, default=0) < _MOST_VALUES

@@ -1,0 +1,263 @@
+"""The induction checker: the largest inductive subset of some candidate predicates (the Houdini algorithm).
+
+Candidates that are false initially are dropped. Then any that a step can break, from a state in which all remaining
+candidates hold, are dropped, until no step breaks any. What is left holds in every reachable state. A step that assigns
+a value outside its domain is a model error and has no successor; whether that can happen is proved separately.
+"""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import InitVar, dataclass, field, replace
+from itertools import zip_longest
+from math import factorial, prod
+from typing import Final
+
+from tidegauge.checker._base.cache import NO_CACHE, Cache
+from tidegauge.checker._base.observer import SILENT, Observer
+from tidegauge.checker._core.prove.answers import Proved
+from tidegauge.checker._core.prove.group import Group
+from tidegauge.checker._core.prove.inductive_step import DOMAINS, Problem, StepPool
+from tidegauge.checker._core.prove.normal_form import normal_form
+from tidegauge.checker._core.prove.prover import symmetry_by_sat
+from tidegauge.checker._core.prove.sat import BUDGET, SatSolver
+from tidegauge.checker._core.prove.step_cache import StepCache
+from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
+from tidegauge.model.errors import InternalError, ModelFault
+from tidegauge.model.language._internal.step_invariants import StepInvariant
+from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate
+from tidegauge.model.language.expr import TRUE, Expr, conjunction
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+
+NORMAL_FORM: Final = "normal form of sequences"
+IN_DOMAINS: Final = "every value is in its domain"
+_ISSUER: Final = object()
+
+
+class Reason(enum.Enum):
+    """Why a candidate is not proved."""
+
+    INITIAL = "false initially"
+    NOT_INDUCTIVE = "not inductive"
+    UNKNOWN = "unknown"
+
+
+@dataclass(frozen=True, slots=True)
+class Dropped:
+    """A candidate that is false in the initial `state`, or after the `step` from `state`, which may be unreachable.
+    `assumed` is the induction hypothesis at that moment, which `state` satisfies."""
+
+    name: str
+    reason: Reason
+    state: State | None = None
+    step: int | None = None
+    assumed: tuple[Expr, ...] = field(default=(), repr=False)
+
+
+@dataclass(frozen=True)
+class InductionCertificate:
+    """The candidates that hold in every reachable state of the protocol with this content hash. `invariant` is their
+    conjunction, with the normal form of sequences if that is proved too. `dropped` is in the order of dropping.
+    `out_of_domain` is a step that is not proved to stay within the domains. Only this module makes certificates."""
+
+    model_hash: str
+    proved: tuple[Predicate, ...]
+    dropped: tuple[Dropped, ...]
+    invariant: Expr
+    normal_form: bool
+    out_of_domain: Dropped | None
+    group: Group
+    steps_checked: int
+    issuer: InitVar[object]
+    #: The state that the proof was about, so that the next proof need not lower the lemmas again. Copies have none.
+    _now: Symbolic | None = field(default=None, kw_only=True, compare=False, repr=False)
+
+    def __post_init__(self, issuer: object) -> None:
+        if issuer is not _ISSUER:
+            raise InternalError("an induction certificate was made by something other than the induction checker")
+
+    def __getstate__(self) -> dict[str, object]:
+        return {**vars(self), "_now": None}
+
+    @property
+    def in_domains(self) -> bool:
+        return self.out_of_domain is None
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        return tuple(each.name for each in self.proved)
+
+    def require_for(self, protocol: Protocol) -> None:
+        """Raise `InternalError` if this certificate is for another protocol."""
+        if self.model_hash != protocol.content_hash:
+            raise InternalError(f"the induction certificate was made for another protocol than {protocol.name}")
+
+
+def prove_inductive(
+    protocol: Protocol,
+    candidates: Iterable[Predicate],
+    budget: int = BUDGET,
+    *,
+    given: InductionCertificate | None = None,
+    symmetry: bool = False,
+    workers: int = 1,
+    observer: Observer = SILENT,
+    cache: Cache = NO_CACHE,
+    _on_drop: Callable[[], None] | None = None,
+) -> InductionCertificate:
+    """The largest inductive subset, together with what is `given`. `budget` is in conflicts for each question. With
+    `symmetry`, one step stands for all that are proved to differ from it in names only. The result does not depend on
+    the number of `workers`, or on the steps that the `cache` holds. Raises `TooWide`."""
+    if given is not None:
+        given.require_for(protocol)
+    known = _claim("what is already proved", given.invariant if given else TRUE)
+    normal = _claim(NORMAL_FORM, normal_form(protocol.cells))
+    candidates = tuple(candidates)
+    claims, dropped = _true_initially(protocol, (normal, *candidates))
+    steps, group = protocol.steps, Group()
+    now = arbitrary(protocol.cells)
+    for each in (known, *claims):
+        now.holds(each.expr)
+    if symmetry:
+        everything = replace(protocol, invariants=(known, *claims), witnesses=(), progress=())
+        if given and given.group.order == prod(factorial(each.count) for each in protocol.scalarsets):
+            everything = replace(everything, steps=(), invariants=tuple(claims))  # the rest is proved symmetric
+        with now.scratch():
+            group = symmetry_by_sat(everything, budget, now).group
+        steps = _one_of_each_orbit(protocol, group)
+    problem = Problem.of(protocol.cells, steps, known.expr, claims, budget)
+    with StepPool(problem, workers, now=now) as pool:
+        asked = StepCache(cache, problem, pool) if cache.directory else pool
+        kept, broken, escape = _fixed_point(protocol, steps, known.expr, claims, asked, observer, _on_drop)
+    lost = (each for each in (*dropped, *broken) if each.name != NORMAL_FORM)
+    named = {each.name: each for each in candidates}
+    return InductionCertificate(
+        protocol.content_hash,
+        proved=(*(given.proved if given else ()), *(each for each in kept if each is not normal)),
+        dropped=tuple(_at_its_step(protocol, each, named[each.name]) for each in lost),
+        invariant=conjunction(each.expr for each in (known, *kept)),
+        normal_form=normal in kept,
+        out_of_domain=escape,
+        group=group,
+        steps_checked=len(steps),
+        issuer=_ISSUER,
+        _now=now,
+    )
+
+
+def with_consequences(
+    protocol: Protocol,
+    given: InductionCertificate,
+    candidates: Iterable[Predicate],
+    budget: int = BUDGET,
+    *,
+    _now: Symbolic | None = None,
+) -> InductionCertificate:
+    """The certificate with those candidates that its invariant implies: one question instead of one for each step."""
+    given.require_for(protocol)
+    now = _now or arbitrary(protocol.cells)  # not the certificate's own, which other threads may be using
+    with now.scratch(), SatSolver(now, budget) as solver:
+        solver.assume(now.holds(given.invariant))
+        implied = [each for each in candidates if solver.prove_each(now.holds(each.expr)) == Proved()]
+    return replace(given, proved=(*given.proved, *implied), issuer=_ISSUER)
+
+
+def _claim(name: str, expr: Expr) -> Predicate:
+    return Predicate(name, Formula(Shape.ATOM, expr), None, "")
+
+
+def _true_initially(protocol: Protocol, claims: Sequence[Predicate]) -> tuple[list[Predicate], list[Dropped]]:
+    kept, dropped = list(claims), []
+    for state in protocol.initial:
+        memo: Memo = {}
+        dropped += [Dropped(each.name, Reason.INITIAL, state) for each in kept if not evaluate(each.expr, state, memo)]
+        kept = [each for each in kept if evaluate(each.expr, state, memo)]
+    return kept, dropped
+
+
+def _one_of_each_orbit(protocol: Protocol, group: Group) -> tuple[Step, ...]:
+    """Leaves out each step that a swap of the group turns into an earlier one."""
+    swaps = group.transpositions()
+
+    def is_first(step: Step) -> bool:
+        twins = (protocol.permuted_step(step, swap) for swap in swaps)
+        return all(twin is None or twin.number >= step.number for twin in twins)
+
+    return tuple(filter(is_first, protocol.steps))
+
+
+def _fixed_point(
+    protocol: Protocol,
+    steps: Sequence[Step],
+    known: Expr,
+    claims: Sequence[Predicate],
+    pool: StepPool | StepCache,
+    observer: Observer,
+    on_drop: Callable[[], None] | None,
+) -> tuple[list[Predicate], list[Dropped], Dropped | None]:
+    """The claims that every step preserves, those dropped on the way, and a step that may leave a domain."""
+    order, kept = _spread(steps), tuple(range(len(claims)))
+    dropped: list[Dropped] = []
+    escape, done, rounds = None, 0, 1
+    while done < len(order):
+        observer.done(done, len(order), f"steps of round {rounds}")
+        if observer.interrupted():
+            raise KeyboardInterrupt
+        failures = pool.check(order[done:], kept)
+        step, assumed = protocol.steps[order[done]], [known, *(claims[index].expr for index in kept)]
+        if DOMAINS in failures:
+            escape = escape or _confirmed(protocol, step, assumed, None, failures[DOMAINS])
+        if broken := [index for index in kept if index in failures]:
+            if on_drop:
+                on_drop()
+            dropped += [_confirmed(protocol, step, assumed, claims[index], failures[index]) for index in broken]
+            kept = tuple(index for index in kept if index not in failures)
+            # Every step must be checked again. This one is likely to break more, and those just checked are not.
+            order, done = [*order[done:], *order[:done]], 0
+            rounds += 1
+        else:
+            done += 1
+    return [claims[index] for index in kept], dropped, escape
+
+
+def _spread(steps: Sequence[Step]) -> list[int]:
+    """The steps' numbers with the actions interleaved, so that an action that breaks something comes up soon."""
+    by_action: dict[str, list[int]] = {}
+    for step in steps:
+        by_action.setdefault(step.action, []).append(step.number)
+    return [number for row in zip_longest(*by_action.values()) for number in row if number is not None]
+
+
+def _confirmed(
+    protocol: Protocol, step: Step, assumed: Sequence[Expr], claim: Predicate | None, state: State | None
+) -> Dropped:
+    name = claim.name if claim else IN_DOMAINS
+    if state is None:
+        return Dropped(name, Reason.UNKNOWN, None, step.number)
+    memo: Memo = {}
+    if not (breaks(protocol, step, claim, state) and all(evaluate(each, state, memo) for each in assumed)):
+        raise InternalError(f"the SAT solver refutes {name} with the state {state}, and the evaluator disagrees")
+    return Dropped(name, Reason.NOT_INDUCTIVE, state, step.number, tuple(assumed))
+
+
+def _at_its_step(protocol: Protocol, dropped: Dropped, claim: Predicate) -> Dropped:
+    """A step invariant is dropped on reaching a state from which a step violates it. That step is the one to show."""
+    if not isinstance(claim, StepInvariant) or dropped.state is None:
+        return dropped
+    state = dropped.state if dropped.step is None else apply(protocol, protocol.steps[dropped.step], dropped.state)
+    step = next(each for each in protocol.steps if evaluate(claim.violation(each), state))
+    assumed = tuple(each for each in dropped.assumed if evaluate(each, state))
+    return Dropped(claim.name, Reason.NOT_INDUCTIVE, state, step.number, assumed)
+
+
+def breaks(protocol: Protocol, step: Step, claim: Predicate | None, state: State) -> bool:
+    """Whether the evaluator finds that the step makes the claim false or, without a claim, leaves a domain."""
+    if not enabled(step, state):
+        return False
+    try:
+        after = apply(protocol, step, state)
+    except ModelFault:
+        return claim is None
+    return claim is not None and not evaluate(claim.expr, after)

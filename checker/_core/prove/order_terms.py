@@ -1,0 +1,87 @@
+"""The order encoding behind the interface of `smt.Terms` and `smt.SymbolicState`, so that a claim is written once for
+both encodings. A term is a literal or an integer of the circuit."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from typing import Any
+
+from tidegauge.checker._core.prove.circuit import Circuit, Integer, Literal, constant
+from tidegauge.checker._core.prove.normal_form import sequence_places
+from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
+from tidegauge.model.language.domains import Scalar
+from tidegauge.model.language.expr import Expr
+from tidegauge.model.language.protocol import Permutation, Protocol, Step
+
+
+class OrderTerms:
+    """Makes terms of one protocol. Any method that lowers a number may raise `TooWide`."""
+
+    def __init__(self, protocol: Protocol, circuit: Circuit | None = None) -> None:
+        self.protocol = protocol
+        self.places = tuple(sequence_places(protocol))
+        self.circuit = circuit or Circuit()
+
+    def arbitrary(self) -> OrderState:
+        return OrderState(self, arbitrary(self.protocol.cells, self.circuit))
+
+    def renamed(self, permutation: Permutation, domain: Scalar, value: Integer) -> Integer:
+        """What a value of `domain` becomes. Values outside the domain stay as they are."""
+        if domain.sort != permutation.scalarset:
+            return value
+        image = {code: permutation.code(domain, code) if code in domain.codes() else code for code in value.values}
+        return self.circuit.renamed(value, image)
+
+    def all_of(self, terms: Iterable[Literal]) -> Literal:
+        return self.circuit.all_of(terms)
+
+    def negated(self, term: Literal) -> Literal:
+        return -term
+
+    def same(self, left: Any, right: Any) -> Literal:
+        return self.circuit.equal(left, right) if isinstance(left, Integer) else self.circuit.iff(left, right)
+
+    def implies(self, premise: Literal, conclusion: Literal) -> Literal:
+        return self.circuit.implies(premise, conclusion)
+
+
+class OrderState:
+    """A state whose cells are integers of the circuit."""
+
+    def __init__(self, terms: OrderTerms, symbolic: Symbolic) -> None:
+        self.terms = terms
+        self.symbolic = symbolic
+        self.cells = symbolic.values
+
+    def holds(self, condition: Expr) -> Literal:
+        return self.symbolic.holds(condition)
+
+    def enabled(self, step: Step) -> Literal:
+        return self.symbolic.holds(step.enabled)
+
+    def updates(self, step: Step) -> dict[int, Integer]:
+        return {update.cell: self.symbolic.value(update.value) for update in step.updates}
+
+    def with_cells(self, changed: Mapping[int, Integer]) -> OrderState:
+        return OrderState(self.terms, self.symbolic.with_values(changed))
+
+    def permuted(self, permutation: Permutation) -> OrderState:
+        protocol, renamed = self.terms.protocol, self.terms.renamed
+        moves = zip(protocol.cells, self.cells, protocol.moved_cells(permutation), strict=True)
+        return self.with_cells({target: renamed(permutation, cell.domain, value) for cell, value, target in moves})
+
+    def in_domains(self, changed: Collection[int] | None = None) -> Literal:
+        cells, circuit = self.terms.protocol.cells, self.terms.circuit
+        concerned = cells if changed is None else [cells[number] for number in changed]
+        return circuit.all_of(circuit.within(self.cells[c.number], c.domain.low, c.domain.high) for c in concerned)
+
+    def in_normal_form(self, changed: Collection[int] | None = None) -> Literal:
+        cells, circuit = self.terms.protocol.cells, self.terms.circuit
+        return circuit.all_of(
+            circuit.implies(
+                -self.cells[place.length].at_least(place.index + 1),
+                circuit.equal(self.cells[place.cell], constant(cells[place.cell].domain.low)),
+            )
+            for place in self.terms.places
+            if changed is None or place.cell in changed or place.length in changed
+        )

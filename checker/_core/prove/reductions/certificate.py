@@ -1,0 +1,75 @@
+"""What was proved of a protocol's reductions, and the reduced protocol that follows from it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import InitVar, asdict, dataclass, field, replace
+from typing import Any, Final, Literal, TypeAlias
+
+from tidegauge.checker._core.prove.certificate import Finding
+from tidegauge.checker._core.prove.group import Group
+from tidegauge.checker._core.prove.seals import REDUCTION_SEAL
+from tidegauge.checker._core.prove.suggestion import Suggestion
+from tidegauge.model.errors import InternalError
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.protocol import Condition, Protocol, Step
+from tidegauge.model.language.reductions import Declared
+
+Kind: TypeAlias = Literal["lemma", "late steps", "renaming", "normaliser", "refund"]
+
+LATE_STEPS: Final = "late_steps"
+
+
+@dataclass(frozen=True, slots=True)
+class ReductionResult:
+    """One declaration and what came of its proof. `about` names the action or property whose obligation failed,
+    and `place` a line of the user's own code in that action."""
+
+    name: str
+    kind: Kind
+    finding: Finding = Finding.PROVED
+    about: str = ""
+    place: str = field(default="", compare=False)
+    suggestion: Suggestion | None = field(default=None, compare=False)
+
+    @property
+    def is_used(self) -> bool:
+        """Whether it shrinks the search. Lemmas and renamings only serve other proofs."""
+        return self.finding is Finding.PROVED and self.kind not in ("lemma", "renaming")
+
+    def to_json(self) -> dict[str, Any]:
+        advice = {"place": self.place, "suggestion": self.suggestion and asdict(self.suggestion)}
+        found = {"name": self.name, "kind": self.kind, "finding": self.finding.value, "about": self.about}
+        return found | {key: value for key, value in advice.items() if value}
+
+    @classmethod
+    def from_json(cls, data: Mapping[str, Any]) -> ReductionResult:
+        found = data["name"], data["kind"], Finding(data["finding"]), data["about"]
+        return cls(*found, data.get("place", ""), Suggestion(**data["suggestion"]) if "suggestion" in data else None)
+
+
+@dataclass(frozen=True)
+class ReductionCertificate:
+    """Permission to search the protocol with this content hash in place of the original, up to `group`."""
+
+    model_hash: str
+    group: Group
+    results: tuple[ReductionResult, ...]
+    issuer: InitVar[object]
+
+    def __post_init__(self, issuer: object) -> None:
+        if issuer is not REDUCTION_SEAL:
+            raise InternalError("a reduction certificate was made by something other than the prover")
+
+    def require_for(self, protocol: Protocol) -> None:
+        """Raise `InternalError` if this certificate is for another protocol."""
+        if self.model_hash != protocol.content_hash:
+            raise InternalError(f"the reduction certificate was made for another protocol than {protocol.name}")
+
+
+def timely_steps(protocol: Protocol, declared: Declared) -> tuple[Step, ...]:
+    """The steps, each disabled where it is late."""
+    return tuple(
+        step if late is ex.FALSE else replace(step, guard=(*step.guard, Condition(ex.negate(late), None)))
+        for step, late in ((step, declared.is_late(step)) for step in protocol.steps)
+    )

@@ -1,0 +1,127 @@
+"""What the proofs of all reductions share: claims about an arbitrary state, and a solver that assumes the lemmas."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import cached_property, reduce
+
+from tidegauge.checker._core.prove.answers import Proved, Refuted
+from tidegauge.checker._core.prove.circuit import FALSE, Literal
+from tidegauge.checker._core.prove.group import Group
+from tidegauge.checker._core.prove.normal_form import normal_form
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.prove.symbolic import Symbolic, arbitrary
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.protocol import Permutation, Protocol, State, Step
+
+
+@dataclass
+class NotProved(Exception):
+    """An obligation failed: refuted by `state`, or undecided within the budget. `about` names what it concerns."""
+
+    about: str
+    state: State | None
+
+
+class Prover:
+    """Proves claims about `state`, which is any state of the protocol within its domains."""
+
+    def __init__(self, protocol: Protocol, group: Group, budget: int, state: Symbolic | None = None) -> None:
+        self.protocol, self.group, self.budget = protocol, group, budget
+        self.state = state or arbitrary(protocol.cells)
+        self.circuit = self.state.circuit
+        self.normal_form = normal_form(protocol.cells)
+        self.enabled = [step.enabled for step in protocol.steps]
+        #: What the search looks for, by name: the violation of an invariant, or a witness.
+        self.targets = {each.name: ex.negate(each.expr) for each in protocol.invariants}
+        self.targets |= {each.name: each.expr for each in protocol.witnesses}
+        self._after: dict[int, Symbolic] = {}
+
+    def after(self, step: Step) -> Symbolic:
+        if step.number not in self._after:
+            self._after[step.number] = self.state.after(step.updates)
+        return self._after[step.number]
+
+    @cached_property
+    def representatives(self) -> tuple[Step, ...]:
+        """One step of each orbit. They stand for all steps only in claims that are proved symmetric."""
+        seen: set[int] = set()
+        chosen, swaps = [], self.group.transpositions()
+        for step in self.protocol.steps:
+            if step.number not in seen:
+                chosen.append(step)
+            orbit: list[Step | None] = [step]
+            while orbit:
+                if (each := orbit.pop()) is not None and each.number not in seen:
+                    seen.add(each.number)
+                    orbit += [self.protocol.permuted_step(each, swap) for swap in swaps]
+        return tuple(chosen)
+
+    @cached_property
+    def swaps(self) -> dict[Permutation, dict[int, ex.Expr]]:
+        """The generators of the group, each as simultaneous updates."""
+        return {swap: dict(self._permuting(swap)) for swap in self.group.transpositions()}
+
+    def _permuting(self, swap: Permutation) -> Iterator[tuple[int, ex.Expr]]:
+        for cell, target in zip(self.protocol.cells, self.protocol.moved_cells(swap), strict=True):
+            value = old = cell.read()
+            for code in cell.domain.codes():
+                if (image := swap.code(cell.domain, code)) != code:
+                    value = ex.choose(ex.equal(old, ex.constant(code, old.sort)), ex.constant(image, old.sort), value)
+            yield target, value
+
+    def well_typed(self, state: Symbolic) -> Literal:
+        return self.circuit.both(state.in_domains(), state.holds(self.normal_form))
+
+    def agree(self, one: Symbolic, other: Symbolic, condition: ex.Expr) -> Literal:
+        return self.circuit.iff(one.holds(condition), other.holds(condition))
+
+    @contextmanager
+    def assuming(self, *premises: ex.Expr) -> Iterator[Claims]:
+        with SatSolver(self.state, self.budget) as solver:
+            solver.assume(*map(self.state.holds, premises))
+            yield Claims(solver)
+
+
+@dataclass(frozen=True, slots=True)
+class Claims:
+    """A solver with its assumptions."""
+
+    solver: SatSolver
+
+    def holds(self, claim: Literal, given: Sequence[Literal] = ()) -> bool:
+        return FALSE in given or isinstance(self.solver.prove(claim, given), Proved)
+
+    def require(self, about: str, claim: Literal, given: Sequence[Literal] = ()) -> None:
+        """Raises `NotProved`."""
+        answer = Proved() if FALSE in given else self.solver.prove(claim, given)
+        if not isinstance(answer, Proved):
+            raise NotProved(about, answer.state if isinstance(answer, Refuted) else None)
+
+
+def rewritten(state: Symbolic, passes: Iterable[Step]) -> Symbolic:
+    """The state after each guarded update in turn."""
+    return reduce(_rewritten_once, passes, state)
+
+
+def _rewritten_once(state: Symbolic, step: Step) -> Symbolic:
+    applies = state.holds(step.enabled)
+    if applies == FALSE:
+        return state
+    choose = state.circuit.choose
+    return state.with_values(
+        {u.cell: choose(applies, state.value(u.value), state.values[u.cell]) for u in step.updates}
+    )
+
+
+def prove_well_formed(prover: Prover, passes: Sequence[Step]) -> None:
+    """In every well-typed state, each pass keeps the types, and together they commute with the symmetry group."""
+    state = prover.state
+    with prover.assuming(prover.normal_form) as claims:
+        for step in passes:
+            claims.require("the domains", prover.well_typed(state.after(step.updates)), [state.holds(step.enabled)])
+        result = rewritten(state, passes)
+        for swap in prover.swaps.values():
+            claims.require("symmetry", rewritten(state.after(swap), passes).same_state(result.after(swap)))

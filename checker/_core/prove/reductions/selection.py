@@ -1,0 +1,103 @@
+"""Proves a protocol's reductions in order: lemmas, late steps, normalisers, refunds. What fails is dropped."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from tidegauge.checker._base.cache import NO_CACHE, Cache
+from tidegauge.checker._core.prove.certificate import Finding
+from tidegauge.checker._core.prove.circuit import TooWide
+from tidegauge.checker._core.prove.group import Group
+from tidegauge.checker._core.prove.induction import Reason, prove_inductive
+from tidegauge.checker._core.prove.reductions.certificate import LATE_STEPS, Kind, ReductionResult, timely_steps
+from tidegauge.checker._core.prove.reductions.late_steps import LateSteps
+from tidegauge.checker._core.prove.reductions.normalisers import sound_normalisers
+from tidegauge.checker._core.prove.reductions.obligations import NotProved, Prover
+from tidegauge.checker._core.prove.reductions.refunds import Refunds
+from tidegauge.model.language import expr as ex
+from tidegauge.model.language.protocol import Protocol, Step
+from tidegauge.model.language.reductions import Declared
+
+
+def prove_reductions(
+    protocol: Protocol, declared: Declared, group: Group, budget: int, cache: Cache = NO_CACHE
+) -> tuple[ReductionResult, ...]:
+    """`group` must be proved for the protocol. `budget` is in solver conflicts for each obligation."""
+    try:
+        return tuple(_results(protocol, declared, group, budget, cache))
+    except TooWide:
+        return tuple(_none_proved(declared, "a number with too many values"))
+
+
+def _results(
+    protocol: Protocol, declared: Declared, group: Group, conflicts: int, cache: Cache
+) -> Iterator[ReductionResult]:
+    # Refunds count as steps, or a lemma could rest on the very bound that they lift.
+    refunds = [step for each in declared.budgets for step in each.passes]
+    symmetry = not (group.is_trivial or refunds)  # refunds belong to no action, so they have no twins
+    lemmas = prove_inductive(_extended(protocol, refunds), declared.lemmas, conflicts, symmetry=symmetry, cache=cache)
+    yield from (ReductionResult(name, "lemma") for name in lemmas.names)
+    for each in lemmas.dropped:
+        finding = Finding.UNKNOWN if each.reason is Reason.UNKNOWN else Finding.REFUTED
+        about = "the initial states" if each.step is None else (*protocol.steps, *refunds)[each.step].action
+        yield ReductionResult(each.name, "lemma", finding, about)
+    if not (lemmas.in_domains and lemmas.normal_form):  # a reduction could hide the model error
+        yield from _none_proved(declared, "a value that may leave its domain")
+        return
+
+    prover = Prover(protocol, group, conflicts, lemmas._now)
+    late = list(_late_steps(prover, declared, lemmas.invariant))
+    yield from late
+    skips = any(each.is_used for each in late)
+    timely = replace(protocol, steps=timely_steps(protocol, declared)) if skips else protocol
+    guards = [step.enabled for step in timely.steps]
+
+    excluded = "taken" if skips else "skipped"
+    candidates = [each for each in declared.normalisers if each.passes and each.late_steps != excluded]
+    kept, dropped = sound_normalisers(prover, candidates, guards, lemmas.invariant)
+    yield from (_result(each.name, "normaliser", dropped.get(each.name)) for each in candidates)
+
+    if declared.budgets:
+        passes = [step for each in kept for step in each.passes]
+        # Refunds apply to normalised states, of which fewer lemmas hold.
+        remaining = prove_inductive(_extended(timely, [*passes, *refunds]), lemmas.proved, conflicts, cache=cache)
+        proof = Refunds(prover, declared.budgets, guards, passes)
+        for budget in declared.budgets:
+            try:
+                proof.prove(budget, remaining.invariant)
+                yield _result(budget.name, "refund", None)
+            except NotProved as failure:
+                yield _result(budget.name, "refund", failure)
+
+
+def _late_steps(prover: Prover, declared: Declared, invariant: ex.Expr) -> Iterator[ReductionResult]:
+    if not declared.late:
+        return
+    proof = LateSteps(prover, declared, invariant)
+    try:
+        proof.prove()
+        yield _result(LATE_STEPS, "late steps", None)
+    except NotProved as failure:
+        yield _result(LATE_STEPS, "late steps", failure)
+    yield from (_result(name, "renaming", failure) for name, failure in proof.renamings.items())
+
+
+def _extended(protocol: Protocol, passes: Sequence[Step]) -> Protocol:
+    """The protocol with rewrites as further steps."""
+    more = [replace(step, number=number) for number, step in enumerate(passes, start=len(protocol.steps))]
+    return replace(protocol, steps=(*protocol.steps, *more)) if more else protocol
+
+
+def _result(name: str, kind: Kind, failure: NotProved | None) -> ReductionResult:
+    if failure is None:
+        return ReductionResult(name, kind)
+    return ReductionResult(name, kind, Finding.UNKNOWN if failure.state is None else Finding.REFUTED, failure.about)
+
+
+def _none_proved(declared: Declared, about: str) -> Iterator[ReductionResult]:
+    failure = NotProved(about, None)
+    if declared.late:
+        yield _result(LATE_STEPS, "late steps", failure)
+    yield from (_result(each.name, "normaliser", failure) for each in declared.normalisers)
+    yield from (_result(each.name, "refund", failure) for each in declared.budgets)

@@ -1,0 +1,143 @@
+"""Incremental SAT solvers over a circuit. The only importer of python-sat, which provides CaDiCaL and MiniSat."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from itertools import chain
+from typing import Final, Self
+
+import pysolvers
+from pysat.solvers import Cadical195, Minisat22
+
+from tidegauge.checker._base.limits import want_time
+from tidegauge.checker._core.prove.answers import BUDGET_SPENT, Answer, Proved, Refuted, Unknown
+from tidegauge.checker._core.prove.circuit import TRUE, Circuit, Literal
+from tidegauge.checker._core.prove.clauses import Clauses, implied
+from tidegauge.checker._core.prove.symbolic import Symbolic
+from tidegauge.model.language.protocol import State
+
+#: Conflicts for one question. Unlike seconds, they are the same on every machine.
+BUDGET: Final = 1_000_000
+
+#: Conflicts between two chances for Python to notice Ctrl-C or the time limit.
+_SLICE: Final = 4_000
+
+#: Conflicts after which a question is too hard for MiniSat.
+_EASY: Final = 20_000
+
+
+class Hypothesis:
+    """Literals that many questions assume, translated to clauses once. It only confirms claims, by MiniSat, which
+    loads and answers easy questions sooner than CaDiCaL."""
+
+    def __init__(self, circuit: Circuit, literals: Iterable[Literal]) -> None:
+        self._circuit, self._done = circuit, set[Literal]()
+        self._facts = dict.fromkeys(self._parts(literals))
+        self._translated = [*((each,) for each in self._facts), *implied(circuit, self._facts, self._done)]
+
+    def _parts(self, literals: Iterable[Literal]) -> Iterator[Literal]:
+        return chain.from_iterable(map(self._circuit.conjuncts, literals))
+
+    def confirms(self, condition: Literal, claims: Iterable[Literal], budget: int) -> bool:
+        """True if the claims hold wherever the hypothesis and the condition do. False may also mean undecided."""
+        done, facts, add = {*self._done}, {TRUE, *self._facts}, pysolvers.minisat22_add_cl
+        waiting = [(condition,), *self._translated, *implied(self._circuit, [condition], done)]
+        with Minisat22() as solver:
+            handle = solver.minisat
+            for goal in (each for each in self._parts(claims) if each not in facts):
+                for clause in (*waiting, *implied(self._circuit, [-goal], done)):
+                    add(handle, clause)
+                want_time()
+                solver.conf_budget(min(_EASY, budget))
+                if budget < 1 or pysolvers.minisat22_solve_lim(handle, [-goal], 0, 0) is not False:
+                    return False
+                facts.add(goal)
+                waiting = [(goal,)]
+        return True
+
+
+class SatSolver:
+    """Proves literals for every value of `state`, which `symbolic.arbitrary` has made. Only the gates below what is
+    assumed or asked become clauses. Use it in a `with` block, which frees the solver's memory."""
+
+    def __init__(self, state: Symbolic, budget: int = BUDGET) -> None:
+        self._state = state
+        self._circuit = state.circuit
+        self._budget = budget
+        self._solver = Cadical195()
+        self._clauses = Clauses(state.circuit)
+        self._known = {TRUE}
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._solver.delete()
+
+    def assume(self, *literals: Literal) -> None:
+        """Take these for granted from now on. This is faster than `assuming` them in each question."""
+        for literal in literals:
+            for part in self._circuit.conjuncts(literal):
+                if part not in self._known:
+                    self._known.add(part)
+                    self._solver.add_clause([self._loaded(part)])
+
+    def prove(self, claim: Literal, assuming: Iterable[Literal] = ()) -> Answer:
+        """Whether the claim holds wherever the assumptions do. A proved claim is remembered for later questions."""
+        premises = [each for each in assuming if each not in self._known]
+        if claim in self._known or claim in premises:
+            return Proved()
+        question = [self._loaded(each) for each in (*premises, -claim)]
+        is_refuted = self._satisfiable(question)
+        if is_refuted is None:
+            return Unknown(BUDGET_SPENT)
+        if is_refuted:
+            return Refuted(self._model())
+        self._solver.add_clause([-each for each in question])
+        if not premises:
+            self._known.add(claim)
+        return Proved()
+
+    def prove_each(self, claim: Literal, assuming: Iterable[Literal] = ()) -> Answer:
+        """`prove`, one conjunct at a time, each with the whole budget: much faster for a large conjunction."""
+        premises = tuple(assuming)
+        for part in self._circuit.conjuncts(claim):
+            if not isinstance(answer := self.prove(part, premises), Proved):
+                return answer
+        return Proved()
+
+    def _fewest(self, claim: Literal, candidates: list[Literal]) -> list[Literal] | None:
+        """A minimal set of the candidates that implies the claim, the earlier ones preferred; none if all do not."""
+        named = {self._loaded(each): each for each in candidates}
+        needed, rest = [self._loaded(-claim)], list(named)
+        is_implied = self._satisfiable(needed + rest) is False
+        core = self._core(needed + rest) if is_implied else set()
+        while rest := [each for each in rest if each in core]:
+            last = rest.pop()
+            if self._satisfiable(needed + rest) is False:
+                core = self._core(needed + rest)
+            else:
+                needed.append(last)
+        return [named[each] for each in needed[1:]] if is_implied else None
+
+    def _core(self, question: list[int]) -> set[int]:
+        return set(pysolvers.cadical195_core(self._solver.cadical, question) or ())
+
+    def _satisfiable(self, question: list[int]) -> bool | None:
+        for spent in range(0, self._budget, _SLICE):
+            want_time()
+            self._solver.conf_budget(min(_SLICE, self._budget - spent))
+            # Not solve_limited: that takes over SIGINT, and jumps out of the solver's C++ code on Ctrl-C.
+            if status := pysolvers.cadical195_solve_lim(self._solver.cadical, question, 0):
+                return bool(status > 0)
+        return None
+
+    def _model(self) -> State:
+        return self._clauses.state(self._state.values, set(pysolvers.cadical195_model(self._solver.cadical) or ()))
+
+    def _loaded(self, root: Literal) -> int:
+        """The solver's name for a literal, once it has the clauses of all gates below."""
+        add, solver = pysolvers.cadical195_add_cl, self._solver.cadical
+        for clause in self._clauses.below(root):
+            add(solver, clause)
+        return self._clauses.names[root]

@@ -1,0 +1,38 @@
+"""Equivariance by CaDiCaL, for inductive proofs: they load that solver anyway, and count their budget in conflicts."""
+
+from __future__ import annotations
+
+from tidegauge.checker._core.prove.answers import Answer, Proved
+from tidegauge.checker._core.prove.certificate import Attempt, Finding
+from tidegauge.checker._core.prove.circuit import Literal
+from tidegauge.checker._core.prove.order_terms import OrderState, OrderTerms
+from tidegauge.checker._core.prove.refutation import Renaming
+from tidegauge.checker._core.prove.sat import SatSolver
+from tidegauge.checker._core.prove.symbolic import Symbolic
+from tidegauge.checker._core.prove.symmetry_obligations import Trial
+from tidegauge.model.language.protocol import Permutation, Protocol
+
+
+class SatEquivariance:
+    """Tries permutations of one protocol, over every state within the domains."""
+
+    def __init__(self, protocol: Protocol, budget: int, now: Symbolic | None = None) -> None:
+        self._protocol = protocol
+        self._budget = budget
+        self._here = OrderState(OrderTerms(protocol, now.circuit), now) if now else OrderTerms(protocol).arbitrary()
+
+    def attempt(self, permutation: Permutation) -> Attempt:
+        """The obligations up to the first that is not proved."""
+        found = []
+        for obligation in Trial(Renaming(self._protocol, permutation), self._here, self._prove).obligations():
+            found.append(obligation)
+            if obligation.finding is not Finding.PROVED:
+                break
+        return Attempt(permutation, tuple(found))
+
+    def _prove(self, claim: Literal, *premises: Literal) -> Answer:
+        if claim in premises:
+            return Proved()
+        with SatSolver(self._here.symbolic, self._budget) as solver:
+            solver.assume(*premises)
+            return solver.prove_each(claim)

@@ -1,0 +1,88 @@
+"""What single steps were proved to preserve, kept between runs and shared between specs. This code is trusted.
+
+An entry says: from any state within the domains in which `known`, the step's guard and some claims hold, the step
+assigns nothing outside a domain, and these claims hold again. That stays true if more is assumed, and whatever the
+other steps and cells, the initial states and the symmetries are. So none of those is in the key.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+from hashlib import sha256
+from typing import Final
+
+from tidegauge.checker._base.cache import Cache, code_hash, key_of, version_of
+from tidegauge.checker._core.prove.inductive_step import DOMAINS, Failures, Problem, StepPool
+from tidegauge.model.language.expr import Expr, Op, walk
+from tidegauge.model.language.protocol import Cell
+
+_KIND: Final = "steps"
+#: For one step. Each round of a proof can add an entry, and the oldest goes.
+_MOST_ENTRIES: Final = 32
+
+
+class Digests:
+    """Names expressions by their content, in a way that survives edits to the rest of a protocol."""
+
+    def __init__(self, cells: Sequence[Cell]) -> None:
+        self._cells, self._known = list(_names(cells)), dict[Expr, str]()
+
+    def of(self, root: Expr) -> str:
+        for node in walk([root], _known=self._known) if root not in self._known else ():
+            value = self._cells[node.value] if node.op is Op.READ else node.value
+            parts = (node.op.value, node.sort, value, [self._known[arg] for arg in node.args])
+            self._known[node] = sha256(repr(parts).encode()).hexdigest()[:32]
+        return self._known[root]
+
+    def of_step(self, guard: Expr, updates: Mapping[int, Expr]) -> list[str]:
+        return [self.of(guard), *sorted(repr((self._cells[cell], self.of(value))) for cell, value in updates.items())]
+
+
+class StepCache:
+    """Asks the pool only what no entry says. Each step has a file, and each entry a line of its claims' digests."""
+
+    def __init__(self, cache: Cache, problem: Problem, pool: StepPool) -> None:
+        prover, digest = (code_hash(__name__), version_of("python-sat"), str(problem.budget)), Digests(problem.cells)
+        self._cache, self._pool, known = cache, pool, digest.of(problem.known)
+        self._keys = {step: key_of(*prover, known, *digest.of_step(*each)) for step, each in problem.steps.items()}
+        self._claims = {DOMAINS: "domains"} | {index: digest.of(each) for index, each in enumerate(problem.claims)}
+        self._entries = {step: self._loaded(step) for step in problem.steps}
+        self._left: dict[tuple[int, ...], dict[int, list[int]]] = {}
+
+    def check(self, steps: Sequence[int], kept: tuple[int, ...]) -> Failures:
+        """As `StepPool.check`."""
+        goals = (DOMAINS, *kept)
+        if kept not in self._left:
+            self._left = {kept: {step: self._unproved(step, goals) for step in self._entries}}
+        left = self._left[kept]
+        if not left[steps[0]]:
+            return {}
+        failures = self._pool.check([step for step in steps if left[step]], kept, left)
+        if not failures:
+            self._keep(steps[0], goals)
+        return failures
+
+    def _loaded(self, step: int) -> list[list[str]]:
+        stored = self._cache.load(_KIND, self._keys[step]) or b""
+        return [line.split() for line in stored.decode(errors="replace").splitlines()]
+
+    def _unproved(self, step: int, goals: Sequence[int]) -> list[int]:
+        """An entry counts only if all that it assumes is assumed now."""
+        assumed = {self._claims[index] for index in goals}
+        preserved = {each for entry in self._entries[step] if assumed.issuperset(entry) for each in entry}
+        return [index for index in goals if self._claims[index] not in preserved]
+
+    def _keep(self, step: int, goals: Sequence[int]) -> None:
+        entry = [self._claims[index] for index in goals]
+        self._entries[step] = [entry, *self._entries[step]][:_MOST_ENTRIES]
+        self._cache.store(_KIND, self._keys[step], "\n".join(map(" ".join, self._entries[step])).encode())
+
+
+def _names(cells: Sequence[Cell]) -> Iterator[tuple[str, int, int, int]]:
+    """Unlike numbers, paths survive a new variable. Those that print alike are counted, so no two names are equal."""
+    seen: Counter[str] = Counter()
+    for cell in cells:
+        path = str(cell.path)
+        seen[path] += 1
+        yield path, seen[path], cell.domain.low, cell.domain.high

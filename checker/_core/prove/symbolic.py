@@ -1,0 +1,156 @@
+"""The SAT lowering: states whose cells are integers of a circuit, and expressions evaluated in them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from functools import reduce
+from itertools import compress, count
+from operator import ne, or_
+from typing import Any, assert_never
+
+from tidegauge.checker._core.prove.circuit import FALSE, TRUE, Circuit, Integer, Literal, TooWide, constant, zero_or_one
+from tidegauge.checker._core.prove.normal_form import normal_form
+from tidegauge.model.language.domains import BOOL
+from tidegauge.model.language.expr import Expr, Op, walk
+from tidegauge.model.language.protocol import Cell, Update
+
+
+def arbitrary(cells: Sequence[Cell], circuit: Circuit | None = None) -> Symbolic:
+    """Any state in which each cell is within its domain. Raises `TooWide`."""
+    circuit = circuit or Circuit()
+    values = tuple(circuit.integer(cell.domain.low, cell.domain.high, str(cell.path)) for cell in cells)
+    return Symbolic(circuit, cells, values)
+
+
+def _summands(total: Expr) -> list[Expr]:
+    """Added in sorted order, a count of replicas is the same gates under any renaming. Long sums stay as written."""
+    parts, rest = list[Expr](), total
+    while rest.op is Op.ADD and len(parts) < 8:
+        rest, last = rest.args
+        parts.append(last)
+    return list(total.args) if rest.op is Op.ADD else [rest, *parts]
+
+
+class Symbolic:
+    """A state with one integer of the `circuit` for each cell. An expression that reads no cell in which the state
+    differs from its `parent` is lowered there, once for all the states derived from it."""
+
+    def __init__(
+        self, circuit: Circuit, cells: Sequence[Cell], values: tuple[Integer, ...], parent: Symbolic | None = None
+    ) -> None:
+        self.circuit = circuit
+        self.cells = cells
+        self.values = values
+        self._parent = parent
+        self._changed = sum(1 << number for number in self.differing(parent)) if parent else 0
+        self._reads: dict[Expr, int] = parent._reads if parent else {}  # of each node, one bit a cell
+        self._memo: dict[Expr, Any] = {}  # a literal for a condition, an integer for anything else
+
+    @contextmanager
+    def scratch(self) -> Iterator[None]:
+        """Of an `arbitrary` state: forget afterwards what is lowered inside, which frees its memory. No other state,
+        and no literal or solver, that is made or used inside may be used later."""
+        memo = dict(self._memo)
+        try:
+            with self.circuit.scratch():
+                yield
+        finally:
+            self._memo = memo
+
+    def holds(self, condition: Expr) -> Literal:
+        """The literal of a condition. Raises `TooWide`."""
+        literal: Literal = self._lowered(condition)
+        return literal
+
+    def value(self, expr: Expr) -> Integer:
+        """The value of any expression; a condition is 0 or 1. Raises `TooWide`."""
+        lowered = self._lowered(expr)
+        return zero_or_one(lowered) if expr.sort == BOOL else lowered
+
+    def after(self, updates: Iterable[Update] | Mapping[int, Expr]) -> Symbolic:
+        """The state after simultaneous updates. Its values may be outside their domains: see `in_domains`."""
+        pairs = updates.items() if isinstance(updates, Mapping) else ((each.cell, each.value) for each in updates)
+        return self.with_values({cell: self.value(expr) for cell, expr in pairs})
+
+    def with_values(self, changed: Mapping[int, Integer]) -> Symbolic:
+        values = tuple(map(changed.get, count(), self.values))
+        return self if values == self.values else Symbolic(self.circuit, self.cells, values, self)
+
+    def differing(self, other: Symbolic) -> list[int]:
+        """The cells that are not equal by construction."""
+        return [*compress(count(), map(ne, self.values, other.values))]
+
+    def same_cell(self, other: Symbolic, cell: int) -> Literal:
+        return self.circuit.equal(self.values[cell], other.values[cell])
+
+    def same_state(self, other: Symbolic) -> Literal:
+        return self.circuit.all_of(self.same_cell(other, cell) for cell in self.differing(other))
+
+    def in_domains(self) -> Literal:
+        pairs = zip(self.cells, self.values, strict=True)
+        return self.circuit.all_of(self.circuit.within(value, c.domain.low, c.domain.high) for c, value in pairs)
+
+    def in_normal_form(self) -> Literal:
+        """Unused places of sequences hold the lowest value. Assume it only if an induction certificate says so."""
+        return self.holds(normal_form(self.cells))
+
+    def _lowered(self, root: Expr) -> Any:
+        """A loop, because reading from a long sequence nests deeper than Python's stack."""
+        memo, parent, reads = self._memo, self._parent, self._reads
+        if root in memo:
+            return memo[root]
+        for node in walk([root], _known=reads) if parent and root not in reads else ():
+            reads[node] = 1 << node.value if node.op is Op.READ else reduce(or_, map(reads.__getitem__, node.args), 0)
+        stack = [(root, iter([root]))]
+        while root not in memo:
+            for arg in stack[-1][1]:
+                if arg not in memo:
+                    if not parent or reads[arg] & self._changed:
+                        stack.append((arg, iter(arg.args)))
+                        break
+                    memo[arg] = parent._memo.get(arg) or parent._last_to_change(reads[arg])._lowered(arg)
+            else:
+                if (node := stack.pop()[0]) not in memo:
+                    memo[node] = self._operation(node, [*map(memo.__getitem__, node.args)])
+        return memo[root]
+
+    def _last_to_change(self, cells: int) -> Symbolic:
+        state = self
+        while state._parent and not state._changed & cells:
+            state = state._parent
+        return state
+
+    def _operation(self, expr: Expr, args: list[Any]) -> Literal | Integer:
+        circuit = self.circuit
+        match expr.op:
+            case Op.NOT:
+                return -int(args[0])
+            case Op.AND:
+                return circuit.all_of(args)
+            case Op.OR:
+                return circuit.any_of(args)
+            case Op.EQUAL:
+                return circuit.iff(*args) if expr.args[0].sort == BOOL else circuit.equal(*args)
+            case Op.LESS:
+                return -circuit.at_most(args[1], args[0])
+            case Op.IF if expr.args[0].op is Op.LESS and {*expr.args[0].args} == {*expr.args[1:]}:
+                if expr.args[0].args[1] is expr.args[1]:
+                    return circuit.maximum(args[1], args[2])
+                return circuit.maximum(args[1].negated(), args[2].negated()).negated()
+            case Op.IF:
+                return circuit.where(*args) if expr.sort == BOOL else circuit.choose(*args)
+            case Op.CONSTANT:
+                return (TRUE if expr.value else FALSE) if expr.sort == BOOL else constant(expr.value)
+            case Op.READ:
+                return self.values[expr.value].at_least(1) if expr.sort == BOOL else self.values[expr.value]
+            case Op.ADD:
+                with suppress(TooWide):  # a sum may fit only in the order in which it is written
+                    return reduce(circuit.add, sorted(map(self.value, _summands(expr))))
+                return circuit.add(*args)
+            case Op.SUBTRACT:
+                return circuit.add(args[0], args[1].negated())
+            case Op.MULTIPLY:
+                return circuit.multiply(*args)
+            case _:
+                assert_never(expr.op)

@@ -1,0 +1,42 @@
+"""A resumed search has the reductions that it began with, whatever this release would choose. They are proved again."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+
+from tidegauge.checker._core.explore.origin.origin import begun_with
+from tidegauge.checker._core.prove.certificate import SymmetryCertificate
+from tidegauge.checker._core.prove.reductions.certificate import LATE_STEPS
+from tidegauge.checker._core.prove.reductions.stage import Reduced, reduce_protocol
+from tidegauge.checker.options import Options
+from tidegauge.model.language.protocol import Protocol
+from tidegauge.model.language.reductions import Declared
+
+
+def reduced_as_begun(
+    protocol: Protocol,
+    symmetry: SymmetryCertificate | None,
+    options: Options,
+    settled: Collection[str],
+    unbounded: Collection[str] = (),
+) -> Reduced:
+    """As `reduce_protocol`, for a new search or the one in `options.resume`."""
+
+    def reduced_by(declared: Declared) -> Reduced:
+        declaring = replace(protocol, reductions=lambda: declared)
+        return reduce_protocol(declaring, symmetry, settled=settled, unbounded=unbounded, cache=options.kept())
+
+    declared = protocol.reductions() if protocol.reductions else Declared()
+    if options.resume is None:
+        return reduced_by(declared)
+    is_revised, used = begun_with(options.resume)
+    if declared._unrevised and not is_revised:
+        declared = declared._unrevised()
+    reduced = reduced_by(declared)
+    if used is None or used == [f"{each.kind} {each.name}" for each in reduced.certificate.results if each.is_used]:
+        return reduced
+    # Another solver may decide more, or blame another normaliser for the same refutation.
+    normalisers = tuple(each for each in declared.normalisers if f"normaliser {each.name}" in used)
+    late = declared.late if f"late steps {LATE_STEPS}" in used else {}
+    return reduced_by(replace(declared, late=late, normalisers=normalisers))

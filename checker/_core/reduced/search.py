@@ -1,0 +1,116 @@
+"""A search of a reduced protocol, read as a search of the original."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Final
+
+from tidegauge.checker._base.limits import LimitReached, reason_of
+from tidegauge.checker._base.observer import Clock
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.prove.certificate import SymmetryCertificate
+from tidegauge.checker._core.prove.reductions.stage import Reduced
+from tidegauge.checker._core.reduced.probe import interruption_of, probe, settled_by
+from tidegauge.checker._core.reduced.resumed import reduced_as_begun
+from tidegauge.checker._core.results.exercise import was_begun_as
+from tidegauge.checker._core.search import Ends, Search, confirmed, searched, states_folder
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker.options import Options
+from tidegauge.model.language.protocol import Predicate, Protocol
+
+if TYPE_CHECKING:
+    from tidegauge.checker._core.explore.cluster.proxy import ClusterProxy
+
+PROVING: Final = "proving reductions"
+
+
+@dataclass(frozen=True, slots=True)
+class ReducedSearch(Search):
+    """`protocol` is the original, on which every trace is replayed. The stored states are those of `reduced`."""
+
+    reduced: Reduced
+    settled: Mapping[str, Trace]
+
+    def trace_to(self, predicate: Predicate) -> Trace | None:
+        if predicate.name in self.settled:
+            return self.settled[predicate.name]
+        names = (*self.reduced.protocol.invariant_names, *self.reduced.protocol.witness_names)
+        seen = self.exploration.first[names.index(predicate.name)]
+        return None if seen is None else self._trace_at(predicate, seen.index)
+
+    def _trace_at(self, predicate: Predicate, index: int) -> Trace | None:
+        return confirmed(self.trace_to_state(predicate, index))
+
+
+class CutShort(LimitReached):
+    """A limit or Ctrl-C came between the probe and the reduced search. What the probe has `settled` still stands."""
+
+    def __init__(self, stopped: Stopped, settled: Mapping[str, Trace]) -> None:
+        super().__init__(stopped, "preparing the reduced search")
+        self.settled = settled
+
+
+def may_reduce(protocol: Protocol, options: Options) -> bool:
+    """The proofs cover invariants and witnesses. Liveness, coverage and audits need every state and step."""
+    is_wanted = options.reductions and options.symmetry == "on"
+    return is_wanted and protocol.reductions is not None and not protocol.progress and not options.wants_all
+
+
+def best_search(
+    protocol: Protocol,
+    symmetry: SymmetryCertificate | None,
+    options: Options,
+    clock: Clock,
+    cluster: ClusterProxy | None,
+) -> Search:
+    """Search with reductions if the protocol has more than `options.reduce_above` states. Raises `CutShort`."""
+
+    def unreduced() -> Search:
+        return searched(protocol, symmetry, options, clock, cluster)
+
+    stays_small = options.max_states is not None and options.max_states <= options.reduce_above
+    if not may_reduce(protocol, options) or (was_begun_as(protocol, options.resume) if options.resume else stays_small):
+        return unreduced()
+    states_folder(options)  # refuses conflicting options before any work
+    # A resumed search must arrive at the reductions it began with, whatever its limits are now.
+    begun = replace(options, depth=None, fail_fast=False) if options.resume else options
+    found = probe(protocol, symmetry, begun, clock)
+    if isinstance(found, Search):
+        if not (options.checkpoint or options.resume or cluster):
+            return found
+        if stopped := interruption_of(found):
+            with clock.phase("replaying", to_the_end=True):
+                raise CutShort(stopped, settled_by(found))
+        del found  # its memory
+        return unreduced()
+    if _ends_in_this_level(protocol, found.settled, begun):
+        return unreduced()
+    try:
+        with clock.phase(PROVING):
+            reduced = reduced_as_begun(protocol, symmetry, options, found.settled)
+        search = search_reduced(protocol, reduced, options, clock, cluster)
+    except KeyboardInterrupt as interruption:
+        raise CutShort(reason_of(interruption), found.settled) from interruption
+    return ReducedSearch(
+        protocol, search.packing, search.exploration, search.packed_representative, reduced, found.settled
+    )
+
+
+def _ends_in_this_level(protocol: Protocol, settled: Mapping[str, Trace], options: Options) -> bool:
+    if options._until and options._until <= settled.keys():
+        return True
+    if protocol.invariants:
+        return options.fail_fast and any(name in settled for name in protocol.invariant_names)
+    return all(name in settled for name in protocol.witness_names)
+
+
+def search_reduced(
+    original: Protocol, reduced: Reduced, options: Options, clock: Clock, cluster: ClusterProxy | None
+) -> Search:
+    """Stops where a search of the original would, and when the window of an unbounded search is full."""
+    protocol, invariants = reduced.protocol, len(reduced.protocol.invariants)
+    window = 1 << invariants - 1 if reduced.budgets else 0
+    witnesses = ((1 << len(protocol.witnesses)) - 1) << invariants
+    ends = Ends((1 << invariants) - 1 if options.fail_fast else window, 0 if original.invariants else witnesses)
+    return searched(protocol, reduced.certificate, options, clock, cluster, ends)

@@ -1,0 +1,23 @@
+"""How a verdict was reached or missed. Reports print it, and plans and caches ask whether lemmas were learned."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any, Final
+
+from tidegauge.checker._base.sliced import Sliced
+
+LISTED: Final = "the steps that the spec lists"
+LAST: Final = "the last counterexample, which still fails"
+KNOWN: Final = "a known counterexample"
+
+
+@dataclass(frozen=True)
+class Account:
+    replayed: str = ""  # `LISTED`, `LAST` or `KNOWN`, if the counterexample needed no search
+    sliced: Sliced | None = None
+    learned: int = 0  # the number of learned lemmas that the proof has
+    failure: str = ""  # a sentence on the step that induction failed on
+    counterexample: Any = None  # the `InductionCounterexample` for that
+    false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes
+    to_write: tuple[str, ...] = ()  # lines on the false lemmas, and on the claims that need a further one

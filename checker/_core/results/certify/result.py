@@ -1,0 +1,129 @@
+"""What an attempt at an inductive proof found."""
+
+from __future__ import annotations
+
+import enum
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.prove.suggestion import Suggestion
+from tidegauge.checker._core.restrictions.design import Findings, design_of
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.meaning import caveats_of
+from tidegauge.checker.spec.toml_file import PROGRESS
+from tidegauge.model.errors import ExitCode
+from tidegauge.model.language._internal.recovery import RECOVERABILITY
+from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
+
+
+class Status(enum.Enum):
+    """What became of an invariant or a lemma. Only `PROVED` is a verdict."""
+
+    PROVED = "proved"
+    NOT_INDUCTIVE = "not inductive"
+    FALSE = "false"  # in an initial state, or in one that a search reached
+    UNKNOWN = "unknown"  # the solver's budget or a limit ran out
+    LIVENESS = "liveness"
+
+
+@dataclass(frozen=True, slots=True)
+class Claim:
+    """An invariant or a lemma. `step` is the one that did not preserve it; `trace` leads to where it is false."""
+
+    name: str
+    status: Status
+    summary: str = ""
+    step: str = ""
+    trace: Trace | None = field(default=None, repr=False)
+    reason: str = ""  # why it is unknown in a proof for all sizes
+
+    @property
+    def is_proved(self) -> bool:
+        return self.status is Status.PROVED
+
+
+@dataclass(frozen=True, slots=True)
+class InductionCounterexample:
+    """A step from a state that satisfies the induction hypothesis, and may be unreachable, to one in which the
+    `predicate` is false. If the step leaves a domain instead, there is a `fault` and no predicate or state `after`."""
+
+    protocol: Protocol
+    step: Step
+    before: State
+    after: State | None = None
+    predicate: Predicate | None = None
+    fault: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class SmallSearch:
+    """The search that tested what was not proved. `fault` is a model error that it reached."""
+
+    spec: Spec
+    states: int
+    complete: bool
+    fault: str = ""
+
+
+@dataclass(frozen=True)
+class Certification:
+    """`invariants` are those selected. `cause` names the claim with which a failed proof began to come apart."""
+
+    spec: Spec
+    invariants: tuple[Claim, ...]
+    lemmas: tuple[Claim, ...] = ()
+    in_domains: bool = False
+    searchable: bool = True  # whether a state fits the limit of searches
+    steps: int = 0
+    steps_checked: int = 0
+    group: str = "trivial"
+    cause: str = ""
+    counterexample: InductionCounterexample | None = None
+    search: SmallSearch | None = None
+    stopped: Stopped | None = None
+    phases: Mapping[str, float] = field(default_factory=dict)
+    suggestion: Suggestion | None = None  # only for a spec with custom code
+    #: Of a proof for all sizes: the bounds that it lifts. `spec` then has the small values at which it began.
+    any_size: tuple[str, ...] = ()
+    obstacle: str = ""  # why such a proof does not show that values stay in their domains
+    inherited: tuple[str, ...] = field(default=(), kw_only=True)  # the counts that it keeps as the spec's base does
+    _learned: int = field(default=0, kw_only=True)  # lemmas
+    _is_deep: bool = field(default=False, kw_only=True)  # an invariant is false at `spec`'s bounds, beyond the `search`
+    #: Actions with custom code that never run, and those that were only not seen to.
+    _idle: tuple[str, ...] = field(default=(), kw_only=True)
+    _unseen: tuple[str, ...] = field(default=(), kw_only=True)
+    _thresholds: tuple[str, ...] = field(default=(), kw_only=True)  # a sentence for each that is out of reach
+
+    @property
+    def _refutation(self) -> Trace | None:
+        """A real trace to where an invariant is false, or else the lemma that the proof failed on."""
+        claims = (*self.invariants, *(each for each in self.lemmas if each.name == self.cause))
+        return next((each.trace for each in claims if each.trace), None)
+
+    @cached_property
+    def _design(self) -> Findings:
+        design = design_of(self.spec, self.stopped, self.any_size)
+        return replace(design, found=(*caveats_of(self.spec), *design.found))
+
+    @property
+    def _warnings(self) -> list[str]:
+        """How what is claimed differs from what the user asked for."""
+        kept = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
+        is_left = RECOVERABILITY in self.spec.document.data.get(PROGRESS, ())
+        left = [f"certify leaves out {RECOVERABILITY}; check and gate decide it."] * is_left
+        return [*left, *self._thresholds, *map(kept.format, self.inherited), *self._design.warnings]
+
+    @property
+    def unproved(self) -> tuple[Claim, ...]:
+        return tuple(each for each in self.invariants if not each.is_proved)
+
+    @property
+    def is_proved(self) -> bool:
+        return self.in_domains and not self.unproved
+
+    @property
+    def exit_code(self) -> ExitCode:
+        return ExitCode.PASSED if self.is_proved else ExitCode.INCONCLUSIVE

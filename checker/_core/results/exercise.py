@@ -1,0 +1,82 @@
+"""Whether an invariant that holds was put to the test.
+
+An invariant may declare the situations that exercise it. They join the search as ordinary witnesses, so symmetry and
+reductions are proved to preserve them, and are taken out of the outcome again.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from contextlib import suppress
+from dataclasses import replace
+from pathlib import Path
+
+from tidegauge.checker._base.verdict import Verdict
+from tidegauge.checker._core.results.outcome import Exercise, InvariantOutcome, Outcome
+from tidegauge.checker._core.trace import Trace
+from tidegauge.model.language.expr import FALSE, TRUE, Expr
+from tidegauge.model.language.protocol import PREDICATE_LIMIT, Predicate, Protocol
+
+
+def with_situations(protocol: Protocol, resume: Path | None = None) -> Protocol:
+    """The protocol with a witness for each situation of its invariants, up to the limit on predicates."""
+    if resume is not None and was_begun_as(protocol, resume):
+        return protocol
+    known = {TRUE, FALSE, *(witness.expr for witness in protocol.witnesses)}
+    added = []
+    for invariant in protocol.invariants:
+        for number, situation in enumerate(invariant.situations, start=1):
+            if situation.expr not in known:
+                known.add(situation.expr)
+                name = f"situation {number} of {invariant.name}"
+                added.append(Predicate(name, situation.formula, situation.place, situation.summary))
+    room = max(0, PREDICATE_LIMIT - len(protocol.invariants) - len(protocol.witnesses))
+    return replace(protocol, witnesses=(*protocol.witnesses, *added[:room])) if added else protocol
+
+
+def was_begun_as(protocol: Protocol, checkpoint: Path) -> bool:
+    """Whether the checkpoint is of exactly this protocol. It resumes as it began: without situations or reductions."""
+    with suppress(OSError):
+        files = (*checkpoint.glob("identity"), *checkpoint.glob("*/identity"))
+        return any(file.is_file() and protocol.content_hash.encode() in file.read_bytes() for file in files)
+    return False
+
+
+def with_exercise(outcome: Outcome, protocol: Protocol, searched: Protocol) -> Outcome:
+    """The outcome for `protocol`, given that of `searched`, which `with_situations` made of it."""
+    met = {witness.expr: outcome.witnesses.get(witness.name) is not None for witness in searched.witnesses}
+    reached = {expr: is_met for expr, is_met in met.items() if is_met or outcome.explored.complete}
+    reached |= {TRUE: True, FALSE: False}
+    exercises = {invariant.name: _exercise(invariant, reached) for invariant in protocol.invariants}
+
+    def rebased(trace: Trace) -> Trace:
+        return trace if trace.bounds and trace.protocol.steps != protocol.steps else replace(trace, protocol=protocol)
+
+    def restored(found: InvariantOutcome) -> InvariantOutcome:
+        exercise = exercises.get(found.name) if found.verdict is Verdict.HOLDS else None
+        return replace(found, exercise=exercise, trace=found.trace and rebased(found.trace))
+
+    own = protocol.witness_names
+    return replace(
+        outcome,
+        invariants=tuple(map(restored, outcome.invariants)),
+        witnesses={name: steps for name, steps in outcome.witnesses.items() if name in own},
+        reached=tuple(rebased(trace) for trace in outcome.reached if trace.predicate.name in own),
+    )
+
+
+def with_thresholds(outcome: Outcome, missing: Mapping[str, Exercise]) -> Outcome:
+    """`missing` has, by property, a threshold of the user's code that is out of reach."""
+    found = (
+        replace(each, exercise=missing[each.name]) if each.verdict is Verdict.HOLDS and each.name in missing else each
+        for each in outcome.invariants
+    )
+    return replace(outcome, invariants=tuple(found))
+
+
+def _exercise(invariant: Predicate, reached: Mapping[Expr, bool]) -> Exercise | None:
+    for situation in invariant.situations:
+        if reached.get(situation.expr) is False:
+            return Exercise(reached=False, situation=" ".join(situation.summary.split()), bound=situation.bound)
+    is_known = invariant.situations and all(situation.expr in reached for situation in invariant.situations)
+    return Exercise(reached=True) if is_known else None

@@ -1,0 +1,322 @@
+"""What a check found: verdicts, counts, and the exit code that follows from them.
+
+The verdict is a function of the findings alone. A limit that was hit, an empty space, a witness that was not reached:
+each turns `holds` into `inconclusive`; nothing turns `violated` into anything else.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, Final
+
+from tidegauge.checker._base.text import agreeing, listed
+from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
+from tidegauge.checker._core.restrictions.design import Findings, design_of
+from tidegauge.checker._core.restrictions.difference import Difference
+from tidegauge.checker._core.results.account import KNOWN, LAST, Account
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker.options import QUICK, SEARCH
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
+from tidegauge.checker.spec._internal.keys import RESTRICTS
+from tidegauge.checker.spec._internal.meaning import caveats_of, idle_caveats
+from tidegauge.model.errors import ExitCode, ModelFault
+
+if TYPE_CHECKING:
+    from tidegauge.checker._core.prove.reductions.certificate import ReductionResult
+    from tidegauge.checker._core.results.coverage import Coverage, VacuityReport
+
+#: The method of an invariant that induction settled.
+PROOF: Final = "proof"
+
+
+@dataclass(frozen=True, slots=True)
+class Explored:
+    """How much was explored. `distinct` counts stored states (up to symmetry, if that was used), `generated`
+    successors; `depth` counts levels, the initial state being 1. `stopped` says what ended an incomplete search. An
+    earlier search had stored `kept` of the states."""
+
+    distinct: int
+    generated: int
+    depth: int
+    stopped: Stopped | None
+    seconds: float
+    steps_taken: dict[str, int] = field(default_factory=dict)  # successors by action
+    single: bool = False  # the whole space is one state, and not merely one up to symmetry
+    kept: int = 0
+
+    @property
+    def complete(self) -> bool:
+        """Whether every reachable state was found and expanded."""
+        return self.stopped is None
+
+    @property
+    def is_sufficient(self) -> bool:
+        """Whether it is complete, or `auto` needed no more."""
+        return self.stopped in (None, Stopped.SETTLED)
+
+    @property
+    def was_interrupted(self) -> bool:
+        return self.stopped is Stopped.INTERRUPTED
+
+    @property
+    def states_per_second(self) -> int:
+        return round((self.distinct - self.kept) / self.seconds) if self.seconds > 0 else 0
+
+
+@dataclass(frozen=True, slots=True)
+class SymmetryUsed:
+    """The group that pruned the search. `proved` is false only for the trivial group: nothing was pruned. `notes` say
+    what was refuted or left open, in words."""
+
+    group: str
+    order: int
+    proved: bool
+    notes: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Exercise:
+    """Whether the situations that test an invariant were reached; if not, the first missing one and its bound."""
+
+    reached: bool
+    situation: str = ""
+    bound: str = ""
+    _threshold: str = field(default="", repr=False, kw_only=True)  # the line of one that is out of reach
+
+    @property
+    def text(self) -> str:
+        """The verdict of an invariant that holds, qualified if need be."""
+        advice = f" (raise {self.bound})" if self.bound else ""
+        advice += self._threshold and f": the threshold at {self._threshold} is out of reach"
+        advice += ", so scale it down" * bool(self._threshold and not self.bound)
+        return "holds" if self.reached else f"holds, not exercised at these bounds{advice}"
+
+
+@dataclass(frozen=True, slots=True)
+class InvariantOutcome:
+    """`trace` is there only if the verdict is `violated`; `counted` stands for it where a trace cannot go (it holds the
+    whole protocol, so it stays in the process that found it). `is_about_runs` marks a progress property; if that is
+    violated, `trap` is the number of stored states to which every run is confined after the trace."""
+
+    name: str
+    verdict: Verdict
+    trace: Trace | None = None
+    counted: int | None = None
+    trap: int | None = None
+    is_about_runs: bool = False
+    remark: str = ""  # what else was noticed, in a clause
+    exercise: Exercise | None = None  # only if it holds and declares situations
+    method: str = SEARCH  # or `proof`; or `quick`, whose counterexample need not be a shortest one
+    # Under `all-sizes`, where the verdict was reached. If it is inconclusive, where the invariant is known to hold.
+    _bounds: tuple[tuple[str, int | str], ...] = field(default=(), repr=False, kw_only=True)
+    _provisos: tuple[str, ...] = field(default=(), repr=False, kw_only=True)  # sentences that qualify `holds`
+
+    def __post_init__(self) -> None:
+        if self.trace and self.method == QUICK:  # a saved trace keeps this
+            object.__setattr__(self, "trace", replace(self.trace, _may_be_long=True))
+
+    @property
+    def _is_stall(self) -> bool:
+        """Whether it has a trace to a stuck state. No method finds a shortest one, so its length is never compared."""
+        return self.is_about_runs and self.method == QUICK
+
+    @property
+    def unexercised(self) -> Exercise | None:
+        """What is missing, if it holds without having been put to the test."""
+        return self.exercise if self.exercise is not None and not self.exercise.reached else None
+
+    @property
+    def steps(self) -> int | None:
+        return len(self.trace.steps) if self.trace else self.counted
+
+    def without_trace(self) -> InvariantOutcome:
+        return replace(self, trace=None, counted=self.steps)
+
+
+@dataclass(frozen=True, slots=True)
+class Endings:
+    """All shortest counterexamples of an invariant, up to names: how many there are, in how many states they end, and
+    some of these states, one trace for each."""
+
+    ways: int
+    states: int
+    examples: tuple[Ending, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Ending:
+    """A state in which shortest counterexamples end, up to names: one of them, and how many there are in all that
+    differ in more than names."""
+
+    trace: Trace
+    ways: int
+
+
+@dataclass(frozen=True, slots=True)
+class Outcome:
+    """Everything one check found. `witnesses` gives the steps to each witness, or none if it was not reached;
+    `never_enabled` names actions that could have been taken but never were, except those the spec allows;
+    `never_written` variables that have one value for ever, and `cannot_fail` invariants that are true of whatever state
+    could be written down."""
+
+    explored: Explored
+    symmetry: SymmetryUsed
+    invariants: tuple[InvariantOutcome, ...]
+    witnesses: dict[str, int | None]
+    never_enabled: tuple[str, ...]
+    never_written: tuple[str, ...] = ()
+    cannot_fail: tuple[str, ...] = ()
+    phases: dict[str, float] = field(default_factory=dict)  # seconds: staging, proof, compile, search, replay
+    reservations: tuple[InconclusiveReason, ...] = ()  # what else was asked for and could not be done
+    coverage: Coverage | None = None  # if it was asked for
+    threats: VacuityReport | None = None  # if they were
+    endings: Mapping[str, Endings] = field(default_factory=dict)  # by invariant, if they were asked for
+    fault: ModelFault | None = None  # what ended the search, after an invariant was violated
+    reached: tuple[Trace, ...] = ()  # a shortest trace to each witness, where traces can go
+    sought: tuple[str, ...] = ()  # the requested witnesses: not reaching one is a result, not inconclusive
+    reductions: tuple[ReductionResult, ...] = ()  # what was tried, if the search was large enough
+    method: str = SEARCH  # or `auto` or `quick`
+    _spec: Spec | None = field(default=None, repr=False, compare=False)  # if other rules or bounds were checked
+    _advice: str = field(default="", repr=False, compare=False)  # follows the reason why the search is not complete
+    # Of the actions that `auto` looked for, those that it saw run, and those that it neither saw nor showed to be idle.
+    _seen: tuple[str, ...] = field(default=(), repr=False)
+    _unseen: tuple[str, ...] = field(default=(), repr=False)
+    _account: Account = field(default_factory=Account, repr=False, compare=False, kw_only=True)
+    _found: Findings | None = field(default=None, repr=False, compare=False, kw_only=True)  # once it is finished
+    #: What its plans have met on the way.
+    _noted: tuple[Caveat | Difference, ...] = field(default=(), repr=False, compare=False, kw_only=True)
+    #: Whether its plan was one for all sizes, however far that got.
+    _is_sizeless: bool = field(default=False, repr=False, compare=False, kw_only=True)
+
+    def _findings(self, spec: Spec) -> Findings:
+        """Return all that qualifies the verdicts, beside the spec's declarations. Reports and gates read only this."""
+        found = *self._about(spec).found, *self._noted, *self._vacuity()
+        return Findings(tuple(dict.fromkeys(found)), spec.document.data.get(RESTRICTS, ()))
+
+    def _about(self, spec: Spec) -> Findings:
+        """Stages and solves, unless the outcome is finished. One that a program has built is not."""
+        shown = self._spec or spec
+        return self._found or Findings((*caveats_of(shown), *design_of(shown, self.explored.stopped).found))
+
+    def _vacuity(self) -> Iterator[Caveat]:
+        """What the released fields say that can make `holds` vacuous."""
+        if names := [found.name for found in self.invariants if found.unexercised]:
+            text = f"{listed(names)} {agreeing(len(names), 'are')} not exercised at these bounds."
+            yield Caveat(CaveatKind.UNEXERCISED, text)
+        yield from idle_caveats(self.never_enabled, self._unseen)
+        if self.never_written:
+            yield Caveat(CaveatKind.NEVER_WRITTEN, f"no step changes {listed(self.never_written)}.")
+        if self.cannot_fail:
+            names_text = listed(self.cannot_fail)
+            yield Caveat(CaveatKind.CANNOT_FAIL, f"{names_text} cannot fail, whatever the state.", names_text)
+
+    def _noting(self, *caveats: Caveat | Difference) -> Outcome:
+        return replace(self, _noted=(*self._noted, *(each for each in caveats if each.text)))
+
+    def without_traces(self) -> Outcome:
+        """The same findings, light enough to be handed to another process."""
+        invariants = tuple(found.without_trace() for found in self.invariants)
+        account = replace(self._account, counterexample=None)
+        return replace(self, invariants=invariants, reached=(), endings={}, _account=account)
+
+    @property
+    def verdict(self) -> Verdict:
+        if self.unreachable or any(found.verdict is Verdict.VIOLATED for found in self.invariants):
+            return Verdict.VIOLATED
+        is_open = any(found.verdict is Verdict.INCONCLUSIVE for found in self.invariants)
+        return Verdict.INCONCLUSIVE if is_open or self.reasons else Verdict.HOLDS
+
+    @property
+    def _is_reusable(self) -> bool:
+        """Whether a later run may take it as it is. Learned lemmas are always proved again."""
+        is_open = self.reasons or any(each.verdict is Verdict.INCONCLUSIVE for each in self.invariants)
+        return not (is_open or self.fault or self._account.learned)
+
+    def _is_sampled(self, name: str) -> bool:
+        """Whether this counterexample is from a partial search or a known run, so that its length means nothing."""
+        sampled = (each.name for each in self.invariants if each.method == QUICK and not each._is_stall)
+        return bool(self._account.sliced or self._account.replayed in (KNOWN, LAST)) and name in sampled
+
+    @property
+    def unreachable(self) -> tuple[str, ...]:
+        """The requested conditions that are true in no reachable state."""
+        return tuple(name for name in self.sought if self.explored.complete and self.witnesses[name] is None)
+
+    @property
+    def is_answered(self) -> bool:
+        """Whether everything that was asked for has been reached, and nothing else was asked."""
+        reached = [self.witnesses.get(name) is not None for name in self.sought]
+        return bool(reached) and not self.invariants and all(reached)
+
+    @property
+    def reasons(self) -> tuple[InconclusiveReason, ...]:
+        """The reasons why the verdict cannot be `holds`."""
+        return (*self._search_reasons(), *self.reservations)
+
+    def _search_reasons(self) -> tuple[InconclusiveReason, ...]:
+        stopped = self.explored.stopped
+        if self.is_answered or stopped is Stopped.SETTLED:
+            return ()
+        if stopped is not None:
+            why = f"The search is not complete: {stopped.text}. {self._advice}".rstrip()
+            return (InconclusiveReason(ReasonKind.SEARCH, why, stopped),)
+        if self.explored.single:
+            why = "The state space is a single state: nothing can happen, so nothing was checked."
+            return (InconclusiveReason(ReasonKind.SEARCH, why),)
+        if self.explored.generated == 0:
+            why = "No step can be taken in any of the initial states, so nothing was checked."
+            return (InconclusiveReason(ReasonKind.SEARCH, why),)
+        missing = [name for name, steps in self.witnesses.items() if steps is None and name not in self.sought]
+        why = "was not reached: the model may be vacuous."
+        return tuple(InconclusiveReason(ReasonKind.WITNESS, f"The witness {name} {why}") for name in missing)
+
+    def or_fault(self) -> Outcome:
+        """The same outcome; raises the model error if no violation was found before it."""
+        if self.fault is not None and self.verdict is Verdict.INCONCLUSIVE:
+            raise self.fault
+        return self
+
+    def with_reason(self, reason: InconclusiveReason) -> Outcome:
+        """The same outcome with one more reason why the verdict cannot be `holds`."""
+        return replace(self, reservations=(*self.reservations, reason))
+
+    @property
+    def is_reduced(self) -> bool:
+        """Whether the counts are those of a search with more reductions than symmetry."""
+        return any(each.is_used for each in self.reductions)
+
+    @property
+    def was_interrupted(self) -> bool:
+        return any(reason.stopped is Stopped.INTERRUPTED for reason in self.reasons)
+
+    @property
+    def exit_code(self) -> ExitCode:
+        return self.verdict.exit_code
+
+
+def unfinished(
+    invariants: Iterable[str], why: Stopped, explanation: str = "", phases: Mapping[str, float] | None = None
+) -> Outcome:
+    """The outcome of a check that ended before there was anything to search; `explanation` explains the reason in a
+    sentence."""
+    explored = Explored(distinct=0, generated=0, depth=0, stopped=why, seconds=0.0)
+    nothing = tuple(InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in invariants)
+    outcome = Outcome(explored, SymmetryUsed("trivial", 1, proved=False), nothing, {}, (), phases=dict(phases or {}))
+    return outcome.with_reason(InconclusiveReason(ReasonKind.SEARCH, explanation, why)) if explanation else outcome
+
+
+def surprise(spec: Spec, found: InvariantOutcome) -> str:
+    """What the spec expects instead of what was found, in words; empty if it expects just that, or nothing.
+
+    An inconclusive search is no surprise: it may still have come to what is expected.
+    """
+    expected = spec.expect.get(found.name)
+    if expected is None or found.verdict is Verdict.INCONCLUSIVE:
+        return ""
+    if expected._run and found.verdict is Verdict.VIOLATED:  # a listed run need not be a shortest one
+        return ""
+    if found.method == QUICK and expected.steps and (found._is_stall or expected.steps <= (found.steps or 0)):
+        return ""
+    return "" if (expected.verdict, expected.steps) == (found.verdict, found.steps) else expected.text

@@ -1,0 +1,347 @@
+"""Proves, compiles and searches a protocol, and confirms the results of a finished search with the evaluator.
+
+Nothing that the search finds is believed before it was replayed.
+"""
+
+from __future__ import annotations
+
+import secrets
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import ExitStack, contextmanager
+from dataclasses import astuple, dataclass
+from typing import TYPE_CHECKING, Any, Final, NamedTuple, TypeAlias
+
+from tidegauge.checker._base.cache import key_of, source_hash
+from tidegauge.checker._base.limits import LimitReached, most_memory
+from tidegauge.checker._base.observer import SILENT, Clock, Observer
+from tidegauge.checker._base.text import steps_text
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.explore.origin.origin import recorded
+from tidegauge.checker._core.prove.reductions.certificate import ReductionCertificate
+from tidegauge.checker._core.trace import Trace, replay, unpermuted
+from tidegauge.checker._core.trace.completion import completed
+from tidegauge.checker.options import DEFAULTS, Options
+from tidegauge.model.errors import InternalError, MissingError, ModelFault, UsageError
+from tidegauge.model.language.evaluate import apply, enabled, step_text
+from tidegauge.model.language.expr import FALSE
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import Predicate, Protocol, State
+
+if TYPE_CHECKING:  # z3 and llvmlite are loaded when they are needed, not when this is imported
+    from pathlib import Path
+
+    from tidegauge.checker._core.compile.native import NativeProtocol
+    from tidegauge.checker._core.compile.packing import Packing, Words
+    from tidegauge.checker._core.explore.breadth_first import Exploration, Limits, NativeFunctions
+    from tidegauge.checker._core.explore.cluster.coordinator import Cluster
+    from tidegauge.checker._core.explore.cluster.proxy import ClusterProxy
+    from tidegauge.checker._core.explore.disk.columns import Storage
+    from tidegauge.checker._core.prove.certificate import SymmetryCertificate
+    from tidegauge.checker._core.prove.group import Group
+    from tidegauge.checker._core.prove.prover import SymmetryReport
+
+Certificate: TypeAlias = "SymmetryCertificate | ReductionCertificate"
+
+SHARE_OF_PROOF: Final = 0.5
+"""The proof's share of the remaining time: without symmetry the search is longer, but still possible."""
+
+
+ANYWHERE: Final = Predicate("", Formula(Shape.ATOM, FALSE), None, "")
+"""For a trace that is about nothing but its last state."""
+
+
+@dataclass(frozen=True, slots=True)
+class Search:
+    """A finished search, and what it takes to read it."""
+
+    protocol: Protocol
+    packing: Packing
+    exploration: Exploration
+    packed_representative: Callable[[Words], Words]
+
+    def representative(self, state: State) -> State:
+        """The state that was stored for the orbit of this one."""
+        return self.packing.unpack(self.packed_representative(self.packing.pack(state)))
+
+    def steps_to(self, predicate: Predicate) -> int | None:
+        """How many steps it takes to where an invariant is violated or a witness is reached, as the evaluator confirms;
+        none if the search met no such state."""
+        trace = self.trace_to(predicate)
+        return None if trace is None else len(trace.steps)
+
+    def trace_to(self, predicate: Predicate) -> Trace | None:
+        """A shortest trace to where an invariant is violated or a witness is reached, replayed by the evaluator; none
+        if the search met no such state. Raises `InternalError` if the evaluator does not agree."""
+        predicates = (*self.protocol.invariants, *self.protocol.witnesses)
+        seen = self.exploration.first[predicates.index(predicate)]
+        return None if seen is None else confirmed(self.trace_to_state(predicate, seen.index))
+
+    def trace_to_state(self, predicate: Predicate, index: int) -> Trace:
+        """A shortest trace to a stored state, in the replicas' own names."""
+        path = [self.packing.unpack(words) for words, _ in self.exploration.path(index)]
+        steps = unpermuted(self.protocol, path, self.representative)
+        start = next(state for state in self.protocol.initial if self.representative(state) == path[0])
+        return replay(self.protocol, predicate, start, steps)
+
+    def fault(self) -> ModelFault | None:
+        """The model error that a step causes, with the steps that lead to it; none if the search met none."""
+        if self.exploration.fault is None:
+            return None
+        return fault_after(self.trace_to_state(ANYWHERE, self.exploration.fault.index))
+
+
+def by_action(protocol: Protocol, steps_taken: Sequence[int]) -> dict[str, int]:
+    """How often each action was taken, of how often each step was."""
+    taken = dict.fromkeys((action.name for action in protocol.actions), 0)
+    for step, count in zip(protocol.steps, steps_taken, strict=True):
+        taken[step.action] += count
+    return taken
+
+
+def confirmed(trace: Trace) -> Trace:
+    """The trace, if the evaluator agrees that its invariant is violated at the end, or its witness reached. Raises
+    `InternalError` if it does not."""
+    trace = completed(trace)
+    if trace.is_counterexample is trace.is_of_witness:
+        met = "reached" if trace.is_of_witness else "violated"
+        raise InternalError(f"the search says that {trace.predicate.name} is {met}, and the evaluator does not agree")
+    return trace
+
+
+def fault_after(trace: Trace) -> ModelFault:
+    """The model error that a step causes in the last state of a trace."""
+    protocol = trace.protocol
+    for step in protocol.steps:
+        try:
+            if enabled(step, trace.states[-1]):
+                apply(protocol, step, trace.states[-1])
+        except ModelFault as fault:
+            steps = [step_text(protocol, taken) for taken in (*trace.steps, step)]
+            fault.why = f"It happens after {steps_text(len(steps))}: {', '.join(steps)}"
+            return fault
+    raise InternalError("the search reported a model error that the evaluator cannot reproduce")
+
+
+@dataclass(frozen=True, slots=True)
+class Prepared:
+    """A protocol with its proof and its machine code, to be searched as often as one likes."""
+
+    protocol: Protocol
+    packing: Packing
+    native: NativeProtocol
+
+    @property
+    def functions(self) -> NativeFunctions:
+        """The machine code, in the form that searches and walks take."""
+        from tidegauge.checker._core.explore.breadth_first import NativeFunctions
+
+        return NativeFunctions(
+            words=self.native.words,
+            max_successors=self.native.max_successors,
+            steps=len(self.protocol.steps),
+            expand=self.native.expand,
+            violated=self.native.violated,
+            violated_by_any=self.native.violated_by_any,
+            canonical=self.native.canonical,
+            code=self.native.loaded,
+        )
+
+    def search(
+        self,
+        options: Options,
+        observer: Observer = SILENT,
+        initial: Sequence[State] | None = None,
+        stop_mask: int = 0,
+        enough: int = 0,
+        storage: Storage | None = None,
+        cluster: Callable[[], Cluster] | None = None,
+    ) -> Search:
+        """Search from all initial states, or from some of them, as far as the limits in `options` allow. The search
+        ends with the level on which one of the invariants in `stop_mask` is violated: bit i is invariant i; or all
+        predicates in `enough` are met, invariants first. States are kept in `storage`, else where `options` have their
+        scratch; or by the members of a cluster, once they are needed."""
+        from tidegauge.checker._core.compile.python_calls import representative_of
+        from tidegauge.checker._core.explore.breadth_first import explore
+
+        if storage is None and cluster is None and options.scratch is not None:
+            from tidegauge.checker._core.explore.disk.columns import Storage
+
+            storage = Storage(options.scratch)
+        exploration = explore(
+            self.functions,
+            [self.packing.pack(state) for state in (self.protocol.initial if initial is None else initial)],
+            predicates=len(self.protocol.invariants) + len(self.protocol.witnesses),
+            stop_mask=stop_mask,
+            enough=enough,
+            limits=_limits(options, on_disk=storage is not None),
+            progress=observer.progress,
+            interrupted=observer.interrupted,
+            cache=options.kept(),
+            workers=options.workers,
+            storage=storage,
+            cluster=cluster,
+        )
+        return Search(self.protocol, self.packing, exploration, representative_of(self.native))
+
+
+def prepare(protocol: Protocol, options: Options = DEFAULTS, observer: Observer = SILENT) -> Prepared:
+    """Prove what can be proved of a protocol's symmetry, unless it is switched off, and compile it."""
+    clock = options.clock(observer)
+    report = symmetry_report(protocol, options, clock)
+    return compiled(protocol, report.certificate if report else None, options, clock)
+
+
+def symmetry_report(protocol: Protocol, options: Options, clock: Clock) -> SymmetryReport | None:
+    """What z3 can prove; none where there is nothing to permute, or symmetry is not wanted."""
+    if options.symmetry == "off" or all(scalarset.size < 2 for scalarset in protocol.scalarsets):
+        return None
+    from tidegauge.checker._core.prove.prover import prove_symmetry, unproved
+
+    try:
+        with clock.phase("proving symmetry", share=SHARE_OF_PROOF):
+            return prove_symmetry(protocol, cache=options.kept())
+    except LimitReached as limit:
+        if limit.stopped is not Stopped.TIME_LIMIT:
+            raise
+        return unproved(protocol, "Symmetry is not proved: its share of the time limit was spent.")
+
+
+def compiled(protocol: Protocol, certificate: Certificate | None, options: Options, clock: Clock) -> Prepared:
+    """The protocol as machine code that prunes by the certificate, if there is one."""
+    from tidegauge.checker._core.compile.native import compile_native
+    from tidegauge.checker._core.compile.packing import Packing
+
+    packing = Packing(protocol)
+    with clock.phase("compiling"):
+        if certificate is not None:
+            certificate.require_for(protocol)
+        if protocol.rewrites and not isinstance(certificate, ReductionCertificate):
+            raise InternalError(f"{protocol.name} is reduced, and has no certificate for that")
+        native = compile_native(protocol, packing, certificate.group if certificate else None, options.kept())
+    return Prepared(protocol, packing, native)
+
+
+class Ends(NamedTuple):
+    """The predicates that end a search early, as `Prepared.search` takes them."""
+
+    stop_mask: int
+    enough: int
+
+
+def _ends(protocol: Protocol, options: Options) -> Ends:
+    wants_all = protocol.invariants or protocol.progress or options.wants_all
+    stop_mask = (1 << len(protocol.invariants)) - 1 if options.fail_fast else 0
+    return Ends(stop_mask, 0 if wants_all else (1 << len(protocol.witnesses)) - 1)
+
+
+def searched(
+    protocol: Protocol,
+    certificate: Certificate | None,
+    options: Options,
+    clock: Clock,
+    cluster: ClusterProxy | None = None,
+    ends: Ends | None = None,
+) -> Search:
+    """Compile the protocol and search all of it, here or on a cluster; or until its witnesses are reached, if it has no
+    properties."""
+    folder = states_folder(options)
+    identity = {**_identity(protocol, certificate), **recorded(options._origin, protocol, certificate)}
+    storage = _storage(folder, identity, options) if folder and not cluster else None
+    prepared = compiled(protocol, certificate, options, clock)
+    group = certificate.group if certificate else None
+    members = _recruited(cluster, prepared, group, identity, options) if cluster else None
+    with clock.phase("searching", minds_memory=True):
+        stop_mask, enough = ends or _ends(protocol, options)
+        if options._until:
+            names = (*protocol.invariant_names, *protocol.witness_names)
+            enough = sum(1 << bit for bit, name in enumerate(names) if name in options._until)
+        return prepared.search(
+            options, clock.observer, stop_mask=stop_mask, enough=enough, storage=storage, cluster=members
+        )
+
+
+@contextmanager
+def gathered(options: Options, clock: Clock) -> Iterator[ClusterProxy | None]:
+    """The cluster that the options name, if they name one. Raises `MissingError` if it cannot be had."""
+    if options.cluster is None:
+        yield None
+        return
+    from tidegauge.checker._core.explore.cluster.proxy import carried
+
+    with ExitStack() as stack:
+        try:
+            with clock.phase("connecting"):
+                cluster = stack.enter_context(
+                    carried("tidegauge.checker._core.explore.cluster.ray_actors", options.cluster)
+                )
+        except ImportError as error:
+            what = f"a search on a cluster needs Ray, which cannot be loaded here ({error})"
+            raise MissingError(what, instead="Install it: pip install 'ray[client]>=2.59'") from error
+        yield cluster
+
+
+def _recruited(
+    cluster: ClusterProxy, prepared: Prepared, group: Group | None, identity: Mapping[str, Any], options: Options
+) -> Callable[[], Cluster]:
+    """The members for this search, available on demand."""
+    from tidegauge.checker._core.compile.native import portable
+    from tidegauge.checker._core.explore.cluster.member_config import MemberConfig
+
+    protocol, folder = prepared.protocol, states_folder(options)
+    return cluster.recruit(
+        MemberConfig(
+            protocol=portable(protocol, prepared.packing, group),
+            predicates=len(protocol.invariants) + len(protocol.witnesses),
+            members=cluster.members,
+            threads=cluster.threads,
+            name=f"tidegauge-{secrets.token_hex(8)}",
+            folder=folder and folder.absolute(),
+            kept=folder != options.scratch,
+            resumed=options.resume is not None,
+            identity=identity,
+            cached=options.cache,
+            release=source_hash(),
+            memory_limit=options.memory_limit,
+        )
+    )
+
+
+def states_folder(options: Options) -> Path | None:
+    """The folder for states, if an option gives one. Raises `UsageError` if more than one does."""
+    places = {"--scratch": options.scratch, "--checkpoint": options.checkpoint, "--resume": options.resume}
+    given = [option for option, folder in places.items() if folder is not None]
+    if len(given) > 1:
+        raise UsageError(f"{' and '.join(given)} cannot be combined", instead=f"Give {given[-1]} alone")
+    return next((folder for folder in places.values() if folder is not None), None)
+
+
+def _identity(protocol: Protocol, certificate: SymmetryCertificate | ReductionCertificate | None) -> Mapping[str, str]:
+    """What a checkpoint depends on."""
+    from tidegauge.checker._core.compile.packing import Packing
+    from tidegauge.checker._core.explore.disk.marks import FORMAT
+
+    return {
+        "version": FORMAT,
+        "model": protocol.content_hash,
+        "symmetry": repr(certificate.group) if certificate else "none",
+        "packing": key_of(repr([astuple(position) for position in Packing(protocol).positions])),
+    }
+
+
+def _storage(folder: Path, identity: Mapping[str, Any], options: Options) -> Storage:
+    """Where the states of a search go. Raises `UsageError` if they cannot, or if what is there is of another search."""
+    from tidegauge.checker._core.explore.disk.checkpoint import Checkpoint
+    from tidegauge.checker._core.explore.disk.columns import Storage
+
+    if folder == options.scratch:
+        return Storage(folder)
+    return Checkpoint(folder, identity, resume=options.resume is not None)
+
+
+def _limits(options: Options, on_disk: bool) -> Limits:
+    """The limits of a search. One on disk leaves half of the memory to the system's page cache: tables that left no
+    memory for that would be slower than tables that take turns in memory."""
+    from tidegauge.checker._core.explore.breadth_first import Limits
+
+    memory = options.memory_limit or most_memory(sharing=2 if on_disk else 1)
+    return Limits(options.max_states, options.seconds_left, memory, options.depth)

@@ -1,0 +1,60 @@
+"""A trace as text, with its cause marked and explained."""
+
+from __future__ import annotations
+
+import textwrap
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from tidegauge.checker._base.text import BLANK, Line, Style, faint, grid, line, plain, wrapped
+from tidegauge.checker._core.trace.cause import Cause
+from tidegauge.checker._core.trace.story import Aside, Telling, nothing_else, tell
+from tidegauge.checker._core.trace.trace import Trace
+
+ATTEMPT: Final = "Faults stop. An attempt to recover:"
+
+
+def tell_with_cause(
+    traces: Sequence[Trace], about: str, within: str, telling: Telling, cause: Cause | None, drawn: Aside = nothing_else
+) -> Iterator[Line]:
+    def aside(number: int, margin: str) -> Iterator[Line]:
+        if cause and number == cause.step:
+            yield from wrapped(f"◆ {cause.mark}", telling.width, Style.WARNING, margin)
+        yield from drawn(number, margin)
+
+    yield from tell(traces, about, within, telling, aside)
+    attempt = [*enumerate(traces[0]._attempted.sentences(), start=1)][len(traces[0].steps) :]
+    yield from (BLANK, line(ATTEMPT, Style.HEADING)) if attempt else ()
+    for number, text in attempt:
+        yield from _hanging(f"{number:2}  ", text, telling.width, Style.PLAIN)
+    if cause:
+        yield from (BLANK, *_cause_lines(cause, telling.width, "◆ " * (cause.step > len(traces[0].steps))))
+
+
+def is_of_diff(text: str) -> bool:
+    return text.startswith(("- ", "+ "))
+
+
+def paragraph(text: str, width: int) -> list[Line]:
+    if is_of_diff(text):
+        return _hanging(
+            f"    {text.removesuffix(text[2:].lstrip())}",
+            text[2:].lstrip(),
+            width,
+            Style.BAD if text[0] == "-" else Style.GOOD,
+        )
+    return wrapped(text, width, margin="  ")
+
+
+def _hanging(head: str, text: str, width: int, style: Style) -> list[Line]:
+    lines = textwrap.wrap(text, width, initial_indent=head, subsequent_indent=" " * len(head), break_on_hyphens=False)
+    return [line(each, style) for each in lines]
+
+
+def _cause_lines(cause: Cause, width: int, mark: str) -> Iterator[Line]:
+    yield from wrapped(mark + cause.heading, width, Style.HEADING)
+    for text in cause.sentences:
+        yield from paragraph(text, width)
+    rows = [[plain(each.path), plain(each.value), faint(each.since)] for each in cause.values]
+    for each, row in zip(cause.values, grid(rows, "    "), strict=True):
+        yield from [row] if len(row.text) <= width else wrapped(each.text, width, margin="    ")

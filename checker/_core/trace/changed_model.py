@@ -1,0 +1,37 @@
+"""Replays a stored trace on a model whose variables or initial states have changed since."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from tidegauge.checker._core.trace.trace import Trace
+from tidegauge.model.errors import StaleTraceError, UndecidedTraceError
+from tidegauge.model.language.protocol import Protocol, State
+from tidegauge.model.language.show import to_json
+
+
+def replay_changed(protocol: Protocol, start: object, follow: Callable[[State], Trace], is_lasso: bool) -> Trace:
+    """The trace that `follow` gives from some initial state. `start` is the stored initial state, as JSON.
+
+    A trace that is found is real. A failure means something only if initial states extend the stored one; otherwise it
+    is an `UndecidedTraceError`. So is that of a lasso, whose cycle a new variable may merely have made longer.
+    """
+    matching = [state for state in protocol.initial if _extends(to_json(protocol, state), start)]
+    failures = []
+    for state in matching or protocol.initial:
+        try:
+            return follow(state)
+        except StaleTraceError as error:
+            failures.append(error)
+    if matching and not is_lasso:
+        raise failures[0]
+    raise UndecidedTraceError(f"the model's variables or initial states have changed, and {failures[0].what}")
+
+
+def _extends(current: object, stored: object) -> bool:
+    """Whether the two are equal, apart from fields that only `current` has."""
+    if isinstance(current, dict) and isinstance(stored, dict):
+        return all(key in current and _extends(current[key], value) for key, value in stored.items())
+    if isinstance(current, list) and isinstance(stored, list):
+        return len(current) == len(stored) and all(map(_extends, current, stored))
+    return current == stored

@@ -1,0 +1,48 @@
+"""The compact form of a counterexample (schema `tidegauge/steps/1`), in which the shipped ones are stored.
+
+It names the model as a full trace file does and lists the steps, one a line. It has no states and no model hash, so it
+stays the same when the model changes elsewhere. `start` is the index of the initial state, if that is not the first.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import Any, Final
+
+from tidegauge.checker._core.trace.trace import Trace, replay
+from tidegauge.model.errors import StaleTraceError, TraceError, nearest
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.protocol import Predicate, Protocol
+
+SCHEMA: Final = "tidegauge/steps/1"
+#: The keys of a full trace file that replay computes.
+DERIVED: Final = ("model_hash", "states", "failing")
+
+
+def render(trace: Trace, document: dict[str, Any]) -> str:
+    """The compact text of a trace whose full document is given."""
+    head = {key: value for key, value in document.items() if key not in (*DERIVED, "steps")} | {"schema": SCHEMA}
+    if start := trace.protocol.initial.index(trace.states[0]):
+        head["start"] = start
+    lines = [f" {json.dumps(key)}: {json.dumps(value)}," for key, value in head.items()]
+    steps = ",\n".join(f"  {json.dumps(step_text(trace.protocol, step))}" for step in trace.steps)
+    return "\n".join(["{", *lines, ' "steps": [', steps, " ]", "}\n"])
+
+
+def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate) -> Trace:
+    """The trace of a compact document. Raises `TraceError` unless it is a counterexample in this protocol."""
+    texts, start, loop = document["steps"], document.get("start", 0), document.get("loop")
+    if not isinstance(texts, list) or not all(isinstance(text, str) for text in texts):
+        raise TraceError("steps is not a list of strings")
+    if type(start) is not int or not 0 <= start < len(protocol.initial):
+        raise TraceError(f"start is {start!r}, which is not the index of an initial state")
+    if loop is not None and (type(loop) is not int or not 0 <= loop <= len(texts)):
+        raise TraceError(f"loop is {loop!r}, which is not the index of a state")
+    steps = {step_text(protocol, step): step for step in protocol.steps}
+    for position, text in enumerate(texts, start=1):
+        if text not in steps:
+            raise TraceError(f"step {position}, {text!r}, is not a step of the model", instead=nearest(text, steps))
+    trace = replay(protocol, predicate, protocol.initial[start], [steps[text] for text in texts], loop)
+    if not trace.is_counterexample:
+        raise StaleTraceError(f"the steps still apply, but {predicate.name} holds after them")
+    return trace

@@ -1,0 +1,317 @@
+"""A trace as frames: the lanes of each state, and what is new in them. Pictures differ only in how they draw frames."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.cause import Cause, cause_of
+from tidegauge.checker._core.trace.diagram import Diagram, diagram_of
+from tidegauge.checker._core.trace.reason import Reason
+from tidegauge.checker._core.trace.record_history import RecordHistory, history_in, identity, record_history
+from tidegauge.checker._core.trace.story import heading
+from tidegauge.checker._core.trace.trace_file import StoredTrace
+from tidegauge.checker._core.trace.turning_point import turning_point, turning_text
+from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.lanes import drawn
+from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
+from tidegauge.model.language.show import Change, differences, drawn_step, show_state
+
+START = "Initially."
+
+
+@dataclass(frozen=True, slots=True)
+class DrawnLane:
+    """A lane, and how it differs from itself one step earlier.
+
+    `fresh_cells` and `moved_marks` are positions; `dropped` are the blocks that the step took from the end.
+    """
+
+    lane: Lane
+    fresh_cells: tuple[int, ...] = ()
+    dropped: tuple[CellText, ...] = ()
+    moved_marks: tuple[int, ...] = ()
+    fresh_badges: tuple[Badge, ...] = ()
+    fresh_facts: tuple[Fact, ...] = ()
+
+    @property
+    def width(self) -> int:
+        """How many blocks it is wide."""
+        return len(self.lane.cells or ()) + len(self.dropped)
+
+    @property
+    def track(self) -> tuple[CellText, ...]:
+        """The lane's blocks, followed by those that the step dropped."""
+        return (*(self.lane.cells or ()), *self.dropped)
+
+    @property
+    def is_changed(self) -> bool:
+        """Whether the step before did anything to this lane."""
+        news = (self.fresh_cells, self.dropped, self.moved_marks, self.fresh_badges, self.fresh_facts)
+        return any(news)
+
+
+@dataclass(frozen=True, slots=True)
+class Arrow:
+    """A message that the step consists of, from one lane to another, by their positions."""
+
+    sender: int
+    receiver: int
+    message: Message
+
+
+@dataclass(frozen=True, slots=True)
+class Frame:
+    """The state after step `number` (0: the initial state). `step` is the step as the protocol names it; `values` has
+    every variable, as text."""
+
+    number: int
+    step: str
+    sentence: str
+    lanes: tuple[DrawnLane, ...]
+    changes: tuple[Change, ...]
+    values: tuple[tuple[str, str], ...] = ()
+    arrows: tuple[Arrow, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Timeline:
+    """All frames of a trace. `heading` says what happens in it, `reason` why it ends (none for a witness), `title` and
+    `source` what its spec is about and where that comes from. `turning` says where it turns, after `turning_step`, if
+    that is known. Blocks that stand for more than one record say in `offsets` where each begins, the one past the last
+    included. What comes after frame `loop` may be repeated forever; `ending` says so, or why else nothing follows."""
+
+    heading: str
+    about: str
+    frames: tuple[Frame, ...]
+    predicate: str
+    summary: str
+    reason: Reason | None
+    offsets: tuple[int, ...] = ()
+    title: str = ""
+    source: str = ""
+    turning_step: int | None = None
+    turning: str = ""
+    loop: int | None = None
+    ending: str = ""
+    cause: Cause | None = None
+    notes: str = ""
+    attempt: int | None = field(default=None, kw_only=True)  # the first frame of an attempt to recover
+    _diagram: Diagram | None = field(default=None, compare=False, repr=False, kw_only=True)
+
+    @property
+    def _space_time(self) -> Diagram | None:
+        """The diagram, unless a caller has cut the frames."""
+        return self._diagram if self._diagram and len(self._diagram.rows) == len(self.frames) else None
+
+    @property
+    def most_arrows(self) -> int:
+        """Arrows in the step that has most of them."""
+        return max((len(frame.arrows) for frame in self.frames), default=0)
+
+    @property
+    def width(self) -> int:
+        """Blocks in the longest lane of all, or up to the last line across one."""
+        lanes = [drawn for frame in self.frames for drawn in frame.lanes]
+        return max((end for drawn in lanes for end in (drawn.width, *(m.offset for m in drawn.lane.marks))), default=0)
+
+    def offset_text(self, position: int) -> str:
+        """The offset at which a block begins."""
+        return f"{self.offsets[position]:,}" if self.offsets else str(position)
+
+    def is_repeated(self, number: int) -> bool:
+        """Whether the step that leads to a frame is one of those that repeat forever."""
+        return self.loop is not None and number > self.loop
+
+    @property
+    def legend(self) -> tuple[tuple[int, str], ...]:
+        """Each colour that occurs, with the note of its blocks."""
+        cells = (cell for frame in self.frames for drawn in frame.lanes for cell in drawn.lane.cells or ())
+        return tuple(sorted({cell.colour: cell.note for cell in cells if cell.note}.items()))
+
+    @property
+    def signs(self) -> tuple[tuple[str, str], ...]:
+        """Each sign that blocks carry, with its meaning."""
+        cells = (cell for frame in self.frames for drawn in frame.lanes for cell in drawn.lane.cells or ())
+        return tuple({cell.mark or cell.text: cell.meaning for cell in cells if cell.mark or cell.meaning}.items())
+
+    @property
+    def has_dropped(self) -> bool:
+        """Whether a step takes blocks from a lane."""
+        return any(drawn.dropped for frame in self.frames for drawn in frame.lanes)
+
+    @property
+    def marks(self) -> tuple[tuple[str, str], ...]:
+        """The label and the name of each kind of line that occurs."""
+        marks = (mark for frame in self.frames for drawn in frame.lanes for mark in drawn.lane.marks)
+        return tuple({mark.label: mark.name for mark in marks}.items())
+
+
+def timeline_of(trace: Trace, about: str) -> Timeline:
+    """The frames of a trace of the spec called `about`."""
+    timeline = without_diagram(trace, about)
+    lanes = [drawn.lane for drawn in timeline.frames[0].lanes]
+    return replace(timeline, _diagram=diagram_of(trace, lanes, losses(timeline, trace)))
+
+
+def without_diagram(trace: Trace, about: str) -> Timeline:
+    """For the terminal, so that a check runs none of the code that follows messages."""
+    return Timeline(
+        heading=heading([trace], about),
+        about=about,
+        frames=(
+            _first(trace),
+            *(_later(trace, number, said) for number, said in enumerate(trace.sentences(), start=1)),
+        ),
+        predicate=trace.predicate.name,
+        summary=trace.predicate.summary,
+        reason=trace.reason() if trace.is_counterexample else None,
+        loop=trace.loop,
+        ending=trace.ending,
+    )
+
+
+def with_attempt(timeline: Timeline, trace: Trace) -> Timeline:
+    """The frames of a stuck trace go on with an attempt to recover, and a last one for the step that is disabled."""
+    if not trace._stall:
+        return timeline
+    whole, disabled, first = trace._attempted, trace._obstacle.disabled, len(timeline.frames)
+    frames = [*timeline.frames, *(_later(whole, n, e) for n, e in enumerate(whole.sentences(), start=1) if n >= first)]
+    diagram = timeline._diagram and diagram_of(whole, [each.lane for each in frames[0].lanes], ())
+    if disabled:
+        name, lanes = step_text(trace.protocol, disabled), tuple(DrawnLane(each.lane) for each in frames[-1].lanes)
+        frames.append(Frame(len(frames), name, f"Stuck: {name} is disabled.", lanes, (), frames[-1].values))
+        diagram = diagram and replace(diagram, rows=(*diagram.rows, (Note((), frames[-1].sentence),)))
+    ending = f"{timeline.ending} An attempt to recover begins with step {first}." if frames[first:] else timeline.ending
+    return replace(timeline, frames=tuple(frames), ending=ending, attempt=first, _diagram=diagram)
+
+
+def timeline_of_stored(stored: StoredTrace) -> Timeline:
+    """The frames of a stored trace, with everything that is known about it."""
+    timeline, spec = with_attempt(timeline_of(stored.trace, stored.spec.name), stored.trace), stored.spec
+    timeline = replace(timeline, title=spec.title, source=spec.source, notes=spec.notes, cause=cause_of(stored.trace))
+    step, summary = key_step(stored.trace, timeline)
+    return replace(timeline, turning_step=step, turning=summary)
+
+
+def key_step(trace: Trace, timeline: Timeline) -> tuple[int | None, str]:
+    """The step to draw the reader's attention to, and a summary: the cause, else where a lost record was acknowledged,
+    else the turning point. A turning point in the last step says nothing and is omitted."""
+    histories = lost_records(timeline, trace)
+    if timeline.cause or histories:
+        return (timeline.cause or histories[0]).step, " ".join(history.text for history in histories)
+    turning = turning_point(trace)
+    if turning is None or turning.step == len(trace.steps):
+        return None, ""
+    return turning.step, turning_text(turning, trace)
+
+
+def lost_records(timeline: Timeline, trace: Trace | None = None) -> list[RecordHistory]:
+    """The histories of the committed records that the violation concerns and that some log lacks at the end. They
+    come from the states of the `trace` if its protocol says where records are, else from the lanes."""
+    if trace is not None and trace.protocol._records:
+        return [history for record in sorted(followed(timeline)) if (history := history_in(trace, record))]
+    states = [[drawn.lane for drawn in frame.lanes] for frame in timeline.frames]
+    return [history for record in sorted(followed(timeline)) if (history := record_history(record, states))]
+
+
+def losses(timeline: Timeline, trace: Trace) -> Iterator[tuple[str, str]]:
+    """The logs that the violation names differ at an offset, or lack a record. If it names none, all must lack it."""
+    if timeline.reason is None:
+        return
+    names = {binding.shown for binding in timeline.reason.bindings}
+    logs = {each.lane.name: each.lane.cells or () for each in timeline.frames[-1].lanes if each.lane.name in names}
+    if (offset := _offset(timeline.reason)) is not None:
+        held = {name: cells[offset] for name, cells in logs.items() if offset < len(cells)}
+        if len(set(map(identity, held.values()))) > 1:
+            for name, cell in held.items():
+                if cell.meaning and not cell.mark:  # a block such as `del` names no record
+                    yield name, f"diverges at offset {offset} ({cell.meaning})"
+                else:
+                    yield name, f"diverges: {identity(cell)} at offset {offset}"
+            return
+    for history in lost_records(timeline, trace):
+        when = f"in step {history.step}" if history.step else "before the start"
+        lacking = [name for name, copies in history.copies.items() if all(each.lost for each in copies)]
+        for name in lacking:
+            if name in logs or (not logs and len(lacking) == len(history.copies)):
+                yield name, f"lacks {history.record.split()[0]}, which was {history.status} {when}"
+
+
+def followed(timeline: Timeline) -> frozenset[str]:
+    """The records that the failing part is about: those it names or reads, else those at the offset it names, in the
+    lanes it names, when they were last there."""
+    if timeline.reason is None:
+        return frozenset()
+    named = {binding.shown for binding in timeline.reason.bindings}
+    named |= {reading.value for reading in timeline.reason.readings if not reading.value.isdecimal()}
+    found = {identity(cell) for frame in timeline.frames for cell in _cells(frame.lanes) if cell.text in named}
+    return frozenset(found) or _at_offset(timeline, timeline.reason)
+
+
+def _offset(reason: Reason) -> int | None:
+    return next((int(b.shown) for b in reason.bindings if b.name in ("offset", "at") and b.shown.isdecimal()), None)
+
+
+def _at_offset(timeline: Timeline, reason: Reason) -> frozenset[str]:
+    offset = _offset(reason)
+    if offset is None:
+        return frozenset()
+    names = {binding.shown for binding in reason.bindings}
+    for frame in reversed(timeline.frames):
+        lanes = [drawn for drawn in frame.lanes if drawn.lane.name in names] or frame.lanes
+        found = {identity(cell) for drawn in lanes for cell in drawn.track[offset:][:1]}
+        if found:
+            return frozenset(found)
+    return frozenset()
+
+
+def _cells(lanes: Iterable[DrawnLane]) -> Iterator[CellText]:
+    return (cell for drawn in lanes for cell in drawn.track)
+
+
+def _first(trace: Trace) -> Frame:
+    lanes = tuple(DrawnLane(lane) for lane in drawn(trace.protocol, trace.states[0]))
+    return Frame(0, "", START, lanes, (), tuple(show_state(trace.protocol, trace.states[0])))
+
+
+def _later(trace: Trace, number: int, said: str) -> Frame:
+    before, after = trace.states[number - 1], trace.states[number]
+    old = {lane.name: lane for lane in drawn(trace.protocol, before)}
+    lanes = tuple(compared(old.get(lane.name, lane), lane) for lane in drawn(trace.protocol, after))
+    step = trace.steps[number - 1]
+    return Frame(
+        number,
+        step=step_text(trace.protocol, step),
+        sentence=said,
+        lanes=lanes,
+        changes=differences(trace.protocol, before, after),
+        values=tuple(show_state(trace.protocol, after)),
+        arrows=tuple(_arrows(drawn_step(trace.protocol, step, before, after), [each.lane.name for each in lanes])),
+    )
+
+
+def _arrows(step: Sequence[Drawn], names: Sequence[str]) -> Iterator[Arrow]:
+    """The messages of a step between participants that have lanes; those that a participant sends itself are none."""
+    positions = {name.casefold(): position for position, name in enumerate(names)}
+    for message in step:
+        if isinstance(message, Message):
+            sender, receiver = (positions.get(name.casefold()) for name in (message.sender, message.receiver))
+            if sender is not None and receiver is not None and sender != receiver:
+                yield Arrow(sender, receiver, message)
+
+
+def compared(before: Lane, after: Lane) -> DrawnLane:
+    """A lane with what is new in it."""
+    old, new = before.cells or (), after.cells or ()
+    marks = {mark.name: mark for mark in before.marks}
+    return DrawnLane(
+        after,
+        fresh_cells=tuple(position for position, cell in enumerate(new) if old[position : position + 1] != (cell,)),
+        dropped=old[len(new) :],
+        moved_marks=tuple(position for position, mark in enumerate(after.marks) if marks.get(mark.name) != mark),
+        fresh_badges=tuple(badge for badge in after.badges if badge not in before.badges),
+        fresh_facts=tuple(fact for fact in after.facts if fact not in before.facts),
+    )

@@ -1,0 +1,227 @@
+"""Lanes for a trace in the terminal: a line for each replica that a step concerns, its log as blocks.
+
+    A  [+m0 e0 ]|   ·     leader, epoch 0, ISR
+
+Whatever a colour shows, a character shows as well. The record that the violation is about is in brackets from its write
+to its loss.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Final
+
+from tidegauge.checker._base.text import BLANK, Line, Piece, Style, faint, listed, plain, wrapped
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.cause import cause_of
+from tidegauge.checker._core.trace.cause_text import tell_with_cause
+from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline, followed, key_step, without_diagram
+from tidegauge.checker._core.trace.record_history import identity
+from tidegauge.checker._core.trace.story import PLAIN, Telling, nothing_else
+from tidegauge.checker._core.trace.turning_point import TurningPoint, turning_text
+from tidegauge.model.language.drawing import Badge, CellText, Lane, Role
+
+#: The signs of the lines across a lane, in the order in which lanes have them.
+MARKS: Final = "|:!"
+BLOCKS: Final = (Style.BLOCK_0, Style.BLOCK_1, Style.BLOCK_2, Style.BLOCK_3, Style.BLOCK_4, Style.BLOCK_5)
+BADGES: Final = {
+    Role.LEADER: Style.GOOD,
+    Role.STALE: Style.WARNING,
+    Role.MEMBER: Style.PLAIN,
+    Role.DOWN: Style.BAD,
+    Role.NOTE: Style.FAINT,
+}
+NAMED: Final = 4  # of more records than that, the legend gives the number
+
+
+class Lanes:
+    """The lanes of a trace, printed with its steps. `full` draws every lane at every step; otherwise only those that
+    changed and the leader's are drawn, and all in the last state. Frames that are not from a trace can be drawn too."""
+
+    def __init__(self, trace: Trace | Timeline, width: int, full: bool = False) -> None:
+        self._timeline = trace if isinstance(trace, Timeline) else without_diagram(trace, "")
+        self._first = 0 if isinstance(trace, Timeline) or not trace.steps else 1
+        self._followed = followed(self._timeline)
+        self._full = full
+        self._sizes = _sizes(self._timeline, width)
+
+    def __call__(self, number: int, margin: str) -> Iterator[Line]:
+        if number == 0:
+            yield from self.legend()
+        if number >= self._first:
+            yield from self.rows(number, margin)
+
+    def rows(self, number: int, margin: str) -> Iterator[Line]:
+        """The lanes after a step alone."""
+        before = {drawn.lane.name: drawn.lane for drawn in self._timeline.frames[max(0, number - 1)].lanes}
+        for drawn in self._chosen(self._timeline.frames[number], before):
+            yield from _Row(drawn, before[drawn.lane.name], self._sizes, self._followed).lines(margin)
+
+    def _chosen(self, frame: Frame, before: dict[str, Lane]) -> list[DrawnLane]:
+        tracks = [drawn for drawn in frame.lanes if drawn.lane.cells is not None]
+        if self._full or frame is self._timeline.frames[-1]:
+            return tracks
+        return [drawn for drawn in tracks if _leads(drawn) or _look(drawn.lane) != _look(before[drawn.lane.name])]
+
+    def legend(self) -> Iterator[Line]:
+        """What the signs mean, as far as they occur."""
+        drawn = [drawn for frame in self._timeline.frames for drawn in frame.lanes if drawn.lane.cells is not None]
+        if not drawn:
+            return
+        signs = [f"{sign} {name}" for sign, (_, name) in zip(MARKS, self._timeline.marks, strict=False)]
+        signs += ["+ new"] if any(each.fresh_cells for each in drawn) else []
+        signs += ["- removed"] if self._timeline.has_dropped else []
+        signs += ["· empty"] if any(each.width < self._timeline.width for each in drawn) else []
+        signs += [f"{sign} {meaning}" for sign, meaning in self._timeline.signs]
+        names = sorted(self._followed)
+        about = [f"[ ] affected: {listed(names)}"] if 0 < len(names) <= NAMED else []
+        text = ", ".join((*signs, *about))
+        yield from wrapped(f"Legend: {text}." if text else "", self._sizes.width, Style.FAINT)
+        yield BLANK
+
+
+def _look(lane: Lane) -> tuple[object, ...]:
+    """What of a lane is drawn here: not its facts, which stand among the changes below it."""
+    return lane.cells, lane.marks, lane.badges, lane.dimmed
+
+
+def _leads(drawn: DrawnLane) -> bool:
+    return any(badge.role is Role.LEADER for badge in drawn.lane.badges)
+
+
+# Drawing
+
+
+@dataclass(frozen=True, slots=True)
+class _Sizes:
+    """The widths in columns of the screen, a name and a block's text; how many blocks fit in a lane; and how many signs
+    are between two blocks."""
+
+    width: int
+    name: int
+    block: int
+    slots: int
+    signs: int
+
+
+def _sizes(timeline: Timeline, width: int) -> _Sizes:
+    lanes = [drawn for frame in timeline.frames for drawn in frame.lanes if drawn.lane.cells is not None]
+    return _Sizes(
+        width=width,
+        name=max((len(drawn.lane.name) for drawn in lanes), default=0),
+        block=max((len(_text(cell)) for drawn in lanes for cell in drawn.track), default=0),
+        slots=timeline.width,
+        signs=min(len(MARKS), max((len(drawn.lane.marks) for drawn in lanes), default=0)),
+    )
+
+
+def _text(cell: CellText) -> str:
+    return f"{identity(cell)}{cell.mark}"
+
+
+@dataclass(frozen=True, slots=True)
+class _Row:
+    drawn: DrawnLane
+    before: Lane
+    sizes: _Sizes
+    followed: frozenset[str]
+
+    def lines(self, margin: str) -> Iterator[Line]:
+        """The track, on several lines if it is too long for one, and what the badges say beside or below it."""
+        indent = len(margin) + self.sizes.name + 2
+        per_line = max(1, (self.sizes.width - indent) // (self.sizes.signs + self.sizes.block + 3))
+        heads = [plain(margin), self._styled(f"{self.drawn.lane.name:{self.sizes.name}}  ", Style.PLAIN)]
+        starts = range(0, self.sizes.slots, per_line) or range(1)
+        for start in starts[:-1]:
+            yield _line([*heads, *self._part(start, start + per_line)])
+            heads = [plain(" " * indent)]
+        yield from self._with_badges([*heads, *self._part(starts[-1], self.sizes.slots)], " " * indent)
+
+    def _part(self, start: int, end: int) -> Iterator[Piece]:
+        for position in range(start, end):
+            yield from self._signs(position)
+            yield from self._slot(position)
+        if end == self.sizes.slots:
+            yield from self._signs(end)
+
+    def _signs(self, position: int) -> Iterator[Piece]:
+        marks = self.drawn.lane.marks[: self.sizes.signs]
+        for row, mark in enumerate(marks):
+            style = Style.CHANGED if row in self.drawn.moved_marks else Style.PLAIN
+            yield self._styled(MARKS[row], style) if mark.offset == position else plain(" ")
+        yield plain(" " * (self.sizes.signs - len(marks)))
+
+    def _slot(self, position: int) -> Iterator[Piece]:
+        track, width = self.drawn.track, self.sizes.block + 1
+        if position >= len(track):
+            yield faint(f" {'·':^{width}} ")
+            return
+        cell = track[position]
+        is_gone = position >= len(self.drawn.lane.cells or ())
+        sign = "-" if is_gone else "+" if self._is_new(position, cell) else " "
+        style = Style.BAD if is_gone else BLOCKS[cell.colour % len(BLOCKS)] if cell.note else Style.PLAIN
+        left, right = ("[", "]") if identity(cell) in self.followed else ("", "")
+        frame = Style.FOLLOWED if left else Style.PLAIN
+        yield left or " ", frame
+        yield self._styled(f"{sign}{_text(cell):{width - 1}}", style)
+        yield right or " ", frame
+
+    def _is_new(self, position: int, cell: CellText) -> bool:
+        """Whether the record was not there a step ago; one that has only got a mark was."""
+        old = (self.before.cells or ())[position : position + 1]
+        return position in self.drawn.fresh_cells and [identity(each) for each in old] != [identity(cell)]
+
+    def _with_badges(self, track: list[Piece], below: str) -> Iterator[Line]:
+        badges = list(self._badges())
+        length = sum(len(text) for text, _ in (*track, *badges)) + 2
+        if not badges or length <= self.sizes.width:
+            yield _line([*track, *([plain("  ")] if badges else []), *badges])
+            return
+        yield _line(track)
+        whole = "".join(text for text, _ in badges)
+        if len(below + whole) <= self.sizes.width:
+            yield Line((plain(below), *badges))
+        else:
+            yield from wrapped(whole, self.sizes.width, Style.FAINT, below)
+
+    def _badges(self) -> Iterator[Piece]:
+        for number, badge in enumerate(self.drawn.lane.badges):
+            yield faint(", " if number else "")
+            yield self._styled(badge.text, self._badge_style(badge))
+
+    def _badge_style(self, badge: Badge) -> Style:
+        is_news = badge in self.drawn.fresh_badges and badge.role in (Role.NOTE, Role.MEMBER)
+        return Style.CHANGED if is_news else BADGES[badge.role]
+
+    def _styled(self, text: str, style: Style) -> Piece:
+        is_dim = self.drawn.lane.dimmed and style is not Style.BAD
+        return text, Style.FAINT if is_dim else style
+
+
+def _line(pieces: list[Piece]) -> Line:
+    """The pieces without blanks at the end."""
+    kept = [piece for piece in pieces if piece[0]]
+    while kept and not kept[-1][0].strip():
+        kept.pop()
+    if kept:
+        kept[-1] = (kept[-1][0].rstrip(), kept[-1][1])
+    return Line(tuple(kept))
+
+
+def tell_in_full(
+    traces: Sequence[Trace], about: str, within: str = "", telling: Telling = PLAIN, lanes: bool = True
+) -> Iterator[Line]:
+    """The steps as `tell` prints them, with lanes, the cause and a summary."""
+    drawn = Lanes(traces[0], telling.width, telling.full) if lanes else nothing_else
+    cause = next(filter(None, map(cause_of, traces)), None)
+    yield from tell_with_cause(traces, about, within, telling, cause, drawn)
+    _, summary = key_step(traces[0], replace(without_diagram(traces[0], about), cause=cause))
+    if summary:
+        yield BLANK
+        yield from wrapped(summary, telling.width, Style.HEADING)
+
+
+def turning_lines(turning: TurningPoint, trace: Trace, width: int) -> list[Line]:
+    """The turning point of the trace, and how it was determined."""
+    return wrapped(turning_text(turning, trace), width, Style.HEADING)

@@ -1,0 +1,160 @@
+"""What the user's lines do in one step, and what Kafka does there. The step is staged again to watch its calls."""
+
+from __future__ import annotations
+
+import sys
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from contextlib import suppress
+from dataclasses import fields, is_dataclass, replace
+from functools import cache
+from pathlib import Path
+from traceback import walk_stack
+from types import FrameType
+from typing import Any
+
+from tidegauge.checker._core.trace.reason import unit_of
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.model.errors import SourceLocation, TidegaugeError
+from tidegauge.model.language import SetValue
+from tidegauge.model.language._internal.draft import drafts
+from tidegauge.model.language._internal.source_location import is_language, watched_by
+from tidegauge.model.language._internal.updates import step_of
+from tidegauge.model.language._plain.flow import Flow
+from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text
+from tidegauge.model.language.protocol import Protocol, State, Step
+from tidegauge.model.language.scalars import Scalarlike, Truth
+from tidegauge.model.language.show import differences, show_state
+
+
+class Calls:
+    """`results` has the values that each call site received. `custom` has each call of a function in the `files` from
+    outside them: its name, line and result, and the sites that were waiting for it, the innermost first."""
+
+    def __init__(self, protocol: Protocol, step: Step, state: State, files: Collection[Path]) -> None:
+        self.results: dict[object, list[str]] = defaultdict(list)
+        self.custom: list[tuple[str, str, str, list[tuple[object, int]]]] = []
+        self._returns: dict[Flow, int] = {}  # plain Python stages every `return`; this is the one that is taken
+        self._protocol, self._step, self._state, self._memo = protocol, step, state, Memo()
+        self._is_users = cache(lambda file: Path(file).resolve() in {each.resolve() for each in files})
+        stager: Any = protocol._stagers.get(step.action)
+        with suppress(TidegaugeError), prints_aside(), watched_by(self._observe):
+            if stager:
+                stager.func(replace(stager.args[0], only={step_text(protocol, step)}), *stager.args[1:])
+
+    def lines(self, after: State, right: State, other: Calls | None, who: str = "") -> Iterator[tuple[str, str]]:
+        """Each line with a sentence, the likeliest to be wrong first: a rule that returns something else than the
+        `other`, an assignment that is not `right`, a custom action, and last any function that the step runs."""
+        protocol, theirs, ran, who = self._protocol, other.results if other else {}, [], who or "Kafka's rule"
+        for name, line, value, sites in self.custom:
+            same = (each for at, n in sites if value in self.results[at][n : n + 1] for each in theirs.get(at, ())[n:])
+            if value and (usual := next(same, "")):
+                yield from [(line, f"{name} ({line}) returns {value}; {who} returns {usual}.")] * (usual != value)
+            else:
+                ran.append((line, f"{name} ({line}) returns {value}." if value else f"The step runs {name} ({line})."))
+        shown = dict(show_state(protocol, after))
+        for each in self._step.updates:
+            if each.place and not each.place.is_ours and after[each.cell] != right[each.cell]:
+                line, path = each.place.portable, unit_of(str(protocol.cells[each.cell].path), shown)
+                yield line, f"{line} sets {path} to {shown[path]}."
+        if (place := protocol.action_named[self._step.action].place) and not place.is_ours:
+            yield place.portable, f"The step is {self._step.action} ({place.portable})."
+        yield from reversed(ran)
+
+    def _observe(self, frame: FrameType, event: str, result: object) -> None:
+        code, caller = frame.f_code, frame.f_back
+        if code is step_of.__code__:  # a second run may follow, on values that no state has
+            sys.setprofile(None)
+        if code is Flow.end.__code__ and caller and frame.f_locals["kind"] == "Return" and self._is_reached():
+            self._returns.setdefault(frame.f_locals["self"], caller.f_lineno)
+        if event != "return" or not caller or is_language(code.co_filename) or is_language(caller.f_code.co_filename):
+            return
+        value = self._shown(result)
+        if self._is_users(code.co_filename) and self._is_reached():
+            sites = [(each.f_code, each.f_lineno) for each, _ in walk_stack(caller)]
+            if not any(self._is_users(each.co_filename) for each, _ in sites):
+                taken = (self._returns.get(each) for each in frame.f_locals.values() if isinstance(each, Flow))
+                number = next(filter(None, taken), frame.f_lineno) if value else code.co_firstlineno
+                line = SourceLocation(code.co_filename, number).portable
+                self.custom.append((code.co_name, line, value, [(at, len(self.results[at])) for at in sites]))
+        self.results[caller.f_code, caller.f_lineno].append(value)
+
+    def _is_reached(self) -> bool:
+        return bool(drafts and evaluate(drafts[-1]._scope, self._state, self._memo))
+
+    def _shown(self, value: Any) -> str:
+        """Its value in the state; empty if it has none."""
+        if isinstance(value, Scalarlike):
+            code = evaluate(value.expr, self._state, self._memo)
+            return str(bool(code)) if isinstance(value, Truth) else value.domain.show(code)
+        if isinstance(value, SetValue):
+            members = (each for each in value.members() if evaluate(value.has(each).expr, self._state, self._memo))
+            return f"{{{', '.join(map(self._shown, members))}}}"
+        if is_dataclass(value) and not isinstance(value, type):
+            parts = {each.name: getattr(value, each.name) for each in fields(value)}
+            if all(isinstance(each, Scalarlike | int) for each in parts.values()):
+                return f"{type(value).__name__}({', '.join(f'{k}={self._shown(v)}' for k, v in parts.items())})"
+        return str(value) if isinstance(value, int) else ""
+
+
+class Beside:
+    """Two protocols. `shared` maps the cells of the first to the other's."""
+
+    def __init__(self, own: Protocol, other: Protocol) -> None:
+        self.own, self.other = own, other
+        theirs = {(cell.path, cell.domain): cell.number for cell in other.cells}
+        keys = ((cell.number, (cell.path, cell.domain)) for cell in own.cells)
+        self.shared = {number: theirs[key] for number, key in keys if key in theirs}
+
+    def as_own(self, theirs: State, own: State) -> State:
+        """A state of the first, with the other's values of the shared variables."""
+        return tuple(theirs[self.shared[cell]] if cell in self.shared else value for cell, value in enumerate(own))
+
+    def as_theirs(self, own: State, theirs: State) -> State:
+        values = {other: own[cell] for cell, other in self.shared.items()}
+        return tuple(values.get(cell, value) for cell, value in enumerate(theirs))
+
+    def twin(self, own: Step) -> Step | None:
+        number = self.other.step_numbers.get((own.action, own.arguments))
+        return None if number is None else self.other.steps[number]
+
+
+class Usual(Beside):
+    """A design beside Kafka. A protocol that is no design stands beside itself, and so never differs."""
+
+    def __init__(self, own: Protocol, spec: Spec | None = None) -> None:
+        other, self._code, self.edits = own, spec.code if spec else (), None
+        if spec and spec.code:
+            traits = traits_of(spec.protocol_source)
+            base = traits.without_code(spec.document) or spec.protocol_source
+            base = next((each.source for each in traits_of(base).other_choices()), base)  # of a policy
+            with prints_aside(), sized_for_proofs():
+                other, self.edits = base.protocol(), traits.edits()
+        super().__init__(own, other)
+
+    def after(self, step: Step, state: State, own: State) -> State | None:
+        """Where Kafka's step leads, with the custom variables of `own`. None if Kafka refuses it."""
+        twin, before = self.twin(step), self.as_theirs(state, self.other.initial[0])
+        return self.as_own(apply(self.other, twin, before), own) if twin and enabled(twin, before) else None
+
+    def is_users(self, place: SourceLocation | None) -> bool:
+        is_custom = self.edits.is_edited if self.edits else lambda each: not each.portable.startswith("model/")
+        return place is not None and is_custom(place)
+
+    def difference(self, step: Step, state: State, guard: SourceLocation | None) -> str:
+        """The user's line by which a step of Kafka's has another effect, or a false `guard`. Empty if none is found."""
+        after = state if guard else apply(self.own, step, state)
+        if not ((twin := self.twin(step)) and (right := self.after(step, state, after))):
+            return ""
+        if self.edits and guard:
+            return f"The edit at {self.edits.line(step.action, guard).portable} is in the way."
+        if self.edits:
+            lines = [each.place.portable for each in self.edits.causes([step], [state, after]) if not each.text]
+            return f"The edit at {' and '.join(lines)} changes its effect."
+        theirs = Calls(self.other, twin, self.as_theirs(state, self.other.initial[0]), ())
+        found = Calls(self.own, step, state, self._code).lines(after, after if guard else right, theirs)
+        text = "" if self.is_users(guard) else next((text for _, text in found), "")
+        left = ", ".join(f"{e.path}={e.before} (here {e.after})" for e in differences(self.own, right, after))
+        return text if guard or "rule returns" in text else f"{text} Kafka leaves {left}.".lstrip()

@@ -1,0 +1,109 @@
+"""The history of a lost record: when it was acknowledged, and what became of each copy."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from typing import TypeAlias
+
+from tidegauge.checker._core.trace.trace import Trace
+from tidegauge.model.language.drawing import CellText, Lane
+from tidegauge.model.language.evaluate import evaluate
+
+#: For each state of a trace, whether one replica holds the record, and whether it is down.
+_Holding: TypeAlias = Sequence[tuple[bool, bool]]
+
+
+@dataclass(frozen=True, slots=True)
+class Copy:
+    """A stay of the record in one log, from step `gained` (0 is the initial state) to step `lost`, if it ends."""
+
+    gained: int
+    lost: int | None
+    crashed: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class RecordHistory:
+    """The record became `status` (acknowledged, or else committed) in `step`. `copies` has an entry for every log."""
+
+    record: str
+    status: str
+    step: int
+    copies: dict[str, tuple[Copy, ...]]
+
+    @property
+    def text(self) -> str:
+        when = f"in step {self.step}" if self.step else "before the trace starts"
+        logs = (
+            f"{name} {', then '.join(map(_copy_text, copies)) or 'never has it'}."
+            for name, copies in self.copies.items()
+        )
+        return f"{self.record} is {self.status} {when}. {' '.join(logs)}"
+
+
+def identity(cell: CellText) -> str:
+    """The name of a record in any log: `m0 e0`."""
+    return " ".join(part for part in (cell.text, cell.note) if part)
+
+
+def record_history(record: str, states: Sequence[Sequence[Lane]]) -> RecordHistory | None:
+    """The history of `record` as the lanes draw it, for a protocol that does not say where its records are."""
+    logs = [lanes for lanes in zip(*states, strict=False) if lanes[0].cells is not None]
+    logs = [lanes for lanes in logs if lanes[0].marks] or logs  # unlike a log, a consumer has no high watermark
+    statuses = [{status for lane in state for status in _statuses(lane, record)} for state in states]
+    held = {
+        lanes[0].name: [(record in map(identity, each.cells or ()), each.dimmed) for each in lanes] for lanes in logs
+    }
+    return _history(record, statuses, held)
+
+
+def history_in(trace: Trace, record: str) -> RecordHistory | None:
+    """The history of `record`, named as in the lanes, from the states of a protocol that says where its records are."""
+    found = trace.protocol._records().get(record.split()[0]) if trace.protocol._records else None
+    if found is None:
+        return None
+    conditions = {"acknowledged": found.acknowledged, "committed": found.committed}
+    statuses = [{name for name, each in conditions.items() if evaluate(each, state)} for state in trace.states]
+    held = {
+        name: [(bool(evaluate(stored, state)), bool(evaluate(found.down[name], state))) for state in trace.states]
+        for name, stored in found.stored.items()
+    }
+    return _history(record, statuses, held)
+
+
+def _history(record: str, statuses: Sequence[set[str]], held: Mapping[str, _Holding]) -> RecordHistory | None:
+    """None if the record was never acknowledged or committed, or if it ends up in every log."""
+    if all(each[-1][0] for each in held.values()):
+        return None
+    for status in ("acknowledged", "committed"):
+        for step in (step for step, found in enumerate(statuses) if status in found):
+            return RecordHistory(record, status, step, {name: tuple(_copies(each)) for name, each in held.items()})
+    return None
+
+
+def _statuses(lane: Lane, record: str) -> Iterator[str]:
+    for offset, cell in enumerate(lane.cells or ()):
+        if identity(cell) == record:
+            yield cell.meaning
+            if any(mark.name == "high watermark" and offset < mark.offset for mark in lane.marks):
+                yield "committed"
+
+
+def _copies(holding: _Holding) -> Iterator[Copy]:
+    start = 0
+    for held, run in groupby(is_held for is_held, _ in holding):
+        end = start + len(list(run))
+        if held and end == len(holding):
+            yield Copy(start, None)
+        elif held:
+            yield Copy(start, end, crashed=holding[end][1] and not holding[end - 1][1])
+        start = end
+
+
+def _copy_text(copy: Copy) -> str:
+    gained = f"appends it in step {copy.gained}" if copy.gained else "starts with it"
+    if copy.lost is None:
+        return f"{gained} and keeps it"
+    return f"{gained} and {'loses it in a crash' if copy.crashed else 'drops it'} in step {copy.lost}"

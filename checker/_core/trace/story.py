@@ -1,0 +1,292 @@
+"""A trace as text: one sentence per step, what changed, and why the invariant fails at the end.
+
+The result is lines of text. Each part of a line has a style, so that the console can colour it and anything else can
+print it as it is.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from typing import Final, TypeAlias
+
+from tidegauge.checker._base.text import (
+    BLANK,
+    Line,
+    Style,
+    agreeing,
+    faint,
+    grid,
+    line,
+    listed,
+    plain,
+    steps_text,
+    wrap,
+    wrapped,
+)
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.trace.reason import Reason
+from tidegauge.model.errors import UsageError, nearest
+from tidegauge.model.language.show import Change, differences, show_state
+
+NARROWEST = 40
+
+
+@dataclass(frozen=True, slots=True)
+class Telling:
+    """Options for printing a trace.
+
+    `width` is in columns. `full` gives the whole state after each step and not only what changed. `steps` is the first
+    and the last step to print, counted from 1. `show` and `hide` are globs over variables: only what matches one of
+    `show` (if there is any) and none of `hide` is listed.
+    """
+
+    width: int = 80
+    full: bool = False
+    steps: tuple[int, int] | None = None
+    show: tuple[str, ...] = ()
+    hide: tuple[str, ...] = ()
+
+
+PLAIN: Final = Telling()
+
+#: Further lines for a step (0: before the first), after a margin.
+Aside: TypeAlias = Callable[[int, str], Iterable[Line]]
+
+
+def nothing_else(_number: int, _margin: str) -> Iterable[Line]:
+    """The default aside: nothing is added below a step."""
+    return ()
+
+
+def tell(
+    traces: Sequence[Trace],
+    about: str,
+    within: str = "",
+    telling: Telling = PLAIN,
+    aside: Aside = nothing_else,
+) -> tuple[Line, ...]:
+    """The text of one trace, or of several that are the same but for the invariant they violate.
+
+    `about` names the spec, `within` its bounds (left out when the reader has just seen them). The lines that `aside`
+    gives for a step appear below its sentence. Raises `UsageError` if `telling` asks for steps or variables that the
+    trace does not have.
+    """
+    return tuple(_Story(traces, about, within, telling, aside).lines())
+
+
+def tell_briefly(trace: Trace, width: int) -> Iterator[Line]:
+    """A sentence for each step, and what the last one changes."""
+    digits = max(2, len(str(len(trace.steps))))
+    for number, text in enumerate(trace.sentences(), start=1):
+        margin = " " * (digits + 2)
+        head, *rest = wrapped(text, width, margin=margin)
+        yield Line(((f"{number:{digits}}  ", Style.FAINT), (head.text.strip(), Style.PLAIN)))
+        yield from rest
+    if len(trace.states) > 1:
+        changes = differences(trace.protocol, trace.states[-2], trace.states[-1])
+        yield from grid([[faint(c.path), plain(f"{c.before} -> {c.after}")] for c in changes], margin="      ")
+    yield BLANK
+
+
+def same_story(one: Trace, other: Trace) -> bool:
+    """Whether two traces differ in nothing but the invariant."""
+    return (one.states, one.steps, one.ending) == (other.states, other.steps, other.ending)
+
+
+class _Story:
+    def __init__(self, traces: Sequence[Trace], about: str, within: str, telling: Telling, aside: Aside) -> None:
+        self.trace = traces[0]
+        self._traces = traces
+        self._about = about
+        self._within = within
+        self._telling = telling
+        self._aside = aside
+        self._width = max(telling.width, NARROWEST)
+        self._number_width = max(2, len(str(len(self.trace.steps))))
+        self._margin = " " * (self._number_width + 4)
+
+    def lines(self) -> Iterator[Line]:
+        first, last = self._range
+        yield from wrapped(heading(self._traces, self._about), self._width, Style.HEADING)
+        yield from wrapped(self._within, self._width, Style.FAINT)
+        yield BLANK
+        yield from self._aside(0, "")
+        if first <= 1 and (self._telling.full or not self.trace.steps):
+            yield from self._initial()
+        yield from self._left_out(1, first - 1)
+        for number in range(first, last + 1):
+            if self.trace.loop == number - 1:
+                yield line("Cycle:", Style.HEADING)
+            yield from self._step(number)
+        yield from self._left_out(last + 1, len(self.trace.steps))
+        if last == len(self.trace.steps):
+            yield from wrapped(self.trace.ending, self._width, Style.HEADING)
+            yield from self._reasons()
+
+    # Steps
+
+    @cached_property
+    def _sentences(self) -> tuple[str, ...]:
+        return self.trace.sentences()
+
+    @property
+    def _range(self) -> tuple[int, int]:
+        """The first and the last step to print."""
+        count = len(self.trace.steps)
+        if self._telling.steps is None:
+            return 1, count
+        first, last = self._telling.steps
+        if not 1 <= first <= last or first > count:
+            raise UsageError(
+                f"the trace has no steps {first}..{last}; it has {count}",
+                instead=f"Choose steps within 1..{count}" if count else "",
+            )
+        return first, min(last, count)
+
+    def _left_out(self, first: int, last: int) -> Iterator[Line]:
+        if first <= last:
+            which = f"step {first} is" if first == last else f"steps {first} to {last} are"
+            yield line(f"({which} left out)", Style.FAINT)
+
+    def _initial(self) -> Iterator[Line]:
+        yield Line((self._numbered(0), ("Initially:", Style.PLAIN)))
+        yield from self._rows([Change(path, value, value) for path, value in self._shown(0)])
+
+    def _step(self, number: int) -> Iterator[Line]:
+        head, *rest = wrap(self._sentences[number - 1], self._width, " " * (self._number_width + 2))
+        yield Line((self._numbered(number), (head.lstrip(), Style.PLAIN)))
+        yield from map(line, rest)
+        yield from self._aside(number, self._margin)
+        pairs = zip(self._shown(number - 1), self._shown(number), strict=True)
+        rows = [Change(path, old, new) for (path, old), (_, new) in pairs]
+        changes = differences(self.trace.protocol, *self.trace.states[number - 1 : number + 1])
+        yield from self._rows(rows if self._telling.full else list(changes))
+
+    def _numbered(self, number: int) -> tuple[str, Style]:
+        return f"{number:{self._number_width}}  ", Style.FAINT
+
+    def _shown(self, number: int) -> list[tuple[str, str]]:
+        return show_state(self.trace.protocol, self.trace.states[number])
+
+    # Variables
+
+    def _rows(self, rows: list[Change]) -> Iterator[Line]:
+        """One row a variable; says so if there are changes that are not shown."""
+        wanted = [row for row in rows if self._is_wanted(row.path)]
+        width = max((len(row.path) for row in wanted), default=0)
+        for row in wanted:
+            yield from self._row(row, f"{self._margin}{row.path:{width}}  ")
+        if not rows:
+            yield line("(nothing changes)", Style.FAINT, self._margin)
+        elif len(wanted) < len(rows) and not self._telling.full:
+            yield line(f"({len(rows) - len(wanted)} more not shown)", Style.FAINT, self._margin)
+
+    def _row(self, row: Change, margin: str) -> Iterator[Line]:
+        """A change that is too wide for one line continues below, with less indentation if necessary."""
+        path, arrow = (margin, Style.FAINT), ("-> ", Style.FAINT)
+        if row.before == row.after:
+            yield from self._value((path,), row.after, Style.PLAIN)
+        elif len(f"{margin}{row.before} -> {row.after}") <= self._width:
+            yield Line((path, (f"{row.before} ", Style.FAINT), arrow, (row.after, Style.CHANGED)))
+        else:
+            below = " " * len(margin)
+            if len(f"{margin}-> {max(row.before, row.after, key=len)}") > self._width:
+                yield line(row.path, Style.FAINT, self._margin)
+                below = f"{self._margin}  "
+                path = (below, Style.PLAIN)
+            yield from self._value((path,), row.before, Style.FAINT)
+            yield from self._value(((below, Style.PLAIN), arrow), row.after, Style.CHANGED)
+
+    def _value(self, head: tuple[tuple[str, Style], ...], text: str, style: Style) -> Iterator[Line]:
+        """Only a set of messages is wrapped: it has no useful limit."""
+        indent = " " * sum(len(each) for each, _ in head)
+        first, *rest = wrap(text, self._width, indent) if text.startswith(("{(", "{…")) else [text]
+        yield Line((*head, (first.lstrip(), style)))
+        yield from (line(each, style) for each in rest)
+
+    def _is_wanted(self, path: str) -> bool:
+        shown, hidden = self._globs
+        return (not shown or any(g.match(path) for g in shown)) and not any(g.match(path) for g in hidden)
+
+    @cached_property
+    def _globs(self) -> tuple[list[re.Pattern[str]], list[re.Pattern[str]]]:
+        paths = [path for path, _ in self._shown(0)]
+        return [_glob(g, paths) for g in self._telling.show], [_glob(g, paths) for g in self._telling.hide]
+
+    # Reasons
+
+    def _reasons(self) -> Iterator[Line]:
+        printed: list[Reason] = []
+        for trace in self._traces if self.trace.is_counterexample else ():
+            reason = trace.reason()
+            yield BLANK
+            if reason in printed:
+                yield line(f"{trace.predicate.name} fails for the same reason.", Style.HEADING)
+            else:
+                yield from self._reason(trace, reason)
+                printed.append(reason)
+
+    def _reason(self, trace: Trace, reason: Reason) -> Iterator[Line]:
+        yield from wrapped(f"Why {trace.predicate.name} fails here", self._width, Style.HEADING)
+        yield from self._labelled("property", [trace.predicate.summary])
+        yield from self._labelled("fails for", [reason.bindings_text])
+        yield from self._labelled("failing", [reason.condition, reason.where])
+        yield from self._labelled("false", [reason.comparison])
+        yield from self._labelled("missing", reason.missing)
+        width = max((len(reading.path) for reading in reason.readings), default=0)
+        yield from self._labelled("values", [f"{each.path:{width}}  {each.value}" for each in reason.readings])
+
+    def _labelled(self, label: str, texts: Iterable[str]) -> Iterator[Line]:
+        lines = [each for text in texts for each in wrap(text, self._width, " " * 12)]
+        for position, text in enumerate(lines):
+            head = "" if position else label
+            yield Line(((f"  {head:10}", Style.FAINT), (text[12:], Style.PLAIN)))
+
+
+def heading(traces: Sequence[Trace], about: str) -> str:
+    """`WeakIsr and StrongIsr are violated in published/kip-279, by the same 10 steps.`"""
+    return _heading(traces, about) + " A shorter trace may exist." * (traces[0]._may_be_long and bool(traces[0].steps))
+
+
+def _heading(traces: Sequence[Trace], about: str) -> str:
+    count = len(traces[0].steps)
+    if traces[0].is_walk:
+        return f"A trace of {about}, {steps_text(count)}."
+    names = listed([trace.predicate.name for trace in traces])
+    if traces[0].is_about_runs:
+        return f"{names} {agreeing(len(traces), 'are')} violated in {about}: {_course(traces[0])}."
+    if not traces[0].is_counterexample:
+        return f"{names} {agreeing(len(traces), 'are')} reached in {about}, in {steps_text(count)}."
+    are = agreeing(len(traces), "are")
+    if not count:
+        return f"{names} {are} violated in the initial state of {about}."
+    return f"{names} {are} violated in {about}, {'in' if len(traces) == 1 else 'by the same'} {steps_text(count)}."
+
+
+def _course(trace: Trace) -> str:
+    """`after 4 steps, a cycle of 2 steps can repeat forever`."""
+    loop, last = trace.loop, len(trace.steps)
+    stem = f"after {steps_text(last if loop is None else loop)}" if last and loop != 0 else "from the initial state"
+    if loop is None:
+        return f"{stem} the goal is unreachable"
+    return (
+        f"{stem} the behaviour can stutter forever"
+        if loop == last
+        else f"{stem}, a cycle of {steps_text(last - loop)} can repeat forever"
+    )
+
+
+def _glob(pattern: str, paths: Sequence[str]) -> re.Pattern[str]:
+    """A glob over variables: `*` and `?` as usual, brackets as they stand; a whole variable stands for its parts.
+
+    Raises `UsageError` for one that fits no variable: it would hide or show nothing, silently.
+    """
+    parts = (".*" if char == "*" else "." if char == "?" else re.escape(char) for char in pattern)
+    compiled = re.compile(f"{''.join(parts)}(?:$|[.\\[])")
+    if not any(compiled.match(path) for path in paths):
+        names = {re.split(r"[.\[]", path)[0] for path in paths} | set(paths)
+        raise UsageError(f"no variable matches {pattern!r}", instead=nearest(pattern, names))
+    return compiled

@@ -1,0 +1,207 @@
+"""A trace: steps and states that the evaluator has replayed, in the replicas' own names.
+
+`replay` is the only way to make one, so a trace cannot be inconsistent, and whatever is shown, stored or exported has
+been confirmed by the protocol's meaning and not only by the engine that found it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+from itertools import accumulate
+from typing import Final
+
+from tidegauge.checker._core.trace.blockage import Obstacle, futile_text, never_text, obstacles, stall_of_cycle
+from tidegauge.checker._core.trace.lasso import left_undone, refutes
+from tidegauge.checker._core.trace.last_step import holds_on_arrival
+from tidegauge.checker._core.trace.own_lines import Usual
+from tidegauge.checker._core.trace.reason import Reason, reason_for, unmet_requirement
+from tidegauge.checker._core.trace.stuck import Stall, stall_at
+from tidegauge.checker.spec import Spec
+from tidegauge.model.errors import InternalError, SourceLocation, StaleTraceError, TidegaugeError
+from tidegauge.model.language._internal.recovery import Recovery
+from tidegauge.model.language.evaluate import apply, enabled, evaluate, step_text, successors
+from tidegauge.model.language.expr import TRUE
+from tidegauge.model.language.formula import Formula, Shape
+from tidegauge.model.language.protocol import LivenessProperty, Predicate, Protocol, State, Step
+from tidegauge.model.language.show import sentence
+
+#: Stands in for an invariant or a witness when the trace is a walk that the user took by hand and ended anywhere.
+WALK: Final = Predicate("A walk", Formula(Shape.ATOM, TRUE), None, "")
+
+
+@dataclass(frozen=True, slots=True)
+class Trace:
+    """`states` has one more element than `steps`. `predicate` is false in the last state if it is a property, true if
+    it is a witness or `WALK`.
+
+    With a `loop` the trace is a lasso: the steps after the state of that number can be repeated forever, as the last
+    state is that one again. If it is the last state itself, everything may stop there.
+    """
+
+    protocol: Protocol
+    predicate: Predicate
+    steps: tuple[Step, ...]
+    states: tuple[State, ...]
+    loop: int | None = None
+    bounds: tuple[tuple[str, int], ...] = ()  # of `protocol`, where the spec is unbounded
+    #: Where known, for the rules with which to compare it.
+    _spec: Spec | None = field(default=None, compare=False, repr=False, kw_only=True)
+    #: The obstacles, which take a search to find, by property and states.
+    _guards: dict[object, Obstacle] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
+    _may_be_long: bool = field(default=False, compare=False, repr=False, kw_only=True)  # not a shortest one
+
+    @property
+    def _stall(self) -> Stall | None:
+        """What can follow, if it is a counterexample to `Recoverability`."""
+        return (
+            stall_at(self.protocol, self.predicate, self.states[-1]) if isinstance(self.predicate, Recovery) else None
+        )
+
+    @property
+    def model_hash(self) -> str:
+        """The content hash of the model restricted to what the trace is about."""
+        return model_hash(self.protocol, self.predicate.name)
+
+    @property
+    def is_of_witness(self) -> bool:
+        """Whether it leads to a witness, and not to a violation."""
+        return self.predicate.name in self.protocol.witness_names
+
+    @property
+    def is_walk(self) -> bool:
+        """Whether it leads to nothing in particular."""
+        return self.predicate == WALK
+
+    @property
+    def is_counterexample(self) -> bool:
+        """Whether the predicate is false at the end."""
+        return not holds_on_arrival(self.predicate, self._before_last, self.states[-1])
+
+    @property
+    def _before_last(self) -> State | None:
+        return self.states[-2] if self.steps else None
+
+    @property
+    def is_about_runs(self) -> bool:
+        """Whether the violated property is a liveness property, and not one about the last state."""
+        return isinstance(self.predicate, LivenessProperty)
+
+    @property
+    def ending(self) -> str:
+        """A few sentences on how a run that violates a liveness property continues, and which steps it never takes.
+        Empty for any other trace."""
+        if not isinstance(self.predicate, LivenessProperty):
+            return ""
+        if self.loop is None:
+            return never_text(stall) if (stall := self._stall) else self._course
+        undone = left_undone(self.protocol, self.predicate, self.steps[self.loop :], self.states[self.loop :])
+        stays = stall_of_cycle(self.protocol, self.predicate, self.states[-1:])
+        return " ".join((self._course, *undone)) + (futile_text(stays) if self.loop == len(self.steps) else "")
+
+    @property
+    def _course(self) -> str:
+        last = len(self.steps)
+        if self.loop is None:
+            return f"{self.predicate.name} is unreachable from this state."
+        if self.loop == last:
+            return "The behaviour can stutter here forever: no fair action changes the state."
+        which = f"Step {last}" if self.loop == last - 1 else f"Steps {self.loop + 1} to {last}"
+        where = f"after step {self.loop}" if self.loop else "at the start"
+        return f"{which} can repeat forever: the state is the same as {where}."
+
+    def reason(self) -> Reason:
+        """Why the invariant fails in the last state."""
+        reason = reason_for(self.protocol, self.predicate, self.states[-1], self._before_last)
+        if not isinstance(self.predicate, LivenessProperty):
+            return reason
+        if self._stall:  # what is false in the last state may only not have happened yet
+            reason = replace(reason, text="", condition="", comparison="")
+        return replace(reason, missing=tuple(filter(None, [self._obstacle.text])))
+
+    @property
+    def _obstacle(self) -> Obstacle:
+        """Why a run that violates a liveness property makes no progress."""
+        assert isinstance(self.predicate, LivenessProperty)
+        if (key := (self.predicate.expr, self.states, self.loop, bool(self._spec))) not in self._guards:
+            cycle = self.states[-1 if self.loop is None else self.loop :]
+            stall = self._stall or stall_of_cycle(self.protocol, self.predicate, cycle)
+            under = partial(obstacles, stall, self.steps, self.states, is_stuck=bool(self._stall))
+            try:
+                self._guards[key] = under(Usual(self.protocol, self._spec and self._spec._resized(dict(self.bounds))))
+            except TidegaugeError:  # a file may have changed since, or Kafka's step may fail in the design's state
+                self._guards[key] = under(Usual(self.protocol))
+        return self._guards[key]
+
+    @property
+    def _attempted(self) -> Trace:
+        """If it ends in a stuck state, it goes on with an attempt to recover."""
+        attempt = self._obstacle.attempt if self._stall else ()
+        states = accumulate(attempt, lambda state, step: apply(self.protocol, step, state), initial=self.states[-1])
+        return replace(self, steps=(*self.steps, *attempt), states=(*self.states[:-1], *states))
+
+    def sentences(self) -> tuple[str, ...]:
+        """One for each step."""
+        return tuple(
+            sentence(self.protocol, step, before, after)
+            for step, before, after in zip(self.steps, self.states, self.states[1:], strict=False)
+        )
+
+    def places(self) -> tuple[SourceLocation | None, ...]:
+        """The line of the action that each step takes."""
+        return tuple(self.protocol.action_named[step.action].place for step in self.steps)
+
+
+def model_hash(protocol: Protocol, predicate: str) -> str:
+    """The content hash of a protocol with this invariant or witness alone: another one makes no trace of it stale."""
+    invariants, witnesses = ([predicate] if predicate in names else [] for names in _predicates(protocol))
+    return protocol.selecting(invariants, witnesses).content_hash
+
+
+def _predicates(protocol: Protocol) -> tuple[tuple[str, ...], tuple[str, ...]]:
+    return tuple(each.name for each in protocol.properties), protocol.witness_names
+
+
+def replay(
+    protocol: Protocol, predicate: Predicate, initial: State, steps: Sequence[Step], loop: int | None = None
+) -> Trace:
+    """Take the steps one by one from an initial state. Raises `StaleTraceError` at the first that does not apply, and
+    for a lasso that does not come back to the state of number `loop`, or is no counterexample."""
+    if initial not in protocol.initial:
+        raise StaleTraceError("the trace does not start in an initial state of the model")
+    states = [initial]
+    for position, step in enumerate(steps, start=1):
+        if not enabled(step, states[-1]):
+            name = step_text(protocol, step)
+            what = f"step {position}, {name}, is not enabled in the state before it"
+            raise StaleTraceError(what, why=unmet_requirement(protocol, step, states[-1]))
+        states.append(apply(protocol, step, states[-1]))
+    if isinstance(predicate, LivenessProperty) and predicate.further:
+        unmet = (each for each in predicate.conjuncts if not evaluate(each.expr, states[-1]))
+        predicate = next((each for each in unmet if refutes(protocol, each, steps, states, loop)), predicate)
+    if isinstance(predicate, LivenessProperty) and not refutes(protocol, predicate, steps, states, loop):
+        raise StaleTraceError(f"the steps still apply, but no longer violate {predicate.name}")
+    return Trace(protocol, predicate, tuple(steps), tuple(states), loop)
+
+
+def unpermuted(protocol: Protocol, path: Sequence[State], representative: Callable[[State], State]) -> list[Step]:
+    """The steps of a path of representatives, as one replica's own history.
+
+    `path` holds the states that the search stored; each is a representative of its orbit. Starting from a real initial
+    state, the next state is the first successor whose representative is the next on the path: such a successor exists
+    because the group was proved to map steps to steps. Raises `InternalError` if the evaluator finds none.
+    """
+    state = next((s for s in protocol.initial if representative(s) == path[0]), None)
+    if state is None:
+        raise InternalError("the search started from a state that is not initial")
+    steps = []
+    for stored in path[1:]:
+        found = next(
+            ((step, after) for step, after in successors(protocol, state) if representative(after) == stored), None
+        )
+        if found is None:
+            raise InternalError("the search took a step that the evaluator does not know")
+        steps.append(found[0])
+        state = found[1]
+    return steps

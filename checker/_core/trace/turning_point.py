@@ -1,0 +1,122 @@
+"""The turning point of a counterexample: the step after which the violation is unavoidable.
+
+It is computed where that is cheap. The violation is avoidable from a state if some continuation ends, or loops, without
+ever violating the invariant. If that cannot be computed, it is not claimed, and the turning point is the last step that
+changed a value that the failing part reads.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Final
+
+from tidegauge.checker._core.trace import Trace
+from tidegauge.model.errors import ModelFault
+from tidegauge.model.language._internal.step_invariants import StepInvariant
+from tidegauge.model.language.evaluate import evaluate, successors
+from tidegauge.model.language.protocol import State
+from tidegauge.model.language.show import show_state
+
+#: How many states may be examined, for all states of the trace together, so that a trace prints quickly.
+MOST_STATES: Final = 20_000
+
+
+@dataclass(frozen=True, slots=True)
+class TurningPoint:
+    """`step` counts from 1; `is_computed` says whether it is known that the violation could be avoided until then, and
+    no longer after it."""
+
+    step: int
+    is_computed: bool
+
+
+def turning_point(trace: Trace, most_states: int = MOST_STATES) -> TurningPoint | None:
+    """The turning point, or none if there is no step to name: the initial state violates the invariant, the violation
+    was never avoidable, or nothing that the failing part reads ever changed."""
+    if not trace.is_counterexample or not trace.steps or trace.is_about_runs:
+        return None
+    if isinstance(trace.predicate, StepInvariant):  # the last step is the violation itself
+        return None
+    try:
+        computed = _computed(trace, most_states)
+    except (_TooMany, ModelFault):  # a model error off the trace is irrelevant here
+        changed = _last_change(trace)
+        return TurningPoint(changed, False) if changed else None
+    return TurningPoint(computed, True) if computed else None
+
+
+def turning_text(turning: TurningPoint, trace: Trace) -> str:
+    """The turning point of the trace, and how it was determined."""
+    name = trace.predicate.name
+    if not turning.is_computed:
+        return f"Step {turning.step} is the last to change a value in the failing condition."
+    return f"Turning point: after step {turning.step}, every continuation within the bounds violates {name}."
+
+
+class _TooMany(Exception):
+    """More states than may be looked at."""
+
+
+def _computed(trace: Trace, most_states: int) -> int:
+    """The first step after which the violation is unavoidable, or 0 if it always was. Searches from the end: what is
+    unavoidable after one step is unavoidable after the next."""
+    search = _Search(trace, most_states)
+    for number in range(len(trace.steps) - 1, -1, -1):
+        if search.has_way_out(trace.states[number]):
+            return number + 1
+    return 0
+
+
+class _Search:
+    """Depth-first, since most continuations that avoid the violation are short. States from which it is unavoidable are
+    remembered between calls."""
+
+    def __init__(self, trace: Trace, most_states: int) -> None:
+        self._protocol = trace.protocol
+        self._invariant = trace.predicate.expr
+        self._lost: set[State] = set()
+        self._left = most_states
+
+    def has_way_out(self, start: State) -> bool:
+        """Whether some continuation of `start` never violates. Raises `_TooMany`."""
+        if self._is_lost(start):
+            return False
+        path: list[tuple[State, Iterator[State]]] = [self._opened(start)]
+        on_path = {start}
+        while path:
+            state, later = path[-1]
+            after = next((each for each in later if not self._is_lost(each)), None)
+            if after is None:
+                self._lost.add(state)
+                on_path.discard(state)
+                path.pop()
+            elif after in on_path or not self._can_go_on(after):
+                return True
+            else:
+                on_path.add(after)
+                path.append(self._opened(after))
+        return False
+
+    def _is_lost(self, state: State) -> bool:
+        return state in self._lost or not evaluate(self._invariant, state)
+
+    def _opened(self, state: State) -> tuple[State, Iterator[State]]:
+        if not self._left:
+            raise _TooMany
+        self._left -= 1
+        return state, self._later(state)
+
+    def _can_go_on(self, state: State) -> bool:
+        return next(self._later(state), None) is not None
+
+    def _later(self, state: State) -> Iterator[State]:
+        """The successors of a state. A step that changes nothing is left out: it does not avoid the violation."""
+        return (after for _, after in successors(self._protocol, state) if after != state)
+
+
+def _last_change(trace: Trace) -> int:
+    """The last step that changed a value the failing part looks at; 0 if none did."""
+    paths = {reading.path for reading in trace.reason().readings}
+    looks = [[value for path, value in show_state(trace.protocol, state) if path in paths] for state in trace.states]
+    return max((number for number in range(1, len(looks)) if looks[number] != looks[number - 1]), default=0)

@@ -1,1 +1,0 @@
-"""What several parts of the checker need from the system and from other processes."""

@@ -1,1 +1,0 @@
-"""The parts of the compiler that share more than their released names."""

@@ -1,1 +1,0 @@
-"""The search loops, as Python functions that `compile/_translator` turns into LLVM IR."""

@@ -1,1 +1,0 @@
-"""Parts that several reports share, and the reports that have no released function."""

@@ -1,1 +1,0 @@
-"""The parts of a simulation that `--method auto` and `assess` use too."""

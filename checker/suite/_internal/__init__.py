@@ -1,1 +1,0 @@
-"""How a result is judged and accepted, and `check --stretch`."""

@@ -1,1 +1,0 @@
-"""What is derived from a trace: its frames, its diagram, and the cause of its violation."""

@@ -1,0 +1,1 @@
+from tidegauge.checker._base.observer import *  # noqa: F403

@@ -1,0 +1,1 @@
+from tidegauge.checker._core.results.outcome import *  # noqa: F403

@@ -1,0 +1,1 @@
+from tidegauge.checker._core.trace import *  # noqa: F403

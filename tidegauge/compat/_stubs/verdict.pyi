@@ -1,0 +1,1 @@
+from tidegauge.checker._base.verdict import *  # noqa: F403
