@@ -14,7 +14,7 @@ from functools import cache
 from pathlib import Path
 from typing import ClassVar, Final
 
-from tidegauge.model._internal.sources import source_text
+from tidegauge.model._sources import source_text
 
 __all__ = ["ExitCode", "ModelError", "ModelFault", "SpecError", "TraceError", "UsageError"]
 

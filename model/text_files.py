@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from tidegauge.model._internal.seen import snapshot
-from tidegauge.model._internal.sources import read_once
+from tidegauge.model._sources import read_once
 from tidegauge.model.errors import SourceLocation, TidegaugeError, UsageError
 
 DEFAULT_LIMIT: Final = 64 * 2**20

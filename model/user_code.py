@@ -20,7 +20,7 @@ from types import ModuleType, TracebackType
 from typing import Any, Final, NoReturn
 
 from tidegauge.model._internal.seen import READ
-from tidegauge.model._internal.sources import read_once
+from tidegauge.model._sources import read_once
 from tidegauge.model.advice import advice_on, explained
 from tidegauge.model.errors import ModelError, SourceLocation, nearest
 from tidegauge.model.language._plain.compiling import compiled

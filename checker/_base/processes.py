@@ -23,7 +23,7 @@ from tidegauge.checker._base.cgroup import limited_groups, usable_cores
 from tidegauge.checker._base.notes import TO_PARENT, Note
 from tidegauge.checker._base.stopping import Stopping
 from tidegauge.model._internal.seen import READ, files_read, snapshot, warned_lines
-from tidegauge.model._internal.sources import SNAPSHOT
+from tidegauge.model._sources import SNAPSHOT
 
 MOST_PROCESSES: Final = 4
 LOOK_UP_SECONDS: Final = 0.1

@@ -17,7 +17,7 @@ from tidegauge.checker._decide.replayer import run_of
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
-from tidegauge.model._internal.sources import source_text
+from tidegauge.model._sources import source_text
 from tidegauge.model.errors import ModelFault, TraceError
 
 

@@ -8,8 +8,8 @@ from contextvars import ContextVar
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from tidegauge.model._internal.sources import SNAPSHOT, read_once
 from tidegauge.model._internal.switches import switched
+from tidegauge.model._sources import SNAPSHOT, read_once
 from tidegauge.model.errors import SourceLocation
 
 #: The lines that this command or call has warned of. One check stages the same code several times.

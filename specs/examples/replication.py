@@ -1,4 +1,4 @@
-"""Runs `model/replication.py` with the truncation of KIP-279, or with that of KIP-101."""
+"""Runs the machine of 0.6.0 with the truncation of KIP-279, or with that of KIP-101."""
 
 from tidegauge.model.kafka.truncation.policies.kip_101 import answer as answer_101, cut as cut_101
 from tidegauge.model.kafka.truncation.policies.kip_279 import answer, asked, cut

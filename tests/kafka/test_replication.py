@@ -1,4 +1,4 @@
-"""`model/replication.py` equals the full model: proved by SAT for every state within the bounds, reachable or not."""
+"""The machine of 0.6.0 equals the full model: proved by SAT for every state within the bounds, reachable or not."""
 
 import inspect
 from functools import cache

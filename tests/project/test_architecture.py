@@ -21,7 +21,7 @@ from tidegauge.compat._names import REGROUPED
 
 # One layer per line, lowest first. A module may import from its own package and from lower layers.
 PICTURE = """
-model/_internal/sources
+model/_sources
 model/errors
 model/_internal
 model/advice  model/lint  model/text_files
@@ -29,7 +29,7 @@ model/language
 model/user_code
 model/kafka
 model/plain
-model/_machines  model/replication
+model/_machines
 checker/_base  checker/_core  checker/_core/results  checker/_heuristics  checker/_commands
 checker/_base/changes  checker/_base/files  checker/_base/stopping  checker/_base/text  checker/_base/verdict
 checker/_base/cache  checker/_base/limits  checker/_base/processes
@@ -107,7 +107,6 @@ KAFKA_ROOMS = (
     "model/kafka",
     "model/plain",
     "model/_machines",
-    "model/replication",
     "checker/_kafka",
     "checker/_operations",
 )
@@ -125,7 +124,7 @@ LONGEST_FUNCTION = 60
 # "path" or "path:function", with the reason why splitting it would make it worse.
 LONG_FOR_A_REASON = {
     "model/_machines/messages.py": "a specification, which users copy and edit as one file",
-    "model/replication.py:replication": "a specification: short definitions that share their bounds",
+    "model/_machines/earlier/replication.py:replication": "a specification: short definitions that share their bounds",
     "tests/data/releases/45f1759e/machine/machine.py:replication": "a released copy of it",
     "tests/data/releases/94d1a521/machine/late/machine.py": "a released copy of the machine with messages",
     "tests/data/learning/nats-old-term/raft.py:raft": "a specification, as above",
@@ -361,6 +360,20 @@ def test_imports_have_no_cycle() -> None:
         pytest.fail("a cycle of imports: " + " <- ".join(error.args[1]))
 
 
+def test_the_entries_of_model_and_of_checker_have_no_cycle() -> None:
+    """Layers alone allow one, since the picture may give two parts of a folder different layers."""
+    graph: dict[str, set[str]] = {}
+    for found in imports():
+        importer, target = (".".join(each.split(".")[:3]) for each in (found.importer, found.target))
+        if has_layer(importer) and has_layer(target) and importer != target:
+            graph.setdefault(importer, set()).add(target)
+    assert "tidegauge.model.errors" in graph["tidegauge.model._internal"]
+    try:
+        graphlib.TopologicalSorter(graph).prepare()
+    except graphlib.CycleError as error:
+        pytest.fail("a cycle of folders: " + " <- ".join(error.args[1]))
+
+
 def test_the_kafka_model_has_no_dynamic_import_that_could_hide_a_cycle() -> None:
     dynamic = re.compile(r"\b(importlib|__import__|pkgutil|runpy|sys\.modules)\b")
     paths = [path for name, path in modules().items() if name.startswith(KAFKA)]
@@ -395,7 +408,7 @@ def test_compatibility_code_is_imported_only_for_its_import_hook_and_by_released
 
 def test_importing_model_loads_no_third_party_package() -> None:
     ours = (each for each in modules() if each.startswith("tidegauge.model") and "._machines" not in each)  # flat files
-    every_module = "\n".join(f"import {module}" for module in ours)
+    every_module = "\n".join(f"import {module}" for module in (*ours, "tidegauge.model.replication"))
     loaded = {name.partition(".")[0] for name in newly_loaded(every_module)}
     assert loaded - sys.stdlib_module_names == {"tidegauge"}
 

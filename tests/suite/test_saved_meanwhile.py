@@ -18,7 +18,7 @@ from tidegauge.checker.run import check
 from tidegauge.checker.spec import load as loading
 from tidegauge.checker.spec import load_spec
 from tidegauge.model._internal.seen import saved_meanwhile, snapshot
-from tidegauge.model._internal.sources import read_once
+from tidegauge.model._sources import read_once
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.user_code import content
 

@@ -53,6 +53,7 @@ _DIFFERED: Final = {old.partition(":")[0] for old in (*FIRST_RENAMED, *FIRST_PAR
 _HOMES: Final = {*REGROUPED.values()}
 _HOT: Final = "tidegauge.model.language.expr"  # a module with `__getattr__` is slower to read from
 _MACHINE: Final = "tidegauge.model.replication"  # released as a module, and now plain Python
+_FILES: Final = {"model.replication": "model._machines.earlier.replication"}  # modules whose files are elsewhere
 _PLUGIN: Final = "checker.pytest_plugin"  # which pytest must load itself
 _STARRED: Final[dict[str, set[str]]] = {}  # what `import *` is about to read, which the program may never use
 _ROOT: Final = Path(__file__).parent.parent
@@ -134,7 +135,8 @@ def _successors(module: str, seen: tuple[str, ...] = ()) -> Iterator[str]:
 
 @cache
 def _source(module: str) -> str | None:
-    path = os.sep.join((str(_ROOT), *module.split(".")))  # noqa: PTH118  # every import asks, and `Path` is slow
+    parts = _FILES.get(module, module).split(".")
+    path = os.sep.join((str(_ROOT), *parts))  # noqa: PTH118  # every import asks, and `Path` is slow
     return next(filter(os.path.isfile, (f"{path}{os.sep}__init__.py", f"{path}.py")), None)
 
 
@@ -397,6 +399,8 @@ class Finder:
                 _withdraw(top)
                 return None
         elif source := _source(short):
+            if short in _FILES:
+                path = [str(Path(source).parent)]
             is_public = ("._" not in short or short.endswith(".cli")) and short != _PLUGIN
             spec = PathFinder.find_spec(name, path) if is_public or short in _ADAPTED or short in _LOST_NAMES else None
             if spec:

@@ -73,6 +73,7 @@ MOVED: Final[dict[str, str]] = {
     "checker.explore.store": "checker.explore.core.visited",
     "checker.explore.walking": "checker.explore.core.random_walks",
     "checker.explore.written_loops": "checker.explore.core.loop_ir",
+    "model._internal.sources": "model._sources",
     # model.language
     **_each(
         "model.language.*",

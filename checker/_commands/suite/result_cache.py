@@ -21,7 +21,7 @@ from tidegauge.checker._decide import store as _store
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec.shipped import counterexamples_folder
-from tidegauge.model._internal.sources import read_once
+from tidegauge.model._sources import read_once
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.protocol import Protocol
 

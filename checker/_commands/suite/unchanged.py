@@ -19,7 +19,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec.toml_file import EXPECT
 from tidegauge.model._internal.seen import READ
-from tidegauge.model._internal.sources import source_text
+from tidegauge.model._sources import source_text
 
 #: Code may read or load files that the key lacks, as there is no sandbox. `READ` misses a load that memory has spared.
 _READS: Final = re.compile(rb"\b(read_(text|bytes)|environ|getenv|__builtins__)\b|\.(open|exists|is_file)\(|\.py[\"':]")

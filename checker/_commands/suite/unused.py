@@ -18,7 +18,7 @@ from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import lifted_bounds
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.checker.spec.shipped import specs_folder
-from tidegauge.model._internal.sources import source_text
+from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation, TidegaugeError
 from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.step_invariants import substituted

@@ -22,7 +22,7 @@ from tidegauge.checker._commands.suite.judgement import About, Finding, Kind, Sp
 from tidegauge.checker.spec import HOLDS, VIOLATED
 from tidegauge.checker.spec.toml_file import COUNTS, EXPECT
 from tidegauge.checker.spec.toml_lines import KeyPath, value_spans
-from tidegauge.model._internal.sources import read_once
+from tidegauge.model._sources import read_once
 from tidegauge.model.errors import SourceLocation, SpecError
 from tidegauge.model.text_files import encoding_of
 

@@ -11,7 +11,7 @@ from types import FrameType
 from tidegauge.checker._core.restrictions.difference import REPLACES, Difference
 from tidegauge.checker.spec._internal.edits import Edits
 from tidegauge.checker.spec._internal.keys import START
-from tidegauge.model._internal.sources import source_text
+from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.draft import require
 from tidegauge.model.language._internal.meanings import INITIAL

@@ -18,7 +18,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Final, assert_never
 
-from tidegauge.model._internal.sources import source_text
+from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Record, shown_outside

@@ -25,7 +25,7 @@ class Original(NamedTuple):
         return Path(__file__).parent / "sketches" / ("messages.json" if self.has_messages else "small.json")
 
 
-UNSTAMPED: Final = Original(_FOLDER / "replication.py", is_typed=False)
+UNSTAMPED: Final = Original(_FOLDER / "_machines/earlier/replication.py", is_typed=False)
 SMALL: Final = Original(_FOLDER / "_machines/small.py")
 MESSAGES: Final = Original(_FOLDER / "_machines/messages.py", has_messages=True)
 STAMPED: Final = {"small 1": SMALL, "messages 1": MESSAGES}

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TypeAlias
 
-from tidegauge.model._internal.sources import source_text
+from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.kafka._staging.custom_mechanism import load_mechanisms
 

@@ -10,7 +10,7 @@ from typing import Final, NoReturn
 
 from tidegauge.checker._base.files import is_device
 from tidegauge.checker.spec.shipped import SUFFIX, shipped_name, shipped_specs
-from tidegauge.model._internal.sources import read_once, source_text
+from tidegauge.model._sources import read_once, source_text
 from tidegauge.model.errors import UsageError
 
 #: A line like these marks a file as a spec, even if it is broken.

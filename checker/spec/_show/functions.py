@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Any, ClassVar, Final, TypeAlias
 
 from tidegauge.checker.spec._show.calls import Called, Key, calls, key_of
-from tidegauge.model._internal.sources import source_text
+from tidegauge.model._sources import source_text
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.marks import Role
 
@@ -21,6 +21,7 @@ _PLUMBING: Final = (
     "checker/",
     "compat",
     "model/_internal/",
+    "model/_sources/",
     "model/kafka/_extension/plain_policy.py",
     "model/user_code.py",
     "model/errors.py",

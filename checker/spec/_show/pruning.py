@@ -13,7 +13,7 @@ from itertools import accumulate, takewhile
 from typing import Any, Final
 
 from tidegauge.checker.spec._show.functions import Printer, parsed
-from tidegauge.model._internal.sources import source_text
+from tidegauge.model._sources import source_text
 
 UNKNOWN: Final = object()
 _DROPPED: Final = "\0"
