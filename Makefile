@@ -14,7 +14,7 @@ PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # Each target runs only some cases of a test, so the snapshots of the others are not unused.
 SERIAL_PYTEST := $(BIN)/python -m pytest --snapshot-warn-unused
 PYTEST := $(SERIAL_PYTEST) --maxprocesses=4 --dist=worksteal
-UPSTREAM := tests/brokers/conform/test_conform_fixes_upstream.py
+UPSTREAM := tests/operations/conform/test_conform_fixes_upstream.py
 
 NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
 TOO_OLD = tidegauge needs Python 3.11 or later, which '$(PYTHON)' is not; name another: make PYTHON=python3.12

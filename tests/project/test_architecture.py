@@ -249,7 +249,7 @@ def test_the_generic_checker_imports_kafka_only_where_the_two_are_composed() -> 
 
 
 def test_reports_and_the_gates_judgement_import_nothing_that_stages_or_solves() -> None:
-    """`report/test_finished_outcome.py` runs them without the means to do so."""
+    """`commands/report/test_finished_outcome.py` runs them without the means to do so."""
     readers = ("checker._commands.report.*", "checker._commands.suite.judgement")
     work = (
         "checker._decide.*",

@@ -66,5 +66,5 @@ def test_some_job_selects_every_test_that_is_not_thorough(pytestconfig):
 
 def test_every_path_of_an_area_exists_and_every_tool_has_a_smoke_test():
     assert [path for paths in AREAS.values() for path in paths.split() if not any(ROOT.glob(f"tests/{path}*"))] == []
-    smoking = (path for path in ROOT.glob("tests/brokers/**/*.py") if b"@pytest.mark.smoke" in path.read_bytes())
+    smoking = (path for path in ROOT.glob("tests/operations/**/*.py") if b"@pytest.mark.smoke" in path.read_bytes())
     assert {path.stem for path in smoking} >= {"test_assess", "test_disk", "test_conform", "test_lab"}

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from source_tree import ROOT
 
-TABLE = ROOT / "tests" / "prove" / "mutants.txt"
+TABLE = ROOT / "tests/core/prove/mutants.txt"
 
 
 class Mutant(NamedTuple):

@@ -14,15 +14,17 @@ RARE = {"kafka": "mark.kafka", "cluster": "mark.cluster", "peers": "mark.peers",
 #: By mark, the paths under `tests/` that get it, except for tests marked `smoke`. They test output, integrations and
 #: the adapters for earlier releases, and not how a verdict is reached.
 AREAS = {
-    "tools": "brokers/",
-    "periphery": """analysis/ simulate/ web/ export/test_compact_picture export/test_export_ export/test_page
-        export/test_report_folder export/test_space_time export/test_svg trace/test_cause explore/test_full_disks
-        suite/test_gate_update suite/test_pytest_plugin project/test_beside_a_project project/test_ci_files
-        project/test_wheel project/test_released_helpers project/test_released_import_hook
+    "tools": "operations/",
+    "periphery": """commands/analysis/ heuristics/simulate/ commands/web/ commands/export/test_compact_picture
+        commands/export/test_export_ commands/export/test_page commands/export/test_report_folder
+        commands/export/test_space_time commands/export/test_svg core/trace/test_cause core/explore/test_full_disks
+        commands/suite/test_gate_update commands/suite/test_pytest_plugin project/test_beside_a_project
+        project/test_ci_files project/test_wheel project/test_released_helpers project/test_released_import_hook
         project/test_released_aliases project/test_released_internals project/test_released_files
-        project/test_released_mechanism project/test_released_modules spec/test_older_ report/test_lanes
-        report/test_reworded trace/test_other_rules trace/test_story trace/test_truncation_ trace/test_turning_point
-        trace/test_counterexamples cli/test_show_listing run/test_coverage""",
+        project/test_released_mechanism project/test_released_modules spec/test_older_ commands/report/test_lanes
+        commands/report/test_reworded core/trace/test_other_rules core/trace/test_story core/trace/test_truncation_
+        core/trace/test_turning_point core/trace/test_counterexamples cli/test_show_listing
+        core/results/test_coverage""",
 }
 _PREFIXES = {mark: tuple(f"tests/{path}" for path in paths.split()) for mark, paths in AREAS.items()}
 

@@ -3,7 +3,7 @@
 Levels grow, slower and slower, and then shrink. So the share of the last level in all states so far indicates how much
 is still to come: at an eighth, 15 to 70 % more; at two fifths, four to forty times as much. The bounds are drawn around
 what 33 models of replication with 50,000 to 10,800,000 states did: of 652 levels one is outside
-(`tests/explore/test_forecast.py`).
+(`tests/core/explore/test_forecast.py`).
 """
 
 from __future__ import annotations

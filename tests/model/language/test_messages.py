@@ -8,7 +8,7 @@ import pytest
 from source_tree import ROOT
 
 import tidegauge
-from tests.language.test_symbolic_form import walk_together
+from tests.model.language.test_symbolic_form import walk_together
 from tidegauge.checker._commands.export.itf import itf
 from tidegauge.checker._commands.export.mermaid import mermaid
 from tidegauge.checker._commands.export.space_time import diagram_document

@@ -173,7 +173,7 @@ def test_counts_are_judged_whatever_symmetry_was_used(pytester: pytest.Pytester)
         result.stdout.fnmatch_lines([f"specs/wrong.toml:*: different counts: {name} * {number:,};* {number + 1:,}"])
 
 
-# Judging, of which tests/suite/test_gate.py has every case
+# Judging, of which tests/commands/suite/test_gate.py has every case
 
 
 def test_what_the_gate_finds_the_plugin_finds(pytester: pytest.Pytester) -> None:

@@ -47,7 +47,7 @@ from tidegauge.checker._core.explore.core import visited as store
 from tidegauge.checker._core.explore.core.search_loop import search_loop
 from tidegauge.checker._core.explore.core.visited import VisitedStore
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[3]
 
 SYSTEMS: dict[str, Callable[[], System]] = {
     "counter": lambda: counters(1, 300),

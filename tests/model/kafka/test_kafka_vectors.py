@@ -20,7 +20,7 @@ from tidegauge.model.language import expr as ex
 from tidegauge.model.language._internal.sources import Computed
 from tidegauge.model.language.scalars import member
 
-DATA = Path(__file__).parents[1] / "data"
+DATA = Path(__file__).parents[2] / "data"
 EPOCHS = Range(0, 31)
 OFFSETS = Range(0, 300)
 CACHE = Map(EPOCHS, Option(OFFSETS))

@@ -65,7 +65,7 @@ def walk(protocol, seed, length, start=None):
 def test_both_mean_what_their_words_say():
     seen = set()
     for name in ("strong-policy-none-Durability", "strong-policy-none-Agreement", "strong-release-disagrees-Agreement"):
-        stored = load(Path(__file__).parents[2] / "counterexamples" / f"{name}.json")
+        stored = load(Path(__file__).parents[3] / "counterexamples" / f"{name}.json")
         protocol = stored.spec.changed(invariants=PAIR).protocol()
         for seed, start in enumerate(stored.trace.states[-6:]):
             for state, _ in walk(protocol, seed, 8, start):
@@ -151,7 +151,7 @@ def test_assess_counts_that_as_a_loss():
 
 
 def test_a_stored_run_violates_agreement_and_not_its_weaker_form():
-    stored = load(Path(__file__).parents[2] / "counterexamples/strong-release-disagrees-Agreement.json")
+    stored = load(Path(__file__).parents[3] / "counterexamples/strong-release-disagrees-Agreement.json")
     (weaker,) = stored.spec.changed(invariants=[DIVERGENCE]).protocol().invariants
     assert all(evaluate(weaker.expr, state) for state in stored.trace.states)
     assert not agrees(to_json(stored.trace.protocol, stored.trace.states[-1]))

@@ -69,7 +69,7 @@ def search(made: Protocol) -> Found:
 
 
 def rows_of(model: str, bounds: tuple[int, ...]) -> list[Row]:
-    path = Path(__file__).parents[1] / "data" / "published-tlc.csv"
+    path = Path(__file__).parents[2] / "data" / "published-tlc.csv"
     wanted = [model.removeprefix("published/"), *map(str, bounds)]
     with path.open(encoding="utf-8", newline="") as file:
         return [row for row in csv.DictReader(file) if list(row.values())[:5] == wanted]

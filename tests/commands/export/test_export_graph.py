@@ -257,6 +257,6 @@ def test_the_bytes_do_not_depend_on_hashing() -> None:
 
 def written(script: str, seed: str) -> bytes:
     """What a script prints in a process that hashes in its own way."""
-    paths = os.pathsep.join([str(ROOT), str(ROOT / "tests/support"), str(ROOT / "tests/export")])
+    paths = os.pathsep.join([str(ROOT), str(ROOT / "tests/support"), str(ROOT / "tests/commands/export")])
     environment = {**os.environ, "PYTHONHASHSEED": seed, "PYTHONPATH": paths}
     return subprocess.run([sys.executable, "-c", script], env=environment, capture_output=True, check=True).stdout

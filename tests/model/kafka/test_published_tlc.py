@@ -22,7 +22,7 @@ from tidegauge.checker.spec import load_spec
 Model: TypeAlias = tuple[str, int, int, int, int]  # the spec, replicas, log size, records, epochs
 Row: TypeAlias = dict[str, str]
 
-TABLE = Path(__file__).parents[1] / "data" / "published-tlc.csv"
+TABLE = Path(__file__).parents[2] / "data" / "published-tlc.csv"
 MODES = {"plain": "off", "symmetry": "on"}
 
 

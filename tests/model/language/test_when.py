@@ -8,7 +8,7 @@ from functools import cache, lru_cache, partial
 
 import pytest
 
-from tests.language.test_symbolic_form import walk_together
+from tests.model.language.test_symbolic_form import walk_together
 from tidegauge.model.errors import ModelError
 from tidegauge.model.language import Bool, Enum, Range, Sequence, action, protocol, require, successors, when
 from tidegauge.model.language._symbolic import Form, bound

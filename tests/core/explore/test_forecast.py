@@ -17,7 +17,7 @@ from tidegauge.checker._core.explore.breadth_first import Limits, Progress
 from tidegauge.checker._core.explore.core.forecast import EARLY, Disk, expected_states, forecast
 from tidegauge.checker._core.explore.disk.columns import Storage
 
-LEVELS: dict[str, list[int]] = json.loads((Path(__file__).parents[1] / "data/level-sizes.json").read_text("utf-8"))
+LEVELS: dict[str, list[int]] = json.loads((Path(__file__).parents[2] / "data/level-sizes.json").read_text("utf-8"))
 """The sizes of all levels of complete searches under symmetry; with bounds, if they are not the spec's own."""
 
 
