@@ -108,6 +108,8 @@ class Protocol:
     )
     #: Stages other forms of the lemmas, which induction tries once it has lost one.
     _readings: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
+    #: A machine's own forms of the terms in shipped lemmas.
+    _terms: Mapping[str, Callable[..., object]] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: Stages lemmas that few proofs need, and that would slow the others. The learner starts from them.
     _spare_lemmas: Callable[[], Sequence[Predicate]] = field(default=tuple, compare=False, repr=False, kw_only=True)
     #: The mechanisms of properties that are added later without any.

@@ -9,12 +9,14 @@ from typing import Any
 from tidegauge.checker._kafka.machine.lines import FUNCTION
 from tidegauge.checker._kafka.machine.original import full_model, truncates_on_fetch
 from tidegauge.checker._kafka.machine.source import MachineSource
-from tidegauge.checker._kafka.machine.variant import MAIN
+from tidegauge.checker._kafka.machine.variant import MAIN, with_terms
 from tidegauge.checker._kafka.machine.visible import VISIBLE, noting_visible
 from tidegauge.model._internal.switches import UNSTAGED, switched
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
+from tidegauge.model.kafka._proofs.lemmas.restated import Terms
 from tidegauge.model.kafka._staging.symbolic import symbolic_kafka, unknown_bounds
+from tidegauge.model.language._internal.restated import Restated, terms_among
 from tidegauge.model.language._internal.variables import variables_of
 from tidegauge.model.language._symbolic import Form, bound
 from tidegauge.model.language.marks import Role
@@ -90,9 +92,9 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
         {**copy.variables, VISIBLE: kafka.variables[VISIBLE]},
         copy.start,
         [noting_visible(each, base.is_typed) for each in copy.action_functions],
-        [*theirs, *(each for each in copy.functions if each.name not in MAIN)],
+        [*theirs, *(each for each in copy.functions if each.name not in MAIN and not isinstance(each, Restated))],
         {**kafka.domains, **copy.domains},
-        {**kafka.mechanisms, **copy.mechanisms},
+        {**with_terms(kafka.mechanisms, Terms(terms_among(copy.functions))), **copy.mechanisms},
         kafka.meanings,
         kafka.hint_functions,
     ), unknown

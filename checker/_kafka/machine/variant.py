@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from functools import cache, partial
 from typing import Final, TypeVar, cast
@@ -13,6 +13,7 @@ from tidegauge.checker._kafka.machine.sentences import edited_step
 from tidegauge.checker._kafka.machine.stamps import Original
 from tidegauge.checker._kafka.machine.visible import VISIBLE, with_visible
 from tidegauge.checker._kafka.machine.world import World
+from tidegauge.checker._kafka.spec.source import KafkaSource
 from tidegauge.model._internal.seen import Caution
 from tidegauge.model.errors import ModelError, SourceLocation
 from tidegauge.model.kafka import Bounds
@@ -22,6 +23,7 @@ from tidegauge.model.kafka._display.shipped import told_without
 from tidegauge.model.kafka._extension.assembly import Model
 from tidegauge.model.kafka._proofs.lemmas.known_commits import spare
 from tidegauge.model.kafka._proofs.lemmas.readings import FURTHER, readings
+from tidegauge.model.kafka._proofs.lemmas.restated import TERMS, Terms
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules
 from tidegauge.model.kafka._staging.build import assemble, marked, stage
 from tidegauge.model.kafka._staging.whereabouts import whereabouts
@@ -43,7 +45,7 @@ def as_variant(pair: Pair, place: SourceLocation | None, lines: Lines) -> Protoc
     """The copy's guards, and what its steps do to its own variables, stay as they are."""
     if VISIBLE in pair.copy.variables:
         raise ModelError(f"{VISIBLE} is the name of a variable that proofs add", where=place, instead="Rename yours")
-    model = assemble(pair.kafka.variant, pair.kafka.size)
+    model = _assembled(pair.kafka, pair.copy)
     # Of Kafka's steps, only the conditions of fairness are needed.
     conditional = {
         each.function.__name__ for each in model.parts if isinstance(each, ActionFunction) and each.fair_where
@@ -91,7 +93,7 @@ def as_variant(pair: Pair, place: SourceLocation | None, lines: Lines) -> Protoc
 def with_claims(copy: Protocol, base: Original, bounds: Bounds) -> Protocol:
     """Only the steps, invariants and lemmas of `as_variant`. They need no staging of the original."""
     full = full_model(base, bounds, truncates_on_fetch(copy.action_named))
-    kafka = stage(model := assemble(full.variant, full.size), _only=set())
+    kafka = stage(model := _assembled(full, copy), _only=set())
     bare = replace(
         with_visible(copy, kafka, base.is_typed),
         invariants=(),
@@ -101,6 +103,26 @@ def with_claims(copy: Protocol, base: Original, bounds: Bounds) -> Protocol:
     )
     whole = adding(bare, [*marked(model, Role.LEMMA)], model.rules)._including(MAIN)
     return replace(whole, invariants=(*whole.invariants, *(each for each in copy.invariants if each.name not in MAIN)))
+
+
+def _assembled(kafka: KafkaSource, copy: Protocol) -> Model:
+    model = assemble(kafka.variant, kafka.size)
+    model.rules |= with_terms(model.rules, Terms(copy._terms))
+    return model
+
+
+def with_terms(rules: Mapping[str, object], terms: Terms) -> dict[str, object]:
+    """No property asks for `rules`, so the terms reach only lemmas."""
+    return {**rules, "rules": replace(cast("Rules", rules["rules"]), terms=terms)}
+
+
+def terms_in(pair: Pair, whole: Protocol, lemma: str) -> list[str]:
+    """Those that one of Kafka's lemmas uses."""
+    model, terms = assemble(pair.kafka.variant, pair.kafka.size), Terms()
+    lemmas = (*marked(model, Role.LEMMA), *model._on_request["Durability"])
+    bare = replace(whole, lemma_sources=(), invariants=())
+    _ = adding(bare, [each for each in lemmas if each.name == lemma], with_terms(model.rules, terms)).lemmas
+    return [term for term in TERMS if term in terms.used]
 
 
 def _short(action: str) -> str:

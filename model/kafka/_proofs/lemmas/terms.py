@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import permutations
 from typing import NamedTuple, Protocol
 
 from tidegauge.model.kafka._extension.context import features
+from tidegauge.model.kafka._proofs.lemmas.restated import Members, Terms
 from tidegauge.model.kafka._protocol.checks import electable
 from tidegauge.model.kafka._protocol.controller import records_of
 from tidegauge.model.kafka._protocol.leader import is_enough_for, keeps_stale_offset, presumes_leadership
@@ -33,6 +34,7 @@ class Rules:
     checkpoints: bool = False  # a crash restores an earlier high watermark
     resumed_epoch: int | None = None  # a given initial state has records of this epoch, and its leader has yet to start
     counted_end: str = ""  # a design's own offset of each broker, below which a record counts
+    terms: Terms = field(default_factory=Terms, compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +56,7 @@ class View(NamedTuple):
     """Whether a leader may commit with an ISR, and whom it then waits for."""
 
     is_enough: Truth
-    members: SetValue
+    members: SetValue | Members
 
 
 class Response(NamedTuple):
@@ -78,7 +80,7 @@ class LateFetch(Protocol):
 def _in_flight(own: ReplicaState) -> Response:
     """At most one leader's slot is in use, and the others hold the lowest values."""
     slots = [own.answers[leader] for leader in own.answers]
-    return Response(*(maximum(getattr(slot, field) for slot in slots) for field in Response._fields))
+    return Response(*(maximum(getattr(slot, name) for slot in slots) for name in Response._fields))
 
 
 class Broker:
@@ -166,9 +168,12 @@ class Broker:
             ends.append(where(each.diverges_at >= 0, cut.offset, own.log.length))
             if features.retention != "none":  # trimming its own cache may bring the cut down this far
                 ends.append(where(each.diverges_at >= 0, each.diverges_at, own.log.length))
-        return listed(
-            lambda at: Entry(all_of([at < end for end in ends]), own.log[at].id, own.log[at].epoch), own.log.offsets
-        )
+
+        def entry(at: int) -> Entry:
+            counts = self._rules.terms.value("counts", all_of(), self._state, self._name, at)
+            return Entry(all_of([*(at < end for end in ends), counts]), own.log[at].id, own.log[at].epoch)
+
+        return listed(entry, own.log.offsets)
 
     @cached_property
     def high_watermarks(self) -> list[Number]:
@@ -239,7 +244,7 @@ class Broker:
             ways.append(state.quorum.late_copies.has(name))
         if self._rules.durable and features.has_last_leader:
             ways.append(all_of(self._is_durable, state.quorum.last_leader == name))
-        return any_of(ways)
+        return self._rules.terms.value("electable", any_of(ways), state, name)
 
     def may_succeed(self, epoch: Epoch) -> Truth:
         """It may lead a later epoch with the log that it has."""
@@ -269,14 +274,14 @@ class Broker:
         return _narrowest(state, self.epoch, now, lambda isr: is_enough_for(state, self._name, isr, size), size)
 
     @cached_property
-    def maximal_isr(self) -> SetValue:
+    def maximal_isr(self) -> Members:
         """The fewest replicas that it may wait for in a commit, now or after reading more of its epoch's records."""
-        return self._narrowest.members
+        return _restated(self._rules, "waits_for", self._narrowest.members, self._state, self._name)
 
     @cached_property
     def has_enough(self) -> Truth:
         """It leads with an ISR that is large enough to commit, or has yet to read of one."""
-        return self.leads & self._narrowest.is_enough
+        return self.leads & self._rules.terms.value("can_commit", self._narrowest.is_enough, self._state, self._name)
 
     def relies_on(self, follower: Broker) -> Truth | bool:
         """The offset that it has of the follower still matters. One that counts only until the leader reads that the
@@ -302,7 +307,13 @@ def first_view(state: State, epoch: Epoch, is_enough: Callable[[SetValue], Truth
     isr = state.requests[epoch].isr
     is_changing = features.min_insync_change == "any" and rules.smallest_isr
     view = View(isr.size >= state.first_min_insync[epoch] if is_changing else is_enough(isr), isr)
-    return _narrowest(state, epoch, view, is_enough, rules.smallest_isr)
+    view = _narrowest(state, epoch, view, is_enough, rules.smallest_isr)
+    is_able = rules.terms.value("starts_able_to_commit", view.is_enough, state, epoch)
+    return View(is_able, _restated(rules, "starts_waiting_for", view.members, state, epoch))
+
+
+def _restated(rules: Rules, term: str, usual: SetValue | Members, *arguments: object) -> Members:
+    return Members(lambda follower: rules.terms.value(term, usual.has(follower), *arguments, follower))
 
 
 def each_broker(state: State, rules: Rules) -> list[tuple[Replica, Broker]]:

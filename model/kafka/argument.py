@@ -1,0 +1,84 @@
+"""For the lemmas of an edited machine: terms of Kafka's argument to restate or to use (docs/proofs.md).
+
+List a restated term or a lemma from here under `protocol(lemmas=[…])`. None of it is trusted, or changes a property.
+"""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import Callable
+from typing import Any
+
+from tidegauge.model.errors import ModelError, nearest
+from tidegauge.model.kafka._proofs.lemmas.restated import TERMS as _TERMS
+from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, maximum, where
+from tidegauge.model.language._internal.restated import Restated as _Restated
+from tidegauge.model.language._internal.source_location import here
+
+__all__ = [
+    "acknowledged_records_have_one_offset",
+    "floor",
+    "may_lead",
+    "may_start",
+    "restates",
+    "watermarks_cover_acknowledged_records",
+]
+
+
+def restates(term: str) -> Callable[[Callable[..., Any]], Any]:
+    """Mark a function as the machine's own form of a term, such as `@restates("electable")`. Raises `ModelError` for
+    an unknown term, or the wrong number of parameters."""
+    place = here()
+    if not isinstance(term, str) or term not in _TERMS:
+        instead = nearest(term, _TERMS) if isinstance(term, str) else 'Name the term, as in @restates("electable")'
+        raise ModelError("@restates names no term of Kafka's argument", where=place, instead=instead)
+
+    def mark(function: Callable[..., Any]) -> Any:
+        if not inspect.isfunction(function) or len(inspect.signature(function).parameters) != 1 + len(_TERMS[term]):
+            instead = f"Write a function of state, {', '.join(_TERMS[term])}, without another decorator"
+            raise ModelError(f"this cannot restate {term}", where=place, instead=instead)
+        return _Restated(function, term=term)
+
+    return mark
+
+
+def floor(state: Any, replica: Any) -> Any:
+    """The oldest epoch in which a broker may still act. One that is down will register in the current one or later."""
+    own = state.replicas[replica]
+    return where(own.up, maximum(own.leader_epoch, own.registration), state.quorum.leader_epoch) + 0  # None is -1
+
+
+def may_lead(state: Any, replica: Any, epoch: Any) -> Any:
+    """Whether a broker leads this epoch, or may still start to."""
+    is_named = any_of((at == epoch) & (state.requests[at].leader == replica) for at in state.requests)
+    return all_of(is_named, state.replicas[replica].up, floor(state, replica) <= epoch)
+
+
+def may_start(state: Any, replica: Any, epoch: Any) -> Any:
+    """Whether a broker is elected for this epoch, and has yet to learn of that."""
+    return may_lead(state, replica, epoch) & (state.replicas[replica].leader_epoch < epoch)
+
+
+@lemma
+def watermarks_cover_acknowledged_records(state: Any) -> Truth:
+    """Each record below a high watermark was acknowledged at its offset."""
+    return all_of(
+        implies(at < own.high_watermark, own.log.has(at) & (state.acknowledged[own.log[at].id] == at))
+        for own in state.replicas.values()
+        for at in own.log.offsets
+    )
+
+
+@lemma
+def acknowledged_records_have_one_offset(state: Any) -> Truth:
+    """Acknowledged records were written, have different offsets, and are in no log at another one."""
+    known, logs = state.acknowledged, [state.replicas[each].log for each in state.replicas]
+    return all_of(
+        (implies(known[record].is_some, record < state.next_record) for record in known),
+        (implies(known[one].is_some & (known[one] == known[other]), one == other) for one in known for other in known),
+        (
+            implies(log.has(at) & known[log[at].id].is_some, known[log[at].id] == at)
+            for log in logs
+            for at in log.offsets
+        ),
+    )
