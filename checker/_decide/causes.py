@@ -16,9 +16,9 @@ from tidegauge.checker._decide.learning import LemmaLearning
 from tidegauge.checker._decide.replayer import without_needless_steps
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec.protocol_source import prints_aside
+from tidegauge.checker.spec.wording import checking
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.protocol import Predicate, Protocol, State
-from tidegauge.model.language.show import differences
+from tidegauge.model.language.protocol import Predicate
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.induction import Dropped, InductionCertificate
@@ -31,7 +31,10 @@ def failed_step(check: BoundedCheck) -> Iterator[Evidence]:
     """Shows at once where induction failed, since what follows may take minutes."""
     if cause := _cause(check):
         check.note(failure=_failure(check, cause))
-    if cause and (check.is_large or check.needs_proof) and (given := check.shared(Proof).failed()):
+    given = check.shared(Proof).failed() if cause and (check.is_large or check.needs_proof) else None
+    if given and is_machine(check):
+        note_review(check, given)
+    elif cause and given:
         from tidegauge.checker._core.prove.circuit import TooWide
         from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
@@ -47,22 +50,44 @@ def failed_step(check: BoundedCheck) -> Iterator[Evidence]:
     yield from ()
 
 
+def is_machine(check: BoundedCheck) -> bool:
+    return bool(check.spec and traits_of(check.spec.protocol_source).edits())
+
+
+def note_review(check: BoundedCheck, given: InductionCertificate) -> None:
+    """The start of what `tidegauge lemmas` prints, and that command."""
+    from tidegauge.checker._core.prove.circuit import TooWide
+    from tidegauge.checker._core.results.certify.review import Fate
+    from tidegauge.checker._decide.review import review
+
+    assert check.spec is not None
+    with suppress(TooWide), prints_aside():
+        found = review(check, given)
+        check.note(false_lemmas=tuple(e.name for e in found.setbacks if e.fate is Fate.FALSE and not e.is_own))
+        if shown := next(filter(None, (each.counterexample() for each in found.setbacks)), None):
+            claim = shown.predicate.name if shown.predicate else "that every value is in its domain"
+            check.note(failure=_sentence(check, step_text(check.whole, shown.step), claim), counterexample=shown)
+        command = checking(check.spec).replace(" check ", " lemmas ", 1)
+        check.note(to_write=(*found.lines(1), f"For the rest, and for each further round: {command}"), is_reviewed=True)
+    for line in (check.account.failure, *check.account.to_write, "Looking for a bug and for lemmas."):
+        tell_so_far(check.clock.observer, line)
+
+
 def _first_cause(check: BoundedCheck, given: InductionCertificate) -> Dropped | None:
     """Notes the lemmas that are false, and the claims that a step breaks although all others hold before it."""
     from tidegauge.checker._core.prove.first_failure import failures
+    from tidegauge.checker._core.prove.support import unlike_steps
     from tidegauge.checker._heuristics.learn.refutation import refuted
 
-    whole, lines, swaps = check.whole, [], given.group.transpositions()
+    whole, lines = check.whole, []
     lost = [each for each in whole.lemmas if each.name not in given.names]
     runs = [*map(without_needless_steps, refuted(whole, lost, given, check.options.kept()))]
     for run in runs:
         steps = "; ".join(step_text(whole, each) for each in run.steps) or "the initial state"
         lines += [f"False: {_described(run.predicate)}", f"  Refuted by {steps}."]
-    edits = traits_of(check.spec.protocol_source).edits() if check.spec else None
-    false, first = [each.predicate.name for each in runs], edits.actions() if edits else custom_actions(whole)
+    false, first = [each.predicate.name for each in runs], custom_actions(whole)
     claims = {each.name: each for each in (*lost, *check.provable) if each.name not in (*false, *given.names)}
-    unlike = (e for e in whole.steps if all((whole.permuted_step(e, swap) or e).number >= e.number for swap in swaps))
-    steps_first = sorted(unlike, key=lambda each: each.action not in first)
+    steps_first = sorted(unlike_steps(whole, given), key=lambda each: each.action not in first)
     found = [*failures(whole, [*claims.values()], steps_first, given.proved)]
     names = [name for name in dict.fromkeys(each.name for each in found) if name in claims]
     for name in names[:_MOST_CAUSES]:
@@ -80,28 +105,20 @@ def _described(claim: Predicate) -> str:
 
 def _lines(found: InductionCounterexample) -> Iterator[str]:
     from tidegauge.checker._core.prove.places import custom_place
+    from tidegauge.checker._core.results.certify.review import by_owner
 
     protocol, place = found.protocol, custom_place(found.protocol, found.step.action)
     yield "Before the step (possibly unreachable; other values are as initially):"
-    yield from _by_owner(protocol, protocol.initial[0], found.before)
+    yield from by_owner(protocol, protocol.initial[0], found.before)
     if found.after:
         yield f"The step{f' ({place})' if place else ''} sets:"
-        yield from _by_owner(protocol, found.before, found.after)
-
-
-def _by_owner(protocol: Protocol, old: State, new: State) -> Iterator[str]:
-    """The values that differ, on one line for each record such as `replicas[A]`."""
-    values: dict[str, list[str]] = {}
-    for change in differences(protocol, old, new):
-        *owner, name = change.path.split(".", 1)
-        values.setdefault("".join(f"{each}: " for each in owner), []).append(f"{name}={change.after}")
-    return (f"  {owner}{', '.join(some)}" for owner, some in values.items())
+        yield from by_owner(protocol, found.before, found.after)
 
 
 def diagnosis(check: BoundedCheck) -> Iterator[Evidence]:
     """The counterexample to induction: the one nearest to a reachable state if the learner knows it, else a small
     one."""
-    if cause := _cause(check):
+    if not check.account.is_reviewed and (cause := _cause(check)):
         from tidegauge.checker._core.results.certify.diagnosis import counterexample
 
         state = check.shared(LemmaLearning)
@@ -128,5 +145,9 @@ def _failure(check: BoundedCheck, cause: Dropped) -> str:
         return f"Induction fails: {cause.name} is false initially."
     step = step_text(check.whole, check.whole.steps[cause.step])
     claim = f"that {cause.name}" if cause.name[0].islower() and " " in cause.name else cause.name
+    return _sentence(check, step, claim)
+
+
+def _sentence(check: BoundedCheck, step: str, claim: str) -> str:
     refuted = f" A run refutes {listed(check.account.false_lemmas)}." if check.account.false_lemmas else ""
     return f"Induction fails: {step} is not shown to preserve {claim}.{refuted}"

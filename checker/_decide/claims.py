@@ -13,9 +13,10 @@ from tidegauge.checker._base.verdict import Verdict
 from tidegauge.checker._core.evidence.scope import Scope
 from tidegauge.checker._core.evidence.verdict import Evidence, Inductive, judged
 from tidegauge.checker._core.prove.induction import InductionCertificate, Reason
+from tidegauge.checker._core.prove.suggestion import Suggestion
 from tidegauge.checker._core.results.certify.diagnosis import counterexample, root_cause, tested
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
-from tidegauge.checker._decide import plans
+from tidegauge.checker._decide import causes, plans
 from tidegauge.checker._decide.actions import ActionCoverage
 from tidegauge.checker._decide.bounded_check import BoundedCheck, fits_a_search
 from tidegauge.checker._decide.induction import Proof
@@ -23,6 +24,7 @@ from tidegauge.checker._decide.learning import LemmaLearning
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.guesses import PASTE
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
 from tidegauge.model.errors import ModelError, SpecError, UsageError
 from tidegauge.model.language.evaluate import step_text
@@ -82,7 +84,9 @@ def certification(found: Certification, check: BoundedCheck, diagnose: bool) -> 
         shown = None if failed._refutation else check.account.counterexample
         return with_refutations(replace(failed, counterexample=shown) if shown else failed, check)
     found = replace(with_evidence(), _learned=check.account.learned)
-    if diagnose and found.spec.code and (state := check.shared(LemmaLearning)).learned:
+    if check.account.guesses:
+        found = replace(found, suggestion=Suggestion(PASTE, check.account.guesses))
+    elif diagnose and found.spec.code and (state := check.shared(LemmaLearning)).learned:
         from tidegauge.checker._heuristics.learn.source import suggestion
 
         given = found.spec, check.whole, state.learned, certificate, check.options, check.clock
@@ -95,6 +99,8 @@ def diagnosed(found: Certification, check: BoundedCheck, certificate: InductionC
     """With the cause of a failed proof, as far as the limits allow."""
     protocol, clock = check.whole, check.clock
     try:
+        if causes.is_machine(check) and not check.refuted:
+            return _reviewed(found, check, certificate)
         if cause := root_cause(certificate, protocol.lemmas, check.protocol.invariants):
             found = replace(found, cause=cause.name, counterexample=counterexample(protocol, cause, _as_it_is=True))
         if cause and not found.stopped:
@@ -105,6 +111,12 @@ def diagnosed(found: Certification, check: BoundedCheck, certificate: InductionC
     except KeyboardInterrupt as interruption:
         return replace(found, stopped=reason_of(interruption))
     return found
+
+
+def _reviewed(found: Certification, check: BoundedCheck, certificate: InductionCertificate) -> Certification:
+    if not (check.account.is_reviewed or found.stopped):
+        causes.note_review(check, certificate)
+    return replace(found, counterexample=check.account.counterexample, _review=check.account.to_write)
 
 
 def is_hopeless(found: Certification) -> bool:

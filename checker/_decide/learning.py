@@ -67,7 +67,7 @@ class LemmaLearning:
         return self.certificate or self.check.shared(Proof).failed()
 
     def confirm(
-        self, given: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool]
+        self, given: InductionCertificate, learned: Learned, enough: Callable[[Iterable[bool]], bool], source: str = ""
     ) -> Iterator[Evidence]:
         """The lemmas count if they prove `enough` of the goals: any, or all."""
         from tidegauge.checker._core.prove.circuit import TooWide
@@ -82,7 +82,8 @@ class LemmaLearning:
         found = Inductive.of(certificate, check.whole, check.spec)
         if found.in_domains and enough(map(found.covers, goals)):
             self.learned, self.certificate, self.learner = learned, certificate, None
-            check.note(learned=len(learned.new or learned.lemmas))
+            check.note(learned=len(learned.new or learned.lemmas), guesses=source)
+            remember(check.options.kept(), key_of(self.exact_key, "source"), source)
             for key in (self.exact_key, self.lasting_key):
                 remember(check.options.kept(), key, learned.stored)
             yield found
@@ -95,7 +96,8 @@ def recalled_lemmas(check: BoundedCheck) -> Iterator[Evidence]:
     if stored and (given := check.shared(Proof).failed()):
         from tidegauge.checker._heuristics.learn.lemmas import restored
 
-        yield from state.confirm(given, restored(check.whole, stored), any)
+        source = recall(check.options.kept(), key_of(state.exact_key, "source"), str) or ""
+        yield from state.confirm(given, restored(check.whole, stored), any, source)
 
 
 def learning(check: BoundedCheck, work: int) -> Iterator[Evidence]:

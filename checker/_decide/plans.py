@@ -20,7 +20,7 @@ from itertools import chain
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._core.evidence.verdict import Evidence
-from tidegauge.checker._decide import actions, causes, deep, induction, known_runs, learning, searches
+from tidegauge.checker._decide import actions, causes, deep, guessing, induction, known_runs, learning, searches
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command as Command  # callers take it from here
 from tidegauge.checker._decide.group import Plan
@@ -148,6 +148,7 @@ def affordable(check: BoundedCheck) -> int:
 def short_turns(check: BoundedCheck) -> Plan:
     """After a failed induction, the searches for a bug and for lemmas take ever longer turns."""
     yield deep.width(check, 500_000) if check.is_large else ()
+    yield guessing.guessing(check)  # only for a machine
     yield learning.learning(check, FIRST_LESSON)  # only for a large model, or if a proof is asked for
     yield deep.width(check, SHORT_TURN) if check.is_large else ()
 
@@ -264,6 +265,7 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
 def by_learning(check: BoundedCheck) -> Plan:
     yield induction.induction(check)
     yield learning.recalled_lemmas(check)
+    yield guessing.guessing(check)
     yield learning.learning(check, 60_000)
 
 
@@ -329,6 +331,12 @@ def certify(check: BoundedCheck, diagnoses: bool) -> Plan:
     yield from brief_refutation(check)
     yield causes.failed_step(check)
     yield from short_turns(check)
+
+
+def lemma_round(check: BoundedCheck, guesses: bool) -> Plan:
+    yield known_runs.known_runs(check)
+    yield induction.certified(check)
+    yield guessing.guessing(check) if guesses else ()
 
 
 def certify_further(check: BoundedCheck) -> Plan:

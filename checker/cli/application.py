@@ -48,6 +48,7 @@ GROUPS = {
     },
     "Develop your own rules": {
         "new": "Create a project with a spec, a policy and a CI job.",
+        "lemmas": "Make one round of a proof, and say which lemma to write.",
         "gate": "Check specs against their expectations, for CI.",
         "diff": "Find a trace that only one of two specs allows.",
         "mutate": "Mutate the model and report which specs catch it.",

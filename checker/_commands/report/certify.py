@@ -23,7 +23,12 @@ from tidegauge.checker._base.text import (
     wrapped,
 )
 from tidegauge.checker._commands.report.proofs.caveats import learned_text, objections
-from tidegauge.checker._commands.report.proofs.induction import fitted, induction_document, induction_lines
+from tidegauge.checker._commands.report.proofs.induction import (
+    fitted,
+    induction_document,
+    induction_lines,
+    review_lines,
+)
 from tidegauge.checker._commands.report.suggestion import suggestion_lines
 from tidegauge.checker._core.results.certify.result import Certification, Claim, Status
 from tidegauge.checker._core.trace.story import tell_briefly
@@ -56,7 +61,9 @@ def certify_report(
         claim = trace.predicate.name if is_refuted else f"The lemma {found.cause}"
         yield from (BLANK, *wrapped(f"{claim} is false after these steps:", width, Style.HEADING))
         yield from (each for each in tell_briefly(trace, width) if each != BLANK)
-    if found.counterexample and not is_refuted:
+    if found._review and not is_refuted:
+        yield from (BLANK, *review_lines(found._review, width))
+    elif found.counterexample and not is_refuted:
         yield from induction_lines(found.counterexample, width)
     unproved = [each for each in found.lemmas if not each.is_proved]
     if found.any_size:  # the others were only given up with these
@@ -66,7 +73,7 @@ def certify_report(
         for each in found.lemmas:
             yield from _table([each], width)
             yield from wrapped(each.summary, width, Style.FAINT, "    ")
-    elif unproved and not found.is_proved and not is_refuted:
+    elif unproved and not (found.is_proved or is_refuted or found._review):
         yield from (BLANK, line("Lemmas that are not proved", Style.HEADING), *_table(unproved, width))
     if not found.is_proved:
         yield from _advice(found, width)
@@ -173,7 +180,7 @@ def _advice(found: Certification, width: int) -> Iterator[Line]:
         if found.any_size and not found.counterexample and not found.stopped:
             hint = "A fault may begin only at a large epoch, offset or count, or the solver may need another lemma."
             yield from wrapped(hint, width)
-        if found.counterexample and not found._refutation:
+        if found.counterexample and not (found._refutation or found._review):
             yield from wrapped("If the first state is unreachable, add a lemma that excludes it.", width)
             if found.any_size and found.spec.code:
                 yield from wrapped("Without --all-sizes, certify may learn one for you to generalise.", width)

@@ -40,6 +40,7 @@ from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind, Shown
 from tidegauge.checker.spec._internal.choice import traits_of
+from tidegauge.checker.spec._internal.guesses import PASTE
 from tidegauge.checker.spec._internal.meaning import caveats_of, gloss, scope_text
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.shipped import shipped_specs
@@ -92,6 +93,8 @@ def _proof(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
         listing += labelled("warning", only_smaller_text(name, bounds), width, Style.WARNING)
     yield from (*listing, BLANK) if listing else ()
     yield from (*verdict_lines(spec, outcome, width, with_provisos=False), *_analyses(outcome, width))
+    if source := outcome._account.guesses:
+        yield from (BLANK, *wrapped(PASTE, width), BLANK, *map(line, source.splitlines()))
 
 
 def _one_screen(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
@@ -146,7 +149,11 @@ def _below_headline(
         yield from reduction_suggestions(outcome.reductions, width)
     yield BLANK
     yield from (verdict_lines if holds else found_lines)(spec, outcome, width)
-    if outcome._account.counterexample:
+    if outcome._account.is_reviewed and outcome._account.failure:
+        from tidegauge.checker._commands.report.proofs.induction import review_lines
+
+        yield from (BLANK, *review_lines(outcome._account.to_write, width))
+    elif outcome._account.counterexample:
         from tidegauge.checker._commands.report.proofs.induction import induction_lines
 
         yield from (*induction_lines(outcome._account.counterexample, width), BLANK)

@@ -179,6 +179,8 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
         document["learned_lemmas"] = outcome._account.learned
     if sizes := findings.text(CaveatKind.SIZES):
         document["sizes"] = sizes
+    if outcome._account.guesses:
+        document["guessed_lemmas"] = outcome._account.guesses
     if outcome._account.failure:
         document["induction_failure"] = outcome._account.failure
     if outcome._account.counterexample:

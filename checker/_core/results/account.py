@@ -17,7 +17,9 @@ class Account:
     replayed: str = ""  # `LISTED`, `LAST` or `KNOWN`, if the counterexample needed no search
     sliced: Sliced | None = None
     learned: int = 0  # the number of learned lemmas that the proof has
+    guesses: str = ""  # their source, if they were guessed
     failure: str = ""  # a sentence on the step that induction failed on
     counterexample: Any = None  # the `InductionCounterexample` for that
     false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes
     to_write: tuple[str, ...] = ()  # lines on the false lemmas, and on the claims that need a further one
+    is_reviewed: bool = False  # then those lines have the states too

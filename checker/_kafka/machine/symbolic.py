@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import ast
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from tidegauge.checker._kafka.machine.lines import FUNCTION
@@ -25,6 +25,13 @@ from tidegauge.model.language.marks import Role
 def _unstaged(variables: Any, start: Any, actions: Any, claims: Any, domains: Any, rules: Any) -> Form:
     """Takes the place of `protocol`."""
     return Form(variables_of(variables), start, [*actions], claims, domains or {}, rules or {})
+
+
+def unstaged_copy(source: MachineSource, bounds: Mapping[str, Any]) -> Form:
+    """Runs the file at these bounds, and stages none of its functions."""
+    with switched(UNSTAGED, _unstaged):
+        copy: Form = source.called(bounds)
+    return copy
 
 
 def _want_one_meaning(source: MachineSource) -> None:
@@ -83,8 +90,7 @@ def symbolic_machine(source: MachineSource, fixed: Collection[str]) -> tuple[For
     _want_one_meaning(source)
     base, size = source.lines().original, Bounds(**source.size)
     unknown = unknown_bounds(full_model(base, size).variant, size, fixed)
-    with switched(UNSTAGED, _unstaged):
-        copy: Form = source.called({name: bound(name, least) for name, least in unknown.items()})
+    copy = unstaged_copy(source, {name: bound(name, least) for name, least in unknown.items()})
     on_fetch = truncates_on_fetch({each.function.__name__ for each in copy.action_functions})
     kafka = symbolic_kafka(full_model(base, size, on_fetch).variant, size, unknown, requested=MAIN)
     theirs = [each for each in kafka.functions if each.role is Role.LEMMA or each.name in MAIN]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -10,11 +10,13 @@ from tidegauge.checker._core.trace.reason import quoted
 from tidegauge.checker._kafka.machine.original import declared_as, full_model, spec_of
 from tidegauge.checker._kafka.machine.question import weakenings
 from tidegauge.checker._kafka.machine.source import MachineSource
-from tidegauge.checker._kafka.machine.variant import MAIN
+from tidegauge.checker._kafka.machine.variant import MAIN, terms_in
+from tidegauge.checker._kafka.machine.visible import VISIBLE, repeats_acknowledged
 from tidegauge.checker._kafka.machine.world import World
 from tidegauge.checker._kafka.spec.traits import KafkaTraits
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec._internal.edits import Deviation, Weakening
+from tidegauge.checker.spec._internal.guesses import Subject
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec._internal.traits import Place, Traits
 from tidegauge.checker.spec.proof import SIZELESS, SIZES
@@ -25,6 +27,7 @@ from tidegauge.model.kafka import Bounds
 from tidegauge.model.kafka._display.abridged import abridged
 from tidegauge.model.language._internal.recovery import RECOVERABILITY
 from tidegauge.model.language.evaluate import evaluate
+from tidegauge.model.language.expr import Expr
 from tidegauge.model.language.protocol import State, Step
 
 _WITH_MESSAGES = (
@@ -115,6 +118,10 @@ class MachineEdits:
     def actions(self) -> Collection[str]:
         return [*filter(self._lines.reaches_edit, self._source.pair().copy.action_named)]
 
+    def new_actions(self) -> Collection[str]:
+        pair = self._source.pair()
+        return [name for name in pair.copy.action_named if name not in pair.original.action_named]
+
     def largest_number(self) -> int:
         source, bounded = self._source, {cell.domain.without_none for cell in self._source.pair().original.cells}
         parts = (
@@ -138,6 +145,23 @@ class MachineEdits:
 
     def losing(self, kinds: Collection[str]) -> MachineSource:
         return replace(self._source, losing=tuple(kinds))
+
+    def subjects(self) -> list[Subject]:
+        from tidegauge.checker._kafka.machine.subjects import DISTINCT, Subjects
+        from tidegauge.checker._kafka.machine.symbolic import unstaged_copy
+
+        if not self._lines.original.is_typed:
+            return []
+        return [*Subjects(self._source.pair(), unstaged_copy(self._source, DISTINCT).variables)]
+
+    def terms_in(self, lemma: str) -> list[str]:
+        return terms_in(self._source.pair(), self._source.protocol(), lemma)
+
+    def plain_history(self) -> Expr:
+        return repeats_acknowledged(self._source.protocol())
+
+    def history(self, state: State) -> Mapping[str, str]:
+        return {VISIBLE: "" if evaluate(self.plain_history(), state) else "first committed"}
 
     def weakenings(self) -> Iterator[Weakening]:
         from tidegauge.checker._kafka.machine.locality import remote_uses

@@ -130,13 +130,15 @@ def _short(action: str) -> str:
 
 
 def _readings(bare: Protocol, pair: Pair, model: Model, usual: Protocol) -> list[Predicate]:
-    """A new offset is a new field of a broker with the domain of its high watermark."""
+    """A new offset is a new field of a broker with the domain of its high watermark, which a crash keeps or reads."""
     marks = {cell.domain for cell in bare.cells if cell.path._variable == "replicas.high_watermark"}
     fields = (cell for cell in pair.added if cell.path.names[0] == "replicas" and len(cell.path.names) == 3)
-    offsets = dict.fromkeys(cell.path.names[2] for cell in fields if cell.domain.without_none in marks)
+    on_disk, own = World(pair).on_disk(), cast("Rules", model.rules["rules"])
+    offsets = {e.path.names[2]: None for e in fields if e.domain.without_none in marks and e.path._variable in on_disk}
     known, found = {ex.TRUE, *(each.expr for each in usual.lemmas)}, dict[ex.Expr, Predicate]()
-    for suffix, rules in readings(cast("Rules", model.rules["rules"]), [*offsets]):
-        for each in adding(bare, [*marked(model, Role.LEMMA), *FURTHER], {**model.rules, "rules": rules}).lemmas:
+    for suffix, rules in readings(own, [*offsets]):
+        lemmas = [*FURTHER] if rules == own else [*marked(model, Role.LEMMA), *FURTHER]
+        for each in adding(bare, lemmas, {**model.rules, "rules": rules}).lemmas:
             found.setdefault(each.expr, replace(each, name=each.name + suffix))
     return [each for expr, each in found.items() if expr not in known]
 

@@ -48,6 +48,16 @@ def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
     return replace(wider, steps=steps, initial=tuple((*s, *(c.domain.low for c in visible)) for s in copy.initial))
 
 
+def repeats_acknowledged(protocol: Protocol) -> ex.Expr:
+    """The states in which it says no more than `acknowledged`, so that a report need not show it."""
+    offsets, records = ([e for e in protocol.cells if e.path._variable == name] for name in (VISIBLE, "acknowledged"))
+    return ex.conjunction(
+        ex.equal(ex.equal(seen.read(), ex.constant(record)), ex.equal(at.read(), ex.constant(offset)))
+        for offset, seen in enumerate(offsets)
+        for record, at in enumerate(records)
+    )
+
+
 def noting_visible(action: ActionFunction, is_typed: bool) -> ActionFunction:
     """The same for the symbolic form."""
 

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 from typing import Protocol as Interface
 
+from tidegauge.checker.spec._internal.guesses import Subject
 from tidegauge.checker.spec.protocol_source import ProtocolSource
 from tidegauge.model.errors import SourceLocation
 from tidegauge.model.language.expr import Expr
@@ -65,6 +66,8 @@ class Edits(Interface):
     def actions(self) -> Collection[str]:
         """Those that run an edited line, even if that makes no difference at these bounds."""
 
+    def new_actions(self) -> Collection[str]: ...
+
     def largest_number(self) -> int:
         """Of those in the edited lines, the new bounds and the new domains."""
 
@@ -72,6 +75,18 @@ class Edits(Interface):
 
     def losing(self, kinds: Collection[str]) -> ProtocolSource:
         """The copy on a network that loses these kinds of message."""
+
+    def subjects(self) -> list[Subject]:
+        """What lemmas may be guessed about."""
+
+    def terms_in(self, lemma: str) -> list[str]:
+        """Those in a shipped lemma that the copy can restate."""
+
+    def plain_history(self) -> Expr:
+        """Where the variables that proofs add only repeat the copy's own."""
+
+    def history(self, state: State) -> Mapping[str, str]:
+        """What to call each of those variables in a state; nothing if it repeats another."""
 
     def weakenings(self) -> Iterator[Weakening]:
         """The ways in which a step of the copy may change the question."""

@@ -14,6 +14,7 @@ from tidegauge.checker._base.text import (
     labelled,
     line,
     plain,
+    wrap,
     wrapped,
 )
 from tidegauge.checker._core.prove.places import custom_place
@@ -47,6 +48,15 @@ def induction_lines(found: InductionCounterexample, width: int) -> Iterator[Line
     yield from labelled("claim", " ".join(found.predicate.summary.split()), width)
     yield from labelled("fails for", reason.bindings_text, width)
     yield from labelled("fails at", reason.where, width)
+
+
+def review_lines(texts: Sequence[str], width: int) -> Iterator[Line]:
+    """Each text keeps its margin, and its further lines are indented."""
+    for text in texts:
+        margin = text[: len(text) - len(text.lstrip())]
+        first, *rest = wrap(text.strip(), width - 2, margin)
+        yield line(first.strip(), Style.PLAIN if margin else Style.HEADING, margin)
+        yield from wrapped(" ".join(each.strip() for each in rest), width, margin=f"{margin}  ")
 
 
 def fitted(rows: Sequence[Sequence[tuple[str, Style]]], width: int, margin: str) -> Iterator[Line]:

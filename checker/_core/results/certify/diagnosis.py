@@ -29,7 +29,7 @@ from tidegauge.model.errors import InternalError, ModelError, ModelFault, SpecEr
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Length
 from tidegauge.model.language.evaluate import apply, evaluate
-from tidegauge.model.language.expr import Expr, conjunction
+from tidegauge.model.language.expr import TRUE, Expr, conjunction
 from tidegauge.model.language.protocol import PREDICATE_LIMIT, Predicate, Protocol, State, Step
 
 #: States that the small search stores, unless the user gives another limit.
@@ -55,13 +55,15 @@ def root_cause(
     return cause
 
 
-def counterexample(protocol: Protocol, cause: Dropped, *, _as_it_is: bool = False) -> InductionCounterexample | None:
+def counterexample(
+    protocol: Protocol, cause: Dropped, *, _as_it_is: bool = False, _preferring: Expr = TRUE
+) -> InductionCounterexample | None:
     """Minimised, and confirmed by the evaluator; none if no step is known to break the claim."""
     if cause.state is None or cause.step is None:
         return None
     step, hypothesis = protocol.steps[cause.step], conjunction(cause.assumed)
     claim = next((each for each in (*protocol.lemmas, *protocol.properties) if each.name == cause.name), None)
-    state = cause.state if _as_it_is else _minimised(protocol, step, hypothesis, claim, cause.state)
+    state = cause.state if _as_it_is else _minimised(protocol, step, hypothesis, claim, cause.state, _preferring)
     if isinstance(claim, StepInvariant):
         is_broken = bool(evaluate(claim.violation(step), state))
     else:
@@ -74,7 +76,9 @@ def counterexample(protocol: Protocol, cause: Dropped, *, _as_it_is: bool = Fals
         return InductionCounterexample(protocol, step, state, fault=fault.what)
 
 
-def _minimised(protocol: Protocol, step: Step, hypothesis: Expr, claim: Predicate | None, state: State) -> State:
+def _minimised(
+    protocol: Protocol, step: Step, hypothesis: Expr, claim: Predicate | None, state: State, preferred: Expr
+) -> State:
     """Brings one cell after the other, lengths of sequences first, as close to its initial value as it can get."""
     now = arbitrary(protocol.cells)
     after, within = now.after(step.updates), now.circuit.within
@@ -83,6 +87,9 @@ def _minimised(protocol: Protocol, step: Step, hypothesis: Expr, claim: Predicat
         broken = (now.holds(claim.violation(step)),)
     with SatSolver(now, _CONFLICTS_TO_SIMPLIFY) as solver:
         solver.assume(now.holds(hypothesis), now.holds(step.enabled), *broken)
+        if preferred is not TRUE and isinstance(answer := solver.prove(-now.holds(preferred)), Refuted):
+            state = answer.state
+            solver.assume(now.holds(preferred))
         for cell in sorted(protocol.cells, key=lambda each: not isinstance(each.path.parts[-1], Length)):
             value, initial = now.values[cell.number], protocol.initial[0][cell.number]
             for distance in range(abs(state[cell.number] - initial)):

@@ -96,6 +96,7 @@ class Certification:
     _idle: tuple[str, ...] = field(default=(), kw_only=True)
     _unseen: tuple[str, ...] = field(default=(), kw_only=True)
     _thresholds: tuple[str, ...] = field(default=(), kw_only=True)  # a sentence for each that is out of reach
+    _review: tuple[str, ...] = field(default=(), kw_only=True)  # of a machine: lines on what to write next
 
     @property
     def _refutation(self) -> Trace | None:

@@ -1,0 +1,77 @@
+"""One round of writing a proof: induction with the written lemmas, and a review if that fails."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import dataclass, replace
+
+from tidegauge.checker._base.limits import reason_of
+from tidegauge.checker._base.observer import Clock, Observer
+from tidegauge.checker._base.verdict import Stopped
+from tidegauge.checker._core.results.certify.review import Review
+from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.claims import for_proof
+from tidegauge.checker._decide.induction import Proof
+from tidegauge.checker._decide.review import review
+from tidegauge.checker._decide.sizes.growth import TOO_LARGE
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import Spec
+from tidegauge.checker.spec._internal.symbolic import kept_counts
+from tidegauge.checker.spec.proof import COUNTS, SIZES
+from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
+from tidegauge.model.errors import ExitCode, UsageError
+
+
+@dataclass(frozen=True)
+class Round:
+    """It is about the bounds of `spec`. If those are the larger ones, the proof at the `first` has succeeded."""
+
+    spec: Spec
+    is_proved: bool = False
+    first: Spec | None = None
+    review: Review | None = None
+    violation: Trace | None = None  # of an invariant
+    unproved: tuple[str, ...] = ()  # the user's lemmas that a proof has done without
+    guesses: str = ""  # the source of the guessed lemmas that a proof needs
+    stopped: Stopped | None = None
+
+    @property
+    def exit_code(self) -> ExitCode:
+        if self.violation:
+            return ExitCode.FAILED
+        return ExitCode.PASSED if self.is_proved else ExitCode.INCONCLUSIVE
+
+
+def lemma_round(spec: Spec, options: Options, observer: Observer, guesses: bool = False) -> Round:
+    """Lemmas may be inductive by an accident of small bounds, so a proof is repeated with each of them one larger."""
+    safety = tuple(name for name in spec.invariants if name not in spec.vocabulary().progress)
+    if not safety or spec.unbounded:
+        raise UsageError("lemmas needs an invariant, and a number for each bound", instead="Use tidegauge check")
+    spec, clock = replace(spec, invariants=safety), options.clock(observer)
+    first = _at_its_bounds(spec, options, clock, guesses)
+    raised = (name for name in (*SIZES, *COUNTS) if spec.used_bounds().get(name) and name not in kept_counts(spec))
+    if first.is_proved and not first.guesses and (larger := {name: spec.all_bounds()[name] + 1 for name in raised}):
+        with suppress(*TOO_LARGE), sized_for_proofs():
+            return replace(_at_its_bounds(spec._resized(larger), options, clock, False), first=spec)
+    return first
+
+
+def _at_its_bounds(spec: Spec, options: Options, clock: Clock, guesses: bool) -> Round:
+    try:
+        check = for_proof(spec, options, clock)
+        if limit := check.run_plan(plans.lemma_round(check, guesses)).limit:
+            raise limit
+        given = check.shared(Proof).certificate
+        if check.refuted or given is None:
+            return Round(spec, violation=next(map(check.trace_to, check.refuted), None))
+        if not check.unproved:
+            own = (each.name for each in check.whole.lemmas if each.place and not each.place.is_ours)
+            unproved = () if check.account.guesses else tuple(name for name in own if name not in given.names)
+            return Round(spec, True, unproved=unproved, guesses=check.account.guesses)
+        with prints_aside():
+            found = review(check, given)
+        runs = (each.run for each in found.setbacks if each.run and each.name in spec.invariants)
+        return Round(spec, review=found, violation=next(runs, None))
+    except KeyboardInterrupt as interruption:
+        return Round(spec, stopped=reason_of(interruption))

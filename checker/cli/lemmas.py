@@ -1,0 +1,44 @@
+"""`tidegauge lemmas`."""
+
+from __future__ import annotations
+
+import click
+
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._commands.report.console import live_progress
+from tidegauge.checker._commands.report.lemmas import lemmas_document, lemmas_report
+from tidegauge.checker._decide.lemma_round import lemma_round
+from tidegauge.checker.cli import completion
+from tidegauge.checker.cli.emit import emit, require_writable
+from tidegauge.checker.cli.options import ModelChoice, document_options, model_options, search_options
+from tidegauge.checker.cli.specs import LOADING, changed
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import load_spec
+from tidegauge.checker.spec.protocol_source import sized_for_proofs
+from tidegauge.model.errors import ExitCode
+
+
+@click.command()
+@click.argument("spec", shell_complete=completion.specs)
+@model_options
+@search_options("time_limit", "memory_limit", "cache", "workers")
+@click.option("--guess", is_flag=True, help="Also guess lemmas about new messages and variables, and print them.")
+@document_options
+def command(
+    spec: str, model: ModelChoice, options: Options, guess: bool, json_file: str | None, quiet: bool
+) -> ExitCode:
+    """Make one round of a proof of SPEC, usually a machine.py, and say which lemma to write next.
+
+    It tries induction with the written lemmas, and learns none. If that fails, it lists the claims that the invariants
+    need as false, broken by a step, or lost only with those. A success is confirmed at larger bounds.
+
+    Exit codes: 0 the invariants are proved within bounds, 1 a run violates one, 3 not proved.
+    """
+    with options.clock(SILENT).phase(LOADING), sized_for_proofs():
+        subject = changed(load_spec(spec), model)
+    require_writable(None, json_file)
+    with live_progress(quiet) as observer:
+        found = lemma_round(subject, options, observer, guess)
+    with sized_for_proofs():
+        emit(lambda width: lemmas_report(found, width), lemmas_document(found) if json_file else {}, json_file, quiet)
+    return found.exit_code
