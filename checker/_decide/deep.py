@@ -86,16 +86,20 @@ def _untried(check: BoundedCheck) -> Iterator[Mapping[str, int]]:
 def smaller_bounds(check: BoundedCheck, states: int, most: int | None = None) -> Iterator[Evidence]:
     """Tries the next of them. A counterexample counts only if it carries over to the spec's own bounds."""
     for bounds in islice(check.shared(_untried), most):
-        if not check.refutable or (trace := _at(check, bounds, states)) is None:
-            continue
-        with check.clock.phase("replaying"):
-            own, name, depth = Replayer(check.protocol).lifted(trace), trace.predicate.name, check.options.depth
-        if own is None and name not in (known := (check.account.sliced or Sliced()).only_smaller):
-            _count(check, 0, only_smaller={**known, name: dict(bounds)})
-            warn_cannot_hold(check.clock.observer, only_smaller_text(name, dict(bounds)))
-        elif own and (depth is None or len(own.steps) < depth):
-            _count(check, 0, found_at=dict(bounds))
-            yield from sampled(check, own)
+        if check.refutable and (trace := _at(check, bounds, states)):
+            yield from carried_over(check, trace, bounds)
+
+
+def carried_over(check: BoundedCheck, trace: Trace, bounds: Mapping[str, int]) -> Iterator[Evidence]:
+    """Replays a counterexample from smaller bounds. If that fails, the report warns of it."""
+    with check.clock.phase("replaying"):
+        own, name, depth = Replayer(check.protocol).lifted(trace), trace.predicate.name, check.options.depth
+    if own is None and name not in (known := (check.account.sliced or Sliced()).only_smaller):
+        _count(check, 0, only_smaller={**known, name: dict(bounds)})
+        warn_cannot_hold(check.clock.observer, only_smaller_text(name, dict(bounds)))
+    elif own and (depth is None or len(own.steps) < depth):
+        _count(check, 0, found_at=dict(bounds))
+        yield from sampled(check, own)
 
 
 def _at(check: BoundedCheck, bounds: Mapping[str, int], states: int) -> Trace | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING
 
 from tidegauge.checker._base.observer import Clock
@@ -46,14 +47,15 @@ def run_groups(spec: Spec, options: Options, clock: Clock, command: Command) -> 
 def _with_recovery(spec: Spec, options: Options, clock: Clock, command: Command) -> Outcome:
     from tidegauge.checker._decide.background import background_worker, prove_recovery
     from tidegauge.checker._decide.recovery import RecoveryCheck
-    from tidegauge.checker._decide.with_recovery import with_recovery, without_recovery
+    from tidegauge.checker._decide.with_recovery import teams_proof, with_recovery, without_recovery
 
     try:
         rest, recovery = without_recovery(spec, options, clock), RecoveryCheck(spec, options, clock, command)
     except KeyboardInterrupt as interruption:
         return cut_short(spec.invariants, interruption, clock)
     with background_worker(prove_recovery, spec, options, helps=len(spec.invariants) > 1) as team:
-        return with_recovery(_others(*rest, clock, command, recovery), recovery, team)
+        recovery.workers_proof = partial(teams_proof, recovery, team)
+        return with_recovery(_others(*rest, clock, command, recovery), recovery)
 
 
 def _others(

@@ -50,7 +50,7 @@ def outcome_of(check: BoundedCheck, method: str) -> Outcome:
         advice = f"`tidegauge check --method quick` finds a counterexample to {listed(long)}, but no shortest one."
         outcome = replace(outcome, invariants=tuple(left), _advice=advice)
     if not check.provable or check.refuted or check.is_moot:
-        outcome = replace(outcome, _account=replace(check.account, failure="", counterexample=None))
+        outcome = replace(outcome, _account=replace(check.account, failure="", counterexample=None, ruled_out=None))
     if not outcome.explored.complete:  # a complete search knows better
         outcome = replace(outcome, never_enabled=coverage.idle, _seen=coverage.seen, _unseen=coverage.unseen)
     outcome = with_thresholds(with_exercise(outcome, protocol, check.with_coverage_goals), thresholds)

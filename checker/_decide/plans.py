@@ -20,7 +20,17 @@ from itertools import chain
 from typing import TYPE_CHECKING, Final
 
 from tidegauge.checker._core.evidence.verdict import Evidence
-from tidegauge.checker._decide import actions, causes, deep, guessing, induction, known_runs, learning, searches
+from tidegauge.checker._decide import (
+    actions,
+    causes,
+    deep,
+    guessing,
+    induction,
+    known_runs,
+    learning,
+    ruled_out,
+    searches,
+)
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command as Command  # callers take it from here
 from tidegauge.checker._decide.group import Plan
@@ -95,6 +105,7 @@ def bounded(check: BoundedCheck, later: RecoveryCheck | None = None) -> Plan:
             yield searches.trial_search(check, affordable(check))
         yield from long_turns(check)
         yield causes.diagnosis(check)
+        yield ruled_out.smaller_search(check, LAST_SEARCH)  # only for a machine
         yield learning.idle_learning(check, IDLE_LESSON)
         yield actions.actions_after_learning(check, affordable(check))
     check.stages.next(not check.unproved)
@@ -147,7 +158,7 @@ def affordable(check: BoundedCheck) -> int:
 
 def short_turns(check: BoundedCheck) -> Plan:
     """After a failed induction, the searches for a bug and for lemmas take ever longer turns."""
-    yield deep.width(check, 500_000) if check.is_large else ()
+    yield deep.width(check, SHORT_TURN if causes.is_machine(check) else 500_000) if check.is_large else ()
     yield guessing.guessing(check)  # only for a machine
     yield learning.learning(check, FIRST_LESSON)  # only for a large model, or if a proof is asked for
     yield deep.width(check, SHORT_TURN) if check.is_large else ()
@@ -247,16 +258,18 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
     own.stages.next(not own.undecided)
     if not own.undecided:
         check.announce("all sizes" if check.is_written else "larger bounds")
+        if later and later.may_end_all and not check.is_written:  # what follows takes far longer
+            yield check.provisional_verdict(later, recovery(later))
         yield from brief_stall_search(later) if own.short_search else ()  # or else `bounded` has made it
     if check.is_written:  # the written lemmas prove it at its own bounds
         yield growth.with_few_replicas(check, deep_bugs) if check.largest_number > 2 else ()
         yield growth.all_sizes_induction(check, deep_bugs)
         yield check.wider_proof(lambda wider: [induction.induction(wider)]) if check.is_open else ()
+        yield growth.larger_bounds(check, deep_bugs) if check.is_open and not check.is_widened else ()
     else:
         yield check.more_elections(partial(deep_bugs, states=10_000_000))
-    if check.is_open and not check.is_widened:
-        yield growth.larger_bounds(check, deep_bugs)
-        yield () if check.is_written or own.undecided else check.wider_proof(by_learning)
+        yield check.few_sizes(deep_bugs) if check.is_open else ()
+        yield check.wider_proof(by_learning) if check.is_open and not own.undecided else ()
     if not own.undecided:
         yield check.later_actions(lambda wider: [actions.actions(wider, BRIEFLY)])
         yield check.other_clusters(other_cluster)

@@ -65,6 +65,9 @@ class RecoveryCheck(Group):
     options: Options
     clock: Clock
     command: Command = field(default_factory=Command)
+    #: Waits for a second worker's proof, and raises its `Unproved`.
+    workers_proof: Callable[[], InvariantOutcome | None] = field(default=lambda: None, init=False)
+    _settled: InvariantOutcome | Unproved | TooWide | None = field(default=None, init=False)
     #: A stuck state that needs the spare epochs, and so is no evidence about the spec's own bounds.
     _beyond: Reached | None = field(default=None, init=False)
 
@@ -155,7 +158,26 @@ class RecoveryCheck(Group):
             raise self.limit
         return self._verdict()
 
+    def settled(self, plan: Plan) -> InvariantOutcome:
+        """The second worker's proof, or else the result of the plan. A later call repeats the answer or the failure."""
+        try:
+            self._settled = self._settled or self.workers_proof() or self.run_plan(plan).result()
+        except (Unproved, TooWide) as failure:
+            self._settled = failure
+        if isinstance(self._settled, Exception):
+            raise self._settled
+        return self._settled
+
+    @property
+    def proof(self) -> InvariantOutcome | None:
+        found = self._settled
+        return found if isinstance(found, InvariantOutcome) and found.verdict is Verdict.HOLDS else None
+
     # Methods
+
+    def settling(self, plan: Plan) -> Iterator[Evidence]:
+        self.settled(plan)
+        yield from ()
 
     def interjected(self, plan: Callable[[], Plan]) -> Iterator[Evidence]:
         """Runs a plan early, as a method of the invariants. Any failure is left for the group's own turn."""

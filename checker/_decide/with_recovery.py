@@ -48,13 +48,21 @@ def without_recovery(spec: Spec, options: Options, clock: Clock) -> tuple[Spec, 
     return with_chosen_bounds(rest, options, clock), replace(options, method=AUTO)
 
 
-def with_recovery(outcome: Outcome, check: RecoveryCheck, team: Team) -> Outcome:
-    """Runs the group after the rest, whose `outcome` it completes. The `team` may have proved it meanwhile."""
+def teams_proof(check: RecoveryCheck, team: Team) -> InvariantOutcome | None:
+    with check.clock.phase("proving recovery"):
+        warn(check.roomy._cautions if team.busy else ())  # the worker's
+        if team.busy and check.command.tests_vacuity:
+            out_of_reach(check.own.spec or check.spec)  # its staging is kept, and the wait is idle
+        return proof_from(team)
+
+
+def with_recovery(outcome: Outcome, check: RecoveryCheck) -> Outcome:
+    """Runs the group after the rest, whose `outcome` it completes."""
     spec, clock, command, ends = check.spec, check.clock, check.command, {each.stopped for each in outcome.reasons}
     if check.is_refuted:
         return _joined(spec, replace(outcome, _account=check.own.account), check.result())
     if ends.intersection(_ENDS_ALL) or (command.may_stop_early and ends.intersection(_AT_FIRST_TRACE)):
-        return _joined(spec, outcome, _OPEN)
+        return _joined(spec, outcome, check.proof or _OPEN)
     if so_far := [f"{each.name}: {each.verdict.value}." for each in outcome.invariants]:
         tell_so_far(clock.observer, " ".join((*so_far, f"Checking {RECOVERABILITY}.")))
     announce_last(RECOVERABILITY, outcome, clock.observer)
@@ -62,12 +70,7 @@ def with_recovery(outcome: Outcome, check: RecoveryCheck, team: Team) -> Outcome
     is_listed = RECOVERABILITY in spec.expect and spec.expect[RECOVERABILITY]._run and not check.options.method
     try:
         own = check.own.spec or spec
-        with clock.phase("proving recovery"):
-            warn(check.roomy._cautions if team.busy else ())  # the worker's
-            if team.busy and command.tests_vacuity:
-                out_of_reach(own)  # its staging is kept, and the wait is idle
-            found = proof_from(team)
-        found = found or check.run_plan([listed_runs(check.own)] if is_listed else plans.recovery(check)).result()
+        found = check.settled([listed_runs(check.own)] if is_listed else plans.recovery(check))
         found = (found.verdict is Verdict.HOLDS and stall_in_longer_logs(check)) or found
         with clock.phase("staging", to_the_end=found.trace is not None):
             missing = out_of_reach(own) if command.tests_vacuity and not found.trace else {}

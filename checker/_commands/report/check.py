@@ -32,7 +32,7 @@ from tidegauge.checker._commands.report.proofs.caveats import learned_text, obje
 from tidegauge.checker._commands.report.reductions import reduction_summary
 from tidegauge.checker._commands.report.suggestion import reduction_suggestions
 from tidegauge.checker._core.restrictions.design import Findings
-from tidegauge.checker._core.results.account import LAST
+from tidegauge.checker._core.results.account import LAST, RuledOut
 from tidegauge.checker._core.results.outcome import PROOF, Endings, InvariantOutcome, Outcome, surprise
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.other_rules import also_in_base
@@ -162,9 +162,20 @@ def _below_headline(
         add = "If the first state is unreachable, add a lemma that excludes it."
         search = "Kafka's lemmas do not fit this design. Write your own, or try --method search at smaller bounds."
         yield from wrapped(search if outcome._account.false_lemmas else add, width)
+    yield from _ruled_out(outcome._account.ruled_out, width)
     yield from _analyses(outcome, width)
     yield from story_lines(spec, outcome, stored, width)
     yield from _endings(spec, outcome, stored, width)
+
+
+def _ruled_out(found: RuledOut | None, width: int) -> Iterator[Line]:
+    if found:
+        yield from (BLANK, *wrapped(found.text, width))
+    if found and found.spec:
+        yield from wrapped(
+            "Every edited action, a crash and an election run there. To gate on that size alone, write:", width
+        )
+        yield from (BLANK, *(line(f"  {each}") for each in found.spec.splitlines()))
 
 
 def _analyses(outcome: Outcome, width: int) -> Iterator[Line]:

@@ -181,6 +181,8 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
         document["sizes"] = sizes
     if outcome._account.guesses:
         document["guessed_lemmas"] = outcome._account.guesses
+    if less := outcome._account.ruled_out:
+        document["ruled_out"] = {"bounds": dict(less.bounds), "states": less.states, "spec": less.spec or None}
     if outcome._account.failure:
         document["induction_failure"] = outcome._account.failure
     if outcome._account.counterexample:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -10,6 +11,16 @@ from tidegauge.checker._base.sliced import Sliced
 LISTED: Final = "the steps that the spec lists"
 LAST: Final = "the last counterexample, which still fails"
 KNOWN: Final = "a known counterexample"
+
+
+@dataclass(frozen=True)
+class RuledOut:
+    """Smaller bounds at which a search was complete. `spec` has the lines that gate on them, if the edit runs there."""
+
+    bounds: Mapping[str, int]
+    states: int
+    text: str
+    spec: str = ""
 
 
 @dataclass(frozen=True)
@@ -23,3 +34,4 @@ class Account:
     false_lemmas: tuple[str, ...] = ()  # shipped ones that a run refutes
     to_write: tuple[str, ...] = ()  # lines on the false lemmas, and on the claims that need a further one
     is_reviewed: bool = False  # then those lines have the states too
+    ruled_out: RuledOut | None = None

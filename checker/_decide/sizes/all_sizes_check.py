@@ -101,11 +101,6 @@ class AllSizesCheck(Group):
         return self.constant[0] if self.constant else MOST_RECORDS
 
     @property
-    def ceiling(self) -> Mapping[str, int]:
-        """How far the bounds grow, if induction cannot say where a bug may be."""
-        return {}
-
-    @property
     def verdicts(self) -> list[InvariantOutcome]:
         if self.last is None:
             return [InvariantOutcome(name, Verdict.INCONCLUSIVE) for name in self.safety]

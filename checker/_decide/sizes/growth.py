@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from itertools import takewhile
 from typing import Final
 
 from tidegauge.checker._core.evidence.verdict import Evidence, Inductive
@@ -71,12 +70,9 @@ def _not_inductive(check: AllSizesCheck, action: str, searched: Callable[[Spec],
         return
     check.grown.add(replicas)
     sizes = {tuple(bounds[name] for name in check.lifted): bounds for bounds in _growing()}  # crashes may be fixed
-    wanted = (each for each in sizes.values() if all(each[name] <= most for name, most in check.ceiling.items()))
-    specs = [replace(check.at(bounds), reachable=()) for bounds in wanted]
+    specs = [replace(check.at(bounds), reachable=()) for bounds in sizes.values()]
     is_suspect = action or (check.small and check.small.unproved)
-    if check.ceiling:
-        yield from takewhile(lambda _: not check.is_refuted, specs)
-    elif is_suspect or fails(check, searched(specs[-1]), [action]) is not False:
+    if is_suspect or fails(check, searched(specs[-1]), [action]) is not False:
         yield from (each for each in specs if not check.is_refuted and fails(check, searched(each), [action]))
 
 

@@ -83,7 +83,7 @@ class _Selection:
 
     def needed(self) -> list[Guess]:
         """Leaves out each guess that the others can do without, the longest first."""
-        for guess in sorted(reversed(self._switches), key=lambda each: each.rank, reverse=True):
+        for guess in sorted(self._switches, key=lambda each: each.rank)[::-1]:
             switch = self._switches.pop(guess)
             claims = {*self.written, *self._switches}
             relying = [pair for pair, reason in self._reasons.items() if guess in reason and pair[0] in claims]

@@ -42,6 +42,13 @@ class World:
             texts.append(f"every {listed(kinds)} arrives")
         return ", and that ".join(filter(None, texts))
 
+    def crashes(self) -> set[str]:
+        return {step.action for step, _ in self._crashes}
+
+    def elections(self) -> set[str]:
+        epoch = {cell.number for cell in self._copy.cells if cell.path.names == ("next_epoch",)}
+        return {step.action for step in self._copy.steps if any(each.cell in epoch for each in step.updates)}
+
     def _on_crashes(self, usual: str) -> str:
         recovering = {cell.number for cell in self._copy.cells if cell.path._variable == "recovering"}
 

@@ -47,6 +47,12 @@ class Assumptions(Interface):
     def without_crash(self) -> dict[str, Expr]:
         """By broker, the states in which its own new variables allow it no crash."""
 
+    def crashes(self) -> set[str]:
+        """The actions that stop a broker uncleanly."""
+
+    def elections(self) -> set[str]:
+        """The actions that begin a leader epoch."""
+
     def message_kinds(self) -> list[str]: ...
 
     def lossless(self) -> list[str]:
