@@ -147,7 +147,7 @@ def _want_known_assumptions(top: Table, source: ProtocolSource) -> None:
             names = edits.world().broker_variables()
             top.names(key, [*names, *(each.partition(".")[2] for each in names)], "new variable of a broker", [])
         else:
-            top.names(key, edits.world().message_kinds(), "kind of message", [])
+            top.names(key, edits.world().message_kinds(), "message kind", [])
 
 
 def _never_enabled(top: Table, vocabulary: Vocabulary) -> tuple[str, ...]:

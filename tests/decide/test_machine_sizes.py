@@ -34,7 +34,7 @@ from tidegauge.checker.spec import load_spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.symbolic import for_induction, symbolic_form
 from tidegauge.model._internal.seen import snapshot
-from tidegauge.model.errors import ModelError
+from tidegauge.model.errors import ModelError, ModelFault
 
 pytestmark = pytest.mark.usefixtures("elsewhere")
 
@@ -348,6 +348,25 @@ def test_liveness_leaves_larger_sizes_on(case, monkeypatch):
     monkeypatch.setattr(answer, "_of_a_machine", lambda *_: sized)
     outcome = decided(spec, options, SILENT, replace(plans.GATE, tests_vacuity=False))
     assert (outcome.verdict, [each.name for each in outcome.invariants]) == (verdict, ["Durability", "Led"])
+
+
+def stored_with_liveness(monkeypatch, larger):
+    spec = load_spec(project("", IS_LED, "")).changed(invariants=["Durability", "Led"])
+    monkeypatch.setattr(answer, "at_own_bounds", lambda *_: at_first_bounds(Verdict.HOLDS))
+    monkeypatch.setattr(answer, "_of_a_machine", larger)
+    return decided(spec, Options(), SILENT, replace(plans.GATE, tests_vacuity=False))
+
+
+def test_a_limit_at_larger_sizes_is_no_pass_for_a_stored_project(monkeypatch):
+    outcome = stored_with_liveness(monkeypatch, lambda *_: unfinished(["Durability"], Stopped.TIME_LIMIT))
+    assert (outcome.verdict, outcome._is_reusable) == (Verdict.INCONCLUSIVE, False)
+
+
+def test_a_model_error_at_larger_sizes_leaves_a_stored_project_its_pass(monkeypatch):
+    def faulty(*_):
+        raise ModelFault("assigns 4 to written")
+
+    assert stored_with_liveness(monkeypatch, faulty).verdict is Verdict.HOLDS
 
 
 WRONG = ["lag-3", "lag-5", "from-epoch-6", "conditional-limit", "truncate-log-5", "drop-at-most-3", "third-restart"]

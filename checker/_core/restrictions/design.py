@@ -175,7 +175,8 @@ def _undeclared_on_disk(spec: Spec, variables: Sequence[str]) -> Iterator[Caveat
     if missing := [name for name in variables if name not in declared and name.partition(".")[2] not in declared]:
         what = f"A crash keeps or reads {listed(missing)}, as if every change were on disk at once."
         advice = f"Reset it in lose_power, or write {DURABLE} = {json.dumps([*declared, *missing])} in the spec."
-        yield Caveat(CaveatKind.UNDECLARED, f"{what} {advice}", DURABLE)
+        belief = "It then stands for the disk itself, so keep what a broker believes of the disk in a second variable."
+        yield Caveat(CaveatKind.UNDECLARED, f"{what} {advice} {belief}", DURABLE)
 
 
 def _replaced(design: Protocol, base: Protocol, selected: Collection[str]) -> Iterator[Difference]:

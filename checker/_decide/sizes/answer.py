@@ -90,10 +90,16 @@ def _with_own_liveness(
         return first
     if first.verdict is Verdict.VIOLATED and command.may_stop_early:
         return first
-    sized = _of_a_machine(replace(spec, invariants=tuple(safety)), options, clock, command, later)
-    is_stored = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))
+    is_stored = spec.document.data.keys().isdisjoint((DURABLE, RELIABLE))  # an earlier release has passed it
+    try:
+        sized = _of_a_machine(replace(spec, invariants=tuple(safety)), options, clock, command, later)
+    except ModelFault as fault:
+        if not is_stored:
+            raise
+        return first._noting(Caveat(CaveatKind.SIZES, f"Larger sizes are not decided: {fault.what}"))
     is_weaker = sized.verdict is Verdict.INCONCLUSIVE or any(each.unexercised for each in sized.invariants)
-    if is_stored and is_weaker and sized.verdict is not Verdict.VIOLATED:  # an earlier release has passed it
+    is_cut_short = any(each.stopped in LIMITS for each in sized.reasons)  # a pass must not depend on a limit
+    if is_stored and is_weaker and not is_cut_short and sized.verdict is not Verdict.VIOLATED:
         return first._noting(*sized._noted, Caveat(CaveatKind.SIZES, "Larger sizes are not decided."))
     live = (
         replace(each, _bounds=(*spec.used_bounds().items(),)) for each in first.invariants if each.name not in safety
