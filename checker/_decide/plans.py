@@ -64,6 +64,7 @@ LAST_SEARCH: Final = 5_000_000
 # States of the width search, which samples. Each turn continues the last, up to so many in all.
 BRIEFLY: Final = 3_000_000
 SHORT_TURN: Final = 4_000_000  # after a failed proof, most bugs are found within these
+LONG_TURN: Final = 10_000_000
 MOST_SAMPLED: Final = 20_000_000  # no method goes further, so a witness is found whatever the cache has spared
 PROOF_SCALE: Final = 640  # size² / this many take less time than a proof
 WORTH_COMPILING: Final = 20_000
@@ -97,8 +98,7 @@ def bounded(check: BoundedCheck, later: RecoveryCheck | None = None) -> Plan:
         if check.provable:
             yield from stall_search(later)
         yield learning.recalled_lemmas(check)
-        yield causes.failed_step(check)  # this and what follows do nothing once all is proved
-        yield from search_if_affordable(check)
+        yield from before_any_lemma(check)  # this and what follows do nothing once all is proved
         yield from short_turns(check)
         is_left = check.is_large and check.undecided and (check.is_quick or not check.account.learned)
         if is_left and affordable(check) > 2 * SECOND_SEARCH:
@@ -143,6 +143,15 @@ def deep_bugs_first(check: BoundedCheck) -> Iterator[Evidence]:
             yield from searches.first_states(check, SHORT)
 
 
+def before_any_lemma(check: BoundedCheck) -> Plan:
+    """A machine's proof costs more to review, to guess at or to learn than most of its deep bugs do to find."""
+    yield () if (is_machine := causes.is_machine(check)) else causes.failed_step(check)
+    yield from search_if_affordable(check)
+    if is_machine:
+        yield from deep_bugs(check, LONG_TURN) if check.is_large and check.refutable else ()
+        yield causes.failed_step(check)
+
+
 def search_if_affordable(check: BoundedCheck) -> Plan:
     """Searches a model completely if it is small enough, or is forecast to be."""
     if check.is_large and check.undecided and not check.account.learned:
@@ -158,7 +167,7 @@ def affordable(check: BoundedCheck) -> int:
 
 def short_turns(check: BoundedCheck) -> Plan:
     """After a failed induction, the searches for a bug and for lemmas take ever longer turns."""
-    yield deep.width(check, SHORT_TURN if causes.is_machine(check) else 500_000) if check.is_large else ()
+    yield deep.width(check, 500_000) if check.is_large else ()
     yield guessing.guessing(check)  # only for a machine
     yield learning.learning(check, FIRST_LESSON)  # only for a large model, or if a proof is asked for
     yield deep.width(check, SHORT_TURN) if check.is_large else ()
@@ -166,7 +175,7 @@ def short_turns(check: BoundedCheck) -> Plan:
 
 def long_turns(check: BoundedCheck) -> Plan:
     yield learning.learning(check, 20_000)
-    yield deep.width(check, 10_000_000) if check.is_large else ()
+    yield deep.width(check, LONG_TURN) if check.is_large else ()
     yield learning.learning(check, 60_000)
     yield from (deep.smaller_bounds(check, BRIEFLY), deep.width(check, MOST_SAMPLED)) if check.is_large else ()
     yield learning.learning(check, 120_000)
@@ -267,7 +276,7 @@ def machine_sizes(check: MachineCheck, later: RecoveryCheck | None) -> Plan:
         yield check.wider_proof(lambda wider: [induction.induction(wider)]) if check.is_open else ()
         yield growth.larger_bounds(check, deep_bugs) if check.is_open and not check.is_widened else ()
     else:
-        yield check.more_elections(partial(deep_bugs, states=10_000_000))
+        yield check.more_elections(partial(deep_bugs, states=LONG_TURN))
         yield check.few_sizes(deep_bugs) if check.is_open else ()
         yield check.wider_proof(by_learning) if check.is_open and not own.undecided else ()
     if not own.undecided:
