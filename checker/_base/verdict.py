@@ -48,6 +48,7 @@ class Stopped(enum.Enum):
     FIRST_FOUND = "first-found"
     SOME_SIZES = "some-sizes"  # this and the next: under `all-sizes`
     REFUTED = "refuted"
+    SCENARIO = "scenario"
 
     @property
     def text(self) -> str:
@@ -67,6 +68,7 @@ _STOPPED_IN_WORDS = {
     Stopped.FIRST_FOUND: "quick stops at the first counterexample",
     Stopped.SOME_SIZES: "larger bounds are not covered",
     Stopped.REFUTED: "it stopped at a counterexample",
+    Stopped.SCENARIO: "a scenario failed",
     Stopped.ANSWERED: "every target was reached",
     Stopped.SETTLED: "nothing was left to search for",
     Stopped.FAULT: "a step leaves its domain",

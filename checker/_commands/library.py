@@ -30,6 +30,7 @@ from tidegauge.checker._core.trace.story import Telling
 from tidegauge.checker._core.trace.trace_file import StoredTrace, load, parameters_of, trace_path
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.plans import CHECK
+from tidegauge.checker._decide.scenarios import failed_outcome, scenario_results
 from tidegauge.checker.options import Options
 from tidegauge.checker.spec import NOTHING_KNOWN, Known, Spec, load_spec
 from tidegauge.checker.spec._internal.meaning import spec_warnings
@@ -191,7 +192,7 @@ def check(
         method=method,
     )
     with live_progress(quiet=not progress) as observer:
-        found = decided(subject, options, observer, CHECK)
+        found = failed_outcome(subject, scenario_results(subject)) or decided(subject, options, observer, CHECK)
     _warn(subject, found._findings(subject).warnings)
     return _outcome(subject, found)
 

@@ -225,6 +225,7 @@ class _Text:
                     self._refuse_node(node, f"{name} is a temporal operator, but a query is a state predicate", instead)
                 is_variable = name in self.protocol.variables
                 known = [STATE, "True", "False", *self.scope, *BUILT_IN_NAMES]
+                known += self.protocol.action_named if self.file == f"--reach {name!r}" else ()
                 instead = f"Write {STATE}.{name}" if is_variable else nearest(name, known)
                 self._refuse_node(node, f"there is no {name!r} here", instead)
             case ast.Attribute(attr=name, value=value) if name not in _ATTRIBUTES and name not in self._fields:

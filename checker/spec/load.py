@@ -18,6 +18,7 @@ from tidegauge.checker.spec._internal.keys import (
     MECHANISMS,
     RELIABLE,
     RESTRICTS,
+    SCENARIOS,
     START,
     VARIANT,
 )
@@ -67,6 +68,7 @@ KEYS: Final = (
     RESTRICTS,
     DURABLE,
     RELIABLE,
+    SCENARIOS,
 )
 
 

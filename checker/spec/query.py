@@ -1,7 +1,7 @@
 """Queries: conditions given on the command line, in addition to the properties in a spec's file.
 
 --never EXPR    an invariant: there is no reachable state in which the condition is true
---reach EXPR    a witness: there is one
+--reach EXPR    a witness: there is one; for the name of an action, a run that ends with it
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
+from tidegauge.checker.spec._internal.taken import Taken
 from tidegauge.model.errors import ModelError, TraceError
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.domains import Enum, Scalarset
@@ -37,16 +38,24 @@ class Query:
         """What the invariant or witness is called."""
         return f"{NEVER}({self.text})" if self.kind == NEVER else self.text
 
+    def _staged(self, protocol: Protocol, names: Mapping[str, Any], label: str) -> Formula:
+        from tidegauge.checker.spec.expression import condition  # slow to import, with the plain dialect
+
+        return condition(self.text, {**_names_of(protocol), **names}, protocol, label)
+
 
 def with_queries(protocol: Protocol, queries: Iterable[Query], names: Mapping[str, Any]) -> Protocol:
     """The protocol with the queries after its own invariants and witnesses. They may use those, the members of its
     domains, and further `names`. Raises `UsageError`, with the column, for an error in a query."""
-    from tidegauge.checker.spec.expression import condition  # slow to import, with the plain dialect
-
-    scope = {**_names_of(protocol), **names}
-    staged = [(query, condition(query.text, scope, protocol, f"--{query.kind}")) for query in queries]
-    never = [Predicate(query.name, denied(formula), None, "") for query, formula in staged if query.kind == NEVER]
-    reach = [Predicate(query.name, formula, None, "") for query, formula in staged if query.kind == REACH]
+    never, reach = list[Predicate](), list[Predicate]()
+    for query in queries:
+        is_action = query.kind == REACH and query.text in protocol.action_named
+        text = f"enabled({query.text!r})" if is_action else query.text
+        formula = Query(query.kind, text)._staged(protocol, names, f"--{query.kind}")
+        if query.kind == NEVER:
+            never.append(Predicate(query.name, denied(formula), None, ""))
+        else:
+            reach.append((Taken if is_action else Predicate)(query.name, formula, None, ""))
     result = replace(protocol, invariants=(*protocol.invariants, *never), witnesses=(*protocol.witnesses, *reach))
     result.check()
     return result

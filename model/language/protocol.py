@@ -137,6 +137,8 @@ class Protocol:
     _edited_step: Callable[[Step, State, State], tuple[str, State | None, str] | None] | None = field(
         default=None, compare=False, repr=False, kw_only=True
     )
+    #: The variables that the user's file lacks. Traces store them, and reports leave them out.
+    _hidden: tuple[str, ...] = field(default=(), compare=False, repr=False, kw_only=True)
     #: Words to print for values whose stored names would mislead, by domain and name.
     _shown_as: Mapping[tuple[Domain, str], str] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     #: Features that were asked for and would have bypassed custom code, each with the choice that it has instead.

@@ -140,17 +140,18 @@ def _code(domain: Scalar, data: Any, name: str) -> int:
 
 def differences(protocol: Protocol, before: State, after: State) -> tuple[Change, ...]:
     """What changed, in the order of declaration: whole sequences and sets, single scalars."""
-    units = zip(_units(protocol, before), _units(protocol, after), strict=True)
+    units = zip(_units(protocol, before, True), _units(protocol, after, True), strict=True)
     return tuple(Change(path, beside(old, new), beside(new, old)) for (path, old), (_, new) in units if old != new)
 
 
-def _units(protocol: Protocol, state: State) -> Iterator[tuple[str, str]]:
+def _units(protocol: Protocol, state: State, only_declared: bool) -> Iterator[tuple[str, str]]:
     def form(scalar: Scalar, code: int) -> str:
         return protocol._shown_as.get((scalar, scalar.show(code)), scalar.show(code))
 
     codes = iter(state)
     for name, domain in protocol.variables.items():
-        yield from _units_of(domain, codes, name, form)
+        units = [*_units_of(domain, codes, name, form)]  # which uses up the variable's codes
+        yield from () if only_declared and name in protocol._hidden else units
 
 
 def _units_of(domain: Domain, codes: Iterator[int], path: str, form: ScalarForm) -> Iterator[tuple[str, str]]:
@@ -174,9 +175,9 @@ def shown_values(protocol: Protocol, state: State) -> dict[str, Any]:
     return values
 
 
-def show_state(protocol: Protocol, state: State) -> list[tuple[str, str]]:
-    """Every variable with its value, as `(path, text)`."""
-    return [(path, str(text)) for path, text in _units(protocol, state)]
+def show_state(protocol: Protocol, state: State, *, _declared: bool = False) -> list[tuple[str, str]]:
+    """Every variable with its value, as `(path, text)`. `_declared` leaves out those that only proofs need."""
+    return [(path, str(text)) for path, text in _units(protocol, state, _declared)]
 
 
 def drawn_as_declared(protocol: Protocol, state: State) -> tuple[Lane, ...]:

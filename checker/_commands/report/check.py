@@ -54,7 +54,7 @@ from tidegauge.checker.spec.wording import (
 )
 
 STYLE_OF = {Verdict.HOLDS: Style.GOOD, Verdict.VIOLATED: Style.BAD, Verdict.INCONCLUSIVE: Style.WARNING}
-_AT_FIRST = (Stopped.FIRST_FOUND, Stopped.REFUTED)
+_AT_FIRST = (Stopped.FIRST_FOUND, Stopped.REFUTED, Stopped.SCENARIO)
 
 
 def check_report(
@@ -63,8 +63,13 @@ def check_report(
     """The whole report. `stored` says where the trace of each violated invariant has been stored. `_short` fits a
     verdict on one screen, without timings."""
     spec = outcome._spec or spec
-    first = wrapped(headline(spec, outcome), width, STYLE_OF[outcome.verdict])
-    if _short and any(found.trace for found in outcome.invariants):
+    has_failed = outcome.explored.stopped is Stopped.SCENARIO
+    first = wrapped(headline(spec, outcome, _with_first=not has_failed), width, STYLE_OF[outcome.verdict])
+    if has_failed:
+        from tidegauge.checker._commands.report.one_screen.counterexample import scenario_lines
+
+        return (*first, *labelled("bounds", bounds_text(spec), width), *scenario_lines(spec, outcome, stored, width))
+    if _short and (outcome.is_answered or any(found.trace for found in outcome.invariants)):
         return tuple(_one_screen(spec, outcome, stored, width))
     is_proof = any(found.method == PROOF for found in outcome.invariants) and not outcome.sought
     if _short and is_proof and outcome.verdict is Verdict.HOLDS:
@@ -194,6 +199,8 @@ def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
     match outcome.verdict:
         case Verdict.VIOLATED if fallen:
             return " ".join(filter(None, (f"{spec.name}: VIOLATED. {violations_text(fallen)}.", sought, reasons)))
+        case Verdict.VIOLATED if outcome.explored.stopped is Stopped.SCENARIO:
+            return f"{spec.name}: FAILED in a scenario, so no property was checked."
         case Verdict.VIOLATED:
             gap = ". " if outcome.invariants else ""
             never = f"{spec.name}: NEVER REACHED{gap}{sought}"
@@ -262,6 +269,8 @@ def _conditions(
     warnings = " ".join(found.code_warnings)
     rows += [("notes", " ".join(spec.notes.split())), ("warning", warnings), ("custom code", found.intended)]
     rows += [("sizes", found.text(CaveatKind.SIZES))]
+    if outcome and outcome._scenarios:
+        rows += [("scenarios", f"{listed([each.name for each in outcome._scenarios])} passed")]
     for label, text in (each for each in rows if each[0] not in without):
         yield from labelled(label, text, width, Style.WARNING if label == "warning" else Style.PLAIN)
 

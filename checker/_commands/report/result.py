@@ -175,6 +175,9 @@ def _result(spec: Spec, outcome: Outcome, stored: Mapping[str, Path]) -> dict[st
         may_be_long = found.method == QUICK or outcome.method in (QUICK, SIZELESS)
         if found.verdict is Verdict.VIOLATED and may_be_long and (found._is_stall or not found.is_about_runs):
             document["invariants"][found.name]["shortest"] = found.method != QUICK
+    for name, _, _, failure in outcome._scenarios:
+        path = stored.get(f"scenario_{name}")
+        document.setdefault("scenarios", {})[name] = {"failure": failure or None, "trace": path and path.as_posix()}
     if outcome._account.learned:
         document["learned_lemmas"] = outcome._account.learned
     if sizes := findings.text(CaveatKind.SIZES):

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from math import inf
 from multiprocessing import current_process
 from pathlib import Path
@@ -44,10 +44,11 @@ from tidegauge.checker._commands.suite.row import Row
 from tidegauge.checker._commands.suite.unchanged import keep, recalled, result_of
 from tidegauge.checker._commands.suite.unused import inspected, unused_by, without_used
 from tidegauge.checker._core.restrictions.design import Findings, design_of
-from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
+from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome, ScenarioResult
 from tidegauge.checker._core.trace.trace_file import render, reread
 from tidegauge.checker._decide.check import decided
 from tidegauge.checker._decide.plans import GATE
+from tidegauge.checker._decide.scenarios import failed_outcome, scenario_results
 from tidegauge.checker._decide.thresholds import out_of_reach
 from tidegauge.checker.options import DEFAULTS, Options
 from tidegauge.checker.run import options_for
@@ -91,6 +92,7 @@ class Loaded:
     candidate: Candidate
     spec: Spec | None = None
     failure: Failure | None = None
+    scenarios: tuple[ScenarioResult, ...] = field(default=(), kw_only=True, compare=False)
 
     @property
     def file(self) -> str:
@@ -117,9 +119,10 @@ def _loaded(candidate: Candidate, invariants: Sequence[str], clock: Clock, open_
         with clock.phase("the spec was read", share=SHARE_OF_ONE):
             spec = candidate.load()
             spec = spec.changed(invariants=invariants) if invariants else spec
+            scenarios = scenario_results(spec)
         if not open_too:
             require_expectations(spec)
-        return Loaded(candidate, spec)
+        return Loaded(candidate, spec, scenarios=scenarios)
     except KeyboardInterrupt as interruption:
         limit = interruption if isinstance(interruption, LimitReached) else LimitReached(Stopped.INTERRUPTED)
         return Loaded(candidate, failure=Failure(str(limit), place=limit.where))
@@ -187,6 +190,8 @@ def _checked(
     for number, loaded in enumerate(specs):
         if loaded.spec is None:
             results[number] = CheckResult(None, loaded.failure)
+        elif failed := failed_outcome(loaded.spec, loaded.scenarios):
+            results[number] = CheckResult(result_of(loaded.spec, failed))
         elif (result := recalled(loaded.spec, options)) is not None:
             results[number] = CheckResult(result, cached=True)
     unchecked = [number for number in range(len(specs)) if number not in results]
@@ -253,7 +258,8 @@ def _judged(loaded: Loaded, checked: CheckResult) -> SpecResult:
     judged = replace(judged, spec=spec, predicates=spec.vocabulary().predicates)
     if checked.result is None:
         return replace(judged, findings=undecided(spec, failure.text if failure else Stopped.INTERRUPTED.text))
-    return _compared(judged, spec, checked.result)
+    outcome = replace(checked.result.outcome, _scenarios=loaded.scenarios)  # no cache has them
+    return _compared(judged, spec, replace(checked.result, outcome=outcome))
 
 
 def _compared(judged: SpecResult, spec: Spec, result: Result) -> SpecResult:

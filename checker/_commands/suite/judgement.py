@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from typing import Final
 
 from tidegauge.checker._base.text import count_text, listed, steps_text
-from tidegauge.checker._base.verdict import ReasonKind, Verdict
+from tidegauge.checker._base.verdict import ReasonKind, Stopped, Verdict
 from tidegauge.checker._core.results.outcome import PROOF, Explored, InvariantOutcome, Outcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.spec import LEAST_COUNT, Spec
@@ -57,6 +57,7 @@ class Kind(enum.Enum):
     UNUSED = "code not used"
     CANNOT_FAIL = "cannot fail"
     ASSUMED = "undeclared assumption"
+    SCENARIO = "failed scenario"
 
 
 class About(enum.Enum):
@@ -213,13 +214,23 @@ def require_expectations(spec: Spec) -> None:
 def judge(spec: Spec, outcome: Outcome, unreduced: Explored | None = None) -> tuple[Finding, ...]:
     """Everything the spec says, judged. The outcome's `never_enabled` names all idle actions, declared or not;
     `unreduced` is what a second search without symmetry walked."""
+    if outcome.explored.stopped is Stopped.SCENARIO:  # nothing else was checked
+        violated = (_invariant(spec, outcome, each) for each in outcome.invariants if each.verdict is Verdict.VIOLATED)
+        return (*_scenarios(outcome), *violated)
     return (
+        *_scenarios(outcome),
         *_inconclusive_findings(spec, outcome),
         *(_invariant(spec, outcome, found) for found in outcome.invariants),
         *_counts(spec, outcome, unreduced),
         *_witnesses(spec, outcome),
         *_actions(spec, outcome),
     )
+
+
+def _scenarios(outcome: Outcome) -> Iterator[Finding]:
+    for name, _, place, failure in outcome._scenarios:
+        kind, fact = (Kind.SCENARIO, f"fails: {failure}") if failure else (Kind.PASSED, "passes")
+        yield Finding(About.SPEC, f"scenario {name}", kind, f"The scenario {name} {fact}", place)
 
 
 def notices_of(spec: Spec, outcome: Outcome) -> Iterator[Finding]:

@@ -16,7 +16,9 @@ from tidegauge.checker._core.trace import WALK, Trace, replay
 from tidegauge.checker._core.trace.trace_file import file_name, load_within
 from tidegauge.checker.spec import Spec
 from tidegauge.model.errors import TraceError, UsageError
+from tidegauge.model.language.evaluate import evaluate
 from tidegauge.model.language.protocol import Predicate, Protocol
+from tidegauge.model.language.scalars import Scalarlike
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +77,21 @@ class Explorer:
                 with suppress(TraceError):  # one of other bounds or rules leads nowhere here
                     yield name, self.walk_of(load_within(path, self.spec, self.protocol).trace)
                     break
+
+    def value(self, walk: Walk, text: str) -> str:
+        """Of an expression at the end of the walk. Raises `UsageError` for an error in it."""
+        values: list[object] = []
+
+        def note(value: object) -> bool:  # a query must be a condition
+            values.append(value)
+            return True
+
+        self.spec._condition(f"value({text})", "eval", value=note)
+        if isinstance(value := values[-1], Scalarlike):
+            return value.domain.show(evaluate(value.expr, self.trace_of(walk).states[-1]))
+        if not isinstance(value, int | str):
+            raise UsageError(f"{text} has no single value", instead="Ask for a variable, a number or a condition")
+        return str(value)
 
     def trace_to_save(self, walk: Walk) -> Trace:
         """The walk as a trace to share. If a property is violated at its end, the trace is about that property, so that

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -24,6 +25,7 @@ from tidegauge.checker._base.text import (
 )
 from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._commands.web.view import Choice, Standing, View, as_before, broken_here
+from tidegauge.checker._core.trace.compact import step_named
 from tidegauge.checker._core.trace.frames import DrawnLane, Timeline, without_diagram
 from tidegauge.checker._core.trace.lanes import Lanes
 from tidegauge.checker._core.trace.reason import Reason
@@ -31,6 +33,8 @@ from tidegauge.checker._core.trace.story import heading
 from tidegauge.checker._core.trace.trace_file import render
 from tidegauge.checker.spec.wording import checking, explaining, within_and_source
 from tidegauge.model.errors import TidegaugeError, UsageError, nearest
+from tidegauge.model.language.evaluate import step_text
+from tidegauge.model.language.protocol import Step
 
 MARGIN: Final = "      "
 DEEPER: Final = "        "
@@ -69,11 +73,13 @@ class Terminal:
         if not word or word.startswith("#"):
             return ()
         if word.isdecimal():
-            return self._take(_number(typed.strip(), len(self._view.choices), "step"))
+            return self._take(self._view.choices[_number(typed.strip(), len(self._view.choices), "step") - 1].step)
+        if "(" in word:
+            return self._take(step_named(self.explorer.protocol, typed.strip()))
         word = "properties" if "promises".startswith(word) else word  # the released name
         meant = [word] if word in COMMANDS else [name for name in COMMANDS if name.startswith(word)]
         if len(meant) != 1:
-            raise UsageError(f"unknown command {word!r}", instead="Type the number of a step, or help")
+            raise UsageError(f"unknown command {word!r}", instead="Type the number or name of a step, or help")
         command = COMMANDS[meant[0]]
         if argument and not command.argument:
             raise UsageError(f"{meant[0]} takes no argument")
@@ -81,10 +87,9 @@ class Terminal:
 
     # Going somewhere
 
-    def _take(self, number: int) -> Iterable[Line]:
-        step = self._view.choices[number - 1].step.number
-        undone = self.undone[1:] if self.undone[:1] == (step,) else ()
-        return self._go(replace(self.walk, steps=(*self.walk.steps, step)), undone)
+    def _take(self, step: Step) -> Iterable[Line]:
+        undone = self.undone[1:] if self.undone[:1] == (step.number,) else ()
+        return self._go(replace(self.walk, steps=(*self.walk.steps, step.number)), undone)
 
     def _undo(self, argument: str) -> Iterable[Line]:
         kept = len(self.walk.steps) - _number(argument or "1", len(self.walk.steps), "step to undo")
@@ -209,8 +214,25 @@ class Terminal:
         write_text(path, render(self.explorer.trace_to_save(self.walk), spec))
         return wrapped(f"Saved. Print it with `{explaining(spec, path)}`.", self.width, Style.GOOD)
 
+    def _evaluate(self, argument: str) -> Iterable[Line]:
+        """A variable may be a whole log or record. Any other expression has one value."""
+        if not argument:
+            raise UsageError("eval needs an expression", instead="eval len(state.quorum.isr)")
+        path = re.compile(rf"{re.escape(argument.removeprefix('state.'))}($|[.\[])")
+        rows = [[faint(name), plain(value)] for name, value in self._timeline.frames[-1].values if path.match(name)]
+        return grid(rows, "") if rows else [line(self.explorer.value(self.walk, argument))]
+
+    def _scenario(self, argument: str) -> Iterable[Line]:
+        if not re.fullmatch(r"[\w-]*", argument, re.ASCII):
+            raise UsageError(f"{argument!r} cannot name a scenario", instead="Use only letters, digits, _ and -")
+        steps = (f'  "{step_text(self.explorer.protocol, each)}",' for each in self._view.trace.steps)
+        return map(line, (f"[scenarios.{argument or 'mine'}]", "steps = [", *steps, "]"))
+
     def _help(self, _argument: str) -> Iterator[Line]:
-        rows = [("NUMBER", "take the step of that number")]
+        rows = [
+            ("NUMBER", "take the step of that number"),
+            ("ACTION(…)", "take a step by name, such as write(leader=A)"),
+        ]
         rows += [(f"{name} {command.argument}", command.what) for name, command in COMMANDS.items()]
         yield from grid([[plain(usage), faint(what)] for usage, what in rows], "")
         yield BLANK
@@ -241,6 +263,8 @@ COMMANDS: Final = {
     "walks": Command("[N]", "list abandoned branches, or return to one", Terminal._walks),
     "begin": Command("N", "start again, in another initial state", Terminal._begin),
     "state": Command("", "every variable with its value", Terminal._variables),
+    "eval": Command("EXPR", "the value of an expression over state", Terminal._evaluate),
+    "scenario": Command("[NAME]", "print the trace as a scenario for the spec", Terminal._scenario),
     "save": Command("FILE", "save the trace for explain, replay and explore", Terminal._save),
     "help": Command("", "show this help", Terminal._help),
     "quit": Command("", "exit (or Ctrl-D)", Terminal._quit),

@@ -11,6 +11,7 @@ from tidegauge.checker._base.sliced import Sliced
 LISTED: Final = "the steps that the spec lists"
 LAST: Final = "the last counterexample, which still fails"
 KNOWN: Final = "a known counterexample"
+SCENARIO: Final = "a scenario"
 
 
 @dataclass(frozen=True)
@@ -25,7 +26,7 @@ class RuledOut:
 
 @dataclass(frozen=True)
 class Account:
-    replayed: str = ""  # `LISTED`, `LAST` or `KNOWN`, if the counterexample needed no search
+    replayed: str = ""  # one of the above, if the counterexample needed no search
     sliced: Sliced | None = None
     learned: int = 0  # the number of learned lemmas that the proof has
     guesses: str = ""  # their source, if they were guessed

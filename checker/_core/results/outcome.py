@@ -8,20 +8,20 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, NamedTuple
 
 from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Stopped, Verdict
 from tidegauge.checker._core.restrictions.design import Findings, design_of
 from tidegauge.checker._core.restrictions.difference import Difference
-from tidegauge.checker._core.results.account import KNOWN, LAST, Account
+from tidegauge.checker._core.results.account import KNOWN, LAST, SCENARIO, Account
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker.options import QUICK, SEARCH
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind
 from tidegauge.checker.spec._internal.keys import RESTRICTS
 from tidegauge.checker.spec._internal.meaning import caveats_of, idle_caveats
-from tidegauge.model.errors import ExitCode, ModelFault
+from tidegauge.model.errors import ExitCode, ModelFault, SourceLocation
 
 if TYPE_CHECKING:
     from tidegauge.checker._core.prove.reductions.certificate import ReductionResult
@@ -154,6 +154,13 @@ class Ending:
     ways: int
 
 
+class ScenarioResult(NamedTuple):
+    name: str
+    trace: Trace  # as far as it got
+    place: SourceLocation | None
+    failure: str  # what is wrong with that line, if anything
+
+
 @dataclass(frozen=True, slots=True)
 class Outcome:
     """Everything one check found. `witnesses` gives the steps to each witness, or none if it was not reached;
@@ -189,6 +196,7 @@ class Outcome:
     _noted: tuple[Caveat | Difference, ...] = field(default=(), repr=False, compare=False, kw_only=True)
     #: Whether its plan was one for all sizes, however far that got.
     _is_sizeless: bool = field(default=False, repr=False, compare=False, kw_only=True)
+    _scenarios: tuple[ScenarioResult, ...] = field(default=(), repr=False, compare=False, kw_only=True)
 
     def _findings(self, spec: Spec) -> Findings:
         """Return all that qualifies the verdicts, beside the spec's declarations. Reports and gates read only this."""
@@ -223,7 +231,8 @@ class Outcome:
 
     @property
     def verdict(self) -> Verdict:
-        if self.unreachable or any(found.verdict is Verdict.VIOLATED for found in self.invariants):
+        is_refuted = self.unreachable or any(each.failure for each in self._scenarios)
+        if is_refuted or any(found.verdict is Verdict.VIOLATED for found in self.invariants):
             return Verdict.VIOLATED
         is_open = any(found.verdict is Verdict.INCONCLUSIVE for found in self.invariants)
         return Verdict.INCONCLUSIVE if is_open or self.reasons else Verdict.HOLDS
@@ -237,7 +246,7 @@ class Outcome:
     def _is_sampled(self, name: str) -> bool:
         """Whether this counterexample is from a partial search or a known run, so that its length means nothing."""
         sampled = (each.name for each in self.invariants if each.method == QUICK and not each._is_stall)
-        return bool(self._account.sliced or self._account.replayed in (KNOWN, LAST)) and name in sampled
+        return bool(self._account.sliced or self._account.replayed in (KNOWN, LAST, SCENARIO)) and name in sampled
 
     @property
     def unreachable(self) -> tuple[str, ...]:

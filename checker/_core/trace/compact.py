@@ -10,9 +10,9 @@ import json
 from typing import Any, Final
 
 from tidegauge.checker._core.trace.trace import Trace, replay
-from tidegauge.model.errors import StaleTraceError, TraceError, nearest
+from tidegauge.model.errors import StaleTraceError, TraceError, UsageError, nearest
 from tidegauge.model.language.evaluate import step_text
-from tidegauge.model.language.protocol import Predicate, Protocol
+from tidegauge.model.language.protocol import Predicate, Protocol, Step
 
 SCHEMA: Final = "tidegauge/steps/1"
 #: The keys of a full trace file that replay computes.
@@ -29,8 +29,16 @@ def render(trace: Trace, document: dict[str, Any]) -> str:
     return "\n".join(["{", *lines, ' "steps": [', steps, " ]", "}\n"])
 
 
+def step_named(protocol: Protocol, text: str) -> Step:
+    """Spaces do not matter. Raises `UsageError`, also for arguments that staging has shown no state to allow."""
+    steps = {step_text(protocol, step): step for step in protocol.steps}
+    for name in (each for each in steps if each.replace(" ", "") == text.replace(" ", "")):
+        return steps[name]
+    raise UsageError(f"{text!r} is not a possible step at these bounds", instead=nearest(text, steps))
+
+
 def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate) -> Trace:
-    """The trace of a compact document. Raises `TraceError` unless it is a counterexample in this protocol."""
+    """The trace of a compact document. Raises `TraceError` unless it is a walk or a counterexample in this protocol."""
     texts, start, loop = document["steps"], document.get("start", 0), document.get("loop")
     if not isinstance(texts, list) or not all(isinstance(text, str) for text in texts):
         raise TraceError("steps is not a list of strings")
@@ -43,6 +51,6 @@ def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate)
         if text not in steps:
             raise TraceError(f"step {position}, {text!r}, is not a step of the model", instead=nearest(text, steps))
     trace = replay(protocol, predicate, protocol.initial[start], [steps[text] for text in texts], loop)
-    if not trace.is_counterexample:
+    if not (trace.is_counterexample or trace.is_walk):
         raise StaleTraceError(f"the steps still apply, but {predicate.name} holds after them")
     return trace

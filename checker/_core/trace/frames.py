@@ -274,7 +274,7 @@ def _cells(lanes: Iterable[DrawnLane]) -> Iterator[CellText]:
 
 def _first(trace: Trace) -> Frame:
     lanes = tuple(DrawnLane(lane) for lane in drawn(trace.protocol, trace.states[0]))
-    return Frame(0, "", START, lanes, (), tuple(show_state(trace.protocol, trace.states[0])))
+    return Frame(0, "", START, lanes, (), tuple(show_state(trace.protocol, trace.states[0], _declared=True)))
 
 
 def _later(trace: Trace, number: int, said: str) -> Frame:
@@ -288,7 +288,7 @@ def _later(trace: Trace, number: int, said: str) -> Frame:
         sentence=said,
         lanes=lanes,
         changes=differences(trace.protocol, before, after),
-        values=tuple(show_state(trace.protocol, after)),
+        values=tuple(show_state(trace.protocol, after, _declared=True)),
         arrows=tuple(_arrows(drawn_step(trace.protocol, step, before, after), [each.lane.name for each in lanes])),
     )
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tidegauge.checker.spec._internal.taken import Taken
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, evaluate
 from tidegauge.model.language.protocol import Predicate, Protocol, State, Step
@@ -11,6 +12,8 @@ def holds_on_arrival(predicate: Predicate, before: State | None, state: State, m
     """`before` is none for an initial state; `memo` is that of `state`."""
     if isinstance(predicate, StepInvariant):
         return before is None or bool(evaluate(predicate.relation.expr, predicate.pair(before, state)))
+    if isinstance(predicate, Taken):
+        return before is not None and bool(evaluate(predicate.expr, before))
     return bool(evaluate(predicate.expr, state, memo))
 
 

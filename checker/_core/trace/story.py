@@ -169,7 +169,7 @@ class _Story:
         return f"{number:{self._number_width}}  ", Style.FAINT
 
     def _shown(self, number: int) -> list[tuple[str, str]]:
-        return show_state(self.trace.protocol, self.trace.states[number])
+        return show_state(self.trace.protocol, self.trace.states[number], _declared=True)
 
     # Variables
 
@@ -254,7 +254,8 @@ def heading(traces: Sequence[Trace], about: str) -> str:
 def _heading(traces: Sequence[Trace], about: str) -> str:
     count = len(traces[0].steps)
     if traces[0].is_walk:
-        return f"A trace of {about}, {steps_text(count)}."
+        what = f"The scenario {name}" if (name := traces[0]._scenario) else "A trace"
+        return f"{what} of {about}, {steps_text(count)}."
     names = listed([trace.predicate.name for trace in traces])
     if traces[0].is_about_runs:
         return f"{names} {agreeing(len(traces), 'are')} violated in {about}: {_course(traces[0])}."

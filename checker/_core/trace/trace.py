@@ -51,6 +51,7 @@ class Trace:
     #: The obstacles, which take a search to find, by property and states.
     _guards: dict[object, Obstacle] = field(default_factory=dict, compare=False, repr=False, kw_only=True)
     _may_be_long: bool = field(default=False, compare=False, repr=False, kw_only=True)  # not a shortest one
+    _scenario: str = field(default="", compare=False, repr=False, kw_only=True)  # whose steps these are
 
     @property
     def _stall(self) -> Stall | None:

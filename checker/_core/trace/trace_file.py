@@ -52,6 +52,7 @@ INVARIANT = "invariant"
 WITNESS = "witness"  # instead of an invariant
 WALKED = "walk"  # instead of both
 _SHORTEST = "shortest"  # only ever false
+_SCENARIO = "scenario"
 LOOP = "loop"  # of a lasso only
 _OF_KAFKA = ("variant", "features")  # or else `protocol`
 SUFFIX = ".json"
@@ -125,6 +126,7 @@ def to_document(trace: Trace, spec: Spec) -> dict[str, Any]:
         "bounds": spec.used_bounds() | dict(trace.bounds),
         **_leads_to(trace),
         **_query(trace, spec),
+        **({_SCENARIO: trace._scenario} if trace._scenario else {}),
         "steps": [{"action": s.action, "parameters": parameters_of(trace.protocol, s)} for s in trace.steps],
         "states": [to_json(trace.protocol, state) for state in trace.states],
         **({} if trace.loop is None else {LOOP: trace.loop}),
@@ -294,7 +296,8 @@ def _replayed(document: dict[str, Any], spec: Spec, protocol: Protocol | None = 
         trace = follow(states[0])
     else:
         trace = replay_changed(protocol, document["states"][0], follow, loop is not None)
-    return StoredTrace(replace(trace, _may_be_long=is_long), spec, _compared(document, trace, states))
+    trace = replace(trace, _may_be_long=is_long, _scenario=str(document.get(_SCENARIO, "")))
+    return StoredTrace(trace, spec, _compared(document, trace, states))
 
 
 def _loop(document: dict[str, Any]) -> int | None:

@@ -21,7 +21,7 @@ VISIBLE: Final = "visible"
 
 
 def with_visible(copy: Protocol, kafka: Protocol, is_typed: bool) -> Protocol:
-    wider = replace(copy, variables={**copy.variables, VISIBLE: kafka.variables[VISIBLE]})
+    wider = replace(copy, variables={**copy.variables, VISIBLE: kafka.variables[VISIBLE]}, _hidden=(VISIBLE,))
     visible, named = wider.cells[len(copy.cells) :], {cell.path.names: cell for cell in copy.cells}
     records = [cell for cell in copy.cells if cell.path._variable == "acknowledged"]
     marks = [cell for cell in copy.cells if cell.path._variable == "replicas.high_watermark"]

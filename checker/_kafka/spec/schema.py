@@ -19,7 +19,7 @@ from tidegauge.checker._kafka.spec.initial import EPOCH, IN_LOG, RECORD
 from tidegauge.checker._kafka.spec.vocabulary import kafka_vocabulary
 from tidegauge.checker.options import METHODS
 from tidegauge.checker.spec import EXACT, HOLDS, KEYS, LEAST_COUNT, SWEEP, VIOLATED
-from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, VARIANT
+from tidegauge.checker.spec._internal.keys import FEATURES, INITIAL, MECHANISMS, SCENARIOS, VARIANT
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.protocol_source import MOST_INDIVIDUALS, Vocabulary
@@ -162,12 +162,19 @@ def _keys() -> dict[str, Schema]:
             "minProperties": 1,
         },
         "certify": _certify(),
+        SCENARIOS: {"type": "object", "additionalProperties": _scenario()},
         "method": {
             "enum": [*METHODS, SIZELESS],
             "description": "auto tries induction; quick also stops at the first counterexample; "
             "all-sizes chooses the bounds, and holds only by a proof for all sizes.",
         },
     }
+
+
+def _scenario() -> Schema:
+    steps = {"type": "array", "items": {"type": "string"}}
+    about = "A run: its steps, a condition that is true after them, and steps that are then refused."
+    return _table(about, {"steps": steps, "then": _text(r"\S"), "refused": steps}) | {"minProperties": 1}
 
 
 def _certify() -> Schema:

@@ -1,4 +1,4 @@
-"""Keys of specs and traces that only the Kafka model fills, and that the generic checker passes on."""
+"""Keys of specs and traces that are no public names. Most are filled only by the Kafka model."""
 
 from __future__ import annotations
 
@@ -14,3 +14,4 @@ START: Final = "start"  # under `restricts`: the initial state
 ANY_CRASH: Final = "any_crash"  # under `restricts`: a broker's own variables may keep it from crashing
 DURABLE: Final = "durable"
 RELIABLE: Final = "reliable"
+SCENARIOS: Final = "scenarios"

@@ -200,8 +200,8 @@ def test_what_is_in_the_way(terminal: Terminal) -> None:
     [
         ("7", "'7' is not a valid step. Choose from 1 to 6."),
         ("undo", "'1' is not a valid step to undo."),
-        ("s", "unknown command 's'. Type the number of a step, or help."),
-        ("fly", "unknown command 'fly'. Type the number of a step, or help."),
+        ("s", "unknown command 's'. Type the number or name of a step, or help."),
+        ("fly", "unknown command 'fly'. Type the number or name of a step, or help."),
         ("help me", "help takes no argument."),
         ("why wriet", "there is no action 'wriet'. Did you mean 'write'?"),
         ("jump WeakIrs", "no trace to WeakIrs is stored. Did you mean 'WeakIsr'?"),
@@ -266,7 +266,7 @@ def test_people_may_make_mistakes() -> None:
     os.close(ours)
     os.close(theirs)
     assert (process.returncode, err) == (0, "")
-    assert "> unknown command 'fly'. Type the number of a step, or help.\n>  1  The controller elects A" in out
+    assert "> unknown command 'fly'. Type the number or name of a step, or help.\n>  1  The controller elects A" in out
 
 
 @pytest.mark.usefixtures("_elsewhere")

@@ -97,6 +97,7 @@ class Entry:
             names.setdefault(text, []).append(each.name)
         parts = [f"{listed(some)}: {text}" for text, some in names.items()]
         parts += [each.fact for each in self.judged.findings if each.name == "proof" and each.passed]
+        parts += [f"{count_text(len(outcome._scenarios), 'scenarios')} passed"] if outcome._scenarios else []
         return f"{'; '.join(parts)}." if parts else ""
 
 

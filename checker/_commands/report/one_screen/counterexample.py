@@ -11,6 +11,7 @@ from typing import Final
 
 from tidegauge.checker._base.text import BLANK, Line, Style, cut, line, listed, wrapped
 from tidegauge.checker._commands.report.one_screen.steps import step_table
+from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.cause import Cause, cause_of
 from tidegauge.checker._core.trace.cause_text import is_of_diff, paragraph
@@ -34,12 +35,22 @@ def counterexample_lines(
     trace, width, cause = together[0], max(width, NARROWEST), next(filter(None, map(cause_of, together)), None)
     timeline = replace(with_attempt(without_diagram(trace, spec.name), trace), cause=cause)
     yield from step_table(timeline, list(_sentences(spec, trace, timeline)), width)
-    yield from (*between, BLANK)
-    for each in together:
+    yield from (*between, BLANK) if trace.is_counterexample else between
+    for each in (each for each in together if each.is_counterexample):
         yield from _failure(spec, each, timeline, width)
     for text in trace.reason().missing if trace.is_about_runs and not cause else ():
         yield from wrapped(f"Stuck at {text}", width, Style.WARNING)
     yield from _cause(cause, width) if cause else ()
+
+
+def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width: int) -> Iterator[Line]:
+    """Each scenario that has failed, with its run."""
+    for name, trace, place, failure in (each for each in outcome._scenarios if each.failure):
+        yield from (BLANK, *wrapped(f"The scenario {name} fails at {place}:", width, Style.HEADING))
+        yield from counterexample_lines(spec, [trace], width) if trace.steps else ()
+        yield from wrapped(failure, width, Style.BAD)
+        if path := stored.get(f"scenario_{name}"):
+            yield from (line("To draw its run:", Style.FAINT), line(exporting(spec, path, _to=Path("out.svg"))))
 
 
 def _cause(cause: Cause, width: int) -> list[Line]:
