@@ -92,7 +92,8 @@ def _drawn_node(graph: StateGraph, place: int, node: Node) -> dict[str, str]:
     look.update(_BROKEN if node.broken else _CAUSE if node.is_cause else {})
     lines = node_label(graph, place)
     if node.state and not node.is_aside and (logs := list(_logs(drawn(graph.protocol, node.state)))):
-        lines, look["fontname"] = [lines[0], "", *logs, *[""] * (len(lines) > 1), *lines[1:]], "Courier"
+        rest = ["", *lines[1:]] if len(lines) > 1 else []
+        lines, look["fontname"] = [lines[0], "", *logs, *rest], "Courier"
     return {"label": _lines(lines, "\\l"), "tooltip": _escaped(_state_text(graph, node)), **look}
 
 

@@ -82,7 +82,8 @@ class SpaceTime:
                 y = self._note(each, number, y) if isinstance(each, Note) else self._event(each, number, y)
             if number == len(diagram.rows) - 1 and not spacing.is_compact:
                 y = max((self._loss(name, text, y + 6) for name, text in diagram.losses.items()), default=y)
-            least = heights[number] if heights else 20 * bool(number) if spacing.is_compact else 28
+            usual = (20 if number else 0) if spacing.is_compact else 28
+            least = heights[number] if heights else usual
             self.tops.append(max(y + spacing.padding, self.tops[-1] + least) + (below or {}).get(number, 0))
             if heights and self.tops[-1] - y > 40 and number % 3 == 2:  # repeat the names far below the heading
                 for name, x in self._x.items():

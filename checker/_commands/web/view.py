@@ -142,7 +142,7 @@ def lassos(trace: Trace) -> Iterator[Trace]:
     loops = [number for number, state in enumerate(states) if state == states[-1]]
     for liveness in (each for each in protocol.progress if not isinstance(each, Recovery)):
         unmet = [each for each in liveness.conjuncts if not evaluate(each.expr, states[-1])]
-        ways = loops if liveness.wants_fairness else [None] * _is_over(protocol, states[-1])
+        ways = loops if liveness.wants_fairness else [None] if _is_over(protocol, states[-1]) else []
         for loop in [way for way in ways if any(refutes(protocol, each, steps, states, way) for each in unmet)][:1]:
             yield replay(protocol, liveness, states[0], steps, loop)
 

@@ -205,11 +205,13 @@ def _text(runs: Runs, suspect: _Suspect, history: Sequence[State], usual: Usual)
     paths = sorted(dict.fromkeys(unit_of(str(protocol.cells[cell].path), now) for cell in cells), key=since)
     if len(paths) > _MOST_VALUES:
         paths = [*filter(since, paths)] or paths
-    values = [f"{at} = {now[at]}" + f" (since step {since(at)})" * (0 < since(at) < len(before)) for at in paths]
+    values = [
+        f"{at} = {now[at]}" + (f" (since step {since(at)})" if 0 < since(at) < len(before) else "") for at in paths
+    ]
     found = f", where {listed(values[-_MOST_VALUES:])} before the step" if values else ""
     own = usual.difference(step, state, place)
     guard = f" by `{re.sub(_HANDLER, _BODY, quoted(place))}` in {place.portable}" if place and not own else ""
     assigned = listed(sorted(each.portable for each in lines if each and usual.is_users(each))[:_MOST_VALUES])
     kafka = "Kafka takes this step." if unmet and usual.after(step, state, state) else ""
-    first = f"{step_text(protocol, step)}{', which is disabled' * bool(unmet)}{guard}{found}."
+    first = f"{step_text(protocol, step)}{', which is disabled' if unmet else ''}{guard}{found}."
     return " ".join(filter(None, (first, own or (assigned and f"It may be waiting for {assigned} to run."), kafka)))

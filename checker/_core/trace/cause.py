@@ -140,7 +140,8 @@ def _with_line(cause: Cause, trace: Trace, found: Departure | None) -> Cause:
         right = found.replay.as_own(found.after or found.before, after) if found else before
         for line, text in Calls(trace.protocol, step, before, spec.code).lines(after, right, theirs, who):
             rest = (each for each in cause.sentences if not (" returns " in text and "The failing guard" in each))
-            return replace(cause, line=line, sentences=(f"In step {number}: " * (number != cause.step) + text, *rest))
+            first = text if number == cause.step else f"In step {number}: {text}"
+            return replace(cause, line=line, sentences=(first, *rest))
     return cause
 
 

@@ -28,7 +28,7 @@ def tell_with_cause(
     for number, text in attempt:
         yield from _hanging(f"{number:2}  ", text, telling.width, Style.PLAIN)
     if cause:
-        yield from (BLANK, *_cause_lines(cause, telling.width, "◆ " * (cause.step > len(traces[0].steps))))
+        yield from (BLANK, *_cause_lines(cause, telling.width, "◆ " if cause.step > len(traces[0].steps) else ""))
 
 
 def is_of_diff(text: str) -> bool:

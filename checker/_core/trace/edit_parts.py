@@ -67,6 +67,6 @@ def _values(trace: Trace, found: Deviation) -> str:
     shown = dict(show_state(trace.protocol, state))
     cells = (cell for guard in found.guards for cell in sorted(deciding(guard, state)))
     paths = [*dict.fromkeys(unit_of(str(trace.protocol.cells[cell].path), shown) for cell in cells)]
-    more = [f"{len(paths) - _MOST_VALUES} more"] * (len(paths) > _MOST_VALUES)
+    more = [f"{len(paths) - _MOST_VALUES} more"] if len(paths) > _MOST_VALUES else []
     values = listed([*(f"{path}={shown[path]}" for path in paths[:_MOST_VALUES]), *more])
     return values and f"Before it, the guard's variables were {values}."

@@ -67,7 +67,8 @@ class _Post:
             flight = self._held[each].pop(0)
             if flight.ended is None:
                 flight.ended, flight.is_lost = number, True
-                self.rows[number][1].extend([Event(flight)] * bool(flight.message.receiver))
+                if flight.message.receiver:
+                    self.rows[number][1].append(Event(flight))
         for each in found.sent:
             text = message_text(each.kind, shown_message(each.kind, each.codes), without=(SENDER, RECEIVER))
             sender = end_of(self._protocol, each, SENDER) or [*actors, each.variable][0]

@@ -51,7 +51,8 @@ class Calls:
         for name, line, value, sites in self.custom:
             same = (each for at, n in sites if value in self.results[at][n : n + 1] for each in theirs.get(at, ())[n:])
             if value and (usual := next(same, "")):
-                yield from [(line, f"{name} ({line}) returns {value}; {who} returns {usual}.")] * (usual != value)
+                if usual != value:
+                    yield line, f"{name} ({line}) returns {value}; {who} returns {usual}."
             else:
                 ran.append((line, f"{name} ({line}) returns {value}." if value else f"The step runs {name} ({line})."))
         shown = dict(show_state(protocol, after))

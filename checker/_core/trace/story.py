@@ -248,7 +248,8 @@ class _Story:
 
 def heading(traces: Sequence[Trace], about: str) -> str:
     """`WeakIsr and StrongIsr are violated in published/kip-279, by the same 10 steps.`"""
-    return _heading(traces, about) + " A shorter trace may exist." * (traces[0]._may_be_long and bool(traces[0].steps))
+    caveat = " A shorter trace may exist." if traces[0]._may_be_long and traces[0].steps else ""
+    return _heading(traces, about) + caveat
 
 
 def _heading(traces: Sequence[Trace], about: str) -> str:

@@ -38,7 +38,7 @@ def _cell(cell: CellText, x: int, y: int, width: int, is_fresh: bool) -> Iterato
     fill = COLOURS[cell.colour % len(COLOURS)] if cell.note else UNCOLOURED
     stroke, thickness = (NEW, 2.5) if is_fresh else (OUTLINE, 1)
     yield _box(x, y, width, f'fill="{fill}" stroke="{stroke}" stroke-width="{thickness}"')
-    yield label(x + width // 2 - 5 * bool(cell.mark), y + 14, identity(cell), 11, INK, "bold", "middle")
+    yield label(x + width // 2 - (5 if cell.mark else 0), y + 14, identity(cell), 11, INK, "bold", "middle")
     if cell.mark:
         yield label(x + width - 6, y + 14, cell.mark, 11, GOOD, "bold", anchor="end")
 

@@ -121,7 +121,7 @@ class _Picture:
         if lane.cells is not None:
             card.elements += blocks.track(drawn, 8, card.height, self._cell)
             left = 16 + self._cell * max([drawn.width, *(mark.offset for mark in lane.marks)])
-            marks = ["empty"] * (not lane.cells) + [f"{mark.label} {mark.offset}" for mark in lane.marks]
+            marks = ([] if lane.cells else ["empty"]) + [f"{mark.label} {mark.offset}" for mark in lane.marks]
             if left + 6.5 * len(", ".join(marks)) < card.width:
                 card.elements.append(label(left, card.height + 14, ", ".join(marks), 11))
             else:
