@@ -16,7 +16,7 @@ from tidegauge.model.language._internal.clashes import Clash, Effect, Misuse
 from tidegauge.model.language._internal.composites import Composite, Value, load
 from tidegauge.model.language._internal.conditional import only_if
 from tidegauge.model.language._internal.containers import RECORDS, RecordValue, copy_of
-from tidegauge.model.language._internal.draft import draft_of, require
+from tidegauge.model.language._internal.draft import Reliance, draft_of, require
 from tidegauge.model.language._internal.messages import COPIES, RECEIVER, Kind, Messages, holder_of, networks
 from tidegauge.model.language._internal.methods import StrictMethods
 from tidegauge.model.language._internal.source_location import here
@@ -25,7 +25,7 @@ from tidegauge.model.language.formula import Binding
 from tidegauge.model.language.lacking import lacks
 from tidegauge.model.language.marks import ActionFunction
 from tidegauge.model.language.quantifiers import all_of, any_of, count, implies, maximum
-from tidegauge.model.language.scalars import Number, Truth, as_truth, none
+from tidegauge.model.language.scalars import Number, Truth, as_truth, lift_key, none
 
 Fields = Mapping[str, Value]
 Keys = tuple[Value, ...]
@@ -187,6 +187,10 @@ class KindValue(StrictMethods):
         return count([same & body(keys) for keys, same in self._selected(fields)])
 
     def _put(self, keys: Keys, payload: Fields, copies: int | None = None) -> None:
+        for (name, domain), key in zip(self._kind.keys.items(), keys, strict=True):
+            what = f"the field {name} of {self._kind.name}"
+            instead = "Rule that out above this line. For a value x that may be None, write require(x is not None)"
+            draft_of("a message").reliances.append(Reliance(lift_key(key, domain), domain, what, here(), instead))
         slot = self._slot(keys)
         load(slot)  # it is overwritten on purpose
         slot._assign(slot._domain, 0, {COPIES: copies or after_sending(self._kind, slot), **payload})
