@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from tidegauge.checker.spec import Spec
 
 STAGES = (
-    "No short counterexample",
+    "Check of short runs",
     "Proof within bounds, or a deep counterexample",
     "Search for whatever is still open",
 )

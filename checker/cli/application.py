@@ -30,7 +30,7 @@ COMPLETION_VARIABLE = "_TIDEGAUGE_COMPLETE"  # the name that click's scripts for
 GROUPS = {
     "Check a model": {
         "overview": "Compare the truncation policies and check current Kafka.",
-        "check": "Check a truncation policy or a spec.",
+        "check": "Check an edited machine, a truncation policy or a spec.",
         "list": "List the shipped specs, or those that match a filter.",
         "show": "Print the variables, actions and invariants of a spec.",
         "compare": "Check several specs and print a table of results.",
@@ -47,7 +47,7 @@ GROUPS = {
         "graph": "Write the state graph of a small model.",
     },
     "Develop your own rules": {
-        "new": "Create a project with a spec, a policy and a CI job.",
+        "new": "Create a project with a machine or a policy, and a CI job.",
         "lemmas": "Make one round of a proof, and say which lemma to write.",
         "gate": "Check specs against their expectations, for CI.",
         "diff": "Find a trace that only one of two specs allows.",
@@ -140,7 +140,8 @@ def _version(package: str) -> str:
 def application() -> None:
     """An exhaustive model checker for Kafka-style log replication.
 
-    Try `tidegauge check --policy kip-101`.
+    To design a protocol, copy Kafka's state machine with `tidegauge new mine --machine`, edit it, and run
+    `tidegauge check mine/machine.py`. For a known bug, try `tidegauge check --policy kip-101`.
 
     Exit codes: 0 passed, 1 violated or unexpected, 2 usage or model error, 3 inconclusive, 70 internal error.
     """

@@ -132,6 +132,14 @@ def point_at_nothing(stream: TextIO) -> None:
 # Progress
 
 
+#: The names of phases are also keys in JSON, so they stay.
+_PLAINLY = {
+    "staging": "translating the model",
+    "comparing stagings": "checking the model's translation",
+    "shrinking": "shortening the counterexample",
+}
+
+
 class ProgressLine(Observer):
     """The current progress, formatted on demand."""
 
@@ -165,7 +173,10 @@ class ProgressLine(Observer):
 
     def done(self, count: int, wanted: int, what: str) -> None:
         """Record how much of the phase is done."""
-        self._done = f", {count:,} of {count_text(wanted, what)}"
+        if what == "units of work":
+            self._done = f", {100 * count // max(1, wanted)} % of its budget used"
+        else:
+            self._done = f", {count:,} of {count_text(wanted, what)}"
 
     def _planned(self, checklist: str) -> None:
         self._plan = checklist
@@ -185,7 +196,7 @@ class ProgressLine(Observer):
     @property
     def parts(self) -> tuple[str, ...]:
         """The current phase, then the size of the search, its rate of growth, and the plan."""
-        found, phase = self._progress, one_line(f"{self._spec}{self._phase}")
+        found, phase = self._progress, one_line(f"{self._spec}{_PLAINLY.get(self._phase, self._phase)}")
         clock, plan = seconds_text(time.monotonic() - self._started), list(map(one_line, self._plan.splitlines()))
         # A search within a plan ends at its budget, so only a long one at the plan's end has a forecast.
         if found is None or (plan and (found.elapsed < HEARTBEAT_SECONDS or not plan[-1].startswith("…"))):

@@ -53,7 +53,7 @@ def _for_all_sizes(check: AllSizesCheck, recovery: RecoveryCheck | None) -> Outc
     options, live = check.options, [f"{listed(check.live.names)} at small bounds"] if check.live.names else []
     proofs = "Proof at small bounds", "Proof for all sizes, or a deep counterexample"
     last = [RECOVERABILITY] if recovery else []
-    check.stages = Checklist(check.clock.observer, "No short counterexample", *live, *proofs, *last)
+    check.stages = Checklist(check.clock.observer, "Check of short runs", *live, *proofs, *last)
     helps = options.cache and options.workers > (2 if recovery else 1)  # recovery has a worker already
     with background_worker(warm_cache, replace(check.spec, invariants=tuple(check.safety)), options, helps):
         return _outcome(check.run_plan(plans.all_sizes(check, recovery)))
