@@ -11,6 +11,7 @@ from tidegauge.checker._commands.export.ink import (
     ACCENT,
     BAD,
     FAINT,
+    GOOD,
     INK,
     PAPER,
     RULE,
@@ -20,6 +21,7 @@ from tidegauge.checker._commands.export.ink import (
     label,
     xml,
 )
+from tidegauge.checker._core.trace.cause_text import ATTEMPT
 from tidegauge.checker._core.trace.diagram import Diagram, Event, Flight
 from tidegauge.checker._core.trace.frames import Timeline
 from tidegauge.model.language.sequence_diagram import Note
@@ -77,6 +79,9 @@ class SpaceTime:
         self.tops = [12 + 15 * max(map(len, self._names.values()), default=1)]
         for number, row in enumerate(diagram.rows):
             y = self.tops[-1] + spacing.padding
+            if number == timeline.attempt:
+                self._write(NUMBERS, y, [ATTEMPT], GOOD, "start")
+                y += self._line + spacing.padding
             self._dots: dict[int, int] = {}  # the step's last note on each line, where its messages start
             for each in row:
                 y = self._note(each, number, y) if isinstance(each, Note) else self._event(each, number, y)
@@ -96,6 +101,8 @@ class SpaceTime:
             yield f'<path d="M{x} {self.tops[0]}V{self.tops[-1]}" stroke="{RULE}" stroke-width="3"/>'
         for frame, top, bottom in zip(self._timeline.frames, self.tops, self.tops[1:], strict=False):
             yield f'<path d="M0 {top}H{self.width}" stroke="{RULE}" stroke-width="0.5"/>'
+            if frame.number == self._timeline.attempt:
+                yield f'<path d="M0 {top}H{self.width}" stroke="{GOOD}" stroke-width="2" stroke-dasharray="8 4"/>'
             yield from self._number(frame.number, top, bottom)
             for x in (
                 self._x[each.lane.name] for each in frame.lanes if each.lane.dimmed and each.lane.name in self._x

@@ -41,7 +41,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import CaveatKind, Shown
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.guesses import PASTE
-from tidegauge.checker.spec._internal.meaning import caveats_of, gloss, scope_text
+from tidegauge.checker.spec._internal.meaning import caveats_of, gloss, scope_text, shown_name
 from tidegauge.checker.spec.proof import SIZELESS
 from tidegauge.checker.spec.shipped import shipped_specs
 from tidegauge.checker.spec.wording import (
@@ -89,7 +89,7 @@ def _proof(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
         learned_text(outcome._account.learned, None),
         *objections(found.caveats(Shown.HEADLINE)),
     )
-    head = (f"{spec.name}: HOLDS{given and f', with {given}'}.", *rest)
+    head = (f"{shown_name(spec)}: HOLDS{given and f', with {given}'}.", *rest)
     yield from (*wrapped(" ".join(filter(None, head)), width, Style.GOOD), BLANK)
     listing = labelled("changed", rules_of(spec.changed_features) if spec.name == spec.document.name else "", width)
     listing += (*_conditions(spec, outcome, width, ("bounds",), with_fixes=True), *_idleness(outcome, width))
@@ -198,19 +198,21 @@ def headline(spec: Spec, outcome: Outcome, *, _with_first: bool = True) -> str:
     sought = _sought_in_words(outcome)
     match outcome.verdict:
         case Verdict.VIOLATED if fallen:
-            return " ".join(filter(None, (f"{spec.name}: VIOLATED. {violations_text(fallen)}.", sought, reasons)))
+            return " ".join(
+                filter(None, (f"{shown_name(spec)}: VIOLATED. {violations_text(fallen)}.", sought, reasons))
+            )
         case Verdict.VIOLATED if outcome.explored.stopped is Stopped.SCENARIO:
-            return f"{spec.name}: FAILED in a scenario, so no property was checked."
+            return f"{shown_name(spec)}: FAILED in a scenario, so no property was checked."
         case Verdict.VIOLATED:
             gap = ". " if outcome.invariants else ""
-            never = f"{spec.name}: NEVER REACHED{gap}{sought}"
+            never = f"{shown_name(spec)}: NEVER REACHED{gap}{sought}"
             return " ".join(filter(None, (never, outcome._findings(spec).caveat, reasons)))
         case Verdict.INCONCLUSIVE:
-            return f"{spec.name}: INCONCLUSIVE. {reasons} {outcome._account.failure}".rstrip()
+            return f"{shown_name(spec)}: INCONCLUSIVE. {reasons} {outcome._account.failure}".rstrip()
         case Verdict.HOLDS if not outcome.invariants:
-            return f"{spec.name}: REACHED{sought}"
+            return f"{shown_name(spec)}: REACHED{sought}"
         case Verdict.HOLDS:
-            holds = f"{spec.name}: HOLDS. {_holds(outcome.invariants)}."
+            holds = f"{shown_name(spec)}: HOLDS. {_holds(outcome.invariants)}."
             return " ".join(filter(None, (holds, sought, _caveats(spec, outcome))))
 
 
@@ -445,7 +447,7 @@ def story_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     alike = fallen or traces
     together = [replace(trace, _spec=spec) for trace in traces if trace in alike and same_story(trace, traces[0])]
     yield BLANK
-    yield from tell_in_full(together, spec.name, telling=Telling(width))
+    yield from tell_in_full(together, shown_name(spec), telling=Telling(width))
     if same := _base_lines(spec, outcome, width):
         yield from (BLANK, *same)
     others = [trace for trace in traces if trace not in together]

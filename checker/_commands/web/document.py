@@ -14,6 +14,7 @@ from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.frames import timeline_of
 from tidegauge.checker._core.trace.reason import Reason
 from tidegauge.checker._core.trace.story import heading
+from tidegauge.checker.spec._internal.meaning import shown_name
 from tidegauge.model.language.protocol import Predicate, Protocol
 from tidegauge.model.language.show import differences
 
@@ -29,7 +30,7 @@ def model_document(explorer: Explorer, begin: Walk) -> dict[str, Any]:
 def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
     """The last state of a walk, what can be done there, and the sentences of all its steps."""
     view = explorer.view(walk)
-    timeline = timeline_of(explorer.trace_to_save(walk), explorer.spec.name)  # which knows what is violated
+    timeline = timeline_of(explorer.trace_to_save(walk), shown_name(explorer.spec))  # which knows what is violated
     diagram = timeline._space_time
     last, cause = timeline.frames[-1], view._cause
     timeline = replace(timeline, cause=cause, turning_step=cause.step if cause else None)
@@ -56,7 +57,7 @@ def view_document(explorer: Explorer, walk: Walk) -> dict[str, Any]:
                 for reason, invariants in view.broken.items()
                 if not explorer.featured or any(each.name in explorer.featured for each in invariants)
             ),
-            *(_endless(lasso, explorer.spec.name) for lasso in view.endless),
+            *(_endless(lasso, shown_name(explorer.spec)) for lasso in view.endless),
         ],
     }
     return {name: visible(value) for name, value in document.items()}

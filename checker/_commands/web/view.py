@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Final
 
@@ -12,7 +13,7 @@ from tidegauge.checker._core.trace.cause import Cause, cause_of
 from tidegauge.checker._core.trace.lasso import refutes
 from tidegauge.checker._core.trace.last_step import holds_on_arrival
 from tidegauge.checker._core.trace.reason import Reason, obstacle, reason_for
-from tidegauge.model.errors import ModelFault
+from tidegauge.model.errors import ModelFault, UndecidedTraceError
 from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language.evaluate import Memo, apply, changes, enabled, evaluate, step_text
@@ -98,9 +99,9 @@ class View:
 
     @property
     def _cause(self) -> Cause | None:
-        """Of the first invariant that is violated here and has one."""
+        """Of the first invariant that is violated here and has one, or else of a stall."""
         violated = (replace(self.trace, predicate=each.predicate) for each in self.invariants if not each.is_true)
-        return next(filter(None, map(cause_of, violated)), None)
+        return next(filter(None, map(cause_of, (*violated, *self.endless))), None)
 
     @property
     def broken(self) -> dict[Reason, list[Predicate]]:
@@ -145,6 +146,10 @@ def lassos(trace: Trace) -> Iterator[Trace]:
         ways = loops if liveness.wants_fairness else [None] if _is_over(protocol, states[-1]) else []
         for loop in [way for way in ways if any(refutes(protocol, each, steps, states, way) for each in unmet)][:1]:
             yield replay(protocol, liveness, states[0], steps, loop)
+    for stuck in (replace(trace, predicate=each) for each in protocol.progress if isinstance(each, Recovery)):
+        with suppress(UndecidedTraceError, ModelFault):  # the property then shows as pending
+            if stuck._stall:
+                yield stuck
 
 
 def _is_over(protocol: Protocol, state: State) -> bool:

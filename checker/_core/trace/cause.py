@@ -30,6 +30,7 @@ from tidegauge.model.language.show import differences, sentence, show_state, sna
 #: Values that have not changed since the initial state are listed only while the list stays this short.
 _SHORT: Final = 6
 _LONGEST_FAULT: Final = 70
+_MOST_STEPS: Final = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,19 +147,20 @@ def _with_line(cause: Cause, trace: Trace, found: Departure | None) -> Cause:
 
 
 def _by_edits(trace: Trace) -> Cause | None:
-    """Of several edits, the first may be harmless, so none is singled out."""
+    """The last step that the violation needs comes first, since earlier ones mostly prepare it."""
     if not (parts := parts_of(trace)):
         return None
-    first, steps = parts[0], tuple(sorted({number for each in parts for number in each.steps}))
-    lines = listed([each.line for each in parts])
-    if len(parts) == 1:
-        title = first.disables and f"the edit at {first.line} disables {first.disables}"
-        step, texts = first.steps[0], (first.text, *first.diff)
-    else:
-        title = f"the trace depends on the edits at {lines}"
-        step, texts = steps[-1], tuple(text for each in parts for text in (f"{each.line}: {each.text}", *each.diff))
-    line = next(each.line for each in parts if step in each.steps)
-    return Cause(step, f"follows the edit at {line}", texts, (), is_in_words=True, title=title, steps=steps)
+    first, named = parts[0], parts[:_MOST_STEPS]
+    steps, numbers = sorted({number for each in parts for number in each.steps}), [each.steps[0] for each in named]
+    texts = [text for each in named for text in (each.text, *each.diff)]
+    if others := [str(each) for each in steps if each not in numbers]:
+        texts.append(f"The trace also needs the edits in step{'s' if len(others) > 1 else ''} {listed(others)}.")
+    fault = f"follows the edit at {listed(first.lines)}"
+    title = first.disables and f"the edit at {first.lines[0]} disables {first.disables}"
+    if len(named) > 1:
+        before = listed([f"step {each.steps[0]} ({', '.join(each.lines)})" for each in named[1:]])
+        title = f"{title or f'step {numbers[0]} {fault}'}, after {before}"
+    return Cause(numbers[0], fault, tuple(texts), (), is_in_words=True, title=title, steps=tuple(steps))
 
 
 def _by_rules(trace: Trace, found: Departure, *, is_sure: bool) -> Cause:

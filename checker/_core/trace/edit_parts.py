@@ -20,7 +20,9 @@ _MOST_VALUES: Final = 8
 
 
 class Part(NamedTuple):
-    line: str
+    """A step with the lines by which it does harm. `steps` has its number, and then earlier ones with those lines."""
+
+    lines: tuple[str, ...]
     steps: tuple[int, ...]
     text: str
     diff: list[str]
@@ -28,31 +30,40 @@ class Part(NamedTuple):
 
 
 def parts_of(trace: Trace) -> list[Part]:
-    """One for each line. Of code that is no edited copy, only a line that is in the way of recovery."""
-    found: dict[str, Part] = {}
+    """The last step first. Of code that is no edited copy, only a line that is in the way of recovery."""
+    found: dict[tuple[str, ...], Part] = {}
     with suppress(TidegaugeError):  # the file may have changed since
         edits = traits_of(trace._spec._resized(dict(trace.bounds)).protocol_source).edits() if trace._spec else None
         for each in _parts(trace._attempted, trace._obstacle if trace._stall else Obstacle(""), edits):
-            first = found.setdefault(each.line, each)
-            found[each.line] = first._replace(steps=tuple(dict.fromkeys((*first.steps, *each.steps))))
+            first = found.setdefault(each.lines, each)
+            found[each.lines] = first._replace(steps=tuple(dict.fromkeys((*first.steps, *each.steps))))
     return [*found.values()]
 
 
 def _parts(trace: Trace, stuck: Obstacle, edits: Edits | None) -> Iterator[Part]:
     if stuck.place and stuck.disabled:
-        diff = [*edits.diff(stuck.place)] if edits else []
-        yield Part(stuck.place.portable, (len(trace.states),), f"Stuck at {stuck.text}", diff, stuck.disabled.action)
+        diff, lines = [*edits.diff(stuck.place)] if edits else [], (stuck.place.portable,)
+        yield Part(lines, (len(trace.states),), f"Stuck at {stuck.text}", diff, stuck.disabled.action)
     if edits is None:
         return
     found, sentences = [*edits.causes(trace.steps, trace.states)], trace.sentences()
     needed = [each for each in found if trace.steps[each.number - 1] == stuck.changed or _is_needed(trace, each)]
     if not (needed or stuck.place) and trace._stall and (lacking := listed(edits.lacking(trace.states[-1]))):
         text = f"The design lacks {lacking}, with which the original could go on."
-        yield Part(edits.line("actions", None).portable, (len(trace.steps),), text, [], lacking)
+        yield Part((edits.line("actions", None).portable,), (len(trace.steps),), text, [], lacking)
         return
-    for each in needed if needed or stuck.place else found:
-        said = (f"Step {each.number}:", sentences[each.number - 1], each.text, _values(trace, each))
-        yield Part(each.place.portable, (each.number,), " ".join(filter(None, said)), [*edits.diff(each.place)])
+    blamed = needed if needed or stuck.place else found
+    for number in sorted({each.number for each in blamed}, reverse=True):
+        some = [each for each in blamed if each.number == number]
+        said = (f"Step {number}:", sentences[number - 1], *(e.text for e in some), *(_values(trace, e) for e in some))
+        places = [one.place for each in some for one in each.details if _is_needed(trace, one)]
+        if places:
+            diff = edits.quote(places)
+        else:
+            places = [each.place for each in some]
+            diff = [text for hunk in dict.fromkeys((*edits.diff(each),) for each in places) for text in hunk]
+        lines = tuple(dict.fromkeys(each.portable for each in places))
+        yield Part(lines, (number,), " ".join(filter(None, dict.fromkeys(said))), diff)
 
 
 def _is_needed(trace: Trace, found: Deviation) -> bool:

@@ -13,9 +13,11 @@ from tidegauge.checker._core.trace.record_history import RecordHistory, history_
 from tidegauge.checker._core.trace.story import heading
 from tidegauge.checker._core.trace.trace_file import StoredTrace
 from tidegauge.checker._core.trace.turning_point import turning_point, turning_text
+from tidegauge.checker.spec._internal.meaning import shown_name
 from tidegauge.model.language.drawing import Badge, CellText, Fact, Lane
 from tidegauge.model.language.evaluate import step_text
 from tidegauge.model.language.lanes import drawn
+from tidegauge.model.language.protocol import Step
 from tidegauge.model.language.sequence_diagram import Drawn, Message, Note
 from tidegauge.model.language.show import Change, differences, drawn_step, show_state
 
@@ -183,14 +185,23 @@ def with_attempt(timeline: Timeline, trace: Trace) -> Timeline:
     if disabled:
         name, lanes = step_text(trace.protocol, disabled), tuple(DrawnLane(each.lane) for each in frames[-1].lanes)
         frames.append(Frame(len(frames), name, f"Stuck: {name} is disabled.", lanes, (), frames[-1].values))
-        diagram = diagram and replace(diagram, rows=(*diagram.rows, (Note((), frames[-1].sentence),)))
+        if diagram:
+            over = tuple(each for each in _actors(whole, disabled) if each in diagram.participants)[:1]
+            diagram = replace(diagram, rows=(*diagram.rows, (Note(over, frames[-1].sentence),)))
     ending = f"{timeline.ending} An attempt to recover begins with step {first}." if frames[first:] else timeline.ending
     return replace(timeline, frames=tuple(frames), ending=ending, attempt=first, _diagram=diagram)
 
 
+def _actors(trace: Trace, step: Step) -> list[str]:
+    """Who would take a further step, the likeliest first: it is drawn as if it changed nothing."""
+    parts = drawn_step(trace.protocol, step, trace.states[-1], trace.states[-1])
+    noted = [name for each in parts if isinstance(each, Note) for name in each.over]
+    return noted + [each.sender for each in parts if isinstance(each, Message)]
+
+
 def timeline_of_stored(stored: StoredTrace) -> Timeline:
     """The frames of a stored trace, with everything that is known about it."""
-    timeline, spec = with_attempt(timeline_of(stored.trace, stored.spec.name), stored.trace), stored.spec
+    timeline, spec = with_attempt(timeline_of(stored.trace, shown_name(stored.spec)), stored.trace), stored.spec
     timeline = replace(timeline, title=spec.title, source=spec.source, notes=spec.notes, cause=cause_of(stored.trace))
     step, summary = key_step(stored.trace, timeline)
     return replace(timeline, turning_step=step, turning=summary)

@@ -29,6 +29,7 @@ from tidegauge.checker._base.text import (
 from tidegauge.checker._core.trace import Trace
 from tidegauge.checker._core.trace.reason import Reason
 from tidegauge.model.errors import UsageError, nearest
+from tidegauge.model.language._internal.recovery import Recovery
 from tidegauge.model.language.show import Change, differences, show_state
 
 NARROWEST = 40
@@ -273,7 +274,7 @@ def _course(trace: Trace) -> str:
     loop, last = trace.loop, len(trace.steps)
     stem = f"after {steps_text(last if loop is None else loop)}" if last and loop != 0 else "from the initial state"
     if loop is None:
-        return f"{stem} the goal is unreachable"
+        return f"{stem} {'it cannot recover' if isinstance(trace.predicate, Recovery) else 'the goal is unreachable'}"
     return (
         f"{stem} the behaviour can stutter forever"
         if loop == last

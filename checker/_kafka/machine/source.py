@@ -88,7 +88,8 @@ def _staged(source: MachineSource, function: Callable[..., Any]) -> tuple[Pair, 
 
 @lru_cache(maxsize=2)
 def _lines(source: UserSource, _function: Callable[..., Any]) -> Lines:
-    return Lines(source.path, source._syntax())
+    _, *imported = source._syntax_of_files().items()
+    return Lines(source.path, source._syntax(), imported)
 
 
 def _defaults(function: Callable[..., Any]) -> dict[str, Any]:
@@ -105,6 +106,9 @@ def machine_source(name: str, path: Path) -> MachineSource:
     own, usual = _defaults(function), _defaults(definition_of(blank.lines().original))
     changed = min(([each for each in BOUNDS if own.get(each) != one[each]] for one in (BOUNDS, usual)), key=len)
     for bound in changed:
+        if bound not in own and (where := blank.lines().behind(bound, [])).file != str(path):
+            instead = f"Move all parameters, and the types that use them, back to {path.name}"
+            raise ModelError(f"the parameter {bound} is declared in a second module", where=where, instead=instead)
         raise ModelError(
             f"the machine changes the parameter {bound}",
             where=blank.lines().behind(bound, []) if blank.lines().original.is_typed else definition(function),

@@ -110,7 +110,7 @@ class MachineEdits:
     def __init__(self, source: MachineSource) -> None:
         self._source, self._lines = source, source.lines()
         self.as_written, self.is_edited, self.diff = source.as_written, self._lines.is_edited, self._lines.diff
-        self.sketch = self._lines.original.sketch
+        self.sketch, self.quote = self._lines.original.sketch, self._lines.quote
 
     def variables(self) -> Collection[str]:
         return dict.fromkeys(map(declared_as, self._source.pair().copy.cells))
@@ -193,7 +193,15 @@ class MachineEdits:
             }
             for place in dict.fromkeys(lines.values()):
                 other = tuple(undone[at] if lines.get(at) == place else value for at, value in enumerate(after))
-                yield Deviation(number, place, other, "", () if twin else (*own,))
+                details = () if twin else (*self._details(number, step, before, after),)
+                yield Deviation(number, place, other, "", () if twin else (*own,), details)
+
+    def _details(self, number: int, step: Step, before: State, after: State) -> Iterator[Deviation]:
+        changes = (each for each in step.updates if before[each.cell] != after[each.cell])
+        lines = {each.cell: self._lines.within(step.action, each.place) for each in changes}
+        for place in filter(None, dict.fromkeys(lines.values())):
+            undone = tuple(before[at] if lines.get(at) == place else value for at, value in enumerate(after))
+            yield Deviation(number, place, undone)
 
     def lacking(self, state: State) -> list[str]:
         pair = self._source.pair()

@@ -26,13 +26,14 @@ class Weakening(NamedTuple):
 
 class Deviation(NamedTuple):
     """Under the original, step `number` would lead to `usual`: the state before it, if it cannot be taken. `guards` are
-    the conditions in which the two differ."""
+    the conditions in which the two differ. A new action has `details`: one for each line that changes the state."""
 
     number: int
     place: SourceLocation
     usual: State | None  # None if the initial state differs
     text: str = ""
     guards: tuple[Expr, ...] = ()
+    details: tuple[Deviation, ...] = ()
 
 
 class Assumptions(Interface):
@@ -104,6 +105,9 @@ class Edits(Interface):
 
     def diff(self, place: SourceLocation) -> Iterator[str]:
         """The edit at a line of the copy, as lines that begin with `-` or `+`."""
+
+    def quote(self, places: Collection[SourceLocation]) -> list[str]:
+        """These lines of a new action with the conditions above them, as lines that begin with `+`."""
 
     def causes(self, steps: Sequence[Step], states: Sequence[State]) -> Iterator[Deviation]:
         """Each edit by which a step of a trace departs from the original."""

@@ -119,3 +119,10 @@ def _warnings(spec: Spec) -> Iterator[Caveat]:
         yield Caveat(CaveatKind.UNLIMITED, text, "bounds")
     if getattr(spec.protocol_source, "_as_in_0_4", False):
         yield Caveat(CaveatKind.OLDER_RULES, _UNCORRECTED)
+
+
+def shown_name(spec: Spec) -> str:
+    """Every new project has a spec named `machine`, so a report calls it by its folder."""
+    if spec.name == "machine" and spec.path:
+        return spec.path.absolute().parent.resolve().name or spec.name
+    return spec.name

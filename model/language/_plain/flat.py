@@ -55,7 +55,8 @@ def split(tree: ast.Module, file: str) -> tuple[ast.Module, ast.Module]:
         function = ast.parse(f"def {name}({listed}): return {RUN}(locals())[{name!r}]")
         head.body += ast.increment_lineno(function, call.lineno - 1).body
     if not head.body:
-        where, instead = SourceLocation(file, tree.body[-1].lineno), "End it with name = protocol(...)"
+        where = SourceLocation(file, tree.body[-1].lineno)
+        instead = "End it with name = protocol(...), or move the parameters to the file that does"
         raise ModelError("a file with parameters defines no protocol", where=where, instead=instead)
     return head, ast.Module(rest, [])
 

@@ -13,9 +13,13 @@ from typed_edits import COMMITS, CRASHES, JOINS, NOTES, RAISES, SMALL, action, a
 from tidegauge.checker._base.text import text_of
 from tidegauge.checker._commands.export.formats import FORMATS, ExportOptions
 from tidegauge.checker._commands.export.picture.summary import outcome
+from tidegauge.checker._commands.export.svg import svg
 from tidegauge.checker._commands.report.one_screen.counterexample import counterexample_lines
+from tidegauge.checker._commands.web.document import view_document
+from tidegauge.checker._commands.web.explorer import Explorer, Walk
 from tidegauge.checker._core.trace import WALK, replay
 from tidegauge.checker._core.trace.cause import cause_of
+from tidegauge.checker._core.trace.cause_text import ATTEMPT
 from tidegauge.checker._core.trace.frames import timeline_of_stored
 from tidegauge.checker._core.trace.trace_file import StoredTrace, render, reread
 from tidegauge.checker.spec import load_spec
@@ -99,14 +103,14 @@ def test_the_edit_that_sets_a_new_variable_is_listed_if_a_guard_needs_it():
     cause = cause_of(
         traced((*field("Broker", "heard: bool"), *after(NOTES, "source.heard = True"), *hasty), (*LOSS[:2], *LOSS[3:]))
     )
-    assert lines_of(cause) == ["source.heard = True", hasty[1]]
+    assert lines_of(cause) == [hasty[1], "source.heard = True"]
 
 
 def test_of_two_new_variables_that_a_step_sets_only_the_needed_one_is_named():
     sets = after(NOTES, "source.seen = True", "source.heard = True")
     hasty = (COMMITS, f"require(own.heard or {COMMITS.removeprefix('require(')}")
     trace = traced((*field("Broker", "seen: bool", "heard: bool"), *sets, *hasty), (*LOSS[:2], *LOSS[3:]))
-    assert lines_of(cause_of(trace)) == ["source.heard = True", hasty[1]]
+    assert lines_of(cause_of(trace)) == [hasty[1], "source.heard = True"]
 
 
 def test_a_stall_is_not_blamed_on_harmless_edits():
@@ -139,7 +143,46 @@ def test_an_unedited_commit_is_no_deviation():
 def test_edits_that_are_all_needed_are_all_listed():
     notes = (NOTES, NOTES.replace("own.log", "source.log"))
     cause = cause_of(traced((*ANY, *notes), (*LOSS[:2], *LOSS[3:])))
-    assert (cause.steps, lines_of(cause)) == ((2, 3), [notes[1], ANY[1]])
+    assert (cause.steps, lines_of(cause)) == ((2, 3), [ANY[1], notes[1]])
+
+
+def test_a_new_action_is_quoted_by_its_needed_lines_and_their_conditions():
+    body = ("require(own.up)", "own.seen = True", "if own.leader == replica:", "    own.truncating = False", "else:")
+    drops = action("drop(replica: Replica)", *body, "    truncate(own, 0)")
+    fetches = (*LOSS[1:3], "fetch_record(follower=C, leader=A)", "fetch_nothing(follower=C, leader=A)")
+    steps = (LOSS[0], *fetches, LOSS[3], "drop(replica=C)", *LOSS[4:])
+    cause = cause_of(traced((*field("Broker", "seen: bool"), *drops), steps))
+    assert (cause.step, lines_of(cause)) == (7, ["truncate(own, 0)"])
+    assert diff_of(cause) == ["+ require(own.up)", "+ if own.leader == replica:", "+ else:", "+     truncate(own, 0)"]
+
+
+def test_the_last_three_needed_steps_are_named_once_and_fit_the_screen():
+    edits = [*field("Broker", "a: bool", "b: bool", "c: bool"), COMMITS, f"require(own.c or {COMMITS[8:]}"]
+    for name, guard in (("a", "up"), ("b", "a"), ("c", "b")):
+        edits += action(f"set_{name}(replica: Replica)", f"require(own.{guard})", f"own.{name} = True")
+    trace = traced(edits, (LOSS[0], *(f"set_{name}(replica=A)" for name in "abc"), *LOSS[3:]))
+    cause = cause_of(trace)
+    assert (cause.step, cause.steps, lines_of(cause)[1:]) == (5, (2, 3, 4, 5), ["own.c = True", "own.b = True"])
+    assert re.findall(r"^Step (\d+)", "\n".join(cause.sentences), re.MULTILINE) == ["5", "4", "3"]
+    assert "Durability fails" in "".join(text_of(counterexample_lines(trace._spec, [trace], 80)).splitlines()[-20:])
+
+
+def test_a_picture_has_the_differences_once_and_the_name_of_the_project():
+    notes = (NOTES, NOTES.replace("own.log", "source.log"))
+    trace = traced((*ANY, *notes), (*LOSS[:2], *LOSS[3:]))
+    texts = " ".join(re.findall(r"<text[^>]*>([^<]*)", svg(StoredTrace(trace, trace._spec, ""))))
+    assert (texts.count("(not 0)"), " in mine," in texts) == (1, True)
+
+
+def test_a_stall_is_drawn_at_its_actor_and_explained_by_the_explorer():
+    trace = traced(PAST, CRASH, "Recoverability")
+    stored = StoredTrace(trace, trace._spec, "")
+    assert timeline_of_stored(stored)._space_time.rows[-1][0].over == ("A",)
+    assert svg(stored).count(ATTEMPT) == 1
+    explorer = Explorer(trace._spec, trace.protocol)
+    stuck, start = (view_document(explorer, each) for each in (explorer.walk_of(trace), Walk()))
+    assert (stuck["cause"][1], len(stuck["broken"])) == (cause_of(trace).heading, 1)
+    assert (start["cause"], start["broken"]) == ([], [])
 
 
 def test_a_refusal_is_traced_through_the_helper_that_was_edited():

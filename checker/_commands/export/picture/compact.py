@@ -6,9 +6,21 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Final
 
-from tidegauge.checker._commands.export.ink import BAD, FAINT, INK, NEW, PAPER, RULE, WARNING, document, fitted, label
+from tidegauge.checker._commands.export.ink import (
+    BAD,
+    FAINT,
+    GOOD,
+    INK,
+    NEW,
+    PAPER,
+    RULE,
+    WARNING,
+    document,
+    fitted,
+    label,
+)
 from tidegauge.checker._commands.export.picture import blocks
-from tidegauge.checker._commands.export.picture.summary import outcome
+from tidegauge.checker._commands.export.picture.summary import outcome, without_repeats
 from tidegauge.checker._commands.export.space_time import SpaceTime, Spacing
 from tidegauge.checker._core.trace.diagram import Diagram
 from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline
@@ -46,7 +58,7 @@ class _Column:
 
 class _Picture:
     def __init__(self, timeline: Timeline, diagram: Diagram, size: int) -> None:
-        self._timeline, self._diagram = timeline, diagram
+        self._timeline, self._diagram = timeline, without_repeats(diagram, timeline)
         self._cell, count = blocks.cell_width(timeline), len(diagram.participants)
         gap = max(min(290, 720 // max(1, count - 1)), timeline.width * self._cell + 24, 144)
         left = max(224, gap // 2 + 30)
@@ -109,7 +121,7 @@ class _Picture:
             rest.write(f"◆ {cause.heading if cause else timeline.turning}", self._size + 1, WARNING, bold=bool(cause))
             prose = [each for each in cause.sentences if "require(" not in each or cause.is_in_words] if cause else []
             for text in prose if cause and cause.steps else [" ".join(prose)]:
-                rest.write(text, self._size, {"- ": FAINT, "+ ": BAD}.get(text[:2], INK))
+                rest.write(text, self._size, {"- ": BAD, "+ ": GOOD}.get(text[:2], INK))
         if rest.elements:
             state.elements.append(rest.at(6, state.height, RULE))
             state.height += rest.height + 7

@@ -25,6 +25,8 @@ from tidegauge.model.language._internal.messages import networks
 
 #: What a terminal of 24 lines has for the cause, beside the failure and the next command.
 _ROOM: Final = 17
+#: The most lines for the first step's sentences, for its diff, and for each later part.
+_SHARES: Final = ((_ROOM, _ROOM, _ROOM), (4, 6, 4), (3, 5, 3), (3, 5, 2), (2, 4, 2), (2, 4, 1), (1, 2, 1))
 
 
 def counterexample_lines(
@@ -54,21 +56,31 @@ def scenario_lines(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], wid
 
 
 def _cause(cause: Cause, width: int) -> list[Line]:
-    """With many edits, each gets less room: first its diff is cut, and then its sentences."""
+    """If it is too long, sentences and diffs are shortened, those of the first step least."""
     texts = cause.paragraphs if cause.steps else (" ".join(cause.sentences if cause.is_in_words else cause.texts),)
-    for most_diff, most_text in ((_ROOM, _ROOM), (4, 4), (2, 3), (2, 2), (0, 2), (0, 1)):
+    for room in _SHARES:
         lines = wrapped(f"◆ {cause.heading}.", width, Style.WARNING)
-        for is_diff, group in groupby(texts, is_of_diff):
-            some, most = [*group], most_diff if is_diff else most_text
-            if is_diff and most < _ROOM:  # new guards say most
-                some = [e for e in some if re.match(r"\+ +require", e)] or [e for e in some if e[0] == "+"] or some
-            whole = [one for each in some for one in paragraph(each, width)]
-            if len(whole) > most > 0:
-                whole[most - 1] = line(cut(f"{whole[most - 1].text} …", width), whole[most - 1].pieces[-1][1])
-            lines += whole[:most]
+        for at, (is_diff, group) in enumerate(groupby(texts, is_of_diff)):
+            most, some = room[min(at, 2)], [*group]
+            if is_diff and sum(len(paragraph(each, width)) for each in some) > most:
+                some = _essential(some)
+            for shown in [some] if is_diff else [[each] for each in some]:
+                whole = [one for each in shown for one in paragraph(each, width)]
+                if len(whole) > most:
+                    whole[most - 1] = line(cut(f"{whole[most - 1].text} …", width), whole[most - 1].pieces[-1][1])
+                lines += whole[:most]
         if len(lines) <= _ROOM or not cause.steps:
             break
     return lines
+
+
+def _essential(diff: list[str]) -> list[str]:
+    """Of new code, what follows its guards. Of changed code, the new guards."""
+    new = [each for each in diff if each[0] == "+"]
+    guards = [each for each in new if re.match(r"\+ +require", each)]
+    if new == diff and any(each.startswith("+ if") for each in new):
+        return [each for each in new if not each.startswith("+ require")]
+    return guards or new or diff
 
 
 def _sentences(spec: Spec, trace: Trace, timeline: Timeline) -> Iterator[str]:
