@@ -123,6 +123,6 @@ def _warnings(spec: Spec) -> Iterator[Caveat]:
 
 def shown_name(spec: Spec) -> str:
     """Every new project has a spec named `machine`, so a report calls it by its folder."""
-    if spec.name == "machine" and spec.path:
-        return spec.path.absolute().parent.resolve().name or spec.name
+    if spec.name == "machine" and spec.code:
+        return spec.code[0].absolute().parent.resolve().name or spec.name
     return spec.name

@@ -199,7 +199,7 @@ def test_the_clock_runs_across_phases(monkeypatch):
     shown = ProgressLine()
     monkeypatch.setattr("time.monotonic", lambda: 131.0)
     shown.phase("staging")
-    assert shown.parts == ("staging, 31.0 s",)
+    assert shown.parts == ("translating the model, 31.0 s",)
 
 
 @pytest.mark.slow

@@ -28,6 +28,7 @@ from tidegauge.checker._core.trace.frames import DrawnLane, Frame, Timeline
 EDGE: Final = 16
 SLIDE_WIDTH: Final = 1200
 SLIDE_HEIGHT: Final = 900
+_DIFF: Final = {"- ": BAD, "+ ": GOOD}
 
 
 def compact(timeline: Timeline, diagram: Diagram) -> str:
@@ -45,9 +46,9 @@ class _Column:
         self.width, self.height = width, height
         self.elements: list[str] = []
 
-    def write(self, text: str, size: int, colour: str = INK, *, bold: bool = False) -> None:
-        for line in fitted(text, (self.width - 12) * (0.88 if bold else 1), size):
-            self.elements.append(label(6, self.height + size, line, size, colour, "bold" if bold else "normal"))
+    def write(self, text: str, size: int, colour: str = INK, *, bold: bool = False, left: int = 6) -> None:
+        for line in fitted(text, (self.width - 6 - left) * (0.88 if bold else 1), size):
+            self.elements.append(label(left, self.height + size, line, size, colour, "bold" if bold else "normal"))
             self.height += size * 4 // 3
 
     def at(self, x: int, y: int, border: str = "") -> str:
@@ -121,7 +122,8 @@ class _Picture:
             rest.write(f"◆ {cause.heading if cause else timeline.turning}", self._size + 1, WARNING, bold=bool(cause))
             prose = [each for each in cause.sentences if "require(" not in each or cause.is_in_words] if cause else []
             for text in prose if cause and cause.steps else [" ".join(prose)]:
-                rest.write(text, self._size, {"- ": BAD, "+ ": GOOD}.get(text[:2], INK))
+                depth = len(text[2:]) - len(text[2:].lstrip()) if text[:2] in _DIFF else 0
+                rest.write(text, self._size, _DIFF.get(text[:2], INK), left=6 + 5 * depth)
         if rest.elements:
             state.elements.append(rest.at(6, state.height, RULE))
             state.height += rest.height + 7
