@@ -42,8 +42,8 @@ def parts_of(trace: Trace) -> list[Part]:
 
 def _parts(trace: Trace, stuck: Obstacle, edits: Edits | None) -> Iterator[Part]:
     if stuck.place and stuck.disabled:
-        diff, lines = [*edits.diff(stuck.place)] if edits else [], (stuck.place.portable,)
-        yield Part(lines, (len(trace.states),), f"Stuck at {stuck.text}", diff, stuck.disabled.action)
+        diff, line = [*edits.diff(stuck.place)] if edits else [], stuck.place.portable
+        yield Part((line,), (len(trace.states),), f"Stuck at {stuck.text}", diff, stuck.disabled.action)
     if edits is None:
         return
     found, sentences = [*edits.causes(trace.steps, trace.states)], trace.sentences()
