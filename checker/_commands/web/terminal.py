@@ -31,6 +31,7 @@ from tidegauge.checker._core.trace.lanes import Lanes
 from tidegauge.checker._core.trace.reason import Reason
 from tidegauge.checker._core.trace.story import heading
 from tidegauge.checker._core.trace.trace_file import render
+from tidegauge.checker.spec._internal.meaning import shown_name
 from tidegauge.checker.spec.wording import checking, explaining, within_and_source
 from tidegauge.model.errors import TidegaugeError, UsageError, nearest
 from tidegauge.model.language.evaluate import step_text
@@ -58,7 +59,7 @@ class Terminal:
     def begin(self) -> Iterator[Line]:
         """Where the walk starts."""
         spec = self.explorer.spec
-        yield line(spec.name, Style.HEADING)
+        yield line(shown_name(spec), Style.HEADING)
         yield from wrapped(spec.title, self.width)
         yield from wrapped(within_and_source(spec), self.width, Style.FAINT)
         yield from wrapped("Type a step number, or help.", self.width, Style.FAINT)
@@ -145,14 +146,14 @@ class Terminal:
         for reason, broken in self._view.broken.items():
             yield from wrapped(f"{broken_here(broken)}:", self.width, Style.BAD, MARGIN)
             yield from _why(reason, self.width)
-        if cause := self._view._cause:
-            yield from wrapped(cause.heading, self.width, Style.WARNING, MARGIN)
-            yield from (each for text in cause.texts for each in wrapped(text, self.width, Style.FAINT, DEEPER))
         if self._view.seen_at is not None and not self._view.endless:
             yield from wrapped(as_before(self._view.seen_at), self.width, Style.FAINT, MARGIN)
         for lasso in self._view.endless:
-            yield from wrapped(heading([lasso], self.explorer.spec.name), self.width, Style.BAD, MARGIN)
+            yield from wrapped(heading([lasso], shown_name(self.explorer.spec)), self.width, Style.BAD, MARGIN)
             yield from wrapped(lasso.ending, self.width, Style.FAINT, DEEPER)
+        if cause := self._view._cause:
+            yield from wrapped(cause.heading, self.width, Style.WARNING, MARGIN)
+            yield from (each for text in cause.texts for each in wrapped(text, self.width, Style.FAINT, DEEPER))
 
     def _choices(self) -> Iterator[Line]:
         for number, choice in enumerate(self._view.choices, start=1):

@@ -138,7 +138,7 @@ def view_of(trace: Trace) -> View:
 def lassos(trace: Trace) -> Iterator[Trace]:
     """A trace for each liveness property that is not met in the last state of a walk, and is violated if the walk
     forever repeats its steps since an earlier visit to that state, if it stops there, or because nothing can change any
-    more."""
+    more. A stuck state violates `Recoverability`."""
     protocol, steps, states = trace.protocol, trace.steps, trace.states
     loops = [number for number, state in enumerate(states) if state == states[-1]]
     for liveness in (each for each in protocol.progress if not isinstance(each, Recovery)):

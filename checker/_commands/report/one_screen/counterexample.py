@@ -26,7 +26,7 @@ from tidegauge.model.language._internal.messages import networks
 #: What a terminal of 24 lines has for the cause, beside the failure and the next command.
 _ROOM: Final = 17
 #: The most lines for the first step's sentences, for its diff, and for each later part.
-_SHARES: Final = ((_ROOM, _ROOM, _ROOM), (4, 6, 4), (3, 5, 3), (3, 5, 2), (2, 4, 2), (2, 4, 1), (1, 2, 1))
+_SHARES: Final = ((_ROOM, _ROOM, _ROOM), (4, 6, 4), (3, 5, 3), (3, 5, 2), (2, 5, 2), (3, 5, 1), (1, 2, 1))
 
 
 def counterexample_lines(
