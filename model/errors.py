@@ -21,7 +21,7 @@ __all__ = ["ExitCode", "ModelError", "ModelFault", "SpecError", "TraceError", "U
 _TIDEGAUGE: Final = Path(__file__).parent.parent
 _is_ours = cache(lambda file: Path(file).is_relative_to(_TIDEGAUGE))
 
-#: Names that are listed in a sentence; of more, those are that are nearest to what was written.
+#: An error lists up to `MOST_NAMED` known names. If there are more, it lists the few nearest to what was written.
 MOST_NAMED: Final = 24
 NEAREST_NAMED: Final = 4
 

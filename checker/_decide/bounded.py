@@ -64,7 +64,7 @@ def run_bounded_plan(check: BoundedCheck, recovery: RecoveryCheck | None = None)
     method = fitting_method(check)
     check = replace(check, options=replace(_for_progress(check.protocol, check.options), method=method))
     if method != SEARCH:
-        check.stages = Checklist(check.clock.observer, *STAGES, *[RECOVERABILITY] * bool(recovery))
+        check.stages = Checklist(check.clock.observer, *STAGES, *([RECOVERABILITY] if recovery else []))
     check.run_plan(plans.bounded(check, recovery))
     if method == SEARCH and check.limit and not isinstance(check.limit, LimitReached):
         raise check.limit  # Ctrl-C before there was anything to report

@@ -77,4 +77,5 @@ class Group:
         """Runs a plan as one method in the plan of another group, which ends at a limit or a counterexample too."""
         if limit := self.run_plan(plan).limit:
             raise limit
-        yield from [Moot(Scope(None, (), None), ())] * self.is_refuted
+        if self.is_refuted:
+            yield Moot(Scope(None, (), None), ())

@@ -63,7 +63,7 @@ def first_states(check: BoundedCheck, states: int) -> Iterator[Evidence]:
         with clock.phase("searching", minds_memory=True):
             small = replace(options, max_states=most, workers=1, scratch=None)
             stops = options.fail_fast or options.method == QUICK
-            search = prepared.search(small, clock.observer, stop_mask=every * stops, enough=every)
+            search = prepared.search(small, clock.observer, stop_mask=every if stops else 0, enough=every)
         if stopped := interruption_of(search):
             raise LimitReached(stopped, "searching")
         with clock.phase("replaying", to_the_end=True):
@@ -176,7 +176,8 @@ def _search(
     symmetry, order = (report.certificate, report.certificate.group.order) if report else (None, 1)
     if spec and spec.unbounded:
         return unbounded_search(spec, protocol, symmetry, options, clock, cluster)
-    size = _Size(options.kept(), f"{protocol.content_hash}-{order}{'-reduced' * may_reduce(protocol, options)}")
+    reduced = "-reduced" if may_reduce(protocol, options) else ""
+    size = _Size(options.kept(), f"{protocol.content_hash}-{order}{reduced}")
     if (known := size.known(spec.counts if spec else None, is_reduced=order > 1)) is not None:
         clock.observer.expecting(known)
     search = best_search(protocol, symmetry, options, clock, cluster)

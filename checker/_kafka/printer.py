@@ -284,7 +284,8 @@ class KafkaPrinter(Pruner):
         code = self._called(function).code
         self.needs.append(key_of(code))
         file = re.sub(r"\W|^(?=\d)", "_", Path(code.co_filename).stem)
-        file += "_py" * (iskeyword(file) or file in self.shadows)
+        if iskeyword(file) or file in self.shadows:
+            file += "_py"
         if code.co_name == "<lambda>":
             return f"{file}.lambda_at_line_{code.co_firstlineno}"
         is_ambiguous = code.co_name in self.shadows or self.listing.names[code.co_name] > 1
@@ -317,7 +318,7 @@ class KafkaPrinter(Pruner):
 
 
 def _either(texts: list[str]) -> str:
-    return " or ".join(texts) + ", depending on the step" * (len(texts) > 1)
+    return " or ".join(texts) + (", depending on the step" if len(texts) > 1 else "")
 
 
 def _fitted(line: str) -> list[str]:

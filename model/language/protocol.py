@@ -380,7 +380,8 @@ class Protocol:
             yield f"action {action.name} {[(p.name, str(p.domain)) for p in action.parameters]}"
         yield from names.values()
         index = {node: position for position, node in enumerate(names)}
-        yield from [f"rewrites {len(self.rewrites)}"] * bool(self.rewrites)
+        if self.rewrites:
+            yield f"rewrites {len(self.rewrites)}"
         for step in (*self.steps, *self.rewrites):
             guard = [index[condition.expr] for condition in step.guard]
             updates = [(update.cell, index[update.value]) for update in step.updates]
@@ -400,7 +401,8 @@ class Protocol:
             yield from (f"fair {action.name} {action.fairness}" for action in self.actions)
             yield from (f"fair each {a.name} {a.fair_each}" for a in self.actions if a.fair_each is not None)
             yield f"fair where {[index[step.fair_where] for step in self.steps]}"
-            yield from ["goes on"] * self.goes_on
+            if self.goes_on:
+                yield "goes on"
 
 
 def cells_of(variables: Record) -> tuple[Cell, ...]:

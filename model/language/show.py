@@ -218,7 +218,7 @@ def _own_sentence(protocol: Protocol, step: Step, before: State, after: State) -
         return (f"{who} runs {name}." if who else f"{name} happens.") + further if edit else call
     try:
         said = _said(protocol, step, before, usual, "describe", telling.text)
-        return f"{'In the original: ' * (usual != after)}{said}{further}"
+        return f"{'In the original: ' if usual != after else ''}{said}{further}"
     except ModelError as slip:
         return f"{step_text(protocol, step)} ({telling.remark(slip)}){further}"
 
@@ -253,7 +253,7 @@ def drawn_step(protocol: Protocol, step: Step, before: State, after: State) -> t
                 return drawn
             named = next((each.over for each in drawn if isinstance(each, Note) and not actor), named)
         except ModelError as slip:
-            remark = f" ({telling.remark(slip)})" * (usual == after)
+            remark = f" ({telling.remark(slip)})" if usual == after else ""
     return (Note(named, f"{_own_sentence(protocol, step, before, after)}{remark}"),)
 
 

@@ -201,7 +201,7 @@ def check_command(found: Certification) -> str:
     )
     words = ["tidegauge", "check", spec.name if is_shipped else str(spec.path)]
     written, is_custom = found.spec.written_source.bounds(), PROTOCOL in spec.model_document()
-    too_large = (*SIZES, *COUNTS) * _is_only_liveness(found)  # liveness needs every state in memory
+    too_large = (*SIZES, *COUNTS) if _is_only_liveness(found) else ()  # liveness needs every state in memory
     for name, value in spec.used_bounds().items() if found.search or found.searchable else ():
         if value != written.get(name) and name not in too_large:
             words += ["--set", f"{name}={value}"] if is_custom else [option_of(name), str(value)]

@@ -82,7 +82,7 @@ def _proof(spec: Spec, outcome: Outcome, width: int) -> Iterator[Line]:
     """The headline says which kinds of caveat there are, and one list has them."""
     found = outcome._findings(spec)
     kinds = {"an assumption": found.text(CaveatKind.ASSUMES), "fixes for known bugs": found.text(CaveatKind.FIXES)}
-    kinds[f"{'undeclared ' * bool(found.undeclared)}restrictions"] = " ".join(found.restricted)
+    kinds["undeclared restrictions" if found.undeclared else "restrictions"] = " ".join(found.restricted)
     given = listed([kind for kind, text in kinds.items() if text])
     rest = (
         found.text(CaveatKind.WEAKENED),
@@ -113,10 +113,11 @@ def _one_screen(spec: Spec, outcome: Outcome, stored: Mapping[str, Path], width:
     yield from wrapped(headline(spec, outcome, _with_first=not is_first) + edit, width, STYLE_OF[outcome.verdict])
     is_changed = bool(spec.changed_features) or spec.path is None or spec.path.resolve() not in shipped_specs().values()
     is_partial = outcome.method in (QUICK, SIZELESS) or account.replayed == LAST or bool(account.sliced)
-    bounds, method = labelled("bounds", bounds_text(spec), width), labelled("method", _method(outcome), width)
+    bounds = labelled("bounds", bounds_text(spec), width)
+    method = labelled("method", _method(outcome), width) if is_partial else []
     early, late = (method, []) if len(bounds) + len(method) <= 3 else ([], method)
-    yield from (*bounds, *early * is_partial, BLANK)
-    rest = [BLANK, *late * is_partial, *labelled("rules", spec.title + (spec.source and f" ({spec.source})"), width)]
+    yield from (*bounds, *early, BLANK)
+    rest = [BLANK, *late, *labelled("rules", spec.title + (spec.source and f" ({spec.source})"), width)]
     rest += labelled("built on" if spec.built_on else "changed", rules_text(spec) if is_changed else "", width)
     # What a model leaves out or assumes only qualifies a property that holds.
     holds = any(found.verdict is Verdict.HOLDS for found in outcome.invariants)
@@ -139,7 +140,7 @@ def _below_headline(
 ) -> Iterator[Line]:
     holds = short and outcome.verdict is Verdict.HOLDS and not outcome.sought
     yield BLANK
-    yield from model_lines(spec, width, _without=("assumes", "bounds") * holds, _of=outcome)
+    yield from model_lines(spec, width, _without=("assumes", "bounds") if holds else (), _of=outcome)
     yield from labelled("method", _method(outcome), width)
     yield from _slices(outcome, width)
     if outcome.method != SEARCH and not outcome.explored.distinct:
@@ -163,7 +164,7 @@ def _below_headline(
 
         yield from (*induction_lines(outcome._account.counterexample, width), BLANK)
         for text in outcome._account.to_write:
-            yield from wrapped(text.strip(), width, margin="  " * text.startswith(" "))
+            yield from wrapped(text.strip(), width, margin="  " if text.startswith(" ") else "")
         add = "If the first state is unreachable, add a lemma that excludes it."
         search = "Kafka's lemmas do not fit this design. Write your own, or try --method search at smaller bounds."
         yield from wrapped(search if outcome._account.false_lemmas else add, width)
@@ -265,7 +266,7 @@ def _conditions(
     spec: Spec, outcome: Outcome | None, width: int, without: Sequence[str] = (), with_fixes: bool = False
 ) -> Iterator[Line]:
     found = outcome._findings(spec) if outcome else Findings((*caveats_of(spec),))
-    rows = [("assumes", found.text(CaveatKind.ASSUMES)), ("fixes", found.text(CaveatKind.FIXES) * with_fixes)]
+    rows = [("assumes", found.text(CaveatKind.ASSUMES)), ("fixes", found.text(CaveatKind.FIXES) if with_fixes else "")]
     rows += [("merges", found.text(CaveatKind.MERGES)), ("bounds", bounds_text(spec))]
     rows += [("warning", found.text(Shown.WARNING)), ("starts from", traits_of(spec.protocol_source).initial_text())]
     warnings = " ".join(found.code_warnings)
@@ -284,8 +285,9 @@ def _method(outcome: Outcome) -> str:
     if outcome._account.replayed == LAST or (outcome._account.replayed and outcome.method != SIZELESS):
         return f"replay of {outcome._account.replayed}: a shorter trace may exist"
     if outcome.method == SIZELESS:
-        shorter = "; a shorter trace may exist" * any(found.trace for found in outcome.invariants)
-        return f"{SIZELESS}: growing bounds{shorter or ', and induction'}"
+        if any(found.trace for found in outcome.invariants):
+            return f"{SIZELESS}: growing bounds; a shorter trace may exist"
+        return f"{SIZELESS}: growing bounds, and induction"
     if outcome.method == QUICK and any(found.trace and not found.is_about_runs for found in outcome.invariants):
         is_known = all(found.method != QUICK for found in outcome.invariants)
         return f"{QUICK}: " + ("the trace is a shortest one" if is_known else "a shorter trace may exist")
@@ -293,7 +295,8 @@ def _method(outcome: Outcome) -> str:
         return f"{outcome.method}: a shorter trace may exist"
     proved = sum(found.method == PROOF for found in outcome.invariants)
     text = f"{outcome.method}: {proved} of {len(outcome.invariants)} proved by induction"
-    text += " with learned lemmas" * bool(outcome._account.learned)
+    if outcome._account.learned:
+        text += " with learned lemmas"
     if not outcome.explored.distinct and outcome.explored.stopped is Stopped.SETTLED:
         text += ", and nothing left to search" + (
             "; witnesses are reached by replayed traces" if outcome.reached else ""

@@ -93,7 +93,7 @@ def _cells(row: Row, names: Names) -> Iterator[tuple[str, dict[str, str]]]:
                 "name": found.name,
                 "verdict": "inconclusive" if found.unexercised else found.verdict.value,
                 "expected": surprise(row.spec, found),
-                "text": verdict_text(row, found).strip() + f" {REPLAYED}" * bool(row.outcome._account.replayed),
+                "text": verdict_text(row, found).strip() + (f" {REPLAYED}" if row.outcome._account.replayed else ""),
                 "page": names.get((row.spec.name, found.name), ""),
                 "label": f"{steps}: how {found.name} is violated in {row.spec.name}",
             },

@@ -203,7 +203,7 @@ def _rules(rows: Sequence[Row], row: Row, width: int) -> list[Line]:
     changes = rules_of({name: rule for name, rule in spec.changed_features.items() if name not in stated})
     texts = (
         changes if spec.section or spec.varied else rules_text(spec),
-        REPLAYED * bool(row.outcome._account.replayed),
+        REPLAYED if row.outcome._account.replayed else "",
     )
     return wrapped("; ".join(filter(None, texts)), width, Style.FAINT, "    ")
 

@@ -321,9 +321,11 @@ def _verdict(spec: Spec, outcome: Outcome, found: InvariantOutcome) -> tuple[Kin
     holds = found.exercise.text if found.exercise else "holds"
     text = holds if steps is None else f"is violated in {steps_text(steps)}"
     text = text if found.unexercised else f"{text} {scope_text(found._bounds)}".rstrip()
-    text += ", by learned lemmas" * bool(found.method == PROOF and outcome._account.learned)
+    if found.method == PROOF and outcome._account.learned:
+        text += ", by learned lemmas"
     expected = spec.expect.get(found.name)
-    text += ", but a shorter trace may exist" * (is_sampled := outcome._is_sampled(found.name))
+    if is_sampled := outcome._is_sampled(found.name):
+        text += ", but a shorter trace may exist"
     if is_sampled and not (expected and (expected.steps is None or expected._run)):
         return Kind.INCONCLUSIVE, text
     if expected is None:

@@ -29,7 +29,12 @@ def judge_proof(spec: Spec, options: Options) -> tuple[Finding, ExitCode]:
     """The finding, and the exit code of an error. Only a proof that succeeded is cached."""
     request, facts = spec.proof, []
     options = replace(options, workers=1, symmetry="off" if options.symmetry == "off" else "on")
-    for all_sizes in [False] * (request is None or request.is_bounded) + [True] * bool(request and request.all_sizes):
+    scopes = []  # for each proof, whether it is for all sizes
+    if request is None or request.is_bounded:
+        scopes.append(False)
+    if request and request.all_sizes:
+        scopes.append(True)
+    for all_sizes in scopes:
         finding, code = _judged(spec, options, all_sizes)
         if not finding.passed:
             return finding, code
@@ -57,7 +62,9 @@ def _judged(spec: Spec, options: Options, all_sizes: bool) -> tuple[Finding, Exi
             raise KeyboardInterrupt
         if not found.is_proved:
             missing = listed([each.name for each in found.unproved] or ["the range of every value"])
-            why = f"run `tidegauge certify{' --all-sizes' * all_sizes}` to see why {missing} could not be proved"
+            why = (
+                f"run `tidegauge certify{' --all-sizes' if all_sizes else ''}` to see why {missing} could not be proved"
+            )
             return unproved(spec, found.stopped.text if found.stopped else why, sizes_text(subject, lifted))
         if found._learned:  # which the induction checker confirms on every run
             how = "induction with learned lemmas"

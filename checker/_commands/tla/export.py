@@ -33,7 +33,8 @@ def exported(spec: Spec) -> tuple[Files, list[str]]:
         "steps that change nothing, in step invariants": module.of_steps,
     }
     left_out = [f"{what} ({', '.join(names)})" for what, names in omitted.items() if names]
-    left_out = [*["fairness and liveness"] * (not protocol.progress), *left_out]
+    if not protocol.progress:
+        left_out.insert(0, "fairness and liveness")
     checked = " and ".join(["TypeOK", *(each.name for each in module.checks)])
     left_out += ["symmetry and reductions", f"checks for model errors other than {checked}"]
     if spec.code and not _audited(spec, module):
@@ -44,8 +45,8 @@ def exported(spec: Spec) -> tuple[Files, list[str]]:
             for each in traits_of(spec.protocol_source).merged_steps()
         ]
     features = listed([f"{name}={rule}" for name, rule in spec.changed_features.items()])
-    origin = f"Exported by tidegauge from the spec {spec.name}{f' with {features}' * bool(features)}."
-    introduction = [spec.title, f"{origin} {_READING}{_REPLICAS * is_fixed}", assuming(spec)]
+    origin = f"Exported by tidegauge from the spec {spec.name}{f' with {features}' if features else ''}."
+    introduction = [spec.title, f"{origin} {_READING}{_REPLICAS if is_fixed else ''}", assuming(spec)]
     introduction += [f"Left out: {'; '.join(left_out)}."]
     return module.files(spec.name, list(filter(None, introduction)), bounds, is_fixed), left_out
 

@@ -87,7 +87,8 @@ class Scope:
                 seen.add((term, is_here))
                 for arg in term.args:
                     visit(arg, hidden | {term.value} if term.op in BINDERS else hidden)
-                order.extend([term] * is_here)
+                if is_here:
+                    order.append(term)
 
         seen: set[tuple[Term, bool]] = set()
         for root in roots:
@@ -183,7 +184,7 @@ class Scope:
             case Op.BOUND:
                 return Box(module.use(module.names["bound", term.value.name]))
             case Op.STATE | Op.NEXT:
-                return Box(module.names["variable", term.value] + "'" * (term.op is Op.NEXT))
+                return Box(module.names["variable", term.value] + ("'" if term.op is Op.NEXT else ""))
             case Op.EVERY:
                 sort = term.domain.element.sort
                 return Box("BOOLEAN" if sort == "bool" else module.use(module.names["domain", sort]))

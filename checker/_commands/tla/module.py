@@ -310,7 +310,7 @@ class Module:
         names = self.globals.names
         yield row("CONSTANTS ", _filled(list(constants))).text()
         limits = [(names["bound", each], least) for each, least in self.least.items()]
-        facts = [f"{name} \\in Nat" + " \\ {0}" * least for name, least in limits if name in constants]
+        facts = [f"{name} \\in Nat" + (" \\ {0}" if least else "") for name, least in limits if name in constants]
         for sort in self.sorts if "None" in constants else ():
             facts += [f"None \\notin {name}" for name in [names["domain", sort]] if name in constants]
         yield row("ASSUME ", bullets("/\\", list(map(Box, facts)))).text()
@@ -322,8 +322,8 @@ class Module:
             for path, meaning in self.form.meanings.items():
                 if meaning and path.partition(".")[0] == each:
                     text = meaning if path == each else f"{path[len(each) :]}: {meaning}"
-                    lines += comment(" ".join(text.split()), "  ", "  " * (path != each))
-            lines.append(f"  {name}" + "," * (name != names[-1]))
+                    lines += comment(" ".join(text.split()), "  ", "" if path == each else "  ")
+            lines.append(f"  {name}" if name == names[-1] else f"  {name},")
         yield "\n".join(lines)
         yield row("vars == ", _tuple(names)).text()
 

@@ -35,7 +35,7 @@ def claim(text: str, taken: set[str]) -> str:
     name, number = stem, 1
     while name in taken or name in KEYWORDS:
         number += 1
-        name = f"{stem}{'_' * stem[-1].isdigit()}{number}"
+        name = f"{stem}_{number}" if stem[-1].isdigit() else f"{stem}{number}"
     taken.add(name)
     return name
 
@@ -85,7 +85,8 @@ class Box(NamedTuple):
             line = " " * column
             for at, part in enumerate(parts):
                 rest = sum(len(each) for each in parts[at + 1 :] if isinstance(each, str))
-                rest += after * (parts is self.rows[-1])
+                if parts is self.rows[-1]:
+                    rest += after
                 line += part if isinstance(part, str) else part.text(len(line) - line.rfind("\n") - 1, rest)
             lines.append(line)
         return "\n".join(lines)[column:]

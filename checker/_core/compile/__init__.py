@@ -1,1 +1,1 @@
-"""Lowerings of a protocol: states as machine words, expressions as machine code and as z3 formulas."""
+"""Compiles a protocol with LLVM: states become machine words, and steps and properties become machine code."""

@@ -23,7 +23,8 @@ def store_lanes(builder: ir.IRBuilder, states: ir.Value, words: Sequence[ir.Valu
     """The inverse of `load_lanes`."""
     lanes, parts = words[0].type.count, list(words)
     while len(parts) > 1:
-        parts += parts[-1:] * (len(parts) % 2)
+        if len(parts) % 2:
+            parts.append(parts[-1])
         pairs = zip(parts[::2], parts[1::2], strict=True)
         parts = [_picked(builder, one, other, range(2 * one.type.count)) for one, other in pairs]
     order = (number * lanes + lane for lane in range(lanes) for number in range(len(words)))

@@ -1,1 +1,1 @@
-"""The proofs that justify pruning, and the certificates that record them."""
+"""Proofs by SAT and z3, and their certificates: symmetry, reductions, induction, all sizes and recovery."""

@@ -90,7 +90,8 @@ class Exercise:
         """The verdict of an invariant that holds, qualified if need be."""
         advice = f" (raise {self.bound})" if self.bound else ""
         advice += self._threshold and f": the threshold at {self._threshold} is out of reach"
-        advice += ", so scale it down" * bool(self._threshold and not self.bound)
+        if self._threshold and not self.bound:
+            advice += ", so scale it down"
         return "holds" if self.reached else f"holds, not exercised at these bounds{advice}"
 
 

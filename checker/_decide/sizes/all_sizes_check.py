@@ -120,7 +120,7 @@ class AllSizesCheck(Group):
         names: dict[str, list[str]] = {}
         for each in (each for each in self.verdicts if each._bounds):
             names.setdefault(scope_text(each._bounds), []).append(each.name)
-        how = ", by learned lemmas" * bool(self.last and self.last.account.learned)
+        how = ", by learned lemmas" if self.last and self.last.account.learned else ""
         return " ".join(f"{listed(some)} {agreeing(len(some), 'are')} proved {at}{how}." for at, some in names.items())
 
     def announce(self, what: str = "all sizes") -> None:

@@ -62,7 +62,7 @@ def _for_all_sizes(check: AllSizesCheck, recovery: RecoveryCheck | None) -> Outc
 def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, later: RecoveryCheck | None) -> Outcome:
     try:
         own = BoundedCheck.of(spec, with_method(replace(spec, method=QUICK), options, command), clock, command)
-        own.stages = Checklist(clock.observer, *STAGES, "Proof for all sizes", *[RECOVERABILITY] * bool(later))
+        own.stages = Checklist(clock.observer, *STAGES, "Proof for all sizes", *([RECOVERABILITY] if later else []))
         check = MachineCheck(spec, spec.invariants, options, clock, command, own=own)
         check.run_plan(plans.machine_sizes(check, later))
         if check.last is not own and check.is_refuted:
@@ -78,7 +78,7 @@ def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, 
     own.limiting = {*spec.all_bounds()} - {*check.lifted, "replicas"}  # other clusters were tried
     number, place = (not check.limit and check.constant) or (0, None)
     unaudited = f"The audit of this proof does not reach the number {number}{f' at {place.portable}' if place else ''}."
-    return check.noted(_outcome(check), unaudited * (number > LARGEST_CONSTANT))
+    return check.noted(_outcome(check), unaudited if number > LARGEST_CONSTANT else "")
 
 
 def _with_own_liveness(
@@ -128,7 +128,7 @@ def _live(check: AllSizesCheck) -> Outcome:
 
 def _bounded(check: AllSizesCheck, recovery: RecoveryCheck | None, looks_first: bool) -> Outcome:
     spec, look = replace(check.spec, invariants=tuple(check.safety), method=QUICK), replace(check)
-    look.run_plan([look.from_fewest_replicas(spec, plans.first_look, SEARCH)] * looks_first)
+    look.run_plan([look.from_fewest_replicas(spec, plans.first_look, SEARCH)] if looks_first else [])
     if look.last and look.is_refuted:
         outcome = outcome_of(look.last, QUICK)
     elif look.limit:

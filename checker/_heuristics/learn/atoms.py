@@ -100,7 +100,8 @@ def _priced(protocol: Protocol, nodes: Sequence[Expr], kinds: Kinds) -> Iterator
             if node.op in (Op.AND, Op.OR):  # a conjunction hides several atoms
                 yield node if node.op is Op.AND else ex.negate(node), cost + 350 * len(node.args[1:3]), cost + 140
             else:
-                cost += 140 * (node.op is Op.EQUAL and node.args[1].is_constant)
+                if node.op is Op.EQUAL and node.args[1].is_constant:
+                    cost += 140
                 yield node, cost, cost
     reads = [(cell.read(), kind) for cell in protocol.cells if (kind := kinds.of(cell.read())) is not None]
     for one, other in islice(((a, b) for (a, kind), (b, same) in combinations(reads, 2) if kind == same), _MOST_PAIRS):

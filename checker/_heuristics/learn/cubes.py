@@ -82,7 +82,8 @@ class Cubes:
                     break
                 if (cube := self._minimal((*layer[at][0], atoms.item(new)))) not in found:
                     price = prices.item(at, new) if len(cube) > len(layer[at][0]) else self._price(cube)
-                    found[cube] = price + _SPECIAL_CASE * any(map(self._samples.occurs, self._atoms.siblings(cube)))
+                    is_special = any(map(self._samples.occurs, self._atoms.siblings(cube)))
+                    found[cube] = price + _SPECIAL_CASE if is_special else price
                     best = min(best, found[cube])
             deeper: dict[bytes, tuple[Cube, int, Array]] = {}
             scores = prices + (400 * np.log2(left.clip(1))).round()

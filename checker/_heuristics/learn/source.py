@@ -127,7 +127,7 @@ class _Writer:
                 return f"{text}.{part.name}.count({', '.join(fields)})"
             if isinstance(part, Key):
                 if "[" not in text and isinstance(part.domain, Scalarset):
-                    self._ranges[part.domain.sort] = text + ".members()" * isinstance(domain, Set)
+                    self._ranges[part.domain.sort] = f"{text}.members()" if isinstance(domain, Set) else text
                 if isinstance(domain, Set):
                     return f"{text}.has({keys.pop(0)})"
                 text, domain = f"{text}[{keys.pop(0)}]", domain.value

@@ -19,7 +19,7 @@ from tidegauge.model.language.domains import INT
 from tidegauge.model.language.expr import negate
 from tidegauge.model.language.protocol import State, Step
 
-#: States that may follow a trace. With more, it is continued.
+#: The most states to search from the end of a run. If more are reachable, that end does not count as stuck.
 _MOST_AFTER: Final = 10_000
 #: Runs that are shortened, of which the shortest is reported.
 _SHORTENED: Final = 4
@@ -77,7 +77,8 @@ class Stalls:
             for move in (self._system.transitions[number], *self._alike[self._kinds[number]]):
                 if move.test.at(state)[0]:
                     before, state = state, move.applied(state)
-                    taken += [move.step.number] * (before.tobytes() != state.tobytes())
+                    if before.tobytes() != state.tobytes():
+                        taken.append(move.step.number)
                     break
         return taken, state
 

@@ -56,7 +56,8 @@ def parties(copy: Protocol, original: Protocol, step: Step) -> dict[str, str]:
     roles = [CONTROLLER if _kind(copy, action) == CONTROLLER else _first_broker(action)]
     if action.name in original.action_named:
         roles += (role for names, role in _PARTNERS.items() if re.fullmatch(names, action.name))
-        roles += [CONTROLLER] * (action.name == "leader_replays_partition" and "unread" not in original.variables)
+        if action.name == "leader_replays_partition" and "unread" not in original.variables:
+            roles.append(CONTROLLER)
         roles = ["leader"] if action.name == "late_fetch_arrives" else roles
     return {copy.arguments(step).get(e, e): "the controller" if e == CONTROLLER else e for e in roles if e}
 

@@ -148,11 +148,10 @@ class _Locality:
     def writes(self, step: Step) -> Iterator[Weakening]:
         parties, twin, foreign = self._pair.parties(step), self._pair.twin(step), self._matter - self._private(step)
         outdates, rest = apart_from_outdating(step, [self._cells[at] for at in self._pair.shared])
-        ways, usual, peers = (
-            [(ex.TRUE, step), *[(outdates, rest)] * (CONTROLLER in parties)],
-            effect(twin),
-            self._peers(step),
-        )
+        ways = [(ex.TRUE, step)]
+        if CONTROLLER in parties:
+            ways.append((outdates, rest))
+        usual, peers = effect(twin), self._peers(step)
 
         @cache
         def is_allowed(place: Place) -> ex.Expr:

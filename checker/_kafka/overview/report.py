@@ -104,8 +104,9 @@ class Overview:
         yield from self._assumption(width)
         for name, text in skipped(self.specs[0], self._names).items():
             yield from wrapped(f"{name} {text}.", width, Style.WARNING)
-        crash = f"{CRASH} marks a crash." * any(row.crashes.get(name) for row in rows for name in self._names)
-        replayed = "Replayed: a stored trace, maybe not shortest." * any(map(self._is_replayed, rows))
+        has_crash = any(row.crashes.get(name) for row in rows for name in self._names)
+        crash = f"{CRASH} marks a crash." if has_crash else ""
+        replayed = "Replayed: a stored trace, maybe not shortest." if any(map(self._is_replayed, rows)) else ""
         reused = reuse_text([row._is_cached for row in self._checks.values()])
         bounds = _pinned_bounds(self.specs[0], self._tables.get(WHOLE)) if self._is_pinned else ""
         yield from wrapped(" ".join(filter(None, (bounds, crash, replayed, reused))), width)

@@ -180,9 +180,12 @@ class KafkaSource:
         """Those that are 0 and do not limit a custom crash rule. A default of 0 losses is not shown as a bound."""
         if not is_user_rule(self.rules.crash):
             return []
-        crashes = not self.size.crashes and bool(self._assigned_by_crashes())
-        losses = self._states_losses and not self.size.losses and self._loses_without_limit()
-        return ["crashes"] * crashes + ["losses"] * losses
+        ignored = []
+        if not self.size.crashes and self._assigned_by_crashes():
+            ignored.append("crashes")
+        if self._states_losses and not self.size.losses and self._loses_without_limit():
+            ignored.append("losses")
+        return ignored
 
     def _assigned_by_crashes(self) -> list[set[tuple[str, ...]]]:
         """The paths that each crash step assigns."""

@@ -396,7 +396,7 @@ def _other(inputs: Inputs, service: _Service, mounts: Sequence[Mount], hosts: Co
     is_connected = names_kafka(shown := _shown(service), hosts)
     sets_up = is_connected and (names_kafka(image) or _SETS_UP.search(f"{service.name} {image}"))
     is_tool = has_a_log or service.get("volumes_from") or (kind is Kind.UNKNOWN and sets_up)
-    more = "develop devices gpus runtime stop_signal" + " pid" * (kind is Kind.PASSIVE)
+    more = "develop devices gpus runtime stop_signal" + (" pid" if kind is Kind.PASSIVE else "")
     _check_keys(inputs, service, "" if is_tool else more)
     if applications.has_old_producer(image, shown):
         inputs.unclear(where, "the producer in this old image may have acks=1 by default")

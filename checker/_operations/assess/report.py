@@ -188,7 +188,7 @@ def _facts(found: Assessment, result: GroupResult) -> list[tuple[str, str]]:
 
 def _bug_texts(found: Assessment) -> Iterator[str]:
     for bug in (bug for bug in bugs_of(found.release) if bug in TRIGGERS):
-        yield f"{bug.name}{' (with ELR)' * bug.needs_elr}: {bug.summary}."
+        yield f"{bug.name}{' (with ELR)' if bug.needs_elr else ''}: {bug.summary}."
 
 
 def _conclusions(found: Assessment) -> Iterator[tuple[str, Verdict]]:

@@ -42,7 +42,8 @@ def plan(found: Assessment) -> list[Step]:
 def in_groups(numbers: Iterable[int], found: Assessment) -> str:
     """Nothing if these are all."""
     own = [str(each) for each in sorted(set(numbers))]
-    return f" in group{'s' * (len(own) > 1)} {listed(own)}" if len(own) < len(found.groups) else ""
+    groups = "groups" if len(own) > 1 else "group"
+    return f" in {groups} {listed(own)}" if len(own) < len(found.groups) else ""
 
 
 def _changes(found: Assessment) -> Iterator[tuple[int, Step]]:
@@ -80,14 +81,18 @@ def _precautions(found: Assessment) -> Iterator[tuple[int, Step]]:
             yield 1 + bug._faults, Step("avoid", f"{bug.mitigation[0].upper()}{bug.mitigation[1:]}.", (bug.name,))
 
 
+def _at_least(values: set[int]) -> str:
+    return f"{min(values)}+" if len(values) > 1 else str(min(values))
+
+
 def _kept(found: Assessment) -> Iterator[Step]:
     """What protects every group, and is not to be changed."""
     every, changed = [each.group.settings for each in found.groups], _changed(found)
     replicas, min_isr = {each.replicas for each in every}, {each.min_isr for each in every}
     protects = {
         f"{ACKS}=all": all(each.acks == "all" for each in every),
-        f"{min(replicas)}{'+' * (len(replicas) > 1)} replicas": 1 not in replicas and REPLICATION not in changed,
-        f"min ISR {min(min_isr)}{'+' * (len(min_isr) > 1)}": 1 not in min_isr and MIN_ISR not in changed,
+        f"{_at_least(replicas)} replicas": 1 not in replicas and REPLICATION not in changed,
+        f"min ISR {_at_least(min_isr)}": 1 not in min_isr and MIN_ISR not in changed,
         f"{FLUSH}=1": all(each.flushes for each in every),
         "ELR on": all(each.elr for each in every),
         "unclean elections off": not any(each.unclean for each in every),

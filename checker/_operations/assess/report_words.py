@@ -145,7 +145,7 @@ def _bug_notes(result: GroupResult) -> Iterator[str]:
     names: dict[str, list[str]] = {}
     for each in result.bugs:
         if each.reason and each.bug in TRIGGERS:
-            names.setdefault(each.reason, []).append(each.bug.name + (" (only with ELR)" * each.bug.needs_elr))
+            names.setdefault(each.reason, []).append(each.bug.name + (" (only with ELR)" if each.bug.needs_elr else ""))
     yield from (f"not checked, since {reason}: {', '.join(bugs)}" for reason, bugs in names.items())
 
 

@@ -135,7 +135,8 @@ class Moves:
         """The moves that change nothing that is compared, once the model agrees with Kafka."""
         old, new = self.states[max(0, number - 1)]["controller"], self.states[number]["controller"]
         is_changed = old["partition_epoch"] != new["partition_epoch"] and old["leader_epoch"] == new["leader_epoch"]
-        return [*[_move("change_partition_otherwise")] * is_changed, *self.delays.get(number, ())]
+        changes = [_move("change_partition_otherwise")] if is_changed else []
+        return [*changes, *self.delays.get(number, ())]
 
     def _of_event(self, step: Step, number: int, was: _Json, now: _Json) -> Iterator[Move]:
         own, kind = step.event.broker, step.event.event
@@ -202,7 +203,7 @@ class Moves:
                 if event.event == "fetch-response":
                     then = self.states[at]["brokers"][own]["replica"] or {}
                     counts = then.get("leader_epoch") == replica["leader_epoch"]
-                    yield _move(f"send_diverging_fetch {'send_fetch' * counts} fetch_unanswered", *link)
+                    yield _move(f"send_diverging_fetch {'send_fetch' if counts else ''} fetch_unanswered", *link)
                     return
                 break
         if kind == "fetch-request":
@@ -235,10 +236,11 @@ class Moves:
         records, is_response = self.unread[now["leader_epoch"]], step.event.event == "alter-response"
         while records and records[0][0] <= now["partition_epoch"]:
             del records[0]
-            yield _move(f"{'leader_learns_isr' * is_response} leader_replays_partition", own)
+            yield _move(f"{'leader_learns_isr' if is_response else ''} leader_replays_partition", own)
         if was.get("proposal") and not now["proposal"] and was["partition_epoch"] == now["partition_epoch"]:
             if is_response:
-                yield _move("leader_gives_up_request", own) + _move("leader_replays_partition", own) * (not records)
+                gives_up = _move("leader_gives_up_request", own)
+                yield gives_up if records else gives_up + _move("leader_replays_partition", own)
             else:
                 yield from (_move("retry_alter_partition", own), _move("leader_replays_known_change", own))
         is_current = now["partition_epoch"] == step.state["controller"]["partition_epoch"]

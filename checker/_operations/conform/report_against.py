@@ -96,7 +96,7 @@ def comparison_lines(comparison: Comparison, stored: Mapping[str, Path], seconds
         healed = f"{count_text(comparison.recoveries['caught-up'], 'walks')} ended with a new acknowledged write"
         yield from labelled("recovery", "; ".join((healed, *stuck)), width)
     if comparison.violations:
-        within = ", within the assumption" * comparison.model.has_assumption
+        within = ", within the assumption" if comparison.model.has_assumption else ""
         yield from labelled("violated", f"in Kafka, in {comparison.violations:,} of the followed walks{within}", width)
     cut = (f"{count_text(count, 'walks')}: {_REASONS[why]}" for why, count in sorted(comparison.cut_short.items()))
     yield from labelled("cut short", "; ".join(cut), width, Style.WARNING)

@@ -105,7 +105,7 @@ class Listing:
         endings = (each for each in self._printer.endings if key_of(each[0].__code__) in self._ran[action])
         lines, last = [], [f"{function.__name__}({given})" for function, given in endings]
         for code, taken in ((each.__code__, taken) for each, taken in runs if runs[1:] or last):
-            file = f"  # in {SourceLocation(code.co_filename, 0).portable_file}" * (self.names[code.co_name] > 1)
+            file = f"  # in {SourceLocation(code.co_filename, 0).portable_file}" if self.names[code.co_name] > 1 else ""
             lines.append(f"{code.co_name}({', '.join(arguments[:taken])}){file}")
         return lines + last
 

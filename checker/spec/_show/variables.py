@@ -29,7 +29,7 @@ def variables_of(protocol: Protocol) -> list[Variable]:
 def _parts(key: str, path: str, domain: Domain, meanings: Mapping[str, str]) -> Iterator[Variable]:
     if isinstance(domain, Messages):
         for at, (name, kind) in enumerate(domain._kinds.items()):
-            meaning = f"{meanings.get(key, '') * (at == 0)} {meanings.get(f'{key}.{name}', '')}"
+            meaning = f"{meanings.get(key, '') if at == 0 else ''} {meanings.get(f'{key}.{name}', '')}"
             yield Variable(f"{path}.{name}", kind, " ".join(meaning.split()))
         return
     inner, inner_path = domain, path
@@ -46,11 +46,15 @@ def domain_text(domain: Domain | Kind) -> str:
     """`set of Replica`, `0..2 or none`."""
     match domain:
         case Kind():
-            words = ["lossy"] * domain.is_lossy + ["duplicating"] * domain.is_duplicating
+            words = ["lossy"] if domain.is_lossy else []
+            if domain.is_duplicating:
+                words.append("duplicating")
             words += [f"bag (up to {domain.bound} copies)" if domain.bound else "set", "of messages"]
             words += [f"{'from' if role == SENDER else 'to'} {name}" for role, name in domain.ends.items()]
             words += [f"with key {domain_text(Record(**domain.keys))}"]
-            return " ".join(words + [f"and payload {domain_text(Record(**domain.payload))}"] * bool(domain.payload))
+            if domain.payload:
+                words.append(f"and payload {domain_text(Record(**domain.payload))}")
+            return " ".join(words)
         case Record(fields=fields):
             return "{" + ", ".join(f"{name}: {domain_text(part)}" for name, part in fields.items()) + "}"
         case Map(key, value):

@@ -102,5 +102,7 @@ def install(model: Model) -> None:
     elif model.features.assumption == "careful-operation":
         model.add(few_brokers_are_recovering, one_assigned_candidate_is_intact)
     else:
-        model.add(stopped_brokers_are_recovering, *[one_candidate_is_intact] * model.features.has_eligible_replicas)
+        model.add(stopped_brokers_are_recovering)
+        if model.features.has_eligible_replicas:
+            model.add(one_candidate_is_intact)
     model.deferred.append(functools.partial(end_steps_with, model, note_rejoined))

@@ -38,7 +38,8 @@ class Broker:
             notes = self._at_controller if variable == "quorum" else self._noted
             if variable in nets:
                 key = {**dict(zip((kind := nets[variable]._kinds[rest[0]]).keys, rest[1:], strict=False)), **kind.ends}
-                self._noted.update([number] * (key.get(SENDER) != name))
+                if key.get(SENDER) != name:
+                    self._noted.add(number)
                 if rest[-1] == COPIES:
                     self._count(protocol.cells[number], key)
             elif is_added and name in rest:

@@ -48,7 +48,10 @@ class Kind:
 
     @property
     def faults(self) -> list[str]:
-        return ["lose"] * self.is_lossy + ["duplicate"] * self.is_duplicating
+        faults = ["lose"] if self.is_lossy else []
+        if self.is_duplicating:
+            faults.append("duplicate")
+        return faults
 
     @cached_property
     def slot(self) -> Record:

@@ -85,7 +85,7 @@ def beside(text: str, other: str) -> str:
     if not (isinstance(text, _Listing) and isinstance(other, _Listing)):
         return text
     own = list((Counter(text.parts) - Counter(other.parts)).elements())
-    return "{" + ", ".join(["…"] * (len(own) < len(text.parts)) + own) + "}"
+    return "{" + ", ".join(["…", *own] if len(own) < len(text.parts) else own) + "}"
 
 
 def message_text(kind: Kind, shown: dict[str, Any], without: Container[str] = ()) -> str:

@@ -224,7 +224,8 @@ class Draft:
         term = term_of(condition, t.BOOLEAN)
         self._want_no_quantifier("a condition is required", "Write require(all_of(...))")  # its range may be empty
         if self.ignores_guards:
-            self._ignored += [term] * (term is not t.TRUE)
+            if term is not t.TRUE:
+                self._ignored.append(term)
         elif term is t.FALSE:
             self.is_ruled_out = True
             raise Impossible

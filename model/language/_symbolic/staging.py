@@ -160,7 +160,8 @@ class Form:
                     self._is_defined(guard),
                     *(t.implies(guard, self._is_defined(x)) for x in updates.values()),
                 ):
-                    draft.checks += [Check(holds, "reads what is not there", None)] * (holds is not t.TRUE)
+                    if holds is not t.TRUE:
+                        draft.checks.append(Check(holds, "reads what is not there", None))
                 cases.append(Case(arguments, tuple(dict.fromkeys(draft.guard)), updates, tuple(draft.checks)))
             elif draft.checks:
                 cases.append(Case(arguments, (t.FALSE,), updates, tuple(draft.checks)))

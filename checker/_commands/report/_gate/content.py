@@ -127,7 +127,7 @@ def entries(gate: Gate, repository: Repository) -> list[Entry]:
 
 def heading(gate: Gate) -> str:
     failed, specs = sum(bool(each.exit_code) for each in gate.specs), count_text(len(gate.specs), "specs")
-    how = f" {agreeing(failed, 'are')} inconclusive" * (gate.exit_code is ExitCode.INCONCLUSIVE)
+    how = f" {agreeing(failed, 'are')} inconclusive" if gate.exit_code is ExitCode.INCONCLUSIVE else ""
     return f"FAILED: {failed} of {specs}{how}" if failed else f"PASSED: {specs}"
 
 

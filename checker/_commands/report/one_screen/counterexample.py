@@ -101,7 +101,7 @@ def _failure(spec: Spec, trace: Trace, timeline: Timeline, width: int) -> Iterat
     who: dict[str, list[str]] = {}
     for replica, what in losses(replace(timeline, reason=reason), trace):
         who.setdefault(what.replace(", which was ", ", ").replace("diverges:", "has"), []).append(replica)
-    lost = "; ".join(f"{'each of ' * (len(names) > 1)}{listed(names)} {what}" for what, names in who.items())
+    lost = "; ".join(f"{'each of ' if len(names) > 1 else ''}{listed(names)} {what}" for what, names in who.items())
     if lost and gloss(spec, trace.predicate):
         yield from wrapped(f"{name} fails: {lost}.", width)
         return
@@ -125,6 +125,7 @@ def command_lines(spec: Spec, traces: Sequence[Trace], stored: Mapping[str, Path
     if first := stored.get(traces[0].predicate.name):
         others = [each.predicate.name for each in traces if not same_story(each, traces[0])]
         shown = [explaining(spec, stored[name]) for name in others if name in stored]
-        what = f"print the other trace{'s' * (len(shown) > 1)}, and draw this one" if shown else "draw this trace"
+        others = "traces" if len(shown) > 1 else "trace"
+        what = f"print the other {others}, and draw this one" if shown else "draw this trace"
         yield from (BLANK, *wrapped(f"--verbose shows every variable. To {what}:", width, Style.FAINT))
         yield from map(line, (*shown, exporting(spec, first, _to=Path("out.svg"))))

@@ -33,7 +33,7 @@ def verdict_lines(spec: Spec, outcome: Outcome, width: int, with_provisos: bool 
         yield from (*wrapped(first, width, style, "  "), *wrapped(" ".join(rest), width, style, "    "))
         for note in (
             outcome._findings(spec).text(CaveatKind.SKIPS, name=found.name)
-            or " ".join(found._provisos) * with_provisos,
+            or (" ".join(found._provisos) if with_provisos else ""),
             surprise(spec, found) and f"the spec expects: {surprise(spec, found)}",
         ):
             yield from wrapped(note, width, Style.WARNING, "    ")

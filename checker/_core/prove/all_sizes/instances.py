@@ -224,5 +224,6 @@ class Round:
                 if (value := self._value(self._axioms.instance(quantifier, index))) is False:
                     false.append((quantifier, index))
                 elif value is None:
-                    undecided.setdefault(cost + 2 * (quantifier.args[2].kind is ALL), []).append((quantifier, index))
+                    price = cost + 2 if quantifier.args[2].kind is ALL else cost
+                    undecided.setdefault(price, []).append((quantifier, index))
         return false + undecided.get(0 if false else min(undecided, default=0), [])

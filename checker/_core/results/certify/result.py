@@ -114,7 +114,7 @@ class Certification:
         """How what is claimed differs from what the user asked for."""
         kept = "As in the proof of its base, {0} stay bounded. To try any number, add --{0} unbounded."
         is_left = RECOVERABILITY in self.spec.document.data.get(PROGRESS, ())
-        left = [f"certify leaves out {RECOVERABILITY}; check and gate decide it."] * is_left
+        left = [f"certify leaves out {RECOVERABILITY}; check and gate decide it."] if is_left else []
         return [*left, *self._thresholds, *map(kept.format, self.inherited), *self._design.warnings]
 
     @property

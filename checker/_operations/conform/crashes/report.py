@@ -54,10 +54,11 @@ def lines(version: str, found: Enumeration, width: int) -> list[Line]:
 
 def _example(breach: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     before, after = breach["before"], breach["recovered"]
-    yield "Shortest", ", ".join(breach["operations"]) + " (interrupted)" * breach["interrupts"]
+    yield "Shortest", ", ".join(breach["operations"]) + (" (interrupted)" if breach["interrupts"] else "")
     yield "In memory", f"log {_entries(enumerate(before['records']))}, high watermark {before['high_watermark']}"
     segments = (
-        f"segment {int(name.removesuffix('.log'))} {_entries(each['records'].items())}{' torn' * each['torn']}"
+        f"segment {int(name.removesuffix('.log'))} {_entries(each['records'].items())}"
+        + (" torn" if each["torn"] else "")
         for name, each in breach["stored"]["segments"].items()
     )
     yield "On disk", ", ".join((*segments, f"recovery point {breach['stored']['recovery_point']}"))

@@ -120,6 +120,8 @@ def install(model: Model) -> None:
         model.after("send_fetch", send_whole_batch)
         model.after("send_diverging_fetch", send_no_batch)
         model.before("receive_record", receives_one)
-        receiving = [receive_batch, reject_batch, *([restart_at_received_batch] * (features.retention != "none"))]
+        receiving = [receive_batch, reject_batch]
+        if features.retention != "none":
+            receiving.append(restart_at_received_batch)
         model.add(*receiving, late(*receiving)(follows_old_epoch.function), batch_in_flight)
         model.optional.add("reject_batch")

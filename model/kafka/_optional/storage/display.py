@@ -172,7 +172,7 @@ def draw_fetch_compacted(
 def draw_compaction(state: Snapshot, own: Snapshot, lane: Lane) -> Lane:
     contents = [state.keyed_records[record.id] for record in own.log]
     cells = (
-        replace(cell, note=f"{cell.note} k{each.key}{'=null' * each.tombstone}") if cell.note else cell
+        replace(cell, note=f"{cell.note} k{each.key}{'=null' if each.tombstone else ''}") if cell.note else cell
         for cell, each in zip(lane.cells or (), contents, strict=True)
     )
     lane = replace(lane, cells=tuple(cells))

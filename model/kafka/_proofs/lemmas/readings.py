@@ -46,5 +46,5 @@ def readings(rules: Rules, offsets: Sequence[str]) -> Iterator[tuple[str, Rules]
     """With and without the exemption for crashed brokers, and with each of a broker's new `offsets` as its log end.
     Each comes with what a lemma's name gains."""
     for end, durable in product(("", *offsets), (False, True)):
-        words = ", ".join(filter(None, (end and f"up to {end}", "also after a crash" * durable)))
+        words = ", ".join(filter(None, (end and f"up to {end}", "also after a crash" if durable else "")))
         yield words and f" ({words})", replace(rules, durable=durable, counted_end=end)
