@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import os
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
-from source_tree import imports, modules
+from source_tree import ROOT, imports, modules
 
 from tidegauge.checker._base.cache import NO_CACHE, Cache, imported_sources, key_of, source_hash, user_cache
 
@@ -116,9 +118,10 @@ def test_keys_depend_on_each_part() -> None:
     assert key_of("a", "b") == key_of("a", "b")
 
 
-def test_the_source_hash_is_a_key() -> None:
-    assert source_hash() == source_hash()
-    assert len(source_hash()) == len(key_of())
+def test_another_process_in_another_folder_has_the_same_source_hash(tmp_path: Path) -> None:
+    command = [sys.executable, "-c", f"from {source_hash.__module__} import source_hash; print(source_hash())"]
+    environment = os.environ | {"PYTHONPATH": str(ROOT), "PYTHONHASHSEED": "1"}
+    assert subprocess.check_output(command, cwd=tmp_path, env=environment, text=True).strip() == source_hash()
 
 
 def test_a_code_hash_covers_every_import_and_not_the_reports() -> None:

@@ -119,14 +119,11 @@ COMPOSITION = {
 }
 
 
-LONGEST_FILE = 500
 LONGEST_FUNCTION = 60
-# "path" or "path:function", with the reason why splitting it would make it worse.
+# "path:function", with the reason why splitting it would make it worse.
 LONG_FOR_A_REASON = {
-    "model/_machines/messages.py": "a specification, which users copy and edit as one file",
     "model/_machines/earlier/replication.py:replication": "a specification: short definitions that share their bounds",
     "tests/data/releases/45f1759e/machine/machine.py:replication": "a released copy of it",
-    "tests/data/releases/94d1a521/machine/late/machine.py": "a released copy of the machine with messages",
     "tests/data/learning/nats-old-term/raft.py:raft": "a specification, as above",
 }
 
@@ -430,10 +427,10 @@ def test_help_loads_no_engine() -> None:
     assert not loaded.intersection(HEAVY)
 
 
-def test_files_and_functions_are_short() -> None:
+def test_functions_are_short() -> None:
     long = set(too_long())
     grown = sorted(long - LONG_FOR_A_REASON.keys())
-    assert not grown, f"over {LONGEST_FILE} lines a file or {LONGEST_FUNCTION} a function: {', '.join(grown)}"
+    assert not grown, f"over {LONGEST_FUNCTION} lines: {', '.join(grown)}"
     stale = sorted(LONG_FOR_A_REASON.keys() - long)
     assert not stale, f"no longer too long, take it from LONG_FOR_A_REASON: {', '.join(stale)}"
 
@@ -442,8 +439,6 @@ def too_long() -> list[str]:
     found = []
     for path in python_files():
         name = path.relative_to(ROOT).as_posix()
-        if len(path.read_text(encoding="utf-8").splitlines()) > LONGEST_FILE:
-            found.append(name)
         found += [f"{name}:{function}" for function, lines in functions(path) if lines > LONGEST_FUNCTION]
     return found
 

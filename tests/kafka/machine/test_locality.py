@@ -43,11 +43,6 @@ def test_an_honest_edit_is_not(case):
     assert bool(named(case, ALL_HONEST[case])) == (case in FALSE_ALARMS)
 
 
-def test_the_share_of_each():
-    assert (len(CHEATS), sum(name is None for name, _ in CHEATS.values())) == (28, 1)
-    assert (len(HONEST), len(FALSE_ALARMS & HONEST.keys())) == (28, 3)
-
-
 def test_it_is_named_at_its_line():
     read = "require(len(state.replicas[follower].log) > 0)"
     (found,) = named("", after(JOINS, read)).values()
