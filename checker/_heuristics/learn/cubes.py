@@ -56,7 +56,8 @@ class Cubes:
         even = np.array([counts(table[:, :WORDS]), counts(table[:, WORDS:]), samples.frequencies]).take(useful >> 1, 1)
         tight, loose, common = np.where(useful & 1, [[LANES], [LANES], [1024]] - even, even)
         rank = atoms.costs[useful] // 2 + _LOSS[0][tight] + _LOSS[1][loose]
-        rank += (200 * np.log2(common + 16)).round().astype(int) + 500 * (common > 1000) + 1500 * (common == 1024)
+        rank += (200 * np.log2(common + 16)).round().astype(int)
+        rank += np.where(common > 1000, 500, 0) + np.where(common == 1024, 1500, 0)
         # What holds in every counterexample is offered even if it also holds in almost every sample.
         essential = np.flatnonzero((tight == LANES) & (loose == LANES) & atoms.varies[useful])
         rank[essential[np.argsort(atoms.costs[useful[essential]], kind="stable")[:100]]] = 0

@@ -125,7 +125,7 @@ def command_lines(spec: Spec, traces: Sequence[Trace], stored: Mapping[str, Path
     if first := stored.get(traces[0].predicate.name):
         others = [each.predicate.name for each in traces if not same_story(each, traces[0])]
         shown = [explaining(spec, stored[name]) for name in others if name in stored]
-        others = "traces" if len(shown) > 1 else "trace"
-        what = f"print the other {others}, and draw this one" if shown else "draw this trace"
+        noun = "traces" if len(shown) > 1 else "trace"
+        what = f"print the other {noun}, and draw this one" if shown else "draw this trace"
         yield from (BLANK, *wrapped(f"--verbose shows every variable. To {what}:", width, Style.FAINT))
         yield from map(line, (*shown, exporting(spec, first, _to=Path("out.svg"))))

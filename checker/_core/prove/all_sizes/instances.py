@@ -214,7 +214,8 @@ class Round:
         for quantifier, (distance, done) in self._active.items():
             for cost, index in self._candidates(quantifier, done):
                 breeds = quantifier.height > 1 and index.kind is CELL and index.value.path[0] == "inner"
-                by_cost[max(cost + 2 * breeds, self._axioms.depth(quantifier)) + distance].append((quantifier, index))
+                price = cost + 2 if breeds else cost
+                by_cost[max(price, self._axioms.depth(quantifier)) + distance].append((quantifier, index))
         false: list[tuple[Formula, Formula]] = []
         undecided: dict[int, list[tuple[Formula, Formula]]] = {}
         for cost, pairs in sorted(by_cost.items()):
