@@ -1,0 +1,51 @@
+"""A caveat reaches the JSON of a check and the gate. The example is an invariant that its domain makes true."""
+
+import json
+from pathlib import Path
+
+import pytest
+from command_line import schema, tidegauge
+
+pytestmark = [pytest.mark.smoke, pytest.mark.usefixtures("elsewhere")]
+
+COUNTER = """
+from tidegauge.model.language import Range, action, invariant, protocol, require
+
+@action
+def step(state):
+    require(state.n < 2)
+    state.n = state.n + 1
+
+@invariant
+def safe(state):
+    return state.n <= {most}
+
+def begin(state):
+    state.n = 0
+
+def counter():
+    return protocol("counter", variables=dict(n=Range(0, 3)), initial=begin, actions=[step], invariants=[safe])
+"""
+SPEC = 'title = "A counter"\nprotocol = "counter.py:counter"\ninvariants = ["Safe"]\nexpect.Safe = "holds"\n'
+BOTH = pytest.mark.parametrize(("most", "expected"), [(3, [("cannot fail", "Safe")]), (2, [])])
+
+
+def passed(most, command, *options):
+    Path("counter.py").write_text(COUNTER.format(most=most), encoding="utf-8")
+    Path("counter.toml").write_text(SPEC, encoding="utf-8")
+    ended = tidegauge(command, "counter.toml", "--workers=1", "--json=-", *options)
+    assert ended.code == 0, ended.out + ended.err
+    schema("result").validate(document := json.loads(ended.out))
+    return document
+
+
+@BOTH
+def test_the_json_of_a_check_lists_it(most, expected):
+    assert [(each["kind"], each["name"]) for each in passed(most, "check")["caveats"]] == expected
+
+
+@BOTH
+@pytest.mark.parametrize("options", [(), ("--strict",)], ids=["plain", "strict"])
+def test_it_is_a_notice_that_fails_no_gate(most, expected, options):
+    (spec,) = passed(most, "gate", *options)["specs"]
+    assert [(each["kind"], each["name"]) for each in spec["notices"]] == expected
