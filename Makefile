@@ -3,6 +3,8 @@
 PYTHON ?= python3
 # Processes that run tests side by side; 0 runs them in pytest's own process.
 WORKERS ?= auto
+# Random tests try 25 examples, or 100 with EXAMPLES=thorough, as in CI.
+EXAMPLES ?= ordinary
 # Further arguments for pytest: make test ARGS="-k symmetry"
 ARGS ?=
 
@@ -13,7 +15,7 @@ INSTALLED := $(VENV)/.installed
 PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # Each target runs only some cases of a test, so the snapshots of the others are not unused.
 SERIAL_PYTEST := $(BIN)/python -m pytest --snapshot-warn-unused
-PYTEST := $(SERIAL_PYTEST) --maxprocesses=4 --dist=worksteal
+PYTEST := $(SERIAL_PYTEST) --maxprocesses=4 --dist=worksteal --hypothesis-profile=$(EXAMPLES)
 UPSTREAM := tests/operations/conform/test_conform_fixes_upstream.py
 
 NEW_ENOUGH := import sys; sys.exit(sys.version_info < (3, 11))
@@ -56,19 +58,18 @@ check-all: $(RUNNABLE) ## every shipped spec except slow/, as tables
 	$(BIN)/tidegauge compare
 
 gate: $(INSTALLED) ## check the shipped specs against their expectations, starting from an empty cache
-	cache=$$(mktemp -d) && trap 'rm -rf "$$cache"' EXIT && TIDEGAUGE_CACHE_DIR=$$cache $(BIN)/tidegauge gate
+	cache=$$(mktemp -d) && trap 'rm -rf "$$cache"' EXIT && export TIDEGAUGE_CACHE_DIR=$$cache \
+	    && $(BIN)/tidegauge gate && $(BIN)/tidegauge gate --strict specs/exercised
 
-test: layout ## lint, types (tests/project/test_architecture.py asks mypy) and the tests that verdicts rest on
+test: layout ## lint, types, the provers, the compiler, the language's oracles and the small machine
 	$(PYTEST) -n $(WORKERS) -m "not slow and not tools and not periphery and not thorough" $(ARGS)
 	@echo "make test-tools and make test-slow run the other tests that need no Java or Ray."
 
 test-tools: $(INSTALLED) ## assess, disk, conform and lab, as far as they need no Kafka
-	$(PYTEST) -n $(WORKERS) -m "tools and not kafka and not thorough" $(ARGS)
+	$(PYTEST) -n $(WORKERS) -m "tools and not cluster and not kafka and not peers and not thorough" $(ARGS)
 
-test-slow: $(INSTALLED) ## larger bounds, pictures and pages, a fresh installation, and random tests with more examples
-	@# Exit code 5: ARGS leaves no test of that kind.
-	$(PYTEST) -n $(WORKERS) -m "(slow or periphery) and not tools and not cluster and not kafka and not peers and not thorough" $(ARGS) || [ $$? -eq 5 ]
-	$(PYTEST) -n $(WORKERS) -m "hypothesis and not slow and not thorough" --hypothesis-profile=thorough $(ARGS) || [ $$? -eq 5 ]
+test-slow: $(INSTALLED) ## Kafka's variants, edited machines, commands, reports, earlier releases and larger bounds
+	$(PYTEST) -n $(WORKERS) -m "(slow or periphery) and not tools and not cluster and not kafka and not peers and not thorough" $(ARGS)
 	@echo "Searches on a Ray cluster were left out: make test-cluster runs them."
 
 test-thorough: $(INSTALLED) ## what CI leaves out: all mutants, all feature pairs, all disk damage, the largest bounds

@@ -20,15 +20,17 @@ from slow import pytest_collection_modifyitems, pytest_ignore_collect  # noqa: F
 from source_tree import ROOT
 
 from tidegauge.checker._base.cache import user_cache
+from tidegauge.checker._kafka.machine import original
 from tidegauge.checker.cli import WORTH_COLLECTING
 from tidegauge.model.kafka._staging import build
 
 gc.set_threshold(WORTH_COLLECTING)
 build.staged_once = lru_cache(maxsize=500)(build._staged)
+original._original = lru_cache(maxsize=100)(original._original.__wrapped__)
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 
-# `make test` takes the first one, `make test-slow` goes through the random tests again with the second.
+# CI takes the second one, through the Makefile's EXAMPLES.
 # Hypothesis's own defaults depend on the variable CI. These settings are the same everywhere.
 for profile, examples in (("ordinary", 25), ("thorough", 100)):
     settings.register_profile(profile, settings.get_profile("ci"), max_examples=examples)

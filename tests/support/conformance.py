@@ -96,12 +96,21 @@ def few_of(models: Iterable[Model]) -> list[Model]:
     return [Model(f"combined-{number}", variant) for number, (variant, _) in enumerate(chosen, start=1)]
 
 
+def with_every_rule(variants: Iterable[Variant]) -> Iterator[Variant]:
+    """Few of these variants, unchanged, that together have every rule that any of them has."""
+    rules = {variant: rules_of([variant]) for variant in variants}
+    missing = rules_of(rules)
+    while missing:
+        yield (best := max(rules, key=lambda variant: len(rules[variant] & missing)))
+        missing -= rules[best]
+
+
 def every_rule() -> set[Rule]:
     return {(feature.name, choice) for feature in dataclasses.fields(Variant) for choice in feature.metadata["choices"]}
 
 
 def rules_of(variants: Iterable[Variant]) -> set[Rule]:
-    return {rule for variant in variants for rule in dataclasses.asdict(variant).items()}
+    return {(each.name, getattr(variant, each.name)) for variant in variants for each in dataclasses.fields(variant)}
 
 
 def covering(missing: set[Rule]) -> Iterator[Variant]:

@@ -1,32 +1,65 @@
-"""What `make test` leaves to other targets: areas of lower risk, and cases of a test where others show the same."""
+"""Which target runs a test. `make test` has a list; a new file is in `make test-slow` until it is added here."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable
 from functools import cache
+from itertools import product
 
 import pytest
+from prover_mutants import mutants
+from source_tree import ROOT
 
-#: Marks that few files have, each with the text that such a file contains.
-RARE = {"kafka": "mark.kafka", "cluster": "mark.cluster", "peers": "mark.peers", "hypothesis": "hypothesis"}
+#: Marks with a target of their own. Few files have them.
+RARE = ("kafka", "cluster", "peers")
 
-#: By mark, the paths under `tests/` that get it, except for tests marked `smoke`. They test output, integrations and
-#: the adapters for earlier releases, and not how a verdict is reached.
-AREAS = {
-    "tools": "operations/",
-    "periphery": """commands/analysis/ heuristics/simulate/ commands/web/ commands/export/test_compact_picture
-        commands/export/test_export_ commands/export/test_page commands/export/test_report_folder
-        commands/export/test_space_time commands/export/test_svg core/trace/test_cause core/explore/test_full_disks
-        commands/suite/test_gate_update commands/suite/test_pytest_plugin project/test_beside_a_project
-        project/test_ci_files project/test_wheel project/test_released_helpers project/test_released_import_hook
-        project/test_released_aliases project/test_released_internals project/test_released_files
-        project/test_released_mechanism project/test_released_modules spec/test_older_ commands/report/test_lanes
-        commands/report/test_reworded core/trace/test_other_rules core/trace/test_story core/trace/test_truncation_
-        core/trace/test_turning_point core/trace/test_counterexamples cli/test_show_listing
-        core/results/test_coverage""",
-}
-_PREFIXES = {mark: tuple(f"tests/{path}" for path in paths.split()) for mark, paths in AREAS.items()}
+#: Paths under `tests/` begin with this for `make test-tools`.
+TOOLS = "operations/"
+#: And with one of these for `make test`, which also runs the tests marked `smoke` and those that kill a mutant.
+CORE = (
+    # The provers, the search and the judge
+    "core/prove/",
+    "core/reduced/",
+    "core/progress/",
+    "core/evidence/",
+    "core/explore/test_breadth_first.py",
+    "decide/certify/",
+    "decide/recovery/test_recovery_oracle.py",
+    "decide/test_faults_and_lies.py",
+    "decide/test_honest_verdicts.py",
+    "heuristics/learn/",
+    "commands/suite/test_gate.py",
+    "base/test_cache.py",
+    # The compiler
+    "core/compile/",
+    # The language's oracles
+    "model/language/test_against_python.py",
+    "model/language/test_composites.py",
+    "model/language/test_domains.py",
+    "model/language/test_expr.py",
+    "model/language/test_identity.py",
+    "model/language/test_language.py",
+    "model/language/test_messages.py",
+    "model/language/test_plain.py",
+    "model/language/test_plain_random.py",
+    "model/language/test_python_semantics.py",
+    "model/language/test_random_",
+    "model/language/test_ranges.py",
+    "model/language/test_step_invariants.py",
+    "model/language/test_symbolic_form.py",
+    "model/language/test_truth.py",
+    "model/language/test_when.py",
+    # The small machine
+    "kafka/machine/test_three_verdicts.py",
+    # What is pinned: TLC's counts, layers, types, released names and hashes
+    "model/kafka/test_published_tlc.py",
+    "project/test_architecture.py",
+    "project/test_released_api.py",
+    "project/test_released_hashes.py",
+)
+_KILLERS = {each.test for each in mutants()}
+_FILES_OF_KILLERS = {each.partition("::")[0] for each in _KILLERS}
 
 
 def slow_unless(soon: bool) -> tuple[pytest.MarkDecorator, ...]:
@@ -42,15 +75,44 @@ def every(step: int, cases: Iterable[object]) -> list[object]:
 
 @cache
 def may_have(path, mark):
-    return RARE[mark] in path.read_text(encoding="utf-8")
+    return f"mark.{mark}" in path.read_text(encoding="utf-8")
+
+
+def area_of(test):
+    """The mark that a file, test or case gets unless it is `smoke`. None for `make test`."""
+    if test.startswith(TOOLS):
+        return "tools"
+    if test.startswith(CORE) or test in _KILLERS or test.partition("[")[0] in _KILLERS:
+        return None
+    return "periphery"
+
+
+def may_select(expression, path):
+    """Whether `-m` with this expression could select a test of the file, which is not imported to find out."""
+    file = path.resolve().relative_to(ROOT / "tests").as_posix()
+    areas = {area_of(file)}
+    if file in _FILES_OF_KILLERS or may_have(path, "smoke"):
+        areas.add(None)
+    rare = [None, *(mark for mark in RARE if may_have(path, mark))]
+    names = set(re.findall(r"\w+", expression)) - {"and", "or", "not"}
+    possible = product(areas, rare, *((None, mark) for mark in names - {"tools", "periphery", *RARE}))
+    return any(eval(expression, {}, {name: name in marks for name in names}) for marks in possible)
 
 
 def pytest_ignore_collect(collection_path, config):
-    """`-m "kafka and not thorough"` imports only the files that may have the mark."""
-    wanted = re.fullmatch(r"(\w+)( and not \w+)*", config.getoption("markexpr"))
-    if wanted and wanted[1] in RARE and collection_path.match("test_*.py") and not may_have(collection_path, wanted[1]):
+    expression = config.getoption("markexpr")
+    is_plain = re.fullmatch(r"[\w ()]+", expression)
+    if is_plain and collection_path.match("test_*.py") and not may_select(expression, collection_path):
         return True
     return None
+
+
+def _check_marks(item, marks):
+    """`may_select` and the targets rely on these rules."""
+    for mark in (mark for mark in (*RARE, "smoke") if mark in marks and not may_have(item.path, mark)):
+        raise pytest.UsageError(f"-m would miss {item.nodeid}: its file must contain 'mark.{mark}'")
+    if len(marks.keys() & RARE) > (1 if "slow" in marks else 0):
+        raise pytest.UsageError(f"two targets would run {item.nodeid}: mark it slow, and with one of {RARE} at most")
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
@@ -59,12 +121,9 @@ def pytest_collection_modifyitems(items):
     tests = {}
     for item in items:
         marks = {mark.name: mark for mark in item.iter_markers()}
-        for mark, prefixes in _PREFIXES.items():
-            if item.nodeid.startswith(prefixes) and "smoke" not in marks:
-                item.add_marker(mark)
-        rare = (RARE.keys() & marks) | ({"hypothesis"} if hasattr(getattr(item, "obj", None), "hypothesis") else set())
-        for mark in (mark for mark in rare if not may_have(item.path, mark)):
-            raise pytest.UsageError(f"-m {mark} would miss {item.nodeid}: its file must contain {RARE[mark]!r}")
+        _check_marks(item, marks)
+        if "smoke" not in marks and (area := area_of(item.nodeid.removeprefix("tests/"))):
+            item.add_marker(area)
         if "sampled" in marks and "slow" in marks and "thorough" not in marks:
             tests.setdefault((item.function, *marks["sampled"].args), []).append(item)
     for (_, size), cases in tests.items():

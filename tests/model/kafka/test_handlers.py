@@ -4,6 +4,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from conformance import with_every_rule
 from source_tree import ROOT
 
 from tidegauge.checker._core.prove.induction import prove_inductive
@@ -76,13 +77,14 @@ def test_hooks_mirror_logs_roles_and_commits(base, features):
 
 
 @pytest.mark.slow
-def test_hooks_mirror_every_shipped_variant():
+@pytest.mark.parametrize("chosen", [with_every_rule, pytest.param(list, marks=pytest.mark.thorough, id="all")])
+def test_hooks_mirror_the_shipped_variants(chosen):
     shipped = {spec.protocol_source.rules: spec.name for spec in load_shipped(is_trusted=True)}
     shipped |= {rules: name for name, rules in NAMED_VARIANTS.items()}
     assert len(shipped) > 100
-    for rules, name in shipped.items():
+    for rules in chosen(shipped):
         size = 1 if (rules.batches, rules.compaction) == ("one-record", "none") else 2
-        assert not not_mirrored(rules, replace(BOUNDS, log_size=size, records=size)), name
+        assert not not_mirrored(rules, replace(BOUNDS, log_size=size, records=size)), shipped[rules]
 
 
 @pytest.mark.parametrize("initial", [LEADERLESS, LED])

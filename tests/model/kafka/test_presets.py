@@ -58,6 +58,7 @@ def test_each_fixed_variant_is_checked_for_divergence_with_two_records():
 
 
 @pytest.mark.slow
+@pytest.mark.thorough  # CI runs this in `make gate`, which has their results already
 def test_the_exercising_specs_pass_a_strict_gate():
     assert tidegauge("gate", "--strict", *(name for name in SPECS if name.startswith("exercised/"))).code == 0
 

@@ -391,7 +391,7 @@ def test_what_a_protocol_may_use() -> None:
 
 # The shipped examples
 
-EXAMPLES: Final = load_examples()
+EXAMPLES: Final = load_examples(is_trusted=True)
 
 
 def two_phase_commit(managers: int) -> Spec:
