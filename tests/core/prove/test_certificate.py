@@ -39,7 +39,7 @@ def test_only_the_prover_makes_certificates() -> None:
         dataclasses.replace(prove_symmetry(model).certificate, attempts=())  # type: ignore[call-arg]  # what is tested
     for seal, expected in (("SYMMETRY_SEAL", "certificate prover"), ("REDUCTION_SEAL", "certificate stage")):
         users = [path.stem for path in modules().values() if seal in path.read_text(encoding="utf-8")]
-        assert users == ["seals", *expected.split()]
+        assert sorted(users) == sorted(["seals", *expected.split()])
 
 
 def test_a_certificate_speaks_of_one_protocol() -> None:
