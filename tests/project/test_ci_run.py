@@ -8,7 +8,7 @@ import subprocess
 import sys
 
 import pytest
-from slow import CORE, RARE, TOOLS, may_select
+from slow import CORE, EXCEPT, RARE, TOOLS, may_select
 from source_tree import ROOT
 
 JOBS = [
@@ -88,5 +88,7 @@ def test_exactly_one_job_selects_every_test_that_is_not_thorough(pytestconfig):
 
 def test_every_listed_path_exists_and_every_tool_has_a_smoke_test():
     assert [path for path in (*CORE, TOOLS) if not any(ROOT.glob(f"tests/{path}*"))] == []
+    for file, _, test in (each.partition("::") for each in EXCEPT):
+        assert f"def {test}" in (ROOT / "tests" / file).read_text(encoding="utf-8"), test
     smoking = (path for path in ROOT.glob("tests/operations/**/*.py") if b"@pytest.mark.smoke" in path.read_bytes())
     assert {path.stem for path in smoking} >= {"test_assess", "test_disk", "test_conform", "test_lab"}

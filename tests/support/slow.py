@@ -24,13 +24,10 @@ CORE = (
     "core/progress/",
     "core/evidence/",
     "core/explore/test_breadth_first.py",
-    "decide/certify/",
+    "decide/certify/test_certify_verdicts.py",
     "decide/recovery/test_recovery_oracle.py",
     "decide/test_faults_and_lies.py",
     "decide/test_honest_verdicts.py",
-    "heuristics/learn/",
-    "commands/suite/test_gate.py",
-    "base/test_cache.py",
     # The compiler
     "core/compile/",
     # The language's oracles
@@ -38,7 +35,6 @@ CORE = (
     "model/language/test_composites.py",
     "model/language/test_domains.py",
     "model/language/test_expr.py",
-    "model/language/test_identity.py",
     "model/language/test_language.py",
     "model/language/test_messages.py",
     "model/language/test_plain.py",
@@ -49,14 +45,23 @@ CORE = (
     "model/language/test_step_invariants.py",
     "model/language/test_symbolic_form.py",
     "model/language/test_truth.py",
-    "model/language/test_when.py",
     # The small machine
     "kafka/machine/test_three_verdicts.py",
-    # What is pinned: TLC's counts, layers, types, released names and hashes
+    # What is pinned: TLC's counts, layers, types, released hashes
     "model/kafka/test_published_tlc.py",
     "project/test_architecture.py",
-    "project/test_released_api.py",
     "project/test_released_hashes.py",
+)
+#: These parts of `CORE` are left to `make test-slow`. Most repeat on Kafka what others show on tiny protocols.
+EXCEPT = (
+    "core/compile/test_conformance.py::test_the_orbits_found_are_all_states",
+    "core/compile/test_conformance.py::test_the_plain_search_and_the_fast_one_find_the_same",
+    "core/prove/test_induction.py::test_workers_change_nothing_even_if_they_die",
+    "core/prove/test_smt.py::test_assignments_that_staging_calls_proved_are",
+    "core/prove/test_step_cache.py::test_proofs_agree_with_and_without_the_cache",
+    "core/reduced/test_reduced_kafka.py",
+    "core/reduced/test_unbounded_warning.py",
+    "project/test_architecture.py::test_functions_are_short",
 )
 _KILLERS = {each.test for each in mutants()}
 _FILES_OF_KILLERS = {each.partition("::")[0] for each in _KILLERS}
@@ -82,15 +87,15 @@ def area_of(test):
     """The mark that a file, test or case gets unless it is `smoke`. None for `make test`."""
     if test.startswith(TOOLS):
         return "tools"
-    if test.startswith(CORE) or test in _KILLERS or test.partition("[")[0] in _KILLERS:
+    if test in _KILLERS or test.partition("[")[0] in _KILLERS:
         return None
-    return "periphery"
+    return None if test.startswith(CORE) and not test.startswith(EXCEPT) else "periphery"
 
 
 def may_select(expression, path):
     """Whether `-m` with this expression could select a test of the file, which is not imported to find out."""
     file = path.resolve().relative_to(ROOT / "tests").as_posix()
-    areas = {area_of(file)}
+    areas = {area_of(each) for each in (file, *EXCEPT) if each.startswith(file)}
     if file in _FILES_OF_KILLERS or may_have(path, "smoke"):
         areas.add(None)
     rare = [None, *(mark for mark in RARE if may_have(path, mark))]
