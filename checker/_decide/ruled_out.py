@@ -9,11 +9,13 @@ from typing import Final
 
 from tidegauge.checker._base.limits import LimitReached
 from tidegauge.checker._base.notes import tell_so_far
-from tidegauge.checker._base.text import listed
+from tidegauge.checker._base.text import agreeing, listed
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.account import RuledOut
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.deep import carried_over
+from tidegauge.checker._decide.group import Command
+from tidegauge.checker._decide.outcomes import outcome_of
 from tidegauge.checker._decide.searches import trial_search
 from tidegauge.checker._decide.sizes.liveness import LIMITS, resized
 from tidegauge.checker.options import QUICK
@@ -25,7 +27,15 @@ from tidegauge.model.errors import ModelError, ModelFault, UsageError
 
 _NAMES: Final = ("log_size", "records", "epochs", "crashes", "losses")
 #: Each includes those before it, so the first search that is too large ends them.
-_LADDER: Final = ((1, 1, 2, 1, 1), (1, 1, 3, 1, 1), (2, 2, 3, 1, 1), (2, 2, 4, 1, 1), (2, 2, 4, 2, 2), (3, 3, 4, 2, 2))
+_LADDER: Final = (
+    (1, 1, 2, 0, 0),
+    (1, 1, 2, 1, 1),
+    (1, 1, 3, 1, 1),
+    (2, 2, 3, 1, 1),
+    (2, 2, 4, 1, 1),
+    (2, 2, 4, 2, 2),
+    (3, 3, 4, 2, 2),
+)
 
 
 def smaller_search(check: BoundedCheck, states: int) -> Iterator[Evidence]:
@@ -36,7 +46,9 @@ def smaller_search(check: BoundedCheck, states: int) -> Iterator[Evidence]:
         return
     for smaller in _smaller(spec, [each.name for each in check.refutable]):
         try:
-            search = BoundedCheck.of(smaller, replace(check.options, method=QUICK), check.clock)
+            search = BoundedCheck.of(
+                smaller, replace(check.options, method=QUICK), check.clock, Command(tests_vacuity=False)
+            )
             search.run_plan([trial_search(search, states)])
         except (UsageError, ModelError, ModelFault):  # the design needs larger bounds
             continue
@@ -71,6 +83,8 @@ def _ruled_out(search: BoundedCheck, edits: Edits, states: int) -> RuledOut:
             missing.append(event)
     names = listed(search.spec.invariants)
     text = f"A complete search found no violation of {names} {scope_text(bounds.items())}. Larger bounds are unchecked."
+    if vacuous := [each.name for each in outcome_of(search, QUICK).invariants if each.unexercised]:
+        text += f" {listed(vacuous)} {agreeing(len(vacuous), 'are')} not exercised there, which fails a strict gate."
     if missing:
         return RuledOut(bounds, states, f"{text} These do not run there: {listed(missing)}.")
     lines = [f"never_enabled = {json.dumps(idle)}"] if idle else []

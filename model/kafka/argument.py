@@ -13,7 +13,7 @@ from tidegauge.model.errors import ModelError, nearest
 from tidegauge.model.kafka._proofs.lemmas.restated import TERMS as _TERMS
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, maximum, where
 from tidegauge.model.language._internal.restated import Restated as _Restated
-from tidegauge.model.language._internal.source_location import here
+from tidegauge.model.language._internal.source_location import in_user_code as _in_user_code
 
 __all__ = [
     "acknowledged_records_have_one_offset",
@@ -28,7 +28,7 @@ __all__ = [
 def restates(term: str) -> Callable[[Callable[..., Any]], Any]:
     """Mark a function as the machine's own form of a term, such as `@restates("electable")`. Raises `ModelError` for
     an unknown term, or the wrong number of parameters."""
-    place = here()
+    place = _in_user_code(inspect.currentframe())
     if not isinstance(term, str) or term not in _TERMS:
         instead = nearest(term, _TERMS) if isinstance(term, str) else 'Name the term, as in @restates("electable")'
         raise ModelError("@restates names no term of Kafka's argument", where=place, instead=instead)

@@ -71,7 +71,7 @@ def _advice(found: Round) -> str:
     if first.fate is Fate.FALSE and first.is_own:
         return f"Next: correct {first.name}, or remove it."
     if first.fate is Fate.FALSE and first.terms:
-        return f'Next: restate a term of {first.name}, as in @restates("{first.terms[0]}"). See docs/proofs.md.'
+        return f'Next: restate a term of {first.name}, as in @restates("{first.terms[0]}").'
     if first.fate is Fate.FALSE:
         return f"Next: write a lemma that is true of your design in place of {first.name}."
     guess = "" if first.is_own else " --guess may find it."

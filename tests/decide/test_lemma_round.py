@@ -1,0 +1,165 @@
+"""`tidegauge lemmas`, restated terms and guessed lemmas."""
+
+import json
+import re
+from pathlib import Path
+
+import jsonschema
+import pytest
+from command_line import tidegauge
+from source_tree import ROOT
+from typed_edits import COMMITS, field, project, redesign
+
+from tidegauge.checker.spec import load_spec
+from tidegauge.model.errors import ModelError
+from tidegauge.model.kafka._proofs.lemmas.restated import TERMS
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+FILE = "mine/machine.py"
+SCHEMA = json.loads((ROOT / "docs/result.schema.json").read_text(encoding="utf-8"))
+TINY = "bounds = { replicas = 2, log_size = 1, records = 1, epochs = 2, crashes = 1, losses = 1 }"
+THREE = TINY.replace("replicas = 2", "replicas = 3")
+IMPORTS = "from tidegauge.model.kafka.argument import restates\nfrom tidegauge.model.plain import lemma"
+
+
+def lemmas(*options, file=FILE):
+    ended = tidegauge("lemmas", file, "--workers=1", "--json=-", *options)
+    jsonschema.validate(result := json.loads(ended.out), SCHEMA)
+    return ended.code, result
+
+
+def listing(code):
+    """Adds the functions of some code as lemmas."""
+    names = ", ".join(re.findall(r"(?m)^def (\w+)", code))
+    return "\nactions = [", f"\n{IMPORTS}\n{code}\nactions = [", "witnesses=[", f"lemmas=[{names}], witnesses=["
+
+
+def lemma(name, condition):
+    return f"@lemma\ndef {name}(state: State) -> bool:\n    return {condition}\n"
+
+
+def term(name, value):
+    return f'@restates("{name}")\ndef own_{name}(state, {", ".join(TERMS[name])}):\n    return {value}\n'
+
+
+def test_a_proof_is_confirmed_at_larger_bounds():
+    project("", listing(lemma("never_writes", "state.next_record == 0")), TINY)
+    code, result = lemmas()
+    assert (code, result["proved_at_first"]["epochs"], result["bounds"]["epochs"]) == (0, 2, 3)
+    assert result["not_needed"] == ["NeverWrites"]
+
+
+def test_the_users_claims_come_first_each_with_its_fate():
+    own = lemma("never_writes", "state.next_record == 0")
+    own += lemma(
+        "only_leaders_note", "all(not e.joinable or e.leader_epoch is not None for e in state.replicas.values())"
+    )
+    own += lemma("noted_are_others", "all(each not in e.joinable for each, e in state.replicas.items())")
+    project("", (*redesign("right-joinable"), *listing(own)), THREE)
+    code, result = lemmas()
+    first, *rest = result["claims"]
+    assert (code, result["invariants_follow"]) == (3, True)
+    assert (first["name"], first["own"], first["status"]) == ("NeverWrites", True, "false")
+    assert [each.partition("(")[0] for each in first["run"]] == ["write"]
+    broken = next(each for each in rest if each["status"] == "broken")
+    assert broken["actions"] == ["propose_expansion"]
+    assert "joinable" in (state := json.dumps(broken["counterexample_to_induction"]))
+    assert "visible" not in state
+
+
+def test_lemmas_that_suffice_only_at_the_first_bounds_are_no_proof():
+    project("", (COMMITS, f"require(offset > 0 or {COMMITS[8:]}"), TINY)
+    code, result = lemmas()
+    assert (code in (1, 3), result["proved"], result["proved_at_first"]["log_size"]) == (True, False, 1)
+
+
+#: A leader may commit alone if it has a permit, which nothing grants.
+PERMIT = (*field("Broker", "permitted: bool"), COMMITS, f"require(own.permitted or {COMMITS[8:]}")
+
+
+def test_pasted_guesses_are_a_written_proof():
+    project("", PERMIT, TINY)
+    code, result = lemmas("--guess")
+    source, _, names = result["guesses"].rpartition("# ")
+    text = Path(FILE).read_text().replace("\nactions = [", f"\n{source}\nactions = [")
+    Path(FILE).write_text(text.replace("witnesses=[", f"{names}, witnesses=["))
+    again = lemmas()[1]
+    assert (code, again["guesses"], again["proved_at_first"]["epochs"]) == (0, None, 2)
+
+
+@pytest.mark.parametrize("value", [False, pytest.param(True, marks=pytest.mark.slow)])
+def test_no_term_lets_a_wrong_design_pass(value):
+    terms = "".join(term(name, value) for name in TERMS)
+    project("", (COMMITS, "", *listing(terms)), TINY)
+    code, result = lemmas("--guess")
+    assert (code, result["violation"]["invariant"], result["restated"]) == (1, "Durability", [*TERMS])
+
+
+@pytest.mark.parametrize("name", ["electable", *(pytest.param(each, marks=pytest.mark.slow) for each in [*TERMS][1:])])
+def test_a_term_changes_lemmas_and_nothing_else(name):
+    def staged(folder, edit):
+        whole = load_spec(project("", edit, TINY)).full_protocol()
+        found = whole.content_hash, {each.name: each.expr for each in whole.lemmas}
+        Path("mine").rename(folder)
+        return found
+
+    usual, restated = staged("usual", ()), staged("restated", listing(term(name, False)))
+    assert usual[0] == restated[0]
+    assert usual[1] != restated[1]
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_term_has_a_form_for_all_sizes():
+    project("", listing(term("counts", "offset < len(state.replicas[replica].log)")), "bounds = { replicas = 2 }")
+    assert tidegauge("certify", FILE, "--all-sizes", "--crashes=0", "--workers=1").code == 0
+
+
+WRONG_TERMS = {
+    "unknown": '@restates("elected")\ndef mine(state, replica):\n    return True\n',
+    "parameters": '@restates("electable")\ndef mine(state):\n    return True\n',
+    "bare": "@restates\ndef mine(state, replica):\n    return True\n",
+}
+
+
+@pytest.mark.parametrize("case", WRONG_TERMS)
+def test_a_wrong_term_is_refused_with_its_line(case):
+    with pytest.raises(ModelError) as refusal:
+        load_spec(project("", listing(WRONG_TERMS[case]), TINY)).full_protocol()
+    assert "@restates" in refusal.value.where.source()
+
+
+@pytest.mark.slow
+def test_a_false_lemma_of_kafkas_names_its_terms():
+    for suffix, name in ((".py", "logless_witness"), (".toml", "logless-witness")):
+        text = (ROOT / f"specs/examples/{name}{suffix}").read_text(encoding="utf-8")
+        Path(name + suffix).write_text(re.sub(r"(?s)lemmas=\[.*\]", "lemmas=[]", text), encoding="utf-8")
+    code, result = lemmas("--epochs=2", "--records=1", "--log-size=1", file="logless-witness.toml")
+    first = result["claims"][0]
+    assert (code, first["name"], first["status"]) == (3, "CandidatesKeepCommits", "false")
+    assert "electable" in first["terms"]
+
+
+REDESIGNS = {
+    "logless-witness": "bounds = { replicas = 2, losses = 0 }",
+    "messages-late-diverging": "",
+    "messages-strict-standbys": "",
+    "quorum-failover": "bounds = { replicas = 4, losses = 0 }",
+}
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", REDESIGNS)
+def test_the_bug_of_a_redesign_is_found(name):
+    project(name, redesign(f"{name}-bug"), REDESIGNS[name])
+    assert tidegauge("check", FILE, "--workers=1", "--memory-limit=5G").code == 1
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+@pytest.mark.parametrize("name", [*REDESIGNS][1:])  # the witness is a shipped spec
+def test_the_fix_of_a_redesign_is_proved(name):
+    project(name, redesign(f"{name}-proved"), REDESIGNS[name])
+    assert lemmas()[0] == 0

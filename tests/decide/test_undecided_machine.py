@@ -1,0 +1,79 @@
+"""What a check says of a machine that the written lemmas do not prove."""
+
+import json
+from pathlib import Path
+
+import pytest
+from command_line import tidegauge
+from typed_edits import COMMITS, action, project
+
+from tidegauge.checker._base.limits import LimitReached
+from tidegauge.checker._base.observer import SILENT
+from tidegauge.checker._base.verdict import Stopped, Verdict
+from tidegauge.checker._decide import plans
+from tidegauge.checker._decide.bounded_check import BoundedCheck
+from tidegauge.checker._decide.outcomes import outcome_of
+from tidegauge.checker._decide.ruled_out import smaller_search
+from tidegauge.checker._decide.sizes.machine import MachineCheck
+from tidegauge.checker.options import Options
+from tidegauge.checker.spec import load_spec
+
+pytestmark = pytest.mark.usefixtures("elsewhere")
+
+FILE = "mine/machine.py"
+TWO = "progress = []\nbounds = { replicas = 2 }"
+OPTIONS = Options(method="quick", workers=1)
+NOTHING = action("idle(replica: Replica)", "require(own.up, len(own.log) > 1)")
+
+
+def after_smaller_searches(edit, monkeypatch, states=20_000):
+    monkeypatch.setattr(BoundedCheck, "is_large", True)
+    check = BoundedCheck.of(load_spec(project("", edit, TWO)), OPTIONS, OPTIONS.clock(SILENT))
+    return outcome_of(check.run_plan([smaller_search(check, states)]), "quick")
+
+
+def test_a_complete_search_at_smaller_bounds_is_no_verdict_but_can_be_gated(monkeypatch):
+    outcome = after_smaller_searches((), monkeypatch)
+    found = outcome._account.ruled_out
+    assert {each.verdict for each in outcome.invariants} == {Verdict.INCONCLUSIVE}
+    assert found.states <= 20_000
+    Path("mine/machine.toml").write_text(f'protocol = "machine.py"\nprogress = []\n{found.spec}')
+    searched = json.loads(tidegauge("check", FILE, "--method=search", "--workers=1", "--json=-").out)
+    assert (searched["bounds"], searched["explored"]["distinct"]) == (found.bounds, found.states)
+    assert tidegauge("gate", "mine", "--workers=1").code == 0
+    assert "Agreement is not exercised" in found.text  # it needs two records
+
+
+def test_no_spec_is_offered_where_an_edited_action_never_runs(monkeypatch):
+    found = after_smaller_searches(NOTHING, monkeypatch)._account.ruled_out
+    assert (found.bounds["log_size"], found.spec) == (1, "")
+
+
+def test_a_loss_at_smaller_bounds_is_replayed_at_the_specs_own(monkeypatch):
+    outcome = after_smaller_searches((COMMITS, ""), monkeypatch, 100_000)
+    trace = next(each.trace for each in outcome.invariants if each.trace)
+    assert (dict(trace.bounds)["log_size"], outcome._account.ruled_out) == (3, None)
+
+
+def test_few_sizes_are_searched_and_one_is_above_the_edits_number(monkeypatch):
+    spec, sizes = load_spec(project("", action("idle(replica: Replica)", "require(len(own.log) == 4)"), TWO)), []
+    own = BoundedCheck.of(spec, OPTIONS, clock := OPTIONS.clock(SILENT))
+    check = MachineCheck(spec, spec.invariants, OPTIONS, clock, plans.CHECK, own=own)
+    monkeypatch.setattr(check, "bounded", lambda spec, *_, **__: sizes.append(spec.all_bounds()) or own)
+    check.run_plan([check.few_sizes(lambda _: [])])
+    assert len(sizes) == 4
+    assert min(sizes[0][name] for name in ("log_size", "records", "epochs", "crashes")) > 4
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkeypatch):
+    def ended(*_):
+        raise LimitReached(Stopped.TIME_LIMIT)
+
+    monkeypatch.setattr(MachineCheck, "is_written", False)
+    monkeypatch.setattr(MachineCheck, "few_sizes", ended)
+    project("", spec="bounds = { replicas = 2, crashes = 0 }")
+    ended = tidegauge("check", FILE, "--workers=1", "--json=-")
+    verdicts = {name: each["verdict"] for name, each in json.loads(ended.out)["invariants"].items()}
+    assert (ended.code, verdicts) == (3, dict.fromkeys(["Durability", "Agreement", "Recoverability"], "holds"))
