@@ -88,10 +88,12 @@ _DIFFERS: Final = (
 _ENDLESS: Final = {ast.Pow: ("**", "Write x * x"), ast.LShift: ("<<", "Write 2 * x")}
 
 
-def condition(text: str, scope: Mapping[str, Any], protocol: Protocol, label: str) -> Formula:
+def condition(
+    text: str, scope: Mapping[str, Any], protocol: Protocol, label: str, *, _is_plain: bool = False
+) -> Formula:
     """The condition, staged over the state of a protocol. `scope` has further names, and `label` is what errors call
     where it stands: `--never`. Raises `UsageError`, with the column, for whatever is wrong in it."""
-    return _Text(text, {**scope, **VOCABULARY}, protocol, label).staged()
+    return _Text(text, {**scope, **VOCABULARY}, protocol, label).staged(_is_plain)
 
 
 class _Text:
@@ -104,13 +106,16 @@ class _Text:
         self.protocol = protocol
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
 
-    def staged(self) -> Formula:
+    def staged(self, prefers_plain: bool) -> Formula:
+        """Text that fits both dialects is explicit, as in earlier releases, unless it `prefers_plain`."""
         with warnings.catch_warnings(action="ignore"):
             nodes = list(ast.walk(self._parsed()))
         if any(map(_is_plain, nodes)) or ((free := _free(nodes)) & BUILT_IN_NAMES.keys()).difference(self.scope):
             return self._staged(None)
         words = (free & VOCABULARY.keys()) | ({getattr(node, "attr", "") for node in nodes} - self._fields)
         is_explicit = bool(words & _EXPLICIT) or any(isinstance(node, ast.Invert) for node in nodes)
+        if prefers_plain and not is_explicit:
+            return self._staged(None)
         cautions: list[Caution] = []
         try:
             formula = self._staged(cautions)

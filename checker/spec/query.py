@@ -38,10 +38,10 @@ class Query:
         """What the invariant or witness is called."""
         return f"{NEVER}({self.text})" if self.kind == NEVER else self.text
 
-    def _staged(self, protocol: Protocol, names: Mapping[str, Any], label: str) -> Formula:
+    def _staged(self, protocol: Protocol, names: Mapping[str, Any], label: str, is_plain: bool = False) -> Formula:
         from tidegauge.checker.spec.expression import condition  # slow to import, with the plain dialect
 
-        return condition(self.text, {**_names_of(protocol), **names}, protocol, label)
+        return condition(self.text, {**_names_of(protocol), **names}, protocol, label, _is_plain=is_plain)
 
 
 def with_queries(protocol: Protocol, queries: Iterable[Query], names: Mapping[str, Any]) -> Protocol:

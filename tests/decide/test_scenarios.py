@@ -222,3 +222,15 @@ def test_the_explorer_writes_a_scenario(monkeypatch):
 @pytest.mark.parametrize("typed", ["jump()", "add(by=3)", "eval", "eval state.m", "eval [1]", "scenario a b"])
 def test_the_explorer_refuses(monkeypatch, typed):
     assert explored(monkeypatch, typed) == (2, "")
+
+
+@pytest.mark.parametrize(
+    "then", ["state.replicas[B].log[0] == state.replicas[A].log[0]", "state.replicas[A].positions[B] < 1"]
+)
+def test_a_missing_value_does_not_make_then_true(then):
+    project(
+        "", spec=f'bounds = {{ replicas = 2, epochs = 2 }}\n[scenarios.s]\nsteps = ["write(leader=A)"]\nthen = "{then}"'
+    )
+    with pytest.raises(SpecError) as refusal:
+        scenario_results(load_spec("mine/machine.py"))
+    assert refusal.value.where.source().startswith("then")

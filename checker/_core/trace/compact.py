@@ -34,7 +34,12 @@ def step_named(protocol: Protocol, text: str) -> Step:
     steps = {step_text(protocol, step): step for step in protocol.steps}
     for name in (each for each in steps if each.replace(" ", "") == text.replace(" ", "")):
         return steps[name]
-    raise UsageError(f"{text!r} is not a possible step at these bounds", instead=nearest(text, steps))
+    action = text.partition("(")[0].strip()
+    alike = [name for name, step in steps.items() if step.action == action]
+    instead = f"No state allows any step of {action}" if action in protocol.action_named and not alike else ""
+    raise UsageError(
+        f"{text!r} is not a possible step at these bounds", instead=instead or nearest(text, alike or steps)
+    )
 
 
 def replayed(document: dict[str, Any], protocol: Protocol, predicate: Predicate) -> Trace:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import builtins
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
@@ -57,9 +58,8 @@ class _Reader(NamedTuple):
                 yield from self.statements(node.body)
             elif isinstance(node, ast.Import | ast.ImportFrom):  # loading a file rewrites them
                 for alias in node.names:
-                    if (
-                        alias.asname and alias.asname in self.usual
-                    ):  # a name of the original's may now stand for other code
+                    # A name that the original uses may now stand for other code.
+                    if alias.asname and (alias.asname in self.usual or hasattr(builtins, alias.asname)):
                         yield self._statement(alias.asname, node, [alias])
             elif not (isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant)):
                 yield from self._block(node, owner)
@@ -148,7 +148,7 @@ class Lines:
         return bool(self._used_by({function}))
 
     def largest_number(self) -> int:
-        return max((each.number for at, each in self._edits.items() if at and at.file == self._file), default=0)
+        return max((each.number for at, each in self._edits.items() if at and at.file != self._usual), default=0)
 
     def is_edited(self, place: SourceLocation) -> bool:
         return place in self._edits if place in self._at or place.file == self._file else not place.is_ours

@@ -61,9 +61,10 @@ def test_a_refactoring_alone_has_no_edited_line():
     [
         ("offset < len(me.log))", "offset + 7 < len(me.log))", "require(me.leader == leader, len(me.isr) >= m", 7),
         ("    offset = me.high_watermark\n", "    offset = me.high_watermark - 9\n", "require(all(", 9),
-        ("return -1 if value", "return -8 if value", COMPARES, 0),
+        ("return -1 if value", "return -8 if value", COMPARES, 8),
         ("me, source = connect", "source, me = connect", "require(not me.truncating, len", 0),
         ("def enter_epoch(state: State, me: Broker,", "def enter_epoch(me: Broker, state: State,", COMPARES, 0),
+        ("from typing", "from helpers import other as len\nfrom typing", "require(not me.truncating, len", 0),
         ("from typing", "from helpers import other as number\nfrom typing", "require(all(", 0),
     ],
 )
