@@ -51,7 +51,7 @@ def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
     protocol, text = spec.protocol(), table.text("then", lines=True) if "then" in table.values else "True"
     steps, refused = [*_steps(protocol, table, "steps")], [*_steps(protocol, table, "refused")]
     with blaming(table.place("then")):
-        then = Predicate("then", spec._condition(text, "then"), None, "")
+        then = Predicate("then", spec._condition(text, "then", is_plain=True), None, "")
     expected = {name for name, each in spec.expect.items() if each.verdict is Verdict.VIOLATED}
     invariants = [each for each in protocol.invariants if each.name not in expected]
 
@@ -70,7 +70,8 @@ def _result(spec: Spec, name: str, table: Table) -> ScenarioResult:
             return result(states, f"Step {taken + 1}, {step}, is disabled. {why}.", "steps", taken)
         if not evaluate(then.expr, states[-1]):
             values = ", ".join(f"{each.path}={each.value}" for each in reason_for(protocol, then, states[-1]).readings)
-            return result(states, f"`{text.strip()}` is false at the end. Values: {values or 'none'}.", "then")
+            failure = f"`{text.strip()}` is false at the end."
+            return result(states, f"{failure} Values: {values}." if values else failure, "then")
         for at in (at for at, each in enumerate(refused) if enabled(each, states[-1])):
             return result(states, f"{step_text(protocol, refused[at])} is not refused at the end.", "refused", at)
     return result(max(runs, key=len), "")

@@ -106,16 +106,14 @@ class _Text:
         self.protocol = protocol
         self.file = f"{label} {cut(self.text, LONGEST_SHOWN)!r}"
 
-    def staged(self, prefers_plain: bool) -> Formula:
-        """Text that fits both dialects is explicit, as in earlier releases, unless it `prefers_plain`."""
+    def staged(self, is_plain: bool) -> Formula:
         with warnings.catch_warnings(action="ignore"):
             nodes = list(ast.walk(self._parsed()))
-        if any(map(_is_plain, nodes)) or ((free := _free(nodes)) & BUILT_IN_NAMES.keys()).difference(self.scope):
+        free = _free(nodes)
+        if is_plain or any(map(_is_plain, nodes)) or (free & BUILT_IN_NAMES.keys()).difference(self.scope):
             return self._staged(None)
         words = (free & VOCABULARY.keys()) | ({getattr(node, "attr", "") for node in nodes} - self._fields)
         is_explicit = bool(words & _EXPLICIT) or any(isinstance(node, ast.Invert) for node in nodes)
-        if prefers_plain and not is_explicit:
-            return self._staged(None)
         cautions: list[Caution] = []
         try:
             formula = self._staged(cautions)

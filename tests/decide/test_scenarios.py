@@ -225,7 +225,12 @@ def test_the_explorer_refuses(monkeypatch, typed):
 
 
 @pytest.mark.parametrize(
-    "then", ["state.replicas[B].log[0] == state.replicas[A].log[0]", "state.replicas[A].positions[B] < 1"]
+    "then",
+    [
+        "state.replicas[B].log[0] == state.replicas[A].log[0]",
+        "state.replicas[A].positions[B] < 1",
+        "implies(state.replicas[A].up, state.replicas[B].log[0].id == 0)",
+    ],
 )
 def test_a_missing_value_does_not_make_then_true(then):
     project(

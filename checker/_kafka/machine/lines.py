@@ -148,7 +148,7 @@ class Lines:
         return bool(self._used_by({function}))
 
     def largest_number(self) -> int:
-        return max((each.number for at, each in self._edits.items() if at and at.file != self._usual), default=0)
+        return max((each.number for _, new in self._hunks.values() for each in new), default=0)
 
     def is_edited(self, place: SourceLocation) -> bool:
         return place in self._edits if place in self._at or place.file == self._file else not place.is_ours

@@ -103,3 +103,8 @@ def test_a_field_that_may_be_none_is_refused_with_a_form_that_works(value):
     guarded = "require(own.leader_epoch is not None)\n    state.net.resign"
     file.write_text(file.read_text(encoding="utf-8").replace("state.net.resign", guarded), encoding="utf-8")
     assert "resign" in load_spec(file).protocol_source.as_written().action_named
+
+
+@pytest.mark.parametrize("code", ["LIMIT = 3; OTHER = 1", "def fits(own):\n    if len(own.log) >= 3: return False"])
+def test_every_statement_of_a_line_has_its_number(code):
+    assert Lines(Path("machine.py"), ast.parse(ORIGINAL), [(Path("limits.py"), ast.parse(code))]).largest_number() == 3
