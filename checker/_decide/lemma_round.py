@@ -35,6 +35,7 @@ class Round:
     unproved: tuple[str, ...] = ()  # the user's lemmas that a proof has done without
     guesses: str = ""  # the source of the guessed lemmas that a proof needs
     stopped: Stopped | None = None
+    has_guessed: bool = False  # in vain
 
     @property
     def exit_code(self) -> ExitCode:
@@ -72,6 +73,6 @@ def _at_its_bounds(spec: Spec, options: Options, clock: Clock, guesses: bool) ->
         with prints_aside():
             found = review(check, given)
         runs = (each.run for each in found.setbacks if each.run and each.name in spec.invariants)
-        return Round(spec, review=found, violation=next(runs, None))
+        return Round(spec, review=found, violation=next(runs, None), has_guessed=guesses)
     except KeyboardInterrupt as interruption:
         return Round(spec, stopped=reason_of(interruption))

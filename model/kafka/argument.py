@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable
+from itertools import combinations_with_replacement
 from typing import Any
 
 from tidegauge.model.errors import ModelError, nearest
@@ -71,7 +72,7 @@ def watermarks_cover_acknowledged_records(state: Any) -> Truth:
 
 @lemma
 def acknowledged_records_have_one_offset(state: Any) -> Truth:
-    """Acknowledged records were written, have different offsets, and are in no log at another one."""
+    """A record that is acknowledged or in a log was written, and has one offset. Acknowledged ones differ in that."""
     known, logs = state.acknowledged, [state.replicas[each].log for each in state.replicas]
     return all_of(
         (implies(known[record].is_some, record < state.next_record) for record in known),
@@ -80,5 +81,12 @@ def acknowledged_records_have_one_offset(state: Any) -> Truth:
             implies(log.has(at) & known[log[at].id].is_some, known[log[at].id] == at)
             for log in logs
             for at in log.offsets
+        ),
+        (implies(log.has(at), log[at].id < state.next_record) for log in logs for at in log.offsets),
+        (
+            implies(one.has(here) & other.has(there) & (one[here].id == other[there].id), here == there)
+            for one, other in combinations_with_replacement(logs, 2)
+            for here in one.offsets
+            for there in other.offsets
         ),
     )

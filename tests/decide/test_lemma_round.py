@@ -2,6 +2,7 @@
 
 import json
 import re
+import shlex
 from pathlib import Path
 
 import jsonschema
@@ -10,6 +11,7 @@ from command_line import tidegauge
 from source_tree import ROOT
 from typed_edits import COMMITS, field, project, redesign
 
+from tidegauge.checker._core.prove.induction import prove_inductive
 from tidegauge.checker.spec import load_spec
 from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka._proofs.lemmas.restated import TERMS
@@ -25,6 +27,7 @@ IMPORTS = "from tidegauge.model.kafka.argument import restates\nfrom tidegauge.m
 
 def lemmas(*options, file=FILE):
     ended = tidegauge("lemmas", file, "--workers=1", "--json=-", *options)
+    assert ended.out, ended.err
     jsonschema.validate(result := json.loads(ended.out), SCHEMA)
     return ended.code, result
 
@@ -116,9 +119,39 @@ def test_a_term_has_a_form_for_all_sizes():
     assert tidegauge("certify", FILE, "--all-sizes", "--crashes=0", "--workers=1").code == 0
 
 
+AS_IN_THE_MANUAL = {
+    "electable": "replica in (state.quorum.isr | state.quorum.eligible)"
+    " or any(e.proposal.stands and replica in e.proposal.isr for e in state.replicas.values())",
+    "can_commit": "len(state.replicas[leader].isr) >= min_insync",
+    "waits_for": "follower in (state.replicas[leader].isr | state.replicas[leader].proposal.isr)",
+    "starts_able_to_commit": "len(state.requests[epoch].isr) >= min_insync",
+    "starts_waiting_for": "follower in state.requests[epoch].isr",
+    "counts": "True",
+}
+
+
+@pytest.mark.slow
+def test_kafkas_terms_as_the_manual_has_them_and_the_offered_lemmas_are_proved():
+    offered = "watermarks_cover_acknowledged_records, acknowledged_records_have_one_offset"
+    terms = listing("".join(map(term, AS_IN_THE_MANUAL, AS_IN_THE_MANUAL.values())))
+    project("", (*terms, "import restates", f"import restates, {offered}", "lemmas=[", f"lemmas=[{offered}, "), TINY)
+    assert lemmas()[0] == 0
+    whole = load_spec(FILE)._resized({"log_size": 2, "records": 2, "epochs": 3}).full_protocol()
+    assert {"WatermarksCoverAcknowledgedRecords", "AcknowledgedRecordsHaveOneOffset"} <= {
+        *prove_inductive(whole, whole.lemmas).names
+    }
+
+
+def test_the_command_after_a_violation_has_its_bounds():
+    project("", (COMMITS, f"require(offset > 0 or {COMMITS[8:]}"), TINY)
+    command = tidegauge("lemmas", FILE, "--workers=1", "--records=2", "--log-size=2").out.splitlines()[-1]
+    assert tidegauge(*shlex.split(command)[1:], "--workers=1").code == 1
+
+
 WRONG_TERMS = {
     "unknown": '@restates("elected")\ndef mine(state, replica):\n    return True\n',
     "parameters": '@restates("electable")\ndef mine(state):\n    return True\n',
+    "no value": '@restates("electable")\ndef mine(state, replica):\n    return None\n',
     "bare": "@restates\ndef mine(state, replica):\n    return True\n",
 }
 
@@ -126,7 +159,7 @@ WRONG_TERMS = {
 @pytest.mark.parametrize("case", WRONG_TERMS)
 def test_a_wrong_term_is_refused_with_its_line(case):
     with pytest.raises(ModelError) as refusal:
-        load_spec(project("", listing(WRONG_TERMS[case]), TINY)).full_protocol()
+        load_spec(project("", listing(WRONG_TERMS[case]), TINY)).full_protocol().lemmas  # noqa: B018  # stages them
     assert "@restates" in refusal.value.where.source()
 
 

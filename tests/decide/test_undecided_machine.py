@@ -61,7 +61,7 @@ def test_few_sizes_are_searched_and_one_is_above_the_edits_number(monkeypatch):
     check = MachineCheck(spec, spec.invariants, OPTIONS, clock, plans.CHECK, own=own)
     monkeypatch.setattr(check, "bounded", lambda spec, *_, **__: sizes.append(spec.all_bounds()) or own)
     check.run_plan([check.few_sizes(lambda _: [])])
-    assert len(sizes) == 4
+    assert len(sizes) == 5
     assert min(sizes[0][name] for name in ("log_size", "records", "epochs", "crashes")) > 4
 
 
@@ -77,3 +77,16 @@ def test_recovery_is_decided_before_larger_bounds_and_the_exit_code_waits(monkey
     ended = tidegauge("check", FILE, "--workers=1", "--json=-")
     verdicts = {name: each["verdict"] for name, each in json.loads(ended.out)["invariants"].items()}
     assert (ended.code, verdicts) == (3, dict.fromkeys(["Durability", "Agreement", "Recoverability"], "holds"))
+
+
+@pytest.mark.slow
+@pytest.mark.thorough
+def test_a_long_log_is_searched_although_a_wrong_term_has_cost_the_written_proof():
+    hidden = "own.epoch_start > 0 and offset > own.epoch_start + own.epoch_start + own.epoch_start"
+    term = '@restates("electable")\ndef nobody(state, replica):\n    return False'
+    edit = (
+        *(COMMITS, f"require(({hidden}) or {COMMITS[8:]}"),
+        *("\nactions = [", f"\nfrom tidegauge.model.kafka.argument import restates\n{term}\nactions = ["),
+        *("witnesses=[", "lemmas=[nobody], witnesses=["),
+    )
+    assert tidegauge("check", str(project("", edit, TWO)), "--workers=1").code == 1

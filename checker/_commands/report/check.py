@@ -179,7 +179,9 @@ def _ruled_out(found: RuledOut | None, width: int) -> Iterator[Line]:
         yield from (BLANK, *wrapped(found.text, width))
     if found and found.spec:
         yield from wrapped(
-            "Every edited action, a crash and an election run there. To gate on that size alone, write:", width
+            "Every edited action, a crash and an election run there. To gate on that size alone, put these lines in "
+            "the spec, in place of its bounds:",
+            width,
         )
         yield from (BLANK, *(line(f"  {each}") for each in found.spec.splitlines()))
 

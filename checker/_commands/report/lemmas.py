@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any, Final
 
 from tidegauge.checker._base.text import BLANK, Line, Style, agreeing, labelled, line, listed, steps_text, wrapped
 from tidegauge.checker._commands.report.proofs.induction import induction_document, review_lines
+from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.checker._core.results.certify.review import Fate, Review, Setback
 from tidegauge.checker._decide.lemma_round import Round
 from tidegauge.checker._decide.replayer import run_of
+from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
-from tidegauge.checker.spec._internal.meaning import assumption_of
+from tidegauge.checker.spec._internal.meaning import assumption_of, shown_name
 from tidegauge.checker.spec.wording import bounds_text, checking
 
 SCHEMA: Final = "tidegauge/lemmas/1"
@@ -28,9 +32,12 @@ def lemmas_report(found: Round, width: int) -> Iterator[Line]:
     yield from (*wrapped(_headline(found), width, style), BLANK)
     yield from labelled("proved at" if found.first else "bounds", bounds_text(found.first or spec), width)
     if found.first:
-        yield from labelled("and at" if found.is_proved else "but not at", bounds_text(spec), width)
+        label = "and at" if found.is_proved else "stopped at" if found.stopped else "but not at"
+        yield from labelled(label, bounds_text(spec), width)
     yield from labelled("assumes", assumption_of(spec) if found.is_proved else "", width)
-    yield from labelled("restated", listed(_restated(found)), width)
+    has_terms = found.review and any(each.terms for each in found.review.setbacks)
+    unlisted = "no term is listed under protocol(lemmas=[…])" if has_terms else ""
+    yield from labelled("restated", listed(_restated(found)) or unlisted, width)
     yield from labelled("not needed", (found.unproved and f"{listed(found.unproved)}, and not proved") or "", width)
     if found.violation:
         yield from (BLANK, *wrapped(f"{'; '.join(run_of(found.violation)) or 'The initial state'}.", width))
@@ -41,11 +48,18 @@ def lemmas_report(found: Round, width: int) -> Iterator[Line]:
     if advice := _advice(found):
         yield from (BLANK, *wrapped(advice, width))
     if found.violation or (found.is_proved and not found.guesses):
-        yield line(checking(spec), margin="  ")
+        yield line(_checking(spec if found.violation else found.first or spec), margin="  ")
+
+
+def _checking(spec: Spec) -> str:
+    written = replace(spec, protocol_source=spec.written_source or spec.protocol_source).all_bounds()
+    bounds = {name: value for name, value in spec.all_bounds().items() if value != written.get(name)}
+    changes = (f"--set={name}={value}" for name, value in {**spec.changed_features, **bounds}.items())
+    return " ".join((checking(spec), *map(shlex.quote, changes)))
 
 
 def _headline(found: Round) -> str:
-    name, goals = found.spec.name, found.spec.invariants
+    name, goals = shown_name(found.spec), found.spec.invariants
     if trace := found.violation:
         return f"VIOLATED: {name}. {trace.predicate.name} is violated in {steps_text(len(trace.steps))}."
     if found.is_proved:
@@ -71,10 +85,13 @@ def _advice(found: Round) -> str:
     if first.fate is Fate.FALSE and first.is_own:
         return f"Next: correct {first.name}, or remove it."
     if first.fate is Fate.FALSE and first.terms:
-        return f'Next: restate a term of {first.name}, as in @restates("{first.terms[0]}").'
+        example = f'@restates("{first.terms[0]}")'
+        return f"Next: restate a term of {first.name}, as in {example}. If its run does harm, try check."
     if first.fate is Fate.FALSE:
         return f"Next: write a lemma that is true of your design in place of {first.name}."
-    guess = "" if first.is_own else " --guess may find it."
+    if first.name == IN_DOMAINS:
+        return "Next: try check, since a run may leave a domain. If none does, write a lemma that excludes that state."
+    guess = " No guess completed the proof." if found.has_guessed else "" if first.is_own else " --guess may find it."
     return f"Next: write a lemma that excludes the first state above.{guess} If a run can reach it, the claim is false."
 
 

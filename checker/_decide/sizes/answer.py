@@ -62,7 +62,7 @@ def _for_all_sizes(check: AllSizesCheck, recovery: RecoveryCheck | None) -> Outc
 def _of_a_machine(spec: Spec, options: Options, clock: Clock, command: Command, later: RecoveryCheck | None) -> Outcome:
     try:
         own = BoundedCheck.of(spec, with_method(replace(spec, method=QUICK), options, command), clock, command)
-        own.stages = Checklist(clock.observer, *STAGES, "Proof for all sizes", *([RECOVERABILITY] if later else []))
+        own.stages = Checklist(clock.observer, *STAGES, "Larger sizes", *([RECOVERABILITY] if later else []))
         check = MachineCheck(spec, spec.invariants, options, clock, command, own=own)
         check.run_plan(plans.machine_sizes(check, later))
         if check.last is not own and check.is_refuted:

@@ -6,8 +6,10 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final, NamedTuple
 
+from tidegauge.model.errors import ModelError
 from tidegauge.model.kafka.core.state import Replica
 from tidegauge.model.language import Truth, all_of
+from tidegauge.model.language._internal.source_location import definition
 from tidegauge.model.language.marks import Function
 
 #: Each term with its parameters after the state.
@@ -36,4 +38,9 @@ class Terms:
 
     def value(self, term: str, usual: Truth, *arguments: Any) -> Truth:
         self.used.add(term)
-        return all_of(self.restated[term](*arguments)) if term in self.restated else usual
+        if (function := self.restated.get(term)) is None:
+            return usual
+        if not isinstance(value := function(*arguments), Truth | bool):
+            what = f"this restates {term}, and gives no truth value"
+            raise ModelError(what, where=definition(function), instead="Return a condition")
+        return all_of(value)
