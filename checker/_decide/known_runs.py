@@ -11,8 +11,9 @@ from typing import Final
 from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.account import KNOWN, LISTED
 from tidegauge.checker._core.trace import Trace, compact
+from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.bounded_check import BoundedCheck
-from tidegauge.checker._decide.replayer import Replayer, Run, recast, run_of, without_needless_steps
+from tidegauge.checker._decide.replayer import Replayer, Run, recast, without_needless_steps
 from tidegauge.checker.options import QUICK
 from tidegauge.checker.spec.expectations import VIOLATED_BY
 from tidegauge.checker.spec.shipped import counterexamples_folder

@@ -11,9 +11,9 @@ from tidegauge.checker._core.evidence.verdict import Evidence
 from tidegauge.checker._core.results.account import LAST
 from tidegauge.checker._core.results.outcome import Outcome
 from tidegauge.checker._core.trace import compact
+from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command
-from tidegauge.checker._decide.replayer import run_of
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec

@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from tidegauge.checker._base.limits import reason_of
 from tidegauge.checker._base.observer import Clock, Observer
-from tidegauge.checker._base.verdict import Stopped
-from tidegauge.checker._core.results.certify.review import Review
-from tidegauge.checker._core.trace import Trace
+from tidegauge.checker._core.results.certify.round import Round
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.claims import for_proof
 from tidegauge.checker._decide.induction import Proof
@@ -20,28 +18,7 @@ from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.symbolic import kept_counts
 from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.protocol_source import prints_aside, sized_for_proofs
-from tidegauge.model.errors import ExitCode, UsageError
-
-
-@dataclass(frozen=True)
-class Round:
-    """It is about the bounds of `spec`. If those are the larger ones, the proof at the `first` has succeeded."""
-
-    spec: Spec
-    is_proved: bool = False
-    first: Spec | None = None
-    review: Review | None = None
-    violation: Trace | None = None  # of an invariant
-    unproved: tuple[str, ...] = ()  # the user's lemmas that a proof has done without
-    guesses: str = ""  # the source of the guessed lemmas that a proof needs
-    stopped: Stopped | None = None
-    has_guessed: bool = False  # in vain
-
-    @property
-    def exit_code(self) -> ExitCode:
-        if self.violation:
-            return ExitCode.FAILED
-        return ExitCode.PASSED if self.is_proved else ExitCode.INCONCLUSIVE
+from tidegauge.model.errors import UsageError
 
 
 def lemma_round(spec: Spec, options: Options, observer: Observer, guesses: bool = False) -> Round:

@@ -20,9 +20,9 @@ from tidegauge.checker._core.prove.recovery import Unproved, certify, recovery_o
 from tidegauge.checker._core.prove.rounds import confirmed, prove_as_asked
 from tidegauge.checker._core.results.outcome import InvariantOutcome
 from tidegauge.checker._core.trace import Trace, compact
+from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.group import Command, Group, Plan
-from tidegauge.checker._decide.replayer import run_of
 from tidegauge.checker._decide.sizes.all_sizes_check import SMALL, AllSizesCheck
 from tidegauge.checker._decide.store import recall, remember
 from tidegauge.checker._heuristics.learn.lemmas import restored

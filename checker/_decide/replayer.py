@@ -14,6 +14,7 @@ from typing import Final, NamedTuple, TypeAlias
 
 from tidegauge.checker._core.search import confirmed
 from tidegauge.checker._core.trace import Trace, replay
+from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._heuristics.simulate.walks import without_idle
 from tidegauge.model.errors import ModelFault
 from tidegauge.model.language.evaluate import Memo, apply, enabled, evaluate, step_text, successors
@@ -104,10 +105,6 @@ class Replayer:
 
 def without_needless_steps(trace: Trace) -> Trace:
     return confirmed(replay(trace.protocol, trace.predicate, trace.states[0], without_idle(trace, trace.steps)))
-
-
-def run_of(trace: Trace) -> Run:
-    return tuple(step_text(trace.protocol, step) for step in trace.steps)
 
 
 def recast(run: Run, replicas: int) -> Iterator[Run]:

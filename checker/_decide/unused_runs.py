@@ -9,8 +9,8 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._core.results.account import LISTED
 from tidegauge.checker._core.results.outcome import InvariantOutcome, Outcome
 from tidegauge.checker._core.trace import compact
+from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide.method import needing_search
-from tidegauge.checker._decide.replayer import run_of
 from tidegauge.checker.options import SEARCH, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind

@@ -12,10 +12,10 @@ from tidegauge.checker._base.text import listed
 from tidegauge.checker._base.verdict import InconclusiveReason, ReasonKind, Verdict
 from tidegauge.checker._core.restrictions.difference import BLOCKS, Difference
 from tidegauge.checker._core.results.outcome import Outcome
+from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker._decide import plans
 from tidegauge.checker._decide.bounded_check import BoundedCheck
 from tidegauge.checker._decide.recovery import FAILURES, RecoveryCheck, above_the_edit
-from tidegauge.checker._decide.replayer import run_of
 from tidegauge.checker.options import QUICK, Options
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.caveats import Caveat, CaveatKind

@@ -30,8 +30,8 @@ def restates(term: str) -> Callable[[Callable[..., Any]], Any]:
     """Mark a function as the machine's own form of a term, such as `@restates("electable")`. Raises `ModelError` for
     an unknown term, or the wrong number of parameters."""
     place = _in_user_code(inspect.currentframe())
-    if not isinstance(term, str) or term not in _TERMS:
-        instead = nearest(term, _TERMS) if isinstance(term, str) else 'Name the term, as in @restates("electable")'
+    if callable(term) or term not in [*_TERMS]:
+        instead = nearest(str(term), _TERMS) if not callable(term) else 'Name the term, as in @restates("electable")'
         raise ModelError("@restates names no term of Kafka's argument", where=place, instead=instead)
 
     def mark(function: Callable[..., Any]) -> Any:

@@ -100,7 +100,7 @@ KAFKA = "tidegauge.model.kafka"
 # The folders and files of the Kafka model, lowest first.
 KAFKA_ORDER = """
 _bugs bounds core epoch_cache truncation _extension _display _protocol _proofs _optional _assembly hooks registry
-variant releases _staging protocol
+variant releases _staging protocol argument
 """
 
 KAFKA_ROOMS = (

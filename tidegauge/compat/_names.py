@@ -105,7 +105,7 @@ for _line in Path(__file__).with_name("_regrouped.txt").read_text(encoding="utf-
 
 #: Old `module:name` -> new `module:name`.
 RENAMED: Final[dict[str, str]] = {
-    "checker._operations.assess.replay:run_of": "checker._decide.replayer:run_of",
+    "checker._operations.assess.replay:run_of": "checker._core.trace.compact:run_of",
     **_each("checker.run:*", "compat._run:*", "Opening Remainder replayed_runs with_proved"),
     **_each("checker.certify.run:*", "compat._run:*", "LemmaSearch diagnosed updated"),
     **_each("checker.run:*", "checker._decide.method:*", "needing_search require_compatible"),

@@ -11,8 +11,8 @@ from tidegauge.checker._base.text import BLANK, Line, Style, agreeing, labelled,
 from tidegauge.checker._commands.report.proofs.induction import induction_document, review_lines
 from tidegauge.checker._core.prove.induction import IN_DOMAINS
 from tidegauge.checker._core.results.certify.review import Fate, Review, Setback
-from tidegauge.checker._decide.lemma_round import Round
-from tidegauge.checker._decide.replayer import run_of
+from tidegauge.checker._core.results.certify.round import Round
+from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import assumption_of, shown_name

@@ -29,6 +29,10 @@ def render(trace: Trace, document: dict[str, Any]) -> str:
     return "\n".join(["{", *lines, ' "steps": [', steps, " ]", "}\n"])
 
 
+def run_of(trace: Trace) -> tuple[str, ...]:
+    return tuple(step_text(trace.protocol, step) for step in trace.steps)
+
+
 def step_named(protocol: Protocol, text: str) -> Step:
     """Spaces do not matter. Raises `UsageError`, also for arguments that staging has shown no state to allow."""
     steps = {step_text(protocol, step): step for step in protocol.steps}

@@ -29,7 +29,7 @@ class Guesses:
     def false_in(self, state: Array) -> list[Guess]:
         values = self._cone.at(state).reshape(len(self._subject.instances), -1)
         false = _failing(values[values[:, 0], 1:])[:, self._literals].all(axis=2).any(axis=0)
-        return [self.all[at] for at in false.nonzero()[0]]
+        return [self.all[at] for at in np.flatnonzero(false)]
 
     def _truths(self, samples: Array) -> Array:
         """A row for each valuation of the atoms that some instance has."""

@@ -6,7 +6,7 @@ excluded a counterexample to induction. If none excludes one, every claim that i
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from itertools import chain, product, starmap
 from typing import Final, TypeAlias
 
@@ -40,8 +40,8 @@ def selected_guesses(
     system = System(protocol, given, Net(cache), charge)
     samples = np.hstack([each.table for each in Pool(system).renew(_BLOCKS)])
     lost = [*(each for each in protocol.lemmas if each.name not in given.names), *goals]
-    refuted = Cone(system.net, [-system.now.holds(each.expr) for each in lost]).on(samples).any(axis=1)
-    written = [each for each, is_false in zip(lost, refuted, strict=True) if not is_false]
+    refuted = Cone(system.net, [-system.now.holds(each.expr) for each in lost]).on(samples)
+    written = [each for each, is_false in zip(lost, refuted, strict=True) if not is_false.any()]
     steps = [system.transitions[each.number] for each in unlike_steps(protocol, given)]
     selection = _Selection(system, steps, [Guesses(system, each, samples) for each in subjects], written)
     while all(each in selection.written for each in goals):
@@ -72,7 +72,7 @@ class _Selection:
             # A new guess is the likeliest to fail, and then a lemma at a step that has already needed a guess.
             suspects = {step.step.action for _, step in self._causes.values()}
             steps = sorted(self._steps, key=lambda each: each.step.action not in suspects)
-            pairs = chain(
+            pairs: Iterable[_Pair] = chain(
                 product(reversed(self._switches), steps), ((claim, step) for step in steps for claim in asked)
             )
             failed = next((e for e in pairs if e not in self._reasons and not self._is_preserved(*e)), None)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from itertools import permutations
+from itertools import combinations, permutations
 from typing import Final, NamedTuple, cast
 
 from tidegauge.checker._kafka.machine.original import Pair
@@ -200,8 +200,8 @@ class Subjects:
             if (one.is_new or other.is_new) and one.domain.high == other.domain.high:
                 left, right = (f"number({e.text})" if isinstance(e.domain, Option) else e.text for e in (one, other))
                 atoms[Atom(f"{left} < {right}", f"{right} <= {left}", True)] = ex.less(one.expr, other.expr)
-        for one, other in permutations(parties, 2):
-            atoms |= {_equality(one, other, False): ex.truth(parties[one] == parties[other])} if one < other else {}
+        for first, second in combinations(sorted(parties), 2):
+            atoms[_equality(first, second, False)] = ex.truth(parties[first] == parties[second])
         return atoms
 
 
