@@ -70,20 +70,21 @@ def test_exactly_one_job_selects_every_test_that_is_not_thorough(pytestconfig):
             selecting = [each for each, rest in commands if excluding not in rest and eval(each, {}, marks)]
             assert len(selecting) == 1, marks
 
-    @pytest.mark.parametrize(
-        ("file", "importing"),
-        [
-            ("core/prove/test_sat.py", {"test", "test-slow"}),
-            ("kafka/machine/test_locality.py", {"test", "test-slow"}),  # some cases kill mutants
-            ("cli/test_list.py", {"test-slow"}),
-            ("operations/test_assess_plan.py", {"test-tools"}),
-            ("operations/disk/test_disk.py", {"test", "test-tools", "test-slow"}),  # one test is marked `smoke`
-            ("commands/tla/test_tla_tlc.py", {"test-slow", "test-peers"}),
-        ],
-    )
-    def test_a_target_imports_only_the_files_that_may_have_its_tests(file, importing):
-        jobs = ("test", "test-tools", "test-slow", "test-kafka", "test-cluster", "test-peers")
-        assert {job for job in jobs if may_select(commands_of(job)[0][0], ROOT / "tests" / file)} == importing
+
+@pytest.mark.parametrize(
+    ("file", "importing"),
+    [
+        ("core/prove/test_sat.py", {"test", "test-slow"}),
+        ("kafka/machine/test_locality.py", {"test", "test-slow"}),  # some cases kill mutants
+        ("cli/test_list.py", {"test-slow"}),
+        ("operations/test_assess_plan.py", {"test-tools"}),
+        ("operations/disk/test_disk.py", {"test", "test-tools", "test-slow"}),  # one test is marked `smoke`
+        ("commands/tla/test_tla_tlc.py", {"test-slow", "test-peers"}),
+    ],
+)
+def test_a_target_imports_only_the_files_that_may_have_its_tests(file, importing):
+    jobs = ("test", "test-tools", "test-slow", "test-kafka", "test-cluster", "test-peers")
+    assert {job for job in jobs if may_select(commands_of(job)[0][0], ROOT / "tests" / file)} == importing
 
 
 def test_every_listed_path_exists_and_every_tool_has_a_smoke_test():
