@@ -114,8 +114,9 @@ _NOT_PROSE_OR_SOURCE: Final = re.compile(
 
 
 def anchors(text: str) -> set[str]:
-    """The names of a page's headings, as links use them."""
-    return {anchor(found["text"]) for found in HEADING.finditer(FENCED.sub("", text))}
+    """The names of a page's headings, as links use them, and those that it keeps for sections that have moved."""
+    prose = FENCED.sub("", text)
+    return {*(anchor(found["text"]) for found in HEADING.finditer(prose)), *re.findall(r'<a id="([\w-]+)"></a>', prose)}
 
 
 def anchor(heading: str) -> str:
