@@ -270,15 +270,15 @@ OTHER_FAULTS = {
     "kafka-model.md#clients": """
         Stale validation | a new consumer rewinds | a deposed leader | model | no
         Retried batches | duplicates or reordering | several batches in flight, or a deletion | model | no""",
-    "recovery.md#hidden-records": """
+    "kafka-proofs.md#hidden-records": """
         Lowered min ISR | records stay hidden | a lower min ISR, a stopped broker and an idle leader | cluster | no
         Awaited follower | records stay hidden | a rejoining follower dies, and writes stop | cluster | no""",
-    "recovery.md#no-leader": """
+    "kafka-proofs.md#no-leader": """
         Cleared candidates | no leader | min ISR or ELR is changed while offline | classes | in other patches
         Late disk report | no leader until a rebalance | the only ISR member reports a new disk last | classes | no""",
 }
 #: The releases of those that were examined on more than 4.3.1.
-EXAMINED = {"recovery.md#hidden-records": "4.3.1, 4.3.2, 4.4.0"}
+EXAMINED = {"kafka-proofs.md#hidden-records": "4.3.1, 4.3.2, 4.4.0"}
 PARTLY_PATCHED = ("dropped-directory", "raised-min-isr", "abandoned-future-log", "unflushed-restart", "trimmed-epoch")
 
 
