@@ -148,6 +148,12 @@ def test_the_command_after_a_violation_has_its_bounds():
     assert tidegauge(*shlex.split(command)[1:], "--workers=1").code == 1
 
 
+def test_the_command_after_a_proof_leaves_the_sizes_to_the_check():
+    project("", spec=TINY)
+    command = tidegauge("lemmas", FILE, "--workers=1", "--epochs=1", "--min-insync=1").out.splitlines()[-1]
+    assert shlex.split(command)[3:] == ["--set=min_insync=1"]
+
+
 WRONG_TERMS = {
     "unknown": '@restates("elected")\ndef mine(state, replica):\n    return True\n',
     "parameters": '@restates("electable")\ndef mine(state):\n    return True\n',

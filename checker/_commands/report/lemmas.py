@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from typing import Any, Final
 
@@ -16,6 +16,7 @@ from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import assumption_of, shown_name
+from tidegauge.checker.spec.proof import COUNTS, SIZES
 from tidegauge.checker.spec.wording import bounds_text, checking
 
 SCHEMA: Final = "tidegauge/lemmas/1"
@@ -48,13 +49,15 @@ def lemmas_report(found: Round, width: int) -> Iterator[Line]:
     if advice := _advice(found):
         yield from (BLANK, *wrapped(advice, width))
     if found.violation or (found.is_proved and not found.guesses):
-        yield line(_checking(spec if found.violation else found.first or spec), margin="  ")
+        yield line(_checking(spec, () if found.violation else (*SIZES, *COUNTS)), margin="  ")
 
 
-def _checking(spec: Spec) -> str:
+def _checking(spec: Spec, as_written: Collection[str]) -> str:
     written = replace(spec, protocol_source=spec.written_source or spec.protocol_source).all_bounds()
     bounds = {name: value for name, value in spec.all_bounds().items() if value != written.get(name)}
-    changes = (f"--set={name}={value}" for name, value in {**spec.changed_features, **bounds}.items())
+    changes = (
+        f"--set={at}={value}" for at, value in {**spec.changed_features, **bounds}.items() if at not in as_written
+    )
     return " ".join((checking(spec), *map(shlex.quote, changes)))
 
 

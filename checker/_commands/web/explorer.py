@@ -86,7 +86,10 @@ class Explorer:
             values.append(value)
             return True
 
-        self.spec._condition(f"value({text})", "eval", value=note)
+        try:
+            self.spec._condition(f"value({text})", "eval", is_plain=True, value=note)
+        except UsageError:  # such as a read that fails in other states
+            self.spec._condition(f"value({text})", "eval", value=note)
         if isinstance(value := values[-1], Scalarlike):
             return value.domain.show(evaluate(value.expr, self.trace_of(walk).states[-1]))
         if not isinstance(value, int | str):
