@@ -27,7 +27,7 @@ from tidegauge.model.language._internal.draft import Draft, Impossible, being_st
 from tidegauge.model.language._internal.in_place import IN_PLACE
 from tidegauge.model.language._internal.meanings import INITIAL, checked_meanings
 from tidegauge.model.language._internal.message_values import network_actions
-from tidegauge.model.language._internal.restated import Restated, terms_among
+from tidegauge.model.language._internal.restated import terms_and_lemmas
 from tidegauge.model.language._internal.source_location import definition, returned_at
 from tidegauge.model.language._internal.step_invariants import StepInvariant
 from tidegauge.model.language._internal.typed import Struct
@@ -148,8 +148,7 @@ def protocol(
     ex.forget()
     stage = _Stage(record := Record(**variables), domains or {}, mechanisms or {}, Staged(cells_of(record)), only=_only)
     actions, invariants, witnesses = [*actions, *network_actions(variables)], list(invariants), list(witnesses)
-    progress, terminal, lemmas = list(progress), list(terminal), list(lemmas)
-    terms, lemmas = terms_among(lemmas), [each for each in lemmas if not isinstance(each, Restated)]
+    progress, terminal, (terms, lemmas) = list(progress), list(terminal), terms_and_lemmas(list(lemmas))
     _stage_actions(stage, actions)
     result = Protocol(
         name=name,

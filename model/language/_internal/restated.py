@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -22,3 +22,7 @@ def terms_among(lemmas: Iterable[Any]) -> dict[str, Function]:
         if found.setdefault(each.term, each.function) is not each.function:
             raise ModelError(f"{each.term} is restated twice", where=definition(each.function), instead="Remove one")
     return found
+
+
+def terms_and_lemmas(listed: Sequence[Any]) -> tuple[dict[str, Function], list[Any]]:
+    return terms_among(listed), [each for each in listed if not isinstance(each, Restated)]
