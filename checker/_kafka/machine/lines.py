@@ -179,7 +179,8 @@ class Lines:
             if each.column < depth or each.places[0] in places or (chosen and "require" in each.names):
                 chosen.insert(0, each)
                 depth = each.column + 1 if re.match(r" *el(se|if)\b", each.code(0)) else each.column
-        return [f"+ {each.code(body[0].column)}" for each in chosen]
+        first = {each.lines: each for each in reversed(chosen)}  # of the statements that share a line
+        return [f"+ {each.code(body[0].column)}" for each in reversed(first.values())]
 
     def involves_edit(self, calls: Sequence[tuple[str, int, int]]) -> bool:
         """Whether a line of these nested calls is edited, or reads what an edit defines, through any other names."""

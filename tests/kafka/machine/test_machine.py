@@ -120,7 +120,7 @@ def test_a_counterexample_needs_no_spec_and_serves_every_command():
 def test_a_wrong_new_action_is_the_cause():
     line = project(*new_action("own.log.truncate(0)"), spec=SMALL)
     said = check().unwrapped
-    assert all(each in said for each in (f"edit at machine.py:{line + 1}.", "own.log.truncate(0)"))
+    assert (f"edit at machine.py:{line + 3}." in said, said.count("own.log.truncate(0)")) == (True, 1)
 
 
 @pytest.mark.slow
