@@ -288,7 +288,8 @@ def test_a_failed_proof_says_what_to_write():
     lines = own.run_plan([induction(own), failed_step(own)]).account.to_write
     false = [line.split()[1].rstrip(".") for line in lines if line.startswith("False:")]
     assert false == [*own.account.false_lemmas] != []
-    assert any("advance_high_watermark" in line for line in lines if line.startswith("  Broken by"))
+    assert own.account.counterexample.step.action in own.whole.action_named
+    assert lines[-1].endswith("tidegauge lemmas mine/machine.toml")
 
 
 @pytest.mark.slow
