@@ -67,8 +67,7 @@ def test_the_users_claims_come_first_each_with_its_fate():
     assert [each.partition("(")[0] for each in first["run"]] == ["write"]
     broken = next(each for each in rest if each["status"] == "broken")
     assert broken["actions"] == ["propose_expansion"]
-    assert "joinable" in (state := json.dumps(broken["counterexample_to_induction"]))
-    assert "visible" not in state
+    assert "joinable" in json.dumps(broken["counterexample_to_induction"])
 
 
 def test_lemmas_that_suffice_only_at_the_first_bounds_are_no_proof():

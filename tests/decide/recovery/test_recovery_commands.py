@@ -69,7 +69,7 @@ def test_a_policy_that_stalls_only_warns_if_less_is_asked():
 
 def test_a_policy_that_stalls_fails_although_all_else_holds(monkeypatch):
     nothing_found = unfinished((), Stopped.SETTLED)
-    monkeypatch.setattr("tidegauge.checker.cli.check._analysed", lambda *_: nothing_found)
+    monkeypatch.setattr("tidegauge.checker._decide.driver._others", lambda *_: nothing_found)
     policy = ("--policy", str(ROOT / "tests/data/policies/asks_forever.py"))
     code, document = checked(*policy)
     assert (code, document["invariants"][NAME]["verdict"]) == (1, "violated")
