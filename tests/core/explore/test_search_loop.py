@@ -74,7 +74,7 @@ def test_the_translator_is_needed_once_at_most(tmp_path: Path) -> None:
     program = (
         "import sys; from tidegauge.checker._core.explore.core.search_loop import search_loop\n"
         "from tidegauge.checker._base.cache import user_cache\n"
-        "search_loop(2, user_cache()); print(any('_translator' in name for name in sys.modules))"
+        "search_loop(2, user_cache()); print(any('.translator' in name for name in sys.modules))"
     )
     assert [output_of_a_new_process(program, tmp_path) for _ in range(2)] == [["True"], ["False"]]
 
