@@ -65,6 +65,11 @@ class Scalar:
         return self
 
     @property
+    def _is_crowd(self) -> bool:
+        """Whether its members are individuals of unknown number. Only the symbolic form has such a domain."""
+        return False
+
+    @property
     def size(self) -> int:
         return self.high - self.low + 1
 
@@ -226,6 +231,13 @@ class Scalarset(_Named):
     def members(self) -> tuple[str, ...]:
         return tuple(map(individual_name, range(self.count)))
 
+    @property
+    def _is_crowd(self) -> bool:
+        return hasattr(self.count, "_crowd")
+
+    def __hash__(self) -> int:  # any other unknown count refuses to be hashed
+        return hash((self.name, getattr(self.count, "_crowd", self.count)))
+
 
 @cache
 def individual_name(index: int) -> str:
@@ -257,6 +269,13 @@ class Option(Scalar):
     @property
     def without_none(self) -> Scalar:
         return self.inner
+
+    @property
+    def _is_crowd(self) -> bool:
+        return self.inner._is_crowd
+
+    def __hash__(self) -> int:
+        return hash(self.inner if self._is_crowd else (self.inner, self.low, self.high))
 
     @property
     def none(self) -> int:

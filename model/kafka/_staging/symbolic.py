@@ -18,7 +18,7 @@ from tidegauge.model.kafka.variant import Variant
 from tidegauge.model.language._symbolic import Form, bound
 from tidegauge.model.language.marks import ActionFunction, Role
 
-#: The bounds that can be unknown, each with its least value. The number of replicas is always known.
+#: The bounds that can be unknown, each with its least value. The number of replicas is unknown only on request.
 LEAST: Final = {"log_size": 1, "records": 1, "epochs": 1, "crashes": 0, "min_insync": 1, "losses": 0}
 
 

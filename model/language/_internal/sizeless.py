@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable, Iterable, Iterator
-from itertools import combinations
-from typing import Any, Protocol, TypeVar, overload
+from itertools import combinations, permutations
+from typing import Any, Protocol, TypeVar, cast, overload
 
 from tidegauge.model.language._internal.draft import draft_of, symbolic_draft
 from tidegauge.model.language._symbolic import terms as t
-from tidegauge.model.language._symbolic.loops import Span
+from tidegauge.model.language._symbolic.loops import Pairs, Span, all_but
 from tidegauge.model.language._symbolic.scalars import Value, every, term_of, wrap
 from tidegauge.model.language.expr import FALSE
 from tidegauge.model.language.formula import Formula, Shape
@@ -85,6 +85,29 @@ def listed(item: Callable[[Any], Item], keys: Any) -> Listed[Item]:
     span: Any = keys.keys() if is_symbolic(keys) else keys
     made: Any = Span(span.over, item) if isinstance(span, Span) else [item(key) for key in keys]
     return made  # type: ignore[no-any-return]  # a span is indexed, sliced and iterated like a list
+
+
+def for_each(item: Callable[[Any], Item], among: Any) -> list[Item]:
+    """`[item(each) for each in among]`, for a map of replicas or what this has made of one. It is a list unless the
+    number of replicas is unknown."""
+    span = among.keys() if is_symbolic(among) and among._domain.key._is_crowd else among
+    if isinstance(span, Span):
+        return cast("list[Item]", Span(span.over, lambda key: item(span.item(key))))
+    return [item(each) for each in among]
+
+
+def others(named: Any, name: Any) -> Any:
+    """`for_each` has made tuples that begin with a replica. These are the ones of all other replicas."""
+    if isinstance(named, Span):
+        return Span(all_but(named.over, term_of(name)), named.item)
+    return [each for each in named if not is_same(each[0], name)]
+
+
+def joined_pairs(named: Any) -> list[Any]:
+    """Each two different ones of those tuples, as one."""
+    if isinstance(named, Span):
+        return cast("list[Any]", Pairs(named.over, lambda one, other: (*named.item(one), *named.item(other))))
+    return [(*one, *other) for one, other in permutations(named, 2)]
 
 
 def numbered(items: Listed[Item]) -> Iterable[tuple[Any, Item]]:

@@ -189,7 +189,8 @@ class Flow:
         ends = any_turn(wrap(loop.variable))
         self._is_searching = was_searching
         if effects() != start:
-            replaces = any(each.replaces is not t.FALSE for each in draft.writes[time:])  # unnoticed by references
+            own = loop.variable if loop.variable.domain._is_crowd else None  # a turn may replace parts of its broker
+            replaces = any(e.replaces is not t.FALSE and own not in e.path for e in draft.writes[time:])
             is_simple = [*ends] == [_NEXT] and not (replaces or item.is_reversed) and loop.over.args[0] is t.ZERO
             undo()
             if not (is_simple and run_turns(draft, loop.over, any_turn)):
@@ -198,11 +199,19 @@ class Flow:
         goes_on, after = ends.pop(_NEXT, End(False, before))
         leaving = item._replace(is_there=decided(negated(goes_on)) if ends else False)
         is_left, last, key = decided(has_any([leaving])), wrap(first_turn(leaving)), wrap(loop.variable)
-        is_earlier = decided(either(negated(is_left), key > last if item.is_reversed else key < last))
+        is_earlier = decided(
+            either(negated(is_left), _precedes(last, key) if item.is_reversed else _precedes(key, last))
+        )
         check_each_turn(checks, item.loops, term_of(is_earlier, t.BOOLEAN))
         earlier = item._replace(is_there=is_earlier, is_reversed=not item.is_reversed)
         self._restore(before | {name: _last_assigned(earlier, after[name], before[name]) for name in assigned})
         return self.branch(is_left, [lambda: {kind: end for kind, end in turn(last).items() if kind != _NEXT}], [])
+
+
+def _precedes(one: Any, other: Any) -> Any:
+    """Individuals have an order only as the turns of a loop."""
+    terms = term_of(one), term_of(other)
+    return wrap(t.compare(t.Op.LESS, *terms)) if any(each.domain._is_crowd for each in terms) else one < other
 
 
 def _last_assigned(turns: Item, after: Any, before: Any) -> Any:

@@ -107,6 +107,12 @@ def _is_numeric(domain: Domain) -> bool:
     return not isinstance(inner, Record) and (not isinstance(inner, Scalar) or inner.sort == INT)
 
 
+def _is_headcount(number: Term) -> bool:
+    if number.op is Op.BOUND:
+        return number.value.name in (t.CROWD, t.QUORUM)
+    return number.op is Op.SIZE and number.args[0].domain.element._is_crowd
+
+
 class Draft:
     """Stands in for `language.draft.Draft`. The language's functions call its methods of the same name."""
 
@@ -130,8 +136,10 @@ class Draft:
         self.quantifying: list[tuple[object, list[Loop]]] = []
         self.has_seen_numbers = False  # has looked at a part of the state whose values may depend on a bound
         self.largest: Constant = (0, None)
+        self.most_members = 0
         self.magnitudes: dict[Term, int] = {}
         self._is_fixed = cache(self._has_fixed_range)
+        self._counts_members = cache(self._has_headcount)
         self.refusal: Refused | None = None
         self.ignores_guards = self.is_ruled_out = False
         self._scope = t.TRUE
@@ -159,10 +167,21 @@ class Draft:
         total = sum(map(self._magnitude, numbers))
         if total > self.largest[0] and (meets_bound or not all(map(self._is_fixed, numbers))):
             self.largest = total, here()
+        if total > self.most_members and any(map(self._counts_members, numbers)):
+            self.most_members = total
+
+    def _has_headcount(self, number: Term) -> bool:
+        """Whether it may grow with the cluster."""
+        if number.domain is t.INTEGER and (domain := self.declared(number)):
+            return not isinstance(domain.high, int) and any(map(_is_headcount, t.walk([domain.high._term])))
+        return _is_headcount(number) or any(self._counts_members(e) for e in number.args if e.domain is t.INTEGER)
 
     def _has_fixed_range(self, number: Term) -> bool:
+        """In one cluster."""
         if number.op in (Op.CONSTANT, Op.ADD, Op.SUBTRACT, Op.MULTIPLY, Op.MINIMUM, Op.MAXIMUM, Op.IF):
             return all(map(self._is_fixed, number.args[number.op is Op.IF :]))
+        if _is_headcount(number):
+            return True
         return is_fixed(number.args[0].domain.element if number.op is Op.SIZE else self.declared(number))
 
     def _magnitude(self, number: Term) -> int:

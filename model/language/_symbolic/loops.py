@@ -80,7 +80,7 @@ class Span:
     __eq__: Any = unsupported("a comparison of two ranges")
     __hash__: Any = None
 
-    def __init__(self, over: Term, item: Callable[[Any], Any] = lambda each: each, table: Any = None) -> None:
+    def __init__(self, over: Term, item: Callable[..., Any] = lambda each: each, table: Any = None) -> None:
         self.over, self.item, self._table = over, item, table
         self._before = None if table is None else _version(table)
 
@@ -120,10 +120,15 @@ class Span:
         if not is_quantified or site in draft.unrolled:
             yield from self._unrolled()
             return
-        loops.append(draft.opened(self.over, site))
+        own = self._loops(site)
+        loops += own
         memory = Memory(seen_by(caller))
-        yield self.item(wrap(loops[-1].variable))
-        _want_unchanged(memory, loops.pop().variable)
+        yield self.item(*(wrap(each.variable) for each in own))
+        del loops[-len(own) :]
+        _want_unchanged(memory, own[0].variable)
+
+    def _loops(self, site: object) -> list[Loop]:
+        return [symbolic_draft().opened(self.over, site)]
 
     def __len__(self) -> int:
         return len(self._members())
@@ -151,6 +156,18 @@ class Span:
         if offset < 0 or not (rest is t.ZERO or (over and over.op is Op.RANGE and over.args[0] is t.ZERO)):
             raise Refused("this position may be counted from an end that depends on the bounds", _QUANTIFY)
         return term_of(at)
+
+
+def all_but(over: Term, member: Term) -> Term:
+    return t.combine(Op.MINUS, over, t.node(Op.SET, over.domain, member))
+
+
+class Pairs(Span):
+    """`item(x, y)` for each two different members of a crowd."""
+
+    def _loops(self, site: object) -> list[Loop]:
+        first = symbolic_draft().opened(self.over, site)
+        return [first, symbolic_draft().opened(all_but(self.over, first.variable), site)]
 
 
 class Members(Span):

@@ -266,7 +266,7 @@ def want_plain_none(domain: Scalar) -> None:
 def every(domain: Scalar) -> Term:
     """The set of a domain's values."""
     want_plain_none(domain)
-    if domain.sort == INT:
+    if domain.sort == INT or domain._is_crowd:
         return t.node(Op.RANGE, Set(domain), term_of(domain.low), term_of(domain.high + 1))
     if isinstance(domain, Option):
         return t.node(Op.UNION, Set(domain), every(domain.inner), t.node(Op.SET, Set(domain), t.lowest(domain)))

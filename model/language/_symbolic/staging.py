@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import inspect
 import itertools
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
 from typing import Any
@@ -32,7 +32,10 @@ from tidegauge.model.language.signature import compares_states, mechanisms_for, 
 
 def bound(name: str, least: int) -> Any:
     """An unknown integer, to declare domains with."""
-    return wrap(t.node(Op.BOUND, t.INTEGER, value=t.Bound(name, least)), PYTHON)
+    made = wrap(t.node(Op.BOUND, t.INTEGER, value=t.Bound(name, least)), PYTHON)
+    if name == t.CROWD:
+        made._crowd = made._term
+    return made
 
 
 @dataclass(frozen=True)
@@ -49,7 +52,7 @@ class Case:
 @dataclass(frozen=True)
 class Action:
     """It has one case unless Python needed the value of a parameter. Cases that are never enabled are left out.
-    `largest` is the largest constant that it uses."""
+    `largest` is the largest constant that it uses, and `most_members` the largest that meets a number of replicas."""
 
     name: str
     summary: str
@@ -57,6 +60,7 @@ class Action:
     parameters: tuple[Parameter, ...]
     cases: tuple[Case, ...]
     largest: Constant = (0, None)
+    most_members: int = 0
 
 
 @dataclass(frozen=True)
@@ -67,6 +71,7 @@ class Predicate:
     term: Term
     is_defined: Term  # see `gaps`
     largest: Constant
+    most_members: int = 0
 
 
 @dataclass
@@ -81,6 +86,8 @@ class Form:
     mechanisms: Mapping[str, object]
     meanings: Mapping[str, str] = field(default_factory=dict)
     hint_functions: Iterable[Function] = ()
+    #: Gives further lemmas by name, each with its mechanisms, as `Protocol._readings` does.
+    readings: Callable[[], Mapping[str, tuple[PredicateFunction, Mapping[str, object]]]] = dict
 
     def __post_init__(self) -> None:
         self._record = Record(**self.variables)
@@ -104,7 +111,8 @@ class Form:
             draft = Draft(self._state(Op.STATE), self.mechanisms, draft.unrolled)
         source = inspect.getdoc(function) or "", definition(function)
         checks = [each.holds for each in draft.checks if is_rewritten(function)]
-        return Predicate(marked.name, *source, found[0], t.both(self._is_defined(found[0]), *checks), draft.largest)
+        is_defined = t.both(self._is_defined(found[0]), *checks)
+        return Predicate(marked.name, *source, found[0], is_defined, draft.largest, draft.most_members)
 
     def hints(self) -> list[tuple[list[Term], Term]]:
         """Conditions on a step, written `(before, after, parameter, …)`, each with the variables of its parameters."""
@@ -132,10 +140,11 @@ class Form:
 
     def _cases(
         self, function: Function, state: Term, parameters: tuple[Parameter, ...], unrolled: set[object]
-    ) -> tuple[tuple[Case, ...], Constant] | None:
+    ) -> tuple[tuple[Case, ...], Constant, int] | None:
         """None if more has to be unrolled."""
         cases: list[Case] = []
         largest: Constant = (0, None)
+        most_members = 0
         choices = [
             [member(each.domain, code) for code in each.domain.codes()]
             if each.name in unrolled
@@ -154,6 +163,7 @@ class Form:
             values = {name: t.field(draft.state, name) for name in self.variables}
             updates = {name: new for name, new in values.items() if (new.op, new.value) != (Op.STATE, name)}
             largest = max(largest, draft.largest, key=lambda each: each[0])
+            most_members = max(most_members, draft.most_members)
             if not draft.is_ruled_out:
                 guard = t.both(*draft.guard)
                 for holds in (
@@ -165,7 +175,7 @@ class Form:
                 cases.append(Case(arguments, tuple(dict.fromkeys(draft.guard)), updates, tuple(draft.checks)))
             elif draft.checks:
                 cases.append(Case(arguments, (t.FALSE,), updates, tuple(draft.checks)))
-        return tuple(cases), largest
+        return tuple(cases), largest, most_members
 
     def _run(self, function: Function, draft: Any, arguments: list[Any]) -> tuple[Term] | None:
         """The result, or none after adding to what is unrolled."""

@@ -79,6 +79,12 @@ class Bound(NamedTuple):
     least: int
 
 
+#: The bound that may count individuals. They are then the numbers below it, in the order of their names.
+CROWD: Final = "replicas"
+#: With it, this bound makes a cluster.
+QUORUM: Final = "min_insync"
+
+
 class Name(NamedTuple):
     """`text` is from the source. `level` is 0 for a parameter, and at least 1 for the variable of a binder."""
 

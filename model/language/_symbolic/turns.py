@@ -20,10 +20,12 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     key, time, guards, checks = loop.variable, len(draft.writes), len(draft.guard), len(draft.checks)
     body(wrap(key))
     assigned = [each.path for each in draft.writes[time:]]
+    replacing = [each for each in draft.writes[time:] if each.replaces is not t.FALSE]
     fixed = [tuple(takewhile(lambda step: isinstance(step, str) or step.op is Op.CONSTANT, each)) for each in assigned]
     paths = [path for path in fixed if not any(path[:at] in fixed for at in range(len(path)))]
     restore()
     so_far = {path: t.node(Op.SO_FAR, draft.at(start, path).domain, key, value=path) for path in paths}
+    draft.writes += replacing  # as an earlier turn has
     own = {}  # the entries that only this turn assigns
     for path, old in so_far.items():
         draft.state = draft._with(draft.state, path, old)
@@ -40,6 +42,7 @@ def run_turns(draft: Draft, over: Term, body: Callable[[Any], None]) -> bool:
     required, *holding = (quantified(Op.ALL, [loop], each) for each in conditions)
     draft.checks += [each._replace(holds=holds) for each, holds in zip(checked, holding, strict=True)]
     draft.require(wrap(required))
+    draft.writes += replacing  # so that an earlier reference to what they replace is refused
     for path, end in ends.items():
         draft.write(path, end)
     return True

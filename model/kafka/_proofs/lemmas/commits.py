@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 
-from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, View, each_broker, first_view
+from tidegauge.model.kafka._proofs.lemmas.terms import Broker, Rules, View, each_broker, first_view, some_may_start
 from tidegauge.model.kafka._protocol.leader import is_true_leader
 from tidegauge.model.kafka.core.state import Epoch, Offset, Replica, State
 from tidegauge.model.language import Truth, all_of, any_of, implies, lemma, where
-from tidegauge.model.language._internal.sizeless import is_symbolic, listed, numbered
+from tidegauge.model.language._internal.sizeless import for_each, is_symbolic, listed, numbered, others
 
 
 @lemma
@@ -46,8 +46,24 @@ def candidates_keep_commits(state: State, *, rules: Rules) -> Truth:
     return all_of(
         implies(broker.intact & broker.is_candidate, keeps)
         for offset in state.visible
-        for (replica, broker), keeps in zip(everyone, keepers_of(state, everyone, offset), strict=True)
+        for replica, broker, keeps in _with_keeping(state, everyone, offset)
     )
+
+
+def _with_keeping(
+    state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int
+) -> list[tuple[Replica, Broker, Truth]]:
+    """Each broker with what `keepers_of` says of it, for any number of replicas."""
+    if isinstance(everyone, list):
+        return [(*each, keeps) for each, keeps in zip(everyone, keepers_of(state, everyone, offset), strict=True)]
+
+    def keeps(broker: Broker) -> Truth:
+        return state.visible[offset].is_none | any_of(
+            has_commit(state, broker, offset, epoch) & leaders_have_commit(state, everyone, offset, epoch)
+            for epoch in state.requests
+        )
+
+    return for_each(lambda each: (*each, keeps(each[1])), everyone)
 
 
 def keepers_of(state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int) -> list[Truth]:
@@ -66,8 +82,22 @@ def settled_commits(
     state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int, epoch: Epoch
 ) -> tuple[dict[Broker, Truth], Truth]:
     """Whether each broker has reached the epoch with the committed record, and all that may lead from it on."""
-    has = {each: each.stored[offset].is_record(state.visible[offset]) & (each.floor >= epoch) for _, each in everyone}
-    return has, all_of(epoch >= 0, *(implies(each._may_lead_after(epoch - 1), has[each]) for each in has))
+    has = {each: has_commit(state, each, offset, epoch) for _, each in everyone}
+    return has, _leaders_have(has.__getitem__, everyone, epoch)
+
+
+def has_commit(state: State, broker: Broker, offset: Offset | int, epoch: Epoch) -> Truth:
+    return broker.stored[offset].is_record(state.visible[offset]) & (broker.floor >= epoch)
+
+
+def leaders_have_commit(
+    state: State, everyone: list[tuple[Replica, Broker]], offset: Offset | int, epoch: Epoch
+) -> Truth:
+    return _leaders_have(lambda each: has_commit(state, each, offset, epoch), everyone, epoch)
+
+
+def _leaders_have(has: Callable[[Broker], Truth], everyone: list[tuple[Replica, Broker]], epoch: Epoch) -> Truth:
+    return all_of(epoch >= 0, (implies(each._may_lead_after(epoch - 1), has(each)) for _, each in everyone))
 
 
 @lemma
@@ -88,16 +118,14 @@ def _can_commit(everyone: list[tuple[Replica, Broker]], ahead: Broker) -> Iterab
     """For each offset, that every follower the leader waits for has fetched past it or still can."""
 
     def at(offset: int) -> Truth:
-        return ahead.has_enough & all_of(
-            [
-                implies(
-                    ahead.maximal_isr.has(follower),
-                    (ahead.own.positions[follower] > offset) | behind.may_fetch(ahead.epoch, ahead, offset),
-                )
-                for follower, behind in everyone
-                if behind is not ahead
-            ]
-        )
+        def can_fetch(named: tuple[Replica, Broker]) -> Truth:
+            follower, behind = named
+            return implies(
+                ahead.maximal_isr.has(follower),
+                (ahead.own.positions[follower] > offset) | behind.may_fetch(ahead.epoch, ahead, offset),
+            )
+
+        return ahead.has_enough & all_of(for_each(can_fetch, others(everyone, ahead._name)))
 
     return numbered(listed(at, ahead.own.log.offsets))
 
@@ -125,8 +153,7 @@ def counted_followers_keep_records(state: State, *, rules: Rules) -> Truth:
         )
         for leader, ahead in everyone
         for offset, possible in _can_commit(everyone, ahead)
-        for follower, behind in everyone
-        if behind is not ahead
+        for follower, behind in others(everyone, leader)
     )
 
 
@@ -146,15 +173,14 @@ def successors_get_every_commit(state: State, *, rules: Rules) -> Truth:
         )
         for leader, ahead in everyone
         for offset, possible in _can_commit(everyone, ahead)
-        for successor, behind in everyone
-        if behind is not ahead
+        for successor, behind in others(everyone, leader)
     )
 
 
 def _could_commit(state: State, everyone: list[tuple[Replica, Broker]], epoch: Epoch, rules: Rules) -> Truth:
     """The ISR that the epoch's leader is sent is large enough, and none of its members has moved on."""
     is_enough, isr = committing_view(state, epoch, rules)
-    return is_enough & all_of([implies(isr.has(name), each.floor <= epoch) for name, each in everyone])
+    return is_enough & all_of(for_each(lambda each: implies(isr.has(each[0]), each[1].floor <= epoch), everyone))
 
 
 def committing_view(state: State, epoch: Epoch, rules: Rules) -> View:
@@ -168,7 +194,7 @@ def late_leaders_wait_for_successors(state: State, *, rules: Rules) -> Truth:
     everyone = each_broker(state, rules)
     return all_of(
         implies(
-            any_of([broker.may_start(epoch) for _, broker in everyone]) & _could_commit(state, everyone, epoch, rules),
+            some_may_start(everyone, epoch) & _could_commit(state, everyone, epoch, rules),
             all_of(
                 implies(broker.may_succeed(epoch), committing_view(state, epoch, rules).members.has(successor))
                 for successor, broker in everyone
@@ -183,9 +209,12 @@ def late_leaders_keep_commits(state: State, *, rules: Rules) -> Truth:
     """A broker that has yet to learn of its election, and could commit in that epoch, keeps every committed record."""
     everyone = each_broker(state, rules)
     could = listed(lambda epoch: (epoch, _could_commit(state, everyone, epoch, rules)), state.requests)
-    late = {broker: any_of(broker.may_start(epoch) & commits for epoch, commits in could) for _, broker in everyone}
+
+    def is_late(broker: Broker) -> Truth:
+        return any_of(broker.may_start(epoch) & commits for epoch, commits in could)
+
     return all_of(
-        implies(late[broker], keeps)
+        implies(is_late(broker), keeps)
         for offset in state.visible
-        for (leader, broker), keeps in zip(everyone, keepers_of(state, everyone, offset), strict=True)
+        for leader, broker, keeps in _with_keeping(state, everyone, offset)
     )

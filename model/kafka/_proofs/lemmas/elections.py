@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from functools import partial
 
-from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker, first_view, pairs
+from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker, first_view, pairs, some_may_start
 from tidegauge.model.kafka._protocol.controller import is_enough
 from tidegauge.model.kafka._protocol.leader import is_true_leader
 from tidegauge.model.kafka.core.state import State
-from tidegauge.model.language import Truth, all_of, any_of, implies, lemma
+from tidegauge.model.language import Truth, all_of, implies, lemma
 from tidegauge.model.language._internal.sizeless import listed
 
 
@@ -47,9 +47,7 @@ def new_leader_will_wait_for_candidates(state: State, *, rules: Rules) -> Truth:
     views = listed(lambda epoch: (epoch, first_view(state, epoch, is_large, rules)), state.requests)
     return all_of(
         implies(
-            (state.quorum.leader_epoch == epoch)
-            & any_of([broker.may_start(epoch) for _, broker in everyone])
-            & view.is_enough,
+            (state.quorum.leader_epoch == epoch) & some_may_start(everyone, epoch) & view.is_enough,
             all_of(implies(broker.is_candidate, view.members.has(replica)) for replica, broker in everyone),
         )
         for epoch, view in views

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from tidegauge.model.kafka._proofs.lemmas import structure
-from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker
+from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker, some_may_start
 from tidegauge.model.kafka.core.state import State
-from tidegauge.model.language import Truth, all_of, any_of, implies, lemma
+from tidegauge.model.language import Truth, all_of, implies, lemma
 from tidegauge.model.language._internal.sizeless import numbered
 
 
@@ -53,7 +53,7 @@ def unstarted_epochs_are_empty(state: State, *, rules: Rules) -> Truth:
     everyone = each_broker(state, rules)
     return all_of(
         implies(
-            any_of([broker.may_start(epoch) for _, broker in everyone]),
+            some_may_start(everyone, epoch),
             all_of(
                 implies(
                     entry.exists,

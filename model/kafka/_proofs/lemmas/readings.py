@@ -6,16 +6,17 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import product
 
-from tidegauge.model.kafka._proofs.lemmas.commits import keepers_of, settled_commits
+from tidegauge.model.kafka._proofs.lemmas.commits import has_commit, keepers_of, leaders_have_commit
 from tidegauge.model.kafka._proofs.lemmas.terms import Rules, each_broker
 from tidegauge.model.kafka.core.state import Epoch, Offset, State
 from tidegauge.model.language import Truth, all_of, any_of, count, lemma
+from tidegauge.model.language._internal.sizeless import for_each
 
 
 @lemma
 def own_offset_is_in_the_log(state: State, *, rules: Rules) -> Truth:
     """A broker's new offset is at most its log end."""
-    brokers = [state.replicas[each] for each in state.replicas] if rules.counted_end else []
+    brokers = for_each(state.replicas.__getitem__, state.replicas) if rules.counted_end else []
     return all_of(getattr(own, rules.counted_end) <= own.log.length for own in brokers)
 
 
@@ -25,8 +26,8 @@ def some_disk_keeps_each_commit(state: State, *, rules: Rules) -> Truth:
     stored, appended = (each_broker(state, each) for each in (rules, replace(rules, counted_end="")))
 
     def is_kept(offset: Offset, epoch: Epoch) -> Truth:
-        keepers, _ = settled_commits(state, stored, offset, epoch)
-        return any_of([*keepers.values()]) & settled_commits(state, appended, offset, epoch)[1]
+        is_stored = any_of(for_each(lambda each: has_commit(state, each[1], offset, epoch), stored))
+        return is_stored & leaders_have_commit(state, appended, offset, epoch)
 
     return all_of(state.visible[at].is_none | any_of(is_kept(at, e) for e in state.requests) for at in state.visible)
 

@@ -3,19 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import product
 
 from tidegauge.model.kafka._extension.context import features
 from tidegauge.model.kafka._extension.features import Features
 from tidegauge.model.kafka._protocol.checks import led_if_possible, requests_stand_for_now
 from tidegauge.model.kafka._protocol.leader import presumes_leadership
-from tidegauge.model.kafka.core.state import ReplicaState, State
+from tidegauge.model.kafka.core.state import Replica, ReplicaState, State
 from tidegauge.model.language import Truth, all_of, implies, lemma, none
+from tidegauge.model.language._internal.sizeless import for_each
 from tidegauge.model.language.marks import PredicateFunction
 
 
 def _replicas(state: State) -> list[ReplicaState]:
-    return [state.replicas[replica] for replica in state.replicas]
+    return for_each(state.replicas.__getitem__, state.replicas)
 
 
 def is_latest_epoch(state: State) -> Truth:
@@ -91,26 +91,26 @@ def offsets_are_in_log(state: State) -> Truth:
 def roles_are_separate(state: State) -> Truth:
     """A leader is not truncating, and any other broker has none of a leader's state."""
 
-    def claims() -> Iterator[Truth]:
-        for replica in state.replicas:
-            own, leads = state.replicas[replica], presumes_leadership(state, replica)
-            yield ~(leads & own.truncating)
-            yield leads | all_of(own.epoch_start == 0, *(own.positions[each].is_none for each in state.replicas))
-            if features.isr_change == "in-flight":
-                yield leads | own.proposal.isr.is_empty
+    def claims(replica: Replica) -> Iterator[Truth]:
+        own, leads = state.replicas[replica], presumes_leadership(state, replica)
+        yield ~(leads & own.truncating)
+        yield leads | all_of(own.epoch_start == 0, (own.positions[each].is_none for each in state.replicas))
+        if features.isr_change == "in-flight":
+            yield leads | own.proposal.isr.is_empty
 
-    return all_of(claims())
+    return all_of(all_of(claims(replica)) for replica in state.replicas)
 
 
 @lemma
 def records_have_one_offset(state: State) -> Truth:
     """Every record in a log has been written, and all its copies are at the same offset."""
-    logs = [own.log for own in _replicas(state)]
+    logs = for_each(lambda own: own.log, _replicas(state))
     return all_of(
         (implies(log.has(offset), log[offset].id < state.next_record) for log in logs for offset in log.offsets),
         (
             implies(one.has(low) & other.has(high), one[low].id != other[high].id)
-            for one, other in product(logs, logs)
+            for one in logs
+            for other in logs
             for low in one.offsets
             for high in one.offsets[low + 1 :]
         ),
@@ -120,7 +120,8 @@ def records_have_one_offset(state: State) -> Truth:
 @lemma
 def ledger_has_written_records(state: State) -> Truth:
     """Only a record that has been written is visible, acknowledged or waiting to be."""
-    maps = [state.acknowledged, *(own.waiting for own in _replicas(state) if features.acknowledges != "with-commit")]
+    waiting = [] if features.acknowledges == "with-commit" else [own.waiting for own in _replicas(state)]
+    maps = [state.acknowledged, *waiting]
     return all_of(
         (state.visible[offset] < state.next_record for offset in state.visible),
         (implies(offsets[record].is_some, record < state.next_record) for offsets in maps for record in offsets),

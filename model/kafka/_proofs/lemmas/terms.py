@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from functools import cached_property
-from itertools import permutations
 from typing import NamedTuple, Protocol
 
 from tidegauge.model.kafka._extension.context import features
@@ -17,7 +16,7 @@ from tidegauge.model.kafka.core.state import Epoch, Replica, ReplicaState, State
 from tidegauge.model.kafka.epoch_cache import EpochEnd
 from tidegauge.model.kafka.truncation.policy import Policy
 from tidegauge.model.language import Number, SetValue, Truth, all_of, any_of, count, first, maximum, minimum, where
-from tidegauge.model.language._internal.sizeless import Listed, listed, numbered
+from tidegauge.model.language._internal.sizeless import Listed, for_each, joined_pairs, listed, numbered
 
 
 @dataclass(frozen=True, slots=True)
@@ -236,15 +235,15 @@ class Broker:
     def is_candidate(self) -> Truth:
         """It may be elected without fetching again."""
         state, name = self._state, self._name
-        ways = [electable(state).has(name)]
+        ways: list[Truth | Iterator[Truth]] = [electable(state).has(name)]
         if features.isr_change == "in-flight":
-            proposals = [state.replicas[each].proposal for each in state.replicas]
-            ways += [each.stands & each.isr.has(name) for each in proposals]
+            proposals = for_each(lambda each: state.replicas[each].proposal, state.replicas)
+            ways.append(each.stands & each.isr.has(name) for each in proposals)
         if features.isr_messages == "separate":
             ways.append(state.quorum.late_copies.has(name))
         if self._rules.durable and features.has_last_leader:
             ways.append(all_of(self._is_durable, state.quorum.last_leader == name))
-        return self._rules.terms.value("electable", any_of(ways), state, name)
+        return self._rules.terms.value("electable", any_of(*ways), state, name)
 
     def may_succeed(self, epoch: Epoch) -> Truth:
         """It may lead a later epoch with the log that it has."""
@@ -318,12 +317,16 @@ def _restated(rules: Rules, term: str, usual: SetValue | Members, *arguments: ob
 
 def each_broker(state: State, rules: Rules) -> list[tuple[Replica, Broker]]:
     """Each replica with its name, which reports show for the case that fails."""
-    return [(name, Broker(state, name, rules)) for name in state.replicas]
+    return for_each(lambda name: (name, Broker(state, name, rules)), state.replicas)
 
 
 def pairs(state: State, rules: Rules) -> list[tuple[Replica, Broker, Replica, Broker]]:
     """Every two different replicas, in both orders."""
-    return [(*one, *other) for one, other in permutations(each_broker(state, rules), 2)]
+    return joined_pairs(each_broker(state, rules))
+
+
+def some_may_start(everyone: list[tuple[Replica, Broker]], epoch: Epoch) -> Truth:
+    return any_of(for_each(lambda each: each[1].may_start(epoch), everyone))
 
 
 def is_empty_epoch(everyone: list[tuple[Replica, Broker]], epoch: Epoch) -> Truth:
