@@ -149,8 +149,8 @@ def test_the_command_after_a_violation_has_its_bounds():
 
 def test_the_command_after_a_proof_leaves_the_sizes_to_the_check():
     project("", spec=TINY)
-    command = tidegauge("lemmas", FILE, "--workers=1", "--epochs=1", "--min-insync=1").out.splitlines()[-1]
-    assert shlex.split(command)[3:] == ["--set=min_insync=1"]
+    command = tidegauge("lemmas", FILE, "--workers=1", "--epochs=1", "--losses=0").out.splitlines()[-1]
+    assert shlex.split(command)[3:] == ["--set=losses=0"]
 
 
 WRONG_TERMS = {

@@ -16,7 +16,7 @@ from tidegauge.checker._core.trace.compact import run_of
 from tidegauge.checker.spec import Spec
 from tidegauge.checker.spec._internal.choice import traits_of
 from tidegauge.checker.spec._internal.meaning import assumption_of, shown_name
-from tidegauge.checker.spec.proof import COUNTS, SIZES
+from tidegauge.checker.spec.proof import SIZES
 from tidegauge.checker.spec.wording import bounds_text, checking
 
 SCHEMA: Final = "tidegauge/lemmas/1"
@@ -49,7 +49,7 @@ def lemmas_report(found: Round, width: int) -> Iterator[Line]:
     if advice := _advice(found):
         yield from (BLANK, *wrapped(advice, width))
     if found.violation or (found.is_proved and not found.guesses):
-        yield line(_checking(spec, () if found.violation else (*SIZES, *COUNTS)), margin="  ")
+        yield line(_checking(spec, ()) if found.violation else _checking(found.first or spec, SIZES), margin="  ")
 
 
 def _checking(spec: Spec, as_written: Collection[str]) -> str:
